@@ -12,14 +12,14 @@ import packageJson from "../package.json" with { type: "json" };
 const source = new URL("./", import.meta.url);
 const web = new URL(packageJson.imports["#crypto"].default.replace("./src/", "./"), source).href;
 
-/** Every specifier that a module imports, exports from, or loads later; types alone are not loaded. */
+/** Every specifier that a module imports, re-exports or imports dynamically, except in type-only imports. */
 function importsOf(text: string): string[] {
   const statements = text.matchAll(/^(?:import|export)\s+(?!type\b)(?:[^;]*?\bfrom\s+)?"([^"]+)"/gm);
   const dynamic = text.matchAll(/\bimport\("([^"]+)"\)/g);
   return [...statements, ...dynamic].map(([, specifier]) => specifier ?? "");
 }
 
-/** All modules that can be reached from one, as a bundler for browsers would find them. */
+/** All modules that `entry` imports, directly or indirectly, as a bundler for browsers would find them. */
 function reachable(entry: string): Map<string, readonly string[]> {
   const modules = new Map<string, readonly string[]>();
   const waiting = [entry];

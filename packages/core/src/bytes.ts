@@ -22,7 +22,8 @@ const utf8Decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 export function encodeUtf8(text: string): Uint8Array {
   if (typeof text !== "string" || text.length > 64) return utf8Encoder.encode(text);
-  // V8 keeps up to 64 bytes in its heap, but the encoder always allocates outside of it, which takes several times as long.
+  // V8 allocates arrays of up to 64 bytes on its heap. `TextEncoder` always allocates off the heap, which is several
+  // times slower.
   const bytes = new Uint8Array(text.length);
   for (let at = 0; at < bytes.length; at++) {
     const unit = text.charCodeAt(at);
@@ -52,7 +53,8 @@ export function encodeHex(bytes: Uint8Array): string {
 /** Lower-case hexadecimal of an even length. @throws the given code otherwise. */
 export function decodeHex(text: string, code: ErrorCode = "MALFORMED_REQUEST"): Uint8Array {
   if (typeof text !== "string" || text.length % 2 === 1) throw notHex(code);
-  // V8 keeps up to 64 bytes in its heap, but `fromHex` always allocates outside of it, which takes several times as long.
+  // V8 allocates arrays of up to 64 bytes on its heap. `fromHex` always allocates off the heap, which is several times
+  // slower, so short texts are decoded by hand.
   if (hasNativeCodecs && text.length > 128 && !/[^0-9a-f]/.test(text)) return Uint8Array.fromHex(text);
   const bytes = new Uint8Array(text.length / 2);
   for (let at = 0; at < bytes.length; at++) {
@@ -110,7 +112,7 @@ function decodeStrictly(text: string, alphabet: "base64" | "base64url", code: Er
   throw new AttestryError(code, `The text is not canonical ${alphabet}.`);
 }
 
-/** Swaps the two characters in which the alphabets differ, so that `atob` refuses those of the wrong one. */
+/** Swaps the two characters in which the alphabets differ, so that `atob` refuses text in the wrong alphabet. */
 function toStandard(text: string, alphabet: "base64" | "base64url"): string {
   return alphabet === "base64" ? text : text.replace(/[-_+/]/g, (found) => "+/-_".charAt("-_+/".indexOf(found)));
 }

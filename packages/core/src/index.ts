@@ -254,6 +254,6 @@ export type {
 } from "./verify/report.ts";
 export { verify, verifyRecordStatus } from "./verify/verify.ts";
 export { encodePemCertificates, parseCertificateFile } from "./x509/certificate-file.ts";
-// Only types: chain.ts is loaded when a proof has certificates.
+// Only types are exported here, so that chain.ts is not loaded until a proof has certificates.
 export type { Certificate, ChainFault, CheckChainOptions, CheckedChain } from "./x509/chain.ts";
 export { certificateThumbprint, parsePemCertificates } from "./x509/pem.ts";

@@ -6,7 +6,7 @@ import { parseTlogProof, tlogProofHeader } from "./tlog/proof.ts";
 
 /** Decodes a proof file that a mail program saved as base64, or that was exported as `.tlog-proof`; returns other bytes unchanged. */
 export function decodeSavedProof(bytes: Uint8Array): Uint8Array {
-  if (bytes[0] === 0xd2) return bytes; // CBOR's head of tag 18
+  if (bytes[0] === 0xd2) return bytes; // CBOR tag 18, the first byte of a proof file
   const text = decodeSavedText(bytes, "replace").trimStart();
   try {
     if (text.startsWith(tlogProofHeader)) return fromTlogProof(parseTlogProof(text));
@@ -17,7 +17,10 @@ export function decodeSavedProof(bytes: Uint8Array): Uint8Array {
   }
 }
 
-/** An attachment that was copied from a mail's source: headers, an empty line, the body, perhaps a boundary (RFC 2045, 2046). */
+/**
+ * Extracts the body of an attachment that was copied from a mail's source. Such text has headers, an empty line, the
+ * body and perhaps a boundary (RFC 2045, 2046).
+ */
 function withoutMimeHeaders(text: string): string {
   const blank = text.search(/\n\r?\n/);
   if (blank < 0 || !/^content-transfer-encoding: *base64/im.test(text.slice(0, blank))) return text;

@@ -1,6 +1,7 @@
 /**
- * Text files as people's programs save them: UTF-8 with or without a byte order mark, and UTF-16, which Notepad and PowerShell
- * write (The Unicode Standard, §23.8). An older code page is not marked, so it is guessed only where a wrong guess does no harm.
+ * Decodes text files in the encodings that editors save: UTF-8 with or without a byte order mark, and UTF-16, which
+ * Notepad and PowerShell write (The Unicode Standard, §23.8). An older code page is not marked, so it is guessed only
+ * where a wrong guess does no harm.
  */
 import { AttestryError } from "./errors.ts";
 
@@ -11,7 +12,7 @@ import { AttestryError } from "./errors.ts";
  * @throws MALFORMED_REQUEST with the line
  */
 export function decodeSavedText(bytes: Uint8Array, others: "refuse" | "replace" | "guess" = "refuse"): string {
-  // Without `stream`, some versions of Node decode it as ISO 8859-1.
+  // Without `stream`, some versions of Node decode Windows-1252 as ISO 8859-1.
   if (others === "guess" && isInCodePage(bytes)) return new TextDecoder("windows-1252").decode(bytes, { stream: true });
   const encoding = encodingOf(bytes);
   const text = new TextDecoder(encoding).decode(bytes);
@@ -23,7 +24,7 @@ export function decodeSavedText(bytes: Uint8Array, others: "refuse" | "replace" 
   );
 }
 
-/** Whether the text is not Unicode. One with a byte order mark is Unicode, even if it is damaged. */
+/** Whether the text is not Unicode. Text with a byte order mark counts as Unicode, even if it is damaged. */
 export function isInCodePage(bytes: Uint8Array): boolean {
   const isMarked = bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf;
   return !isMarked && encodingOf(bytes) === "utf-8" && !isValid(bytes, "utf-8");

@@ -34,7 +34,7 @@ export function asObject(value: unknown, jsonPath: string, members: readonly str
   return value as Record<string, unknown>;
 }
 
-/** A list; an absent one is empty. */
+/** Parses a list. A missing member counts as an empty list. */
 export function asList(value: unknown, jsonPath: string): unknown[] {
   if (value === undefined) return [];
   return Array.isArray(value) ? value : refuse(jsonPath, "it is not a list");
@@ -53,7 +53,7 @@ export function asCount(value: unknown, jsonPath: string): number {
   return isCount ? value : refuse(jsonPath, "it is not a whole number from 0 on");
 }
 
-/** A day, or a time in UTC: it means the same on every machine. Seconds since 1970. */
+/** Parses a date or a UTC time into seconds since 1970. Local times are refused, since they differ by machine. */
 export function asTime(value: unknown, jsonPath: string): number {
   const text = asString(value, jsonPath);
   const time = /^\d{4}-\d\d-\d\d(T[\d:.]+Z)?$/.test(text) ? Date.parse(text) : Number.NaN;
@@ -63,7 +63,10 @@ export function asTime(value: unknown, jsonPath: string): number {
     : refuse(jsonPath, "it is a day or a time in UTC, such as 2031-05-01 or 2031-05-01T16:00Z");
 }
 
-/** 0x and that many bytes in hexadecimal. An address may be in the mixed case of EIP-55, which is not checked. */
+/**
+ * Parses "0x" followed by `length` bytes in hexadecimal. An address may be in the mixed case of EIP-55, which is not
+ * checked.
+ */
 export function asHex(value: unknown, jsonPath: string, length: number): Uint8Array {
   const hex = asString(value, jsonPath);
   if (!/^0x[0-9a-fA-F]+$/.test(hex) || hex.length !== 2 + 2 * length)

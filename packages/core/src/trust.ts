@@ -63,7 +63,10 @@ export interface Trust extends WitnessRule {
   readonly registers?: readonly TrustedLedger[] | undefined;
   /** DER certificates that time stamp authorities' chains may lead to. */
   readonly timeStampRoots: readonly Uint8Array[];
-  /** DER certificates that the chains of cameras, and of programs that sign content credentials, may lead to. They vouch for no statement. */
+  /**
+   * Trusted root certificates (DER) for cameras and for programs that sign content credentials. They are not trusted
+   * for the issuers of statements.
+   */
   readonly cameraRoots?: readonly Uint8Array[] | undefined;
   /**
    * Code that may sign recordings, as hardware measured it. If any is listed, a recording needs evidence that matches
@@ -72,7 +75,7 @@ export interface Trust extends WitnessRule {
   readonly evidence?: readonly TrustedCode[] | undefined;
   /** Which algorithms are considered weak, and whose renewals are accepted in their place. */
   readonly renewals?: readonly RenewalRule[] | undefined;
-  /** Seconds. With it, `verified` needs a status proof of at most this age. */
+  /** If set, `verified` needs a status proof that is at most this many seconds old. */
   readonly maxStatusAge?: number | undefined;
 }
 
@@ -100,7 +103,10 @@ export function decodeTrustFile(bytes: Uint8Array): string {
   return isDoubtful ? decodeSavedText(bytes, "refuse") : text;
 }
 
-/** Reads a trust file strictly: an unknown member is refused, since a misspelt one would silently mean less trust than written. @throws MALFORMED_TRUST_FILE */
+/**
+ * Reads a trust file strictly: an unknown member is refused, since a misspelt setting would be silently ignored.
+ * @throws MALFORMED_TRUST_FILE
+ */
 export function parseTrustFile(text: string): Trust {
   const file = asObject(parseJson(text), "the file", [
     "logs",

@@ -4,7 +4,7 @@
  */
 
 /**
- * The text composed (Unicode's form NFC), with plain spaces and hyphens instead of non-breaking ones, and without
+ * Returns the text in Unicode normal form NFC, with plain spaces and hyphens instead of non-breaking ones, and without
  * invisible characters at its ends.
  */
 export function tidyText(text: string): string {

@@ -2,7 +2,7 @@
 
 /**
  * Control and format characters can also change how text is displayed, and unassigned ones may do so later. U+2800 is
- * the blank of Braille: a symbol to Unicode, nothing on a screen.
+ * the blank Braille pattern, which Unicode classes as a symbol although it is invisible.
  */
 export const unseen: RegExp = /[\p{C}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}\u2800]/u;
 

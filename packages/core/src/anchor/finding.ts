@@ -8,7 +8,7 @@ export interface Finding<Ledger> {
    */
   readonly time: number;
   readonly blockNumber: number;
-  /** As the chain's own nodes give it: 32 bytes. */
+  /** The block's hash as the chain's nodes report it: 32 bytes. */
   readonly blockHash: Uint8Array;
   /**
    * The evidence that the block is on the chain: the `ledger`'s validators sealed it; or the `ledger` names its hash;

@@ -1,4 +1,7 @@
-/** `@attestry/core/lock`: locks within one process. Tasks run in the order of their calls, and none may take its own lock. */
+/**
+ * `@attestry/core/lock`: locks within one process. Tasks run in the order of their calls, and a task must not take a
+ * lock that it already holds.
+ */
 
 export interface Lock {
   /** Runs the task once all earlier ones have ended, whether they succeeded or failed. */

@@ -26,11 +26,14 @@ export interface AccessClient {
   audit(): Promise<AuditState>;
   /** Starts an audit, unless one is running. */
   startAudit(): Promise<AuditState>;
-  /** Sends a test notice to the people on duty. One result for each channel; without a problem it was accepted. */
+  /**
+   * Sends a test notice to the people on duty. Returns one result for each channel; `problem` is absent if the channel
+   * accepted the notice.
+   */
   sendTestNotice(): Promise<readonly { readonly channel: string; readonly problem?: string }[]>;
-  /** The newest first, before the given sequence number. */
+  /** Lists the administrative actions before the given sequence number, newest first. */
   listActions(limit?: number, before?: number): Promise<readonly AdministrativeAction[]>;
-  /** Path of a one-time link that opens the portal. Only with the token of the notary's data folder. */
+  /** Path of a one-time link that opens the portal. Requires the token from the notary's data folder. */
   makePortalLink(): Promise<string>;
 }
 

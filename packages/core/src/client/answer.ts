@@ -1,5 +1,5 @@
 /**
- * A notary's answer to a batch of statements: read strictly, checked, and made into proof files. The parts that the
+ * Parses and checks a notary's answer to a batch of statements, and builds proof files from it. The parts that the
  * receipts of one tree share, above all its signatures, are checked and encoded once; each entry's inclusion proof is
  * checked separately.
  */

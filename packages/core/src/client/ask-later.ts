@@ -139,7 +139,8 @@ export async function findProof(
 }
 
 /**
- * The answer does not matter: a notary of another log refuses the checkpoint, and an older version has no such route.
+ * Sends a checkpoint to the notary and ignores the answer: a notary of another log refuses the checkpoint, and an older
+ * version has no such route.
  */
 async function showCheckpoint(notary: NotaryClient, note: Uint8Array): Promise<void> {
   try {

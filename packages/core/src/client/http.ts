@@ -32,7 +32,7 @@ export type Send = (exchange: Exchange) => Promise<Uint8Array>;
  */
 export type Open = (exchange: Omit<Exchange, "limit">) => Promise<Response>;
 
-/** @throws USAGE when the address is not one of a notary */
+/** @throws USAGE for an invalid address */
 export function createSend(options: HttpOptions): Send {
   const open = createOpen(options);
   const timeout = options.timeout ?? 30_000;
@@ -46,7 +46,7 @@ export function createSend(options: HttpOptions): Send {
   };
 }
 
-/** @throws USAGE when the address is not one of a notary */
+/** @throws USAGE for an invalid address */
 export function createStreamingSend(options: HttpOptions): Open {
   const open = createOpen(options);
   return async (exchange) => {
@@ -159,7 +159,7 @@ const hints: Readonly<Record<string, string>> = {
   ERR_TLS_CERT_ALTNAME_INVALID: " It was issued for another host name.",
 };
 
-/** `fetch` has the reason as its error's cause. */
+/** Describes why a TLS certificate was refused. `fetch` puts that reason in the `cause` of its error. */
 function certificateProblem(error: unknown): string | undefined {
   const { code, cause } = (error ?? {}) as { readonly code?: unknown; readonly cause?: unknown };
   if (typeof code === "string" && Object.hasOwn(hints, code)) return code;

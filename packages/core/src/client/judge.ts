@@ -77,7 +77,7 @@ export async function judge(question: Question, context: JudgeContext): Promise<
   return { ...answer, warnings: [...notary.warnings, ...answer.warnings], ...(mirror && { mirrorAsOf: mirror.asOf }) };
 }
 
-/** Verifies by the notary's proof, when none is given. */
+/** Fetches the proof from the notary and verifies it, for a caller who gave no proof. */
 async function judgeRecord(question: Question, context: JudgeContext, notary: CheckedNotary): Promise<Answer> {
   const { reached, isTrusted } = notary;
   const { record, digest } = question;

@@ -1,7 +1,7 @@
 /**
  * Trust on first use, for verification without a trust file: a log's keys are pinned at first contact and compared with
- * the keys shown later. The port `Pins` stores them. A pin follows the key changes that its keys signed; otherwise only a
- * user replaces it.
+ * the keys shown later. The interface `Pins` stores them. A pin is updated when the pinned keys have signed a key
+ * change; otherwise only a user can replace it.
  */
 import { keyThumbprint, thumbprintUri } from "../cose/key.ts";
 import { isAttestryError } from "../errors.ts";

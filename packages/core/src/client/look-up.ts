@@ -29,7 +29,7 @@ type Judge<Answer> = (index: number) => Promise<Judgement<Answer>>;
 
 const nothing = { others: [], withdrawn: [], tooMany: false };
 
-/** The most further entries of the author that are verified. */
+/** How many of the author's other entries are verified at most. */
 const maxBeside = 16;
 
 /** The most entries with the same hash that are read; no genuine record has as many. */

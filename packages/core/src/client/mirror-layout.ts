@@ -41,7 +41,7 @@ export function pagePath(tree: TreeName, link: Link): string {
   return `data/${nameOf(link)}.${tree}`;
 }
 
-/** Reads and checks a tree's files, and keeps the last ones. */
+/** Reads and checks a tree's files, and caches the most recently used. */
 export function pageLoader(
   tree: TreeName,
   read: (path: string) => Promise<Uint8Array>,
@@ -78,7 +78,7 @@ export const indexKey = {
   list: (name: "issuers" | "anchors"): Uint8Array => named(name),
 };
 
-/** These keys are not hashed, so that a pass changes only the last few files of the tree. */
+/** These keys are not hashed, so that an update of the mirror changes only the last few files of the tree. */
 function numbered(kind: number, number: number): Uint8Array {
   const key = new Uint8Array(keyLength);
   key.set([kind, ...encodeIndex(number)]);

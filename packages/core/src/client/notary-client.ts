@@ -97,7 +97,7 @@ export interface NotaryClient {
   recordStatusProof(name: RecordName, maxAge?: number): Promise<Uint8Array>;
   /** Anchors and time stamps, the newest first. */
   anchors(limit?: number): Promise<readonly AnchorSummary[]>;
-  /** The notary's figures over time. */
+  /** The notary's statistics over time, such as tree size and latency. */
   history(span: HistorySpan): Promise<StatusHistory>;
   /**
    * Tells the notary what a guard's registered scans found, oldest first.

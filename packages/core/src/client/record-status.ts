@@ -1,6 +1,6 @@
 /**
- * What a notary knows about a record beyond its proof: later statements, a more complete proof, and whether the issuer
- * is still enrolled.
+ * Asks a notary what it knows about an entry beyond the given proof: later statements, a more complete proof, and
+ * whether the issuer is still enrolled.
  */
 import { encodeBase64Url } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";

@@ -24,7 +24,7 @@ export interface CaseworkClient {
   ): Promise<{ readonly records: readonly FoundRecord[]; readonly incomplete?: boolean }>;
   /**
    * The parties without a key whose names have these words, with their records. For registrars and auditors.
-   * @param isLost finds the parties with a key instead, for somebody who has lost theirs
+   * @param isLost finds the parties with a key instead, for somebody who has lost their key
    */
   unidentified(register: string, name: string, isLost?: boolean): Promise<UnidentifiedParties>;
   /**

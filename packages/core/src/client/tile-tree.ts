@@ -100,7 +100,7 @@ export async function openTree(
   };
 }
 
-/** The path is computed twice: first with blank nodes, to learn which tiles it needs. */
+/** Computes the path twice. The first run uses blank nodes and only finds out which tiles must be fetched. */
 async function readPath(
   index: number,
   size: number,

@@ -1,6 +1,6 @@
 /**
- * Checks a server's unsigned answers against the map that the log signed. Such a server is a mirror, an earlier notary,
- * or an impostor. All of them must give the same proof.
+ * Checks a server's unsigned answers against the map that the log signed. Such a server is a mirror, a notary of an
+ * older version, or an impostor. They cannot be told apart, so each must prove its answers.
  */
 import { isAttestryError } from "../errors.ts";
 import { parseStatusProof } from "../map/status-proof.ts";

@@ -71,7 +71,7 @@ export interface VaultClient {
   commit(id: string, statement: Uint8Array, purpose: string): Promise<VaultObject>;
   find(query: ObjectQuery): Promise<{ readonly objects: readonly VaultObject[]; readonly next?: string }>;
   object(ref: string): Promise<VaultObject>;
-  /** The content as it arrives. Its hash is for the caller to check. */
+  /** Streams the content. The caller must check its hash. */
   read(ref: string, purpose: string): Promise<AsyncIterable<Uint8Array>>;
   /** Like `read`, but recorded as an export: for content that leaves the agency. */
   export(ref: string, purpose: string): Promise<AsyncIterable<Uint8Array>>;

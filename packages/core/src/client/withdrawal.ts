@@ -24,7 +24,10 @@ export function rulesOutEarlier(proof: Uint8Array, { entry }: Report, { at }: Wi
   return isFirstHead || (statement.issuedAt ?? 0) > Date.parse(at) / 1000 + clocksDiffer;
 }
 
-/** The report for an entry whose issuer the server calls revoked, without proof of that or of the entry's time. */
+/**
+ * The report for when the server claims that the entry's issuer was revoked, but the revocation or the entry's time is
+ * not proven.
+ */
 export function withIssuerInDoubt(report: Report, { at }: Withdrawal): Report {
   const detail = `The server says that its signer is revoked since ${at.slice(0, 10)}, but does not prove that this applies to the entry. Ask the notary itself.`;
   const check: Check = { name: "status", status: "unknown", detail, trust: "nothing", facts: { wanted: 1 } };

@@ -139,7 +139,7 @@ export class CborWriter {
 
 /**
  * The bytes before and after one byte string in an encoding, for writing many encodings that differ only in that
- * string. The length of no enclosing byte string may depend on it.
+ * string. The string must not be nested in another byte string, whose length would then vary too.
  */
 export function encodeAround(encode: (string: Uint8Array) => Uint8Array): readonly [Uint8Array, Uint8Array] {
   // The two encodings first differ where the byte string begins.
@@ -148,7 +148,7 @@ export function encodeAround(encode: (string: Uint8Array) => Uint8Array): readon
   return [without.subarray(0, at), without.subarray(at + headLength(0))];
 }
 
-/** Bytes of the head that `argument` takes. */
+/** The length in bytes of an item's head with this `argument`. */
 export function headLength(argument: number): number {
   if (argument < 24) return 1;
   return argument < 0x100 ? 2 : argument < 0x10000 ? 3 : argument < 0x100000000 ? 5 : 9;

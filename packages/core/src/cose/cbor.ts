@@ -43,7 +43,7 @@ export interface DecodeOptions {
 }
 
 /**
- * One data item that fills `bytes`. Byte strings in the result are views into `bytes`, so nobody may write to it later.
+ * Decodes `bytes` as exactly one item. Byte strings in the result are views, so do not modify `bytes` afterwards.
  * @throws MALFORMED_CBOR or the given code
  */
 export function decodeCbor(bytes: Uint8Array, options: DecodeOptions = {}): CborValue {

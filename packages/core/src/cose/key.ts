@@ -131,7 +131,10 @@ export function thumbprintUri(thumbprint: Uint8Array): string {
   return thumbprintUriPrefix + encodeBase64Url(thumbprint);
 }
 
-/** The 32 bytes that a thumbprint URI names; undefined when the text is no such URI. @throws MALFORMED_KEY when it is a broken one */
+/**
+ * The 32 bytes that a thumbprint URI names; undefined when the text is no such URI.
+ * @throws MALFORMED_KEY for a malformed thumbprint URI
+ */
 export function parseThumbprintUri(uri: string): Uint8Array | undefined {
   if (!uri.startsWith(thumbprintUriPrefix)) return undefined;
   const thumbprint = decodeBase64Url(uri.slice(thumbprintUriPrefix.length), "MALFORMED_KEY");

@@ -14,7 +14,7 @@ import { strictProvider } from "./strict.ts";
 
 /**
  * RFC 8032 §5.1.7 without the cofactor, as OpenSSL does. noble's own check multiplies by the cofactor, so a signer could make
- * signatures that hold in a browser and fail on a server.
+ * signatures that verify in a browser and fail on a server.
  */
 function verifyEd25519(publicKey: Uint8Array, data: Uint8Array, signature: Uint8Array): boolean {
   const { Point } = ed25519;
@@ -50,7 +50,7 @@ export const provider: CryptoProvider = strictProvider({
       case "ES384":
         return p384.utils.isValidPublicKey(key.bytes, false);
       default:
-        return true; // every 1,312 bytes are an ML-DSA-44 key; Ed25519 and RSA keys are checked for all providers alike
+        return true; // any 1,312 bytes are an ML-DSA-44 key; `strict.ts` checks Ed25519 and RSA keys
     }
   },
 });

@@ -1,6 +1,6 @@
 /**
- * `node:crypto` behind the crypto port. Signatures are checked on the calling thread: the round trip to the thread pool
- * would add up to a third. Callers with thousands of checks run their own threads.
+ * The crypto provider built on `node:crypto`. Signatures are checked on the calling thread: the round trip to the
+ * thread pool would add up to a third. Callers with thousands of checks run their own threads.
  */
 import { constants, createHash, createPublicKey, getFips, hash, type KeyObject, verify } from "node:crypto";
 import { type CryptoProvider, isRsa, type PublicKey, type Sha256 } from "./port.ts";
@@ -69,8 +69,8 @@ function digestFrom(text: string): Uint8Array {
 }
 
 /**
- * V8 keeps up to 64 bytes in its heap, and moves them to a new buffer when Node reads them. Copying them into one of
- * these views, which has their length, takes a fraction of that time.
+ * V8 stores arrays of up to 64 bytes on its heap, and must move one to a new buffer when Node reads it. Copying such an
+ * array into a reused view of the same length is much faster.
  */
 const shortInput = new ArrayBuffer(64);
 const shortInputs = Array.from({ length: 65 }, (_, length) => new Uint8Array(shortInput, 0, length));

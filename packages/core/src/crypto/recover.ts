@@ -4,7 +4,7 @@
 import { p256 } from "@noble/curves/nist.js";
 import { type PublicKey, publicKey, sha256 } from "./index.ts";
 
-/** The two P-256 keys that could have made the signature (r ‖ s) over the data; none when it is not one. */
+/** The two P-256 keys that could have made the signature (r ‖ s) over the data; none if it is malformed. */
 export function recoverKeys(data: Uint8Array, signature: Uint8Array): PublicKey[] {
   return [0, 1].flatMap((bit) => {
     try {

@@ -36,7 +36,7 @@ test("all providers accept OpenSSL's RSA signatures, and refuse slightly wrong o
       signAs("PS256", data, 20),
       Uint8Array.of(0, ...good),
       modulus,
-      // Signatures that only the key's owner can make: of the encoding with one byte changed.
+      // Signatures over the padded hash with one byte changed. Only the key's owner can make these.
       ...positions(255).map((at) =>
         privateEncrypt(
           { key: privateKey, padding: constants.RSA_NO_PADDING },

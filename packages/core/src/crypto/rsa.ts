@@ -23,7 +23,7 @@ export function verifyRsa(key: PublicKey, data: Uint8Array, signature: Uint8Arra
   return equalBytes(encoded, concatBytes(Uint8Array.of(0, 1), padding, Uint8Array.of(0), sha256DigestInfo, digest));
 }
 
-/** §9.1, with a salt as long as the hash (RFC 8230 §2), for a modulus of whole bytes. */
+/** Checks the PSS encoding (§9.1), with a salt as long as the hash (RFC 8230 §2), for a modulus of whole bytes. */
 function isPss(encoded: Uint8Array, digest: Uint8Array, sha256: Sha256): boolean {
   const length = encoded.length - 33;
   const seed = encoded.subarray(length, -1);

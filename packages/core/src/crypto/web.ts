@@ -1,6 +1,7 @@
 /**
- * The crypto port for browsers: ECDSA and Ed25519 by Web Crypto, which is faster than JavaScript and needs no download.
- * noble's curves are loaded where it is missing (pages over plain HTTP) or gives other results than `node:crypto`.
+ * The crypto provider for browsers: ECDSA and Ed25519 by Web Crypto, which is faster than JavaScript and needs no
+ * download. noble's curves are loaded where it is missing (pages over plain HTTP) or gives other results than
+ * `node:crypto`.
  */
 import { decodeHex } from "../bytes.ts";
 import { hashing, verifyMlDsa } from "./noble-common.ts";

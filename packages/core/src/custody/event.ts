@@ -1,7 +1,7 @@
 /**
  * Custody events (docs/format/custody.md): who did what to an object, when and for what purpose. An event is
- * deterministic CBOR (RFC 8949 §4.2.1) whose SHA-256 is in the log; its bytes are in the catalogue. A random salt
- * prevents guessing its content from the hash.
+ * deterministic CBOR (RFC 8949 §4.2.1) whose SHA-256 is in the log; its bytes are in the vault's database. A random
+ * salt prevents guessing its content from the hash.
  */
 import { type CborMap, type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";
 import { AttestryError, type ErrorCode } from "../errors.ts";

@@ -1,7 +1,7 @@
 /**
  * The location of the proofs for a BagIt bag's files (RFC 8493). A further file in the payload would make the bag
- * invalid (§3), and other tools take a proof beside a tag file for a manifest. So proofs have a tag directory of their
- * own (§2.2.4). Paths have "/" between their parts.
+ * invalid (§3), and other tools would mistake a proof beside a tag file for a manifest. So proofs have a tag directory
+ * of their own (§2.2.4). Paths have "/" between their parts.
  */
 
 const proofsFolder = "attestry-proofs";
@@ -9,8 +9,8 @@ const proofsFolder = "attestry-proofs";
 type IsThere = (path: string) => boolean;
 
 /**
- * For each bag that has the path in its payload or at its top, the same path below that bag's folder of proofs. The
- * outermost bag comes first: only its folder of proofs is outside every bag's payload.
+ * Maps a file's path to the matching path in the proof folder of each bag that has the file in its payload or at its
+ * top level. The outermost bag comes first: only its folder of proofs is outside every bag's payload.
  */
 export function placesInBags(path: string, isThere: IsThere): string[] {
   const parts = path.split("/");

@@ -10,7 +10,10 @@ export interface Paired<Entry> {
   readonly proof: Entry | undefined;
 }
 
-/** In the order of the entries, whose names are paths with "/" between their parts. Earlier proofs (FILE.proof.1) are left out. */
+/**
+ * Returns the pairs in the order of the entries, whose names are paths with "/" between their parts. Earlier proofs
+ * (FILE.proof.1) are left out.
+ */
 export function pairWithProofs<Entry extends { readonly name: string }>(entries: readonly Entry[]): Paired<Entry>[] {
   const byName = new Map(entries.map((entry) => [entry.name.normalize("NFC"), entry]));
   const isThere = (name: string): boolean => byName.has(name);

@@ -61,7 +61,7 @@ test("a sealed PDF begins with its original, and verifies alone or beside the or
 test("no changed or missing byte of a sealed PDF verifies", async () => {
   for (const pdf of kinds) {
     const sealed = sealPdf(pdf, await proofOf(pdf));
-    // Every byte of the PDF's own syntax; of the proof, whose bytes have their own test, a sample.
+    // Changes every byte of the PDF syntax, but only a sample of the proof's bytes, which another test covers.
     const syntax = [...sealed.keys()].filter((at) => at < pdf.length + 160 || at >= sealed.length - 50);
     const sample = positions(sealed.length).filter((_, at) => at % 50 === 0);
     for (const at of [...positions(syntax.length).map((one) => syntax[one] ?? 0), ...sample]) {

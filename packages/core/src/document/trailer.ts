@@ -73,7 +73,7 @@ function splitDictionary(text: string): Span[] | undefined {
   return undefined;
 }
 
-/** Ends at the first character that begins no token. */
+/** Yields the text's tokens, and stops at the first character that cannot begin one. */
 function* tokensOf(text: string): Generator<{ word: string; from: number; to: number }> {
   const endOf = (pattern: RegExp, from: number): number => {
     pattern.lastIndex = from;
@@ -87,7 +87,7 @@ function* tokensOf(text: string): Generator<{ word: string; from: number; to: nu
   }
 }
 
-/** §7.3.4.2: parentheses nest, and a backslash escapes. `from` if the string does not end. */
+/** Finds the end of a literal string (§7.3.4.2). Returns `from` if the string is not closed. */
 function endOfString(text: string, from: number): number {
   let depth = 0;
   for (let at = from; at < text.length; at++) {

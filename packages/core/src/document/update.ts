@@ -1,7 +1,7 @@
 /**
  * The bytes that a seal adds to a PDF (docs/format/sealed-pdf.md): an incremental update (ISO 32000-1 §7.5.6) that
  * changes no object, with the proof in comments. They follow from the original and the proof alone, so a verifier
- * writes them again and compares. Not a byte of this may change, or sealed files stop verifying.
+ * writes them again and compares. The output must never change, or existing sealed files stop verifying.
  */
 import { concatBytes, decodeHex, encodeHex, encodeUtf8 } from "../bytes.ts";
 import { textAt } from "./search.ts";
@@ -31,7 +31,8 @@ export function encodeUpdate(length: number, trailer: Trailer, proof: Uint8Array
         "\nendstream\nendobj\n",
       ]
     : ["\nxref\n0 1\n0000000000 65535 f \ntrailer\n<<\n", ...kept, `/Size ${size}\n/Prev ${offset}\n>>\n`];
-  // Hexadecimal digits spell no keyword, so no reader can take a proof for content, even while it repairs a file.
+  // Hexadecimal digits cannot spell a PDF keyword, so no reader mistakes the proof for content, even when repairing a
+  // file.
   const lines = encodeHex(proof).replaceAll(new RegExp(`.{1,${2 * bytesPerLine}}`, "g"), "%$&\n");
   const parts = [...section, lines, `${sealKeyword}${length} ${proof.length}\nstartxref\n${start}\n%%EOF\n`];
   return concatBytes(...parts.map((part) => (typeof part === "string" ? encodeUtf8(part) : part)));

@@ -39,7 +39,9 @@ export interface Appraisal {
   readonly firmware?: readonly number[] | undefined;
   /** Intel's security advisories that apply to that level. */
   readonly advisories?: readonly string[] | undefined;
-  /** Names the missing collateral. Without it the evidence proves nothing. */
+  /**
+   * Names the missing collateral (the manufacturer's certificates and lists). Without it the evidence proves nothing.
+   */
   readonly missing: readonly string[];
   /** The attestation service that checked the hardware's evidence: the issuer of the token. */
   readonly saidBy?: string | undefined;

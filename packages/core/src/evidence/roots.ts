@@ -1,6 +1,6 @@
 /**
- * The manufacturers' root keys: SHA-256 of the SubjectPublicKeyInfo. A key, not a certificate, since certificates are renewed under the
- * same key.
+ * The manufacturers' root keys: SHA-256 of the SubjectPublicKeyInfo. Keys are pinned instead of certificates, since
+ * certificates are renewed with the same key.
  */
 import type { EvidenceKind } from "./bundle.ts";
 

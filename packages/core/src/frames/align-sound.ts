@@ -7,7 +7,10 @@ import type { Frame, Media, Pcm, Track } from "../media/media.ts";
 import { fingerprintOfFrame } from "./hashes.ts";
 import type { SignedFrames } from "./marks.ts";
 
-/** Bytes in one frame of eight channels at 192 kHz. The search for the first frame is quadratic in this. */
+/**
+ * Bytes in one frame of eight channels at 192 kHz. Limited because the search for the first frame is quadratic in this
+ * length.
+ */
 const longestFrame = 65_536;
 
 /** The same video, with its uncompressed sound divided into the same frames as in the recording. */

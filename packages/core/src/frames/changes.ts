@@ -186,7 +186,7 @@ function retimed(track: HashedTrack, runs: readonly SignedRun[], found: readonly
     const [run, before] = [runs[segment ?? -1], runs[found[at - 1]?.segment ?? -1]];
     const follows = run !== undefined && before?.number === run.number - 1;
     if (follows && Math.abs(shift - usual) <= 2 * toleranceOf(track)) return [];
-    // The first frame may have been lengthened, as in `match`. A hidden one is a run of its own.
+    // The first frame may have been lengthened, as in `match`. A hidden first frame is a run of its own.
     const isLengthened = at === 1 && before?.times.length === 1 && before.from < 0;
     usual = shift;
     return follows && !isLengthened && segment !== undefined ? [segment] : [];

@@ -19,7 +19,7 @@ export interface Head {
 /** Consecutive frames of a track, about a second long. Decoding a run never needs frames of a later run. */
 export interface Run {
   readonly channel: number;
-  /** Counts the channel's runs from 0 on. */
+  /** The run's position among its channel's runs, from 0. */
   readonly number: number;
   readonly from: number;
   readonly duration: number;

@@ -117,9 +117,10 @@ interface Linked {
 }
 
 /**
- * The signed times tell how many frames each packet of a run has, and the fingerprints tell where a run begins.
+ * Groups frames into the recording's packets. The signed times give the number of frames in each packet of a run, and
+ * the fingerprints show where a run begins.
  * @param queue single frames: at least one, and more than a packet holds unless the track ends
- * @param ticks in a millisecond
+ * @param ticks the track's ticks per millisecond
  */
 function createPacker(queue: Frame[], choices: Frame["settings"][], ticks: number, signed: SignedFrames): Packer {
   const channels = signed.runs.filter((_, at) => signed.tracks[at]?.kind !== "picture").map(linked);

@@ -179,7 +179,7 @@ function firstHeard({ track, times, isHiddenAt }: HashedTrack): number {
   return first > 0 && (times[first] as number) - (times[0] as number) > longestPriming ? first : 0;
 }
 
-/** The position from which an edit list hides all of a track's frames; their number if the last one is shown. */
+/** The position from which an edit list hides all of a track's frames; the frame count if the last frame is shown. */
 function firstTrimmed({ track, times, isHiddenAt }: HashedTrack): number {
   const lastShown = track.kind === "data" ? -1 : times.findLastIndex((_, at) => !isHiddenAt(at));
   return lastShown < 0 ? times.length : lastShown + 1;

@@ -57,7 +57,7 @@ export async function readProofKeys({ receipts }: ProofFile): Promise<KeyHistory
 }
 
 /**
- * The trust in a log whose keys were not named by a trust file; `basis` names the source of that trust.
+ * Builds the trust entry for a log whose keys do not come from a trust file; `basis` names the source of that trust.
  * @throws MALFORMED_KEY
  */
 export function trustedLog(keys: KeyHistory, basis: string): TrustedLog {

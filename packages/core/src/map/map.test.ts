@@ -22,7 +22,7 @@ function mapOf(numbers: number[]) {
   return map;
 }
 
-/** The definition in docs/format/map.md, without buckets. */
+/** Computes the root directly from the definition in docs/format/map.md, without buckets. */
 function definedRoot(leaves: { key: Uint8Array; value: Uint8Array }[], position = 0): Uint8Array {
   if (leaves.length === 0) return sha256(new Uint8Array());
   if (leaves.length === 1) return sha256(concatBytes(Uint8Array.of(0), leaves[0]!.key, sha256(leaves[0]!.value)));

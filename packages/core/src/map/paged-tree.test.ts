@@ -1,4 +1,4 @@
-/** The map's tree in files, against the map in memory. */
+/** Compares the map's tree in files with the map in memory. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeHex, encodeUtf8 } from "../bytes.ts";

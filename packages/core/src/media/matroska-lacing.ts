@@ -1,4 +1,4 @@
-/** The frames that share a block of Matroska (RFC 9559 §10.3), as mkvmerge writes sound. */
+/** Splits a Matroska block that holds several frames ("lacing", RFC 9559 §10.3). mkvmerge writes sound that way. */
 import { numberAt, Unreadable } from "./media.ts";
 
 const [none, xiph, fixed] = [0, 2, 4];

@@ -115,7 +115,7 @@ function linearPartOf(matrix: Uint8Array): Record<"a" | "b" | "c" | "d", number>
   return { a: at(0), b: at(1), c: at(3), d: at(4) };
 }
 
-/** §8.6.6. Only a delay and one stretch at normal speed are read: more would repeat or reorder frames. */
+/** §8.6.6. Accepts only a delay and one range at normal speed, since further edits could repeat or reorder frames. */
 function parseEdits(edits: Uint8Array | undefined, ticksPerUnit: number): Mp4Track["edit"] {
   const list = edits && optionalBox(edits, "elst");
   const count = list === undefined ? 0 : numberAt(list, 4, 4);

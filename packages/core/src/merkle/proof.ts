@@ -65,7 +65,7 @@ export function checkInclusion(proof: InclusionProof & { readonly root: Uint8Arr
     throw refuseInclusion(proof, undefined, { expected: encodeHex(proof.root), found: encodeHex(found) });
 }
 
-/** A node that leads to the root by the hashes of `path` from index `at`. */
+/** A node that was already checked: hashing it with the siblings in `path`, from index `at` on, gives the root. */
 interface KnownNode {
   readonly fn: number;
   readonly hash: Uint8Array;
@@ -115,7 +115,7 @@ function isKnown(
 }
 
 /**
- * Checks that the first tree is the beginning of the second. The empty tree begins every tree, with an empty path.
+ * Checks that the first tree is a prefix of the second. The empty tree is a prefix of every tree, with an empty path.
  * @throws VERIFY_CONSISTENCY, with both tree heads and the path: they prove that the signer of both heads forked the
  *   log, if the path is the one that the log's own nodes give.
  */

@@ -44,7 +44,8 @@ export function proveInclusion(index: number, size: number, read: ReadNode): Uin
 }
 
 /**
- * The proof that the tree of `size1` leaves begins the tree of `size2` (RFC 9162 §2.1.4.1); empty when `size1` is 0 or `size2`.
+ * The proof that the tree of `size1` leaves is a prefix of the tree of `size2` (RFC 9162 §2.1.4.1); empty when `size1`
+ * is 0 or `size2`.
  * @throws MALFORMED_REQUEST when `size1` is more than `size2`.
  */
 export function proveConsistency(size1: number, size2: number, read: ReadNode): Uint8Array[] {

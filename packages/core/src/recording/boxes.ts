@@ -6,7 +6,7 @@ export interface Box {
   readonly body: Uint8Array;
 }
 
-/** Bytes that tell any box's type and length. */
+/** The longest box header in bytes: enough to read any box's type and length. */
 export const boxHeader = 16;
 
 /**

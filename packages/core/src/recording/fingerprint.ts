@@ -5,7 +5,7 @@
 
 const fingerprintBase = 0x01000193;
 
-/** Bytes that a fingerprint covers, by the segment's length; 0: it is too short to be looked for. */
+/** How many bytes the fingerprint of a segment of this length covers; 0 if the segment is too short to search for. */
 export function windowOf(length: number): 0 | 64 | 1024 {
   return length >= 4096 ? 1024 : length >= 64 ? 64 : 0;
 }

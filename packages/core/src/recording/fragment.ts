@@ -12,7 +12,7 @@ export interface Track {
 }
 
 export interface Movie {
-  /** By their numbers (§8.3.2), in their order. */
+  /** The tracks by track id (§8.3.2), in the order of the header. */
   readonly tracks: ReadonlyMap<number, Track>;
   /** The header fields that apply to all tracks, such as the picture's rotation. */
   readonly common: Uint8Array;
@@ -55,7 +55,7 @@ export function isSameTrack(a: Movie, b: Movie, id: number): boolean {
 }
 
 /**
- * Undefined when it has several tracks, or its samples are named by their position in the file.
+ * Undefined when the fragment has several tracks, or its samples are named by their position in the file.
  * @param body of the `moof` box
  */
 export function parseFragment(body: Uint8Array | undefined, { tracks }: Movie): Fragment | undefined {

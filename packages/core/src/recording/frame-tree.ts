@@ -47,7 +47,7 @@ function layoutOf(listed: CborValue | undefined, placed: CborValue | undefined):
     const [first, second, ...more] = asArray(piece, "A piece", code);
     const last = pieces.at(-1);
     const file = asInteger(first, "A piece's time", code, last ? last.file + 1 : 0);
-    // A clip can leave time out, and can neither repeat nor stretch it.
+    // A clip may skip parts of the recording, but may not repeat or stretch any.
     pieces.push({ file, source: asInteger(second, "A piece's time", code, last ? last.source + file - last.file : 0) });
     if (more.length > 0) throw new AttestryError(code, "A piece is [time in the file, time in the recording].");
   }

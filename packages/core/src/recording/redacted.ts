@@ -35,7 +35,7 @@ interface Headers {
   readonly end: number;
 }
 
-/** The file's header, and the recording's in a box that players skip. */
+/** Reads the file's own header, and the recording's header, which is stored in a box that players skip. */
 async function readHeaders(content: Content, { length, digest }: SegmentMark): Promise<Headers | undefined> {
   const type = await readBox(content, 0, "ftyp");
   const movie = type && (await readBox(content, type.end, "moov"));
@@ -69,7 +69,7 @@ interface TrackFragment extends Fragment {
   readonly segment: SegmentMark | undefined;
 }
 
-/** All fragments; undefined when the file holds anything else, which a player might take for a part of any track. */
+/** All fragments; undefined when the file holds anything else, since a player might treat that as part of a track. */
 async function readFragments(
   content: Content,
   { own, end: start }: Headers,

@@ -26,7 +26,7 @@ export const time: Form<number> = {
   },
 };
 
-/** In CBOR 32 bytes, in memory their hexadecimal digits. */
+/** A hash: 32 bytes in CBOR, hexadecimal text in memory. */
 export const hash: Form<string> = {
   write: (value) => decodeHex(value, code),
   read: (value, what) => encodeHex(asBytes(value, what, code, 32)),

@@ -18,7 +18,7 @@ function successions({ before, record, opened }: Outcome): [RecordState, readonl
 
 /**
  * Everybody with a smaller share, an ended right or a new duty, and each chargee with more debt ranking ahead of them.
- * In a merge, every chargee, since their security changes.
+ * In a merge every chargee counts as a loser, since their security changes.
  */
 export function findLosers(outcome: Outcome, rules: Rules): Set<Party> {
   const losers = new Set<Party>();
@@ -75,7 +75,7 @@ function hasMoreAhead(entry: Entry, before: RecordState, after: RecordState): bo
   const [old, now] = [ahead(entry, before), ahead(entry, after)];
   const isNoNewOne = now.every(({ id }) => old.some((one) => one.id === id));
   if (isNoNewOne) return false;
-  // An amount that is not public cannot be shown to be smaller.
+  // Hidden amounts cannot be compared, so the debt is assumed to have grown.
   if ([...old, ...now].some(({ amount }) => amount === undefined)) return true;
   // Amounts in different currencies cannot be compared either.
   if (new Set([...old, ...now].map(({ currency }) => currency)).size > 1) return true;

@@ -9,7 +9,10 @@ import type { Step } from "./step.ts";
 
 /** A missing approval. If a rule allows alternatives, each is listed. */
 export interface Missing {
-  /** The word from the rule file: "losers", "taker", "officer", or the kind of an entry that blocks the step. */
+  /**
+   * The role in which the approval is needed, as the rule file names it: "losers", "taker", "officer", or the kind of
+   * an entry that blocks the step.
+   */
   readonly as: string;
   /** The party that must approve; undefined if anybody in that office may. */
   readonly party?: Party | undefined;

@@ -53,7 +53,10 @@ export function checkRenewals(proof: ProofFile): CheckedRenewal[][] {
 // A cache: the proofs of a folder share the same few seals.
 let recent: readonly { readonly bytes: Uint8Array; readonly keys: readonly string[] }[] = [];
 
-/** The names of the keys that signed it. @throws VERIFY_RENEWAL, MALFORMED_PROOF_FILE */
+/**
+ * Checks the seal's signatures, and returns the names of the keys that made them.
+ * @throws VERIFY_RENEWAL, MALFORMED_PROOF_FILE
+ */
 export function checkSeal(bytes: Uint8Array): readonly string[] {
   const known = recent.find((one) => equalBytes(one.bytes, bytes));
   if (known !== undefined) return known.keys;

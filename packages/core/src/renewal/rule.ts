@@ -16,7 +16,7 @@ export interface RenewalRule {
   readonly before: number;
   /** Names of keys that are trusted for a renewal's time. */
   readonly keys: readonly string[];
-  /** DER certificates of time stamp authorities that are trusted for it. */
+  /** DER certificates of time stamp authorities that are trusted for a renewal's time. */
   readonly timeStampRoots: readonly Uint8Array[];
   /** The hash algorithm that a renewal must use; undefined if any will do. */
   readonly hash: RenewalHash | undefined;

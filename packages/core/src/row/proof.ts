@@ -117,7 +117,7 @@ function parseRowEvidence(value: unknown): RowEvidence {
   };
 }
 
-/** Refuses unknown members, since a person who reads the file could take them for verified. */
+/** Refuses unknown members, since a person who reads the file could believe that they were verified. */
 function only(members: Members, names: readonly string[]): Members {
   if (Object.keys(members).every((name) => names.includes(name))) return members;
   throw malformed("The proof of the row has an unknown member.");

@@ -1,6 +1,6 @@
 /**
  * `@attestry/core/statement`: the functions for reading a statement and checking its signature, without the verifier. A
- * thread that does only this needs 7 MiB less.
+ * thread that imports this in place of the whole package needs 7 MiB less memory.
  */
 export { concatBytes, encodeHex, encodeUtf8 } from "../bytes.ts";
 export { type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";

@@ -1,4 +1,7 @@
-/** `kccs` (RFC 9528 §3.5.3): a raw public key beside what it signed, as the CWT claim `cnf` (RFC 8747 §3.2) around a COSE_Key. */
+/**
+ * `kccs` (RFC 9528 §3.5.3): the header that attaches a raw public key to a signed message. It holds a COSE_Key inside
+ * the CWT claim `cnf` (RFC 8747 §3.2).
+ */
 import { asMap, type CborMap, type CborValue } from "../cose/cbor.ts";
 import { coseKeyFromMap, coseKeyToMap } from "../cose/key.ts";
 import type { PublicKey } from "../crypto/index.ts";

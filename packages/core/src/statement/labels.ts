@@ -1,4 +1,7 @@
-/** The header labels and claim keys of statements, receipts and proof files. */
+/**
+ * The header labels and claim keys of statements, receipts and proof files. "Beside" a statement or receipt means in
+ * its unprotected header, which is not signed.
+ */
 
 /** COSE header labels (IANA "COSE Header Parameters"). */
 export const label = {
@@ -112,7 +115,7 @@ const ownLabels: ReadonlySet<unknown> = new Set(Object.values(label));
 
 /**
  * The first unknown text label in an unprotected header, or undefined. Unknown integer labels belong to others and are
- * ignored; text labels are private, so an unknown one is a damaged one of ours.
+ * ignored; text labels are private, so an unknown text label must be one of ours that was damaged.
  */
 export function findStrangeLabel(unprotected: ReadonlyMap<number | string, unknown>): string | undefined {
   for (const key of unprotected.keys()) if (typeof key === "string" && !ownLabels.has(key)) return key;

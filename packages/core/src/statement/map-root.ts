@@ -4,10 +4,10 @@ import type { CborValue } from "../cose/cbor.ts";
 export interface MapRootClaim {
   /** Thumbprints of the keys that the notary signs or has signed its events with: 32 bytes each. */
   readonly ownKeys: readonly Uint8Array[];
-  /** The registers of which every step names its records in the log. */
+  /** The public registers: those whose log entries always name the record that a step is for. */
   readonly registers: readonly string[];
   readonly loss?: Loss | undefined;
-  /** From `hashRevokedIssuers`. Earlier versions state none. It has a header of its own, which they ignore. */
+  /** The result of `hashRevokedIssuers`. It is in a separate header, which older versions neither write nor read. */
   readonly revokedIssuers?: Uint8Array | undefined;
 }
 

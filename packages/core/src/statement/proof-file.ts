@@ -32,7 +32,7 @@ const code = "MALFORMED_PROOF_FILE";
 /** A whole proof file with its certificates, checkpoints and anchors stays well below this. */
 export const maxProofFileLength: number = 4 * 1024 * 1024;
 
-/** Whether a name is that of a proof file or of a saved earlier one: such a file is not notarized itself. */
+/** Whether this is the name of a proof file, or of the backup of an earlier proof. Such files are not notarized. */
 export function isProofFileName(name: string): boolean {
   return /\.proof(\.\d+)?$/.test(name);
 }

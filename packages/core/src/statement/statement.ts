@@ -31,7 +31,7 @@ export interface Statement extends ParsedClaims {
   readonly entry: Uint8Array;
   readonly algorithm: Exclude<Algorithm, "ML-DSA-44">;
   readonly key: KeyName;
-  /** The issuer's certificates (DER), where they are in the signed header and not beside it. */
+  /** The issuer's certificates (DER), if they are in the signed header instead of the unprotected one. */
   readonly signedChain?: readonly Uint8Array[] | undefined;
   readonly toBeSigned: Uint8Array;
   readonly signature: Uint8Array;
@@ -48,7 +48,7 @@ export function defaultSubject(digest: Uint8Array): string {
 }
 
 /**
- * Signs a statement; the result carries the key or the chain beside it.
+ * Signs a statement; the key or the certificate chain goes into its unprotected header.
  * @throws MALFORMED_STATEMENT when a claim is out of bounds
  */
 export async function signStatement(

@@ -29,7 +29,7 @@ export function findSigner(id: SignerId, certificates: readonly Certificate[]): 
 }
 
 /**
- * Checks that the certificate is good for time stamps and nothing else.
+ * Checks that the certificate may be used for time stamps and nothing else.
  * @throws VERIFY_TIME_STAMP purpose or key_usage
  */
 export function checkAuthorityCertificate(certificate: Certificate): void {

@@ -212,7 +212,7 @@ test("the certificate's extended key usage must be critical and allow only time 
   }
 });
 
-test("the certificate's key must be for signing alone, where its uses are named", async () => {
+test("if the certificate restricts its key usage, it must allow signing only", async () => {
   const { digitalSignature, nonRepudiation, keyEncipherment } = KeyUsageFlags;
   for (const usage of [null, nonRepudiation, digitalSignature | nonRepudiation])
     await accepts({ authority: await issueAuthority({ by: root, usage }) });
@@ -567,7 +567,7 @@ test("an extra element in any part of a token is refused", async () => {
   assert.ok(count > 40, `${count}`);
 });
 
-/** The elements with a NULL put at the end of one constructed element, for each of these at any depth. */
+/** For each constructed element at any depth, yields a copy of the input with a NULL appended to that element. */
 function* withOneMore(elements: Uint8Array): Generator<Uint8Array> {
   const reader = new DerReader(elements);
   for (let start = 0; !reader.atEnd; ) {

@@ -44,8 +44,9 @@ export interface TimeStamp {
 /**
  * Checks a token fully. It says nothing about revocation; the chain is judged as of the time that the token states.
  *
- * A changed byte is refused wherever a signature covers it, or a check needs it. Authorities differ in the rest, which may be written
- * in any way: the version, lengths, the name of RSA with the digest or without (RFC 3370 §3.2), unsigned attributes, revocation lists.
+ * A changed byte is refused wherever a signature covers it, or a check needs it. The other parts vary between
+ * authorities and are accepted in any form: the version, length encodings, which of RSA's two identifiers is used (RFC
+ * 3370 §3.2), unsigned attributes and revocation lists.
  * @throws MALFORMED_TIME_STAMP, VERIFY_TIME_STAMP with a `TimeStampFault`, MALFORMED_CERTIFICATE if a root is not a
  * certificate
  */

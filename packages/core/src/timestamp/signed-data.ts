@@ -35,7 +35,7 @@ export interface Signer {
   readonly signature: Uint8Array;
 }
 
-/** §5.1. The version depends on the content, but some authorities write 1 where 3 belongs. */
+/** §5.1. The version should follow from the content, but some authorities write 1 instead of 3, so any is accepted. */
 const versions = new Set([1, 3, 4, 5]);
 const mostCertificates = 16;
 /** Extra nesting depth, because names in signed attributes are nested deeper than any part of a certificate. */

@@ -27,7 +27,7 @@ export function encodeTlogProof({ extra, index, path, checkpoint }: TlogProof): 
 }
 
 /**
- * Checks no signature. Line ends and last empty lines may be as mail programs and editors leave them.
+ * Checks no signature. Tolerates the changes that mail programs and editors make to line ends and trailing blank lines.
  * @throws MALFORMED_PROOF_FILE, MALFORMED_NOTE
  */
 export function parseTlogProof(saved: string): TlogProof {

@@ -195,7 +195,7 @@ async function stamp({ origin, size, rootHash }: Checkpoint, accuracy?: number):
   return makeToken({ authority, imprint, ...infoRest });
 }
 
-test("a time stamp of a trusted authority proves its time, at the late end of its accuracy", async () => {
+test("a time stamp of a trusted authority proves its time plus its stated accuracy", async () => {
   for (const [accuracy, late] of [
     [undefined, 0],
     [90, 90],

@@ -119,9 +119,9 @@ async function checkToken(
   return { detail, trust: "the trust file's time stamp roots", facts: { authority, time } };
 }
 
-/** Reasons for which a token may be valid although its certificate does not lead to a trusted root. */
+/** Error reasons which mean that the token may be valid, but its certificate does not lead to a trusted root. */
 const unvouched: readonly unknown[] = ["untrusted_root", "stray_certificate"];
-/** Reasons for which a token may be valid although this version or runtime cannot check it. */
+/** Error reasons which mean that the token may be valid, but this version or runtime cannot check it. */
 const uncheckable: readonly unknown[] = ["unsupported_algorithm", "name_constraints", "too_many_certificates"];
 
 /**

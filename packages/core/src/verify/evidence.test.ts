@@ -108,7 +108,7 @@ async function tpmEvidence(): Promise<{
   return { bundle: encodeEvidenceBundle({ kind: "tpm", parts }), tpm, pcrs };
 }
 
-test("under an unknown root the measurement is only a claim; optional evidence lowers no verdict", async () => {
+test("under an unknown root the code's hash is only a claim; optional evidence never worsens the verdict", async () => {
   const platform = await testPlatform("sgx", now - 86_400);
   const { bundle, pcrs } = await tpmEvidence();
   const other = { name: "Other", platform: "sgx", code: [encodeHex(code)] };

@@ -31,7 +31,7 @@ function revocation(of: Uint8Array, signer: Signer, issuer = clerk): Promise<Uin
 }
 
 for (const algorithm of ["ES256", "ES384"] as const) {
-  test(`a revocation also covers the twin entry that anybody can make by negating an ${algorithm} signature, and vice versa`, async () => {
+  test(`revoking an entry or its copy with a negated ${algorithm} signature revokes both`, async () => {
     const log = testLog("log.example.gov/1", time);
     const signer = testSigner(algorithm);
     const statement = await signStatement(claims, signer);

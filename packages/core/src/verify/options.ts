@@ -36,7 +36,7 @@ export interface VerifyOptions {
   readonly status?: Uint8Array | undefined;
   /** Whole seconds since 1970, for the age of status proofs. Default: this machine's clock. */
   readonly now?: number | undefined;
-  /** For many proofs: one `createVerifyCache()` for all of them. It saves time, and changes no report. */
+  /** To verify many proofs faster, pass the same `createVerifyCache()` each time. The reports are the same. */
   readonly cache?: VerifyCache | undefined;
   /** For a redacted file: later statements and the status proof of the recording that it was made from. */
   readonly source?: Pick<VerifyOptions, Since> | undefined;

@@ -53,7 +53,7 @@ export interface Check {
   readonly detail: string;
   /** What the result relies on: "mathematics", "the trust file", "the log's own clock". */
   readonly trust: string;
-  /** The values in `detail`, for programs with their own texts: a block's number, a tree's size. */
+  /** The values that `detail` mentions, such as a block number or tree size, for programs that write their own text. */
   readonly facts?: Readonly<Record<string, string | number>>;
   /** For a failed check: its error code and, in `evidence`, the error's data for an expert to inspect. */
   readonly code?: string;

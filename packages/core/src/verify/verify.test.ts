@@ -63,7 +63,7 @@ test("a file with its proof is verified, whatever the issuer's algorithm, and th
   }
 });
 
-test("a warm cache changes no report, even for other entries, changed bytes or another trust file", async () => {
+test("a warm cache does not affect reports, even for other entries, changed bytes or another trust file", async () => {
   const { log, issuer, index } = await notarised();
   const witness = testWitness("w1.example", time + 10);
   const trust = { ...log.trust, witnesses: [witness.verifierKey], quorum: 1 };

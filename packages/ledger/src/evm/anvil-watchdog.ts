@@ -2,7 +2,8 @@
  * Runs anvil as long as the parent process lives, and saves its chain: `node anvil-watchdog.ts FILE PROGRAM [ARGUMENT…]`,
  * with an IPC channel, which receives the node's process id and port once it listens. The channel closes when the
  * parent ends, even if it was killed; the chain is then saved a last time. With an empty FILE nothing is saved. The
- * process id of this process is in FILE.keeper, so that the next one can wait for its end.
+ * watchdog writes its process id to FILE.keeper, so that the next watchdog can wait for it to exit. That file name is
+ * unrelated to a register's keeper; it must stay, because after an upgrade the old version's watchdog may still run.
  */
 
 import { spawn } from "node:child_process";

@@ -1,6 +1,6 @@
 /**
- * Anchor proofs of Corda: a torn-off transaction that shows the log's newest checkpoint and the time window, with the signatures of the
- * notary and the members.
+ * Anchor proofs of Corda: a transaction that shows only the log's newest checkpoint and the time window (a "tear-off"),
+ * with the signatures of Corda's notary service and of the members.
  */
 import { decodeHex, encodeHex } from "../../bytes.ts";
 import { asArray, asBytes, asMap, type CborValue, decodeCbor, encodeCbor } from "../../cose/cbor.ts";
@@ -28,7 +28,7 @@ export interface CordaAnchor {
   /** Class name of the contract that the state belongs to. */
   readonly contract: string;
   readonly notary: CordaParty;
-  /** The end of the time window, whole seconds since 1970: the notary signs within it or not at all. */
+  /** The end of the time window, whole seconds since 1970: Corda's notary signs only within that window. */
   readonly time: number;
   readonly transaction: TornTransaction;
 }
@@ -39,7 +39,7 @@ const code = "MALFORMED_ANCHOR";
 const maxGroups = 32;
 const maxSignatures = 100;
 const maxBatchSteps = 32;
-/** The schema is parsed again for each signature. */
+/** Limits a verifier's work, since the schema is parsed again for each signature. */
 const maxSchemaLength = 64 * 1024;
 
 const members = ["kind", "groups", "signatures", "schemas"];
@@ -142,7 +142,7 @@ function parseStep(value: CborValue): BatchStep {
   return { isLeft, sibling: asBytes(sibling, "A hash of a batch", code, 32) };
 }
 
-/** `TransactionState` with the anchor's state in it. */
+/** Reads the anchor from the transaction's output, which is a Corda `TransactionState`. */
 function readState(groups: TornTransaction["groups"]): Omit<CordaAnchor, "kind" | "time" | "transaction"> {
   const output = readShown(groups[componentGroup.outputs], "net.corda.core.contracts.TransactionState");
   const state = asObject(output.get("data")).fields;
@@ -159,7 +159,7 @@ function readState(groups: TornTransaction["groups"]): Omit<CordaAnchor, "kind" 
   };
 }
 
-/** The seconds are rounded up: the checkpoint existed by then. */
+/** Reads the end of the time window. It is rounded up to whole seconds, so that it stays an upper bound. */
 function readTime(groups: TornTransaction["groups"]): number {
   const until = readShown(groups[componentGroup.timeWindow], "net.corda.core.contracts.TimeWindow$Between").get(
     "untilTime",

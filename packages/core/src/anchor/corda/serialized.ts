@@ -1,4 +1,4 @@
-/** A value as Corda serialises it, in its two parts: the object, which differs each time, and its schema, which does not. */
+/** Splits a value that Corda serialised into the object, which varies, and its schema, which is constant. */
 import { concatBytes, decodeHex, equalBytes } from "../../bytes.ts";
 import { AmqpReader, type AmqpValue, Described, malformed } from "./amqp.ts";
 import { knownSchemas } from "./schemas.ts";

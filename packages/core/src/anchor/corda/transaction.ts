@@ -10,7 +10,7 @@ export const componentGroup = { outputs: 1, timeWindow: 5 } as const;
 
 /** The only component of its group, as it was serialised. */
 export interface ShownComponent {
-  /** 32 bytes: without them, a hidden component could be guessed from its hash. */
+  /** 32 bytes. Without a nonce, a hidden component could be guessed from its hash. */
   readonly nonce: Uint8Array;
   readonly bytes: Uint8Array;
 }
@@ -33,7 +33,7 @@ export interface BatchStep {
   readonly isLeft: boolean;
 }
 
-/** A transaction with hidden groups: their roots, 32 bytes each. */
+/** A transaction in which each hidden group is replaced by its root hash of 32 bytes. */
 export interface TornTransaction {
   readonly groups: readonly (Uint8Array | ShownComponent)[];
   readonly signatures: readonly TransactionSignature[];

@@ -5,7 +5,7 @@
 import { asArray, asBytes, asInteger, asMap, asText, type CborValue, decodeCbor, encodeCbor } from "../../cose/cbor.ts";
 import { AttestryError } from "../../errors.ts";
 
-/** One checkpoint in the state of one block. */
+/** A proof that the contract stored a checkpoint as of a given block. */
 export interface EvmAnchor {
   readonly kind: "evm";
   /** EIP-155 chain id, at least 1. */

@@ -38,8 +38,8 @@ export function blockHash(header: EvmHeader): Uint8Array {
  * `BftCommitSealsValidationRule`): two thirds of the validators, rounded up, each once, and nobody else. While fewer
  * than a third of them are dishonest, no two blocks of one height can both be sealed this way.
  *
- * The header must name exactly the trusted validators, or leave them to a contract: with more of them, two thirds of
- * the trusted ones would not be a quorum of the chain; with fewer, some that sealed might have been voted out.
+ * The header must name exactly the trusted validators, or leave them to a contract: if it named more, two thirds of the
+ * trusted validators would not be a quorum of the chain; if fewer, some of the signers might have been voted out.
  * @throws VERIFY_ANCHOR_HEADER when no seal is a trusted validator's: they sealed a different header;
  *   VERIFY_ANCHOR_SEALS when some are, and they do not suffice.
  */
@@ -85,7 +85,7 @@ export function sealedHash(header: EvmHeader, kind: BftKind, data: BftExtraData)
   return kind === "istanbul" ? keccak_256(concatBytes(hash, Uint8Array.of(2))) : hash;
 }
 
-// One anchor covers many entries, and recovering a key takes about a millisecond.
+// Recovered signers are cached: many proofs share one anchor, and recovering a key takes about a millisecond.
 const recentSealers = new Map<string, string | undefined>();
 const sealerCacheSize = 1024;
 

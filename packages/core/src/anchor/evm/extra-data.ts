@@ -17,9 +17,9 @@ export interface BftExtraData {
   readonly vanity: Uint8Array;
   /** Addresses, 20 bytes each. Empty on a QBFT chain whose validators a contract names. */
   readonly validators: readonly Uint8Array[];
-  /** Istanbul blocks have none here. */
+  /** A vote to add or remove a validator. The extra data of Istanbul blocks has no vote. */
   readonly vote?: { readonly recipient: Uint8Array; readonly add: boolean };
-  /** At most 2^32 − 1; 0 in Istanbul blocks, which have none. */
+  /** At most 2^32 − 1; 0 in Istanbul blocks, which have no round. */
   readonly round: number;
   /** The proposer's signature, in Istanbul blocks: 65 bytes; absent in the first block. */
   readonly proposerSeal?: Uint8Array;

@@ -59,7 +59,7 @@ test("Ethereum's first blocks have their published hashes", () => {
   }
 });
 
-test("other extra data changes the hash and nothing else", () => {
+test("replacing the extra data changes the hash and nothing else", () => {
   const plain = parseHeader(encodeTestHeader({ extraData: hex("") }));
   const other = parseHeader(encodeTestHeader({ extraData: hex("c0ffee") }));
   assert.deepEqual(headerHash(plain, hex("c0ffee")), headerHash(other));

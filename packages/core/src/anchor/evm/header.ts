@@ -57,7 +57,7 @@ const fieldCounts: readonly number[] = [15, 16, 17, 20, 21, 22, 23];
 
 const extraDataAt = 12;
 
-/** The last second of ECMAScript's dates. */
+/** The latest time that a `Date` can hold, in seconds. */
 const maxTime = 8_640_000_000_000;
 
 /** Parses a header strictly; does not verify it. @throws the given code */

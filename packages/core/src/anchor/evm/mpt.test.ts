@@ -105,7 +105,7 @@ test("a proof never yields a wrong answer for another key", async () => {
   );
 });
 
-test("arbitrary nodes under a root that is their hash give an answer or the given code, and no other error", () => {
+test("arbitrary nodes that match the root hash give a result or the given error code, never another error", () => {
   const node = fc.oneof(
     fc.uint8Array({ maxLength: 80 }),
     fc.array(fc.uint8Array({ maxLength: 40 }), { minLength: 2, maxLength: 2 }).map(encodeRlp),

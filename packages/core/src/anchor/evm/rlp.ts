@@ -7,10 +7,10 @@ import { AttestryError, type ErrorCode } from "../../errors.ts";
 
 export type RlpItem = Uint8Array | readonly RlpItem[];
 
-/** Real trie nodes nest only a few levels, while an attacker needs just one byte for each further level. */
+/** Protects the stack: real trie nodes nest only a few levels, but an attacker can add a level with one byte. */
 const maxDepth = 16;
 
-/** One item that fills `bytes`. Byte strings in the result are views into `bytes`. @throws the given code */
+/** Decodes `bytes` as exactly one item. Byte strings in the result are views into `bytes`. @throws the given code */
 export function decodeRlp(bytes: Uint8Array, code: ErrorCode): RlpItem {
   const { item, end } = decodeAt(bytes, 0, 0, code);
   if (end !== bytes.length) throw refuse(code, "there are bytes after its end");

@@ -54,7 +54,7 @@ export function headerBytes({ number, previousHash, transactions }: FabricBlock)
   const digits = number.toString(16);
   const whole = decodeHex(digits.length % 2 === 0 ? digits : `0${digits}`);
   const integer = (whole[0] ?? 0) < 0x80 ? whole : concatBytes(Uint8Array.of(0), whole);
-  // `protoutil.ComputeBlockDataHash`: one hash over all of them, with no lengths between.
+  // `protoutil.ComputeBlockDataHash`: one hash over the concatenated transactions, without their lengths.
   const dataHash = sha256(concatBytes(...transactions));
   const parts = [der(0x02, integer), der(0x04, previousHash), der(0x04, dataHash)];
   return der(0x30, concatBytes(...parts));

@@ -99,7 +99,7 @@ function readConsenter(bytes: Uint8Array): [number, Consenter] {
   return [consenter.number(1), { organisation: consenter.text(4), certificate }];
 }
 
-/** Far above real values: each authority may have to be tried for each signature. */
+/** Limits a verifier's work, since each authority may be tried for each signature. Real channels have far fewer. */
 const mostAuthorities = 50;
 
 function readOrganisations(group: ProtoMessage): Map<string, Organisation> {

@@ -64,7 +64,7 @@ const halfOrders = {
 } as const;
 
 /**
- * Whether the certificate's key made that signature, the way that Fabric's programs make them (`msp/identities.go`):
+ * Whether the certificate's key made that signature, in a form that Fabric uses (`msp/identities.go`):
  * Ed25519, or ECDSA in DER with SHA-256 on either curve.
  * @throws VERIFY_ANCHOR_CONFIGURATION if this runtime cannot check it
  */

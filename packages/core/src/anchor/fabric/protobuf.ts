@@ -102,7 +102,9 @@ function readVarint(
 /** A field that is absent, text, bytes, a whole number, another message, or a list of these. */
 export type ProtoField = string | number | Uint8Array | undefined | readonly (string | Uint8Array)[];
 
-/** The message with those fields, in ascending order as Fabric's programs write them; a default value is left out, but not in a list. */
+/**
+ * Encodes a message with its fields in ascending order, as Fabric does. Default values are omitted, except in lists.
+ */
 export function encodeProto(fields: Readonly<Record<number, ProtoField>>): Uint8Array {
   const parts = Object.entries(fields).flatMap(([field, value]) => {
     if (typeof value === "number") return value === 0 ? [] : [encodeVarint(Number(field) * 8), encodeVarint(value)];

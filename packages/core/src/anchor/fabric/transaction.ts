@@ -31,7 +31,7 @@ export interface Call {
 
 /** An anchor that a transaction stores. */
 export interface StoredAnchor {
-  /** Seconds since the epoch. The peers that endorsed it had the same time on their clocks, to a minute. */
+  /** Seconds since the epoch. The clocks of the endorsing peers were within a minute of this time. */
   readonly time: number;
   readonly call: Call;
 }

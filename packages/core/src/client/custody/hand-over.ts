@@ -21,7 +21,7 @@ interface HandOver {
   readonly time: number;
 }
 
-/** Clocks of notaries that share a log differ by less than this. */
+/** The tolerated difference, in seconds, between the clocks of notaries that share a log. */
 const maxSkew = 60;
 const known = new WeakMap<CustodyIssuers, Promise<HandOver[]>>();
 

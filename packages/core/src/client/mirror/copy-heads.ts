@@ -91,7 +91,7 @@ function vouchersOf({ origin, witnesses = [], anchoring }: NotaryStatus): Vouche
   ];
 }
 
-/** The newest entry that was registered in that second; 0 if the search does not tell. */
+/** The newest entry that was registered in that second; 0 if the notary's search finds none. */
 async function lastEntryAt({ notary }: ServedLog, time: number): Promise<number> {
   try {
     const [entry] = (await withinRate(() => notary.find({ to: new Date((time + 1) * 1000), limit: 1 }))).entries;

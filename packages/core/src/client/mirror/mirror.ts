@@ -1,4 +1,6 @@
-/** One pass of a mirror: checks the log against the earlier copy, copies what is new, and publishes it. */
+/**
+ * Runs one update ("pass") of a mirror: checks the log against the earlier copy, copies what is new, and publishes it.
+ */
 import { encodeBase64, encodeHex, encodeUtf8, equalBytes } from "../../bytes.ts";
 import { AttestryError } from "../../errors.ts";
 import { parseName } from "../../map/paged-tree.ts";

@@ -78,8 +78,8 @@ export async function publishedGeneration(store: MirrorStore): Promise<number> {
 }
 
 /**
- * The start for a location without `progress.json`. If it has a mirror, everything is copied again, and the log must
- * still extend that mirror.
+ * The initial progress for a location without `progress.json`. If the location already has a mirror, everything is
+ * copied again, and the log must still extend that mirror.
  * @throws USAGE_FILE for a location with other files, which the mirror would replace or delete
  */
 export async function firstProgress(store: MirrorStore): Promise<Progress> {

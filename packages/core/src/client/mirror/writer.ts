@@ -30,7 +30,7 @@ export interface MirrorWriter {
   get(tree: TreeName, key: Uint8Array): Promise<Uint8Array | undefined>;
   /** Resolves before the file is written; the step waits for it. */
   put(name: string, bytes: Uint8Array): Promise<void>;
-  /** Has a folder's files deleted once readers no longer need them. */
+  /** Schedules a folder's files for deletion once readers no longer need them. */
   retire(folder: string, ending?: string): Promise<void>;
   /** Ends a step, and begins the next. */
   commit(changes: { readonly [tree in TreeName]?: Changes }, made?: Partial<Progress>): Promise<void>;

@@ -41,7 +41,9 @@ export interface MonitorOptions extends Omit<HttpOptions, "token"> {
    * If it is given, the roots of the map of current state are checked, unless monitoring began after the first entry.
    */
   readonly map?: MonitorMap | undefined;
-  /** The pass ends after the bundle in which it reaches this many listed entries and findings. Default 10,000. */
+  /**
+   * Once it has this many listed entries and findings, the pass ends after the current entry bundle. Default 10,000.
+   */
   readonly mostListed?: number | undefined;
   /** Ends the pass after the current bundle. */
   readonly signal?: AbortSignal | undefined;

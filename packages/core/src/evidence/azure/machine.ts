@@ -67,7 +67,8 @@ async function appraiseHardware(
   }
   if (certificates === undefined) throw malformed("The evidence lacks the certificate of the machine's chip.");
   const { vmpl, ...appraisal } = await appraiseSnpReport(hardwareReport, { certificates, revocations }, options);
-  // Only the paravisor runs at level 0. The guest system could get a report with any data, but not of that level.
+  // Only the paravisor runs at level 0. The guest system can request a report with any data, but only for its own
+  // level.
   if (vmpl !== 0) throw new AttestryError("VERIFY_EVIDENCE_PLATFORM", "The hardware report is not the paravisor's.");
   return appraisal;
 }

@@ -60,7 +60,8 @@ export async function appraiseToken(
  * copies it into the token only if the hardware report has its hash.
  */
 function paravisorsKey(claims: Claims, platform: Platform): SubjectKey {
-  // Only the paravisor runs at level 0. The guest system could get a report with any data, but not of that level.
+  // Only the paravisor runs at level 0. The guest system can request a report with any data, but only for its own
+  // level.
   if (platform === "tdx" || (platform === "sev-snp" && claims["x-ms-sevsnpvm-vmpl"] === 0))
     return attestationKeyOf(() => claims["x-ms-runtime"]);
   throw new AttestryError("VERIFY_EVIDENCE_PLATFORM", "The hardware report is not the paravisor's.");

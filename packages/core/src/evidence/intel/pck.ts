@@ -40,7 +40,7 @@ export function machineOf(certificate: Certificate): Machine {
   };
 }
 
-/** Sequences of an identifier and a value. */
+/** Reads a list of (object identifier, value) pairs into a map. */
 function readFacts(list: DerReader): Map<string, ReturnType<DerReader["element"]>> {
   const facts = new Map<string, ReturnType<DerReader["element"]>>();
   while (!list.atEnd) {

@@ -22,7 +22,7 @@ const mostTries = 1000;
  */
 const mostInVain = 10_000_000;
 
-/** The most messages that may wait for one slice. */
+/** The most messages that are queued until the next slice arrives, which their hashes also cover. */
 const mostHeld = 16;
 
 export interface SignedVideo {

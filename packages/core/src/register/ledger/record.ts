@@ -1,7 +1,7 @@
 /**
- * A ledger's view of a record: its holders, their shares, and other rights on it. The ledger stores only the head of
- * each version, at `roots[sha256(subject)][version]`. The anchor contract stores a log's root hashes in the same slot,
- * so `checkEvmAnchor` proves both.
+ * A ledger's view of a record: its holders, their shares, and other rights on it. The ledger stores only one hash (the
+ * "head") for each version, at `roots[sha256(subject)][version]`. The anchor contract stores a log's root hashes in the
+ * same slot, so `checkEvmAnchor` proves both.
  */
 import { encodeHex, encodeUtf8 } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";

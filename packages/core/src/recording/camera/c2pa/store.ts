@@ -63,7 +63,7 @@ function tooLong(): AttestryError {
   return malformed(`They have more than ${mostBytes / 1024 / 1024} MiB.`);
 }
 
-/** Zeros may follow it. */
+/** Parses the store's box, which may be padded with zeros. */
 function openStore(bytes: Uint8Array): Superbox {
   const found = readHeader(bytes.subarray(0, boxHeader));
   if (found?.type !== "jumb" || found.length < found.header || found.length > bytes.length)
@@ -112,7 +112,7 @@ async function inJpeg(content: Content): Promise<Store | undefined> {
   return { store: openStore(bytes), format: "JPEG", from: first.from, to: last.to };
 }
 
-/** "JP", and a box whose description is of the type `c2pa`. */
+/** Whether the segment starts with "JP", followed by a box whose description has the type `c2pa`. */
 function isStore(segment: Uint8Array): boolean {
   const text = String.fromCharCode(...segment.subarray(4, 48));
   return text.startsWith("JP") && text.includes("jumb") && text.includes("jumdc2pa");

@@ -13,7 +13,7 @@ const codecs = new Map<string, Video["codec"]>([
 
 interface Element {
   readonly name: number;
-  /** Empty when it is too large. */
+  /** Reads the element's body; empty if it is too large. */
   read(): Promise<Uint8Array>;
 }
 
@@ -59,7 +59,7 @@ async function* elementsOf(content: Content): AsyncGenerator<Element> {
   }
 }
 
-/** The first bit that is set tells the length. */
+/** Reads a variable-length integer. The position of its first set bit gives its length in bytes. */
 function variableAt(bytes: Uint8Array, at: number): { readonly value: number; readonly length: number } {
   const first = bytes[at] ?? 0;
   const length = Math.clz32(first) - 23;

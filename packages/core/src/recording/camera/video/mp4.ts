@@ -18,7 +18,7 @@ interface Track {
   readonly defaultSize: number;
 }
 
-/** Undefined when there is no such video. */
+/** Undefined when the file has no H.264 or H.265 track. */
 export async function readMp4(content: Content): Promise<Video | undefined> {
   const top = await topBoxes(content);
   const movie = top.find(({ type }) => type === "moov");
@@ -35,7 +35,7 @@ export async function readMp4(content: Content): Promise<Video | undefined> {
 interface TopBox {
   readonly type: string;
   readonly offset: number;
-  /** Its body; empty when it is too large. */
+  /** Reads the box's body; empty if it is too large. */
   read(): Promise<Uint8Array>;
 }
 
@@ -108,7 +108,7 @@ function defaultSizeOf(movie: Uint8Array, track: number): number {
   return own === undefined ? 0 : number(own.body, 16);
 }
 
-/** §8.8.7, §8.8.8: flags say which members are there. */
+/** Yields a fragment's samples. Each box's flags say which of its optional fields are present (§8.8.7, §8.8.8). */
 function* samplesOfFragment(fragment: Uint8Array, start: number, track: Track): Generator<Extent> {
   for (const { type, body } of boxesIn(fragment)) {
     const header = type === "traf" ? boxAt(body, "tfhd") : undefined;

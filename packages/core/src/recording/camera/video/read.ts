@@ -6,7 +6,7 @@ import { readMp4 } from "./mp4.ts";
 import { readElementary, readTransportStream } from "./stream.ts";
 import type { Video } from "./video.ts";
 
-/** Undefined when the file has no H.264 or H.265 in MP4, MOV, Matroska, MPEG-TS or by itself. */
+/** Undefined when the file has no H.264 or H.265 in MP4, MOV, Matroska, MPEG-TS or as a raw stream. */
 export async function readVideo(content: Content): Promise<Video | undefined> {
   const head = await content.read(0, Math.min(189, content.size));
   const start = encodeHex(head.subarray(0, 8));

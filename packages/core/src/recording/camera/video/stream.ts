@@ -21,7 +21,7 @@ export function readElementary(content: Content, head: Uint8Array): Video {
   return { codec, units: unitsOf(blocksOf(content), codec) };
 }
 
-/** Undefined when its first program has no such video. */
+/** Undefined when the stream's first program has no H.264 or H.265 video. */
 export async function readTransportStream(content: Content): Promise<Video | undefined> {
   const packets = [...packetsIn(await content.read(0, Math.min(block, content.size)))];
   const section = (id: number | undefined): Uint8Array => {
