@@ -1,4 +1,4 @@
-/** Anchoring: its cost for registration and on the ledger, and the time to verify a proof with an anchor. */
+/** Measures how much anchoring slows registration, its cost on the ledger, and the time to verify an anchored proof. */
 import { join } from "node:path";
 import {
   emptyTrust,
@@ -26,7 +26,7 @@ export const benchAnchoring: Bench = async ({ folder, quick }) => {
       { notary: plain, signer: localSigner(plainData) },
       { notary: anchored, signer: localSigner(anchoredData) },
     ] as const;
-    // warm-up.
+    // Warm up both notaries before measuring.
     for (const { notary, signer } of sides) await registerBatches(notary, await makeStatements(signer, count));
     for (let round = 0; round < (quick ? 3 : 5); round++) {
       const [off, on] = [await rateOf(sides[0], count), await rateOf(sides[1], count)];

@@ -1,5 +1,6 @@
-// `npm run bench:compare -- CLONE PART… [--pairs 7] [--quick]`: runs parts of the benchmark in another clone and in this
-// one, in turn. Prints each figure's medians, and the ratios of this clone's figure to the other's within the pairs.
+// `npm run bench:compare -- CLONE PART… [--pairs 7] [--quick]`: runs parts of the benchmark alternately in another
+// clone and in this one. Prints each figure's medians, and for each pair of runs this clone's figure divided by the
+// other's.
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";

@@ -4,7 +4,7 @@ export interface Figure {
   readonly value: number;
   readonly unit: string;
   readonly limit?: { readonly name: string; readonly value: number };
-  /** Applies to the ratio to the limit, or to the value itself. */
+  /** The bounds that the figure should meet. `of` says whether they apply to the value, or to value ÷ limit. */
   readonly target?: { readonly of: "ratio" | "value"; readonly atLeast?: number; readonly atMost?: number };
 }
 

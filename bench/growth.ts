@@ -1,4 +1,4 @@
-/** Growth: a log of millions of entries compared with one of ten thousand: rate, start-up and memory. */
+/** Compares a log of millions of entries with one of ten thousand: registration rate, start-up time and memory. */
 import { randomFillSync } from "node:crypto";
 import { join } from "node:path";
 import { defaultSubject, encodeSign1, leafHash, parseSign1, type Sign1 } from "@attestry/core";

@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { generateKeyPairSync, sign, verify } from "node:crypto";
 import { availableParallelism } from "node:os";
 
-/** P-256 checks per second of all cores: one process per core, since a thread pool in one process may share locks. */
+/** P-256 signature checks per second on all cores. Each core runs a process, since threads may contend for locks. */
 export async function p256VerifyRate(milliseconds = 3000): Promise<number> {
   const rates = await Promise.all(Array.from({ length: availableParallelism() }, () => childRate(milliseconds)));
   return rates.reduce((sum, rate) => sum + rate, 0);

@@ -12,7 +12,8 @@ export interface Target {
 }
 
 /**
- * Sends each body over one of `connections` persistent connections, one at a time on each. Returns requests per second.
+ * Sends the bodies over `connections` persistent connections, each of which waits for an answer before its next
+ * request. Returns requests per second.
  */
 export async function sendAll(target: Target, bodies: readonly Uint8Array[], connections: number): Promise<number> {
   const requests = bodies.map((body) => encodeRequest(target, body));
@@ -45,7 +46,7 @@ function open(host: string, port: number): Promise<Socket> {
   });
 }
 
-/** The answer's status, once it is complete. */
+/** Sends the request, and resolves with the HTTP status once the whole response has arrived. */
 function exchange(socket: Socket, request: Buffer): Promise<number> {
   return new Promise((resolve, reject) => {
     let answer: Buffer = Buffer.alloc(0);

@@ -54,7 +54,7 @@ async function firstLoads(browser: Browser, url: string, quick: boolean): Promis
   ];
 }
 
-/** Script and style as transferred, including preloaded files. */
+/** Measures the transferred size of the page's scripts and style sheets, including preloaded files. */
 async function firstLoadBytes(browser: Browser, url: string): Promise<Figure> {
   const ends: (() => unknown)[] = [];
   const wire = await startWire({ after: (end) => ends.push(end as () => unknown) }, url);
@@ -110,7 +110,7 @@ async function hashing(browser: Browser, url: string, folder: string, quick: boo
   ];
 }
 
-/** From choosing the file to the verdict. */
+/** Measures the seconds from choosing the file until the page shows the verdict. */
 async function secondsInPage(page: Page, path: string): Promise<number> {
   await page.evaluate(() => {
     addEventListener("change", () => performance.mark("chosen"), { capture: true, once: true });

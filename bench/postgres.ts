@@ -1,5 +1,5 @@
 /**
- * The log in PostgreSQL compared with SQLite: one notary over each, alternately, and two notaries over one database.
+ * Compares the registration rates of one notary on SQLite, one on PostgreSQL, and two that share a PostgreSQL database.
  */
 import { cpSync, mkdirSync } from "node:fs";
 import { join } from "node:path";

@@ -86,7 +86,7 @@ async function listing(folder: string, size: number): Promise<Figure[]> {
   ];
 }
 
-/** Entries that the audit checks in a second. All were issued in the same second, which scatters their rows the most. */
+/** Entries that the audit checks per second. All have the same time of issue, which scatters their rows the most. */
 async function auditRate(folder: string, size: number): Promise<number> {
   const writing = openSqliteStore({ folder, origin });
   const sequencer = await openSequencer(writing);

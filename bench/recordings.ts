@@ -54,7 +54,7 @@ export const benchRecordings: Bench = async ({ folder, quick }) => {
 };
 
 interface Measured {
-  /** Processor seconds per second of the recorder, and of the ffmpeg that reads the camera for it. */
+  /** The processor seconds per elapsed second that the recorder uses, and that its ffmpeg process uses. */
   readonly recorder: number;
   readonly ffmpeg: number;
   /** The recorder's resident memory in MiB, sampled every second. */

@@ -153,7 +153,7 @@ async function buildIndex(client: RegisterClient, register: string): Promise<Fig
   ];
 }
 
-/** Returns a function that times a query. Its `isAnswered` runs the query for one record and checks the result. */
+/** Returns a function that times a query. That function's `isAnswered` runs the query once and checks the result. */
 function questionsAbout<R extends OldRecord>(count: number, recordOf: (at: number) => R) {
   return async (name: string, isAnswered: (record: R) => Promise<boolean>): Promise<Figure[]> => {
     const times: number[] = [];

@@ -1,6 +1,7 @@
 /**
- * Registers, through the notary itself and durable in the log: records imported from an older register, steps that four
- * people approve, and the audit that replays them all. Each is compared with the signature checks alone on all cores.
+ * Measures three tasks of a notary's registers, with durable writes to the log: importing records from an older
+ * register, registering steps that four people approve, and the audit's replay of those steps. Each rate is compared
+ * with that of checking only the signatures, on all cores.
  */
 
 import { dirname, join } from "node:path";

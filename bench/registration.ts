@@ -1,4 +1,4 @@
-/** Durable registration: the batch and the single endpoint, and the latency of a receipt at half load. */
+/** Measures durable registration in batches and one statement at a time, and a receipt's latency at half load. */
 import { Agent, request } from "node:http";
 import { join } from "node:path";
 import { encodeCbor } from "@attestry/core";

@@ -116,7 +116,7 @@ async function openFixture(data: string): Promise<VaultFixture> {
   };
 }
 
-/** In chunks of 64 KiB, as a request's body arrives. */
+/** Yields content in chunks of 64 KiB, as a request's body arrives. */
 function* blocks(mebibytes: number): Generator<Uint8Array> {
   const block = randomBytes(65_536);
   for (let i = 0; i < mebibytes * 16; i++) yield block;

@@ -1,4 +1,6 @@
-/** Verification: offline and warm in one process, compared with the signature checks alone; and the command, cold. */
+/**
+ * Times offline verification in a warmed-up process, against its signature checks alone, and the command's cold start.
+ */
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

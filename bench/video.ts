@@ -46,7 +46,7 @@ export const benchVideo: Bench = async ({ folder }) => {
   ];
 };
 
-/** Ten seconds at 30 pictures a second and 9 Mbit/s, with B-frames and sound, repeated. */
+/** Makes an hour of video by repeating ten seconds at 30 pictures a second and 9 Mbit/s, with B-frames and sound. */
 function filmHour(folder: string): string {
   const [short, hour] = [join(folder, "seconds.mp4"), join(folder, "hour.mp4")];
   const ffmpeg = (options: string, ...files: string[]): unknown =>

@@ -1,4 +1,4 @@
-/** The port through which a recorder gets hardware evidence for its signing key. */
+/** The interface through which a recorder gets hardware evidence for its signing key. */
 import type { PublicKey } from "@attestry/core";
 
 /** When collateral is fetched: at a recording's start, and before and after its last statement is registered. */
@@ -6,7 +6,8 @@ export type Stage = "start" | "registering" | "registered";
 
 export interface Attester {
   /**
-   * Evidence that binds the key (`encodeEvidenceBundle`). Undefined when there is none: the recording says so.
+   * Returns evidence that binds the key (see `encodeEvidenceBundle`). If it returns undefined, the recording states
+   * that it has no evidence.
    * @param fresh root hash of the checkpoint that the recording quotes
    */
   attest(key: PublicKey, fresh: Uint8Array | undefined): Promise<Uint8Array | undefined>;

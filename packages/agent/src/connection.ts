@@ -10,7 +10,7 @@ import type { Identity } from "./signing.ts";
 export interface RecorderConnection extends NotaryConnection {
   /** The signer. Its name may be known only after the first contact. */
   identity(): Identity;
-  /** Undefined when offline or too slow: the recording does not wait for it. */
+  /** The log's newest checkpoint. Undefined if the notary is offline or slow, so that a recording can start anyway. */
   newestCheckpoint(): Promise<QuotedCheckpoint | undefined>;
   /** @throws The reason why the notary cannot be reached. */
   connect(): Promise<NotaryClient>;
@@ -54,7 +54,7 @@ export async function openConnection(options: ConnectionOptions): Promise<Record
   const { server, data, isNamed, contact, openIdentity, enrolledName, explainRefusal } = options;
   let connection: Promise<NotaryClient> | undefined;
   let identity: Identity | undefined;
-  /** The notary refuses statements under a name other than the key's enrolled one. */
+  /** Asks for the name that the key is enrolled under, since the notary refuses statements under any other name. */
   const learnName = async (notary: NotaryClient): Promise<NotaryClient> => {
     if (isNamed || identity === undefined) return notary;
     identity = { ...identity, issuer: await enrolledName(identity.signer, notary) };

@@ -37,7 +37,7 @@ export interface Piece {
 export interface Cutter {
   /** Bytes of all segments that have ended. */
   readonly offset: number;
-  /** Milliseconds: where the next segment begins. */
+  /** The time at which the next segment begins, in milliseconds. */
   readonly from: number;
   add(piece: Piece, at: number): void;
   /** Adds a whole file as one segment. It was hashed elsewhere, so `running` does not cover it. */

@@ -63,7 +63,7 @@ export interface Source {
   readonly segment: SegmentSize;
   /** Whether the frames are signed too, if the pieces are a video. Default: if segments are measured in seconds. */
   readonly signsFrames?: boolean | undefined;
-  /** Milliseconds until the next recording starts. Default: as long as one proof can hold. */
+  /** Milliseconds until the next recording starts. By default it starts when the proof file is full. */
   readonly longest?: number | undefined;
   /** Path of existing content. Without it, the content is written into the folder. */
   readonly path?: string | undefined;
@@ -86,7 +86,9 @@ export interface Device {
   resume(): Promise<readonly string[]>;
   /** Records until the source ends or `stop` aborts. @throws the error that stopped the recording */
   record(source: Source, stop: AbortSignal): Promise<void>;
-  /** Waits up to `patience` milliseconds until all is registered. Returns the blocking error, if any. */
+  /**
+   * Waits up to `patience` milliseconds until everything is registered. Returns the error that prevented this, if any.
+   */
   settle(patience: number): Promise<AttestryError | undefined>;
   status(): DeviceStatus;
   /** Pending uploads, oldest first. They survive a restart. */

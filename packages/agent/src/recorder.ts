@@ -253,7 +253,7 @@ export async function openRecorder(options: RecorderOptions, resumeFrom: StartMa
   };
 }
 
-/** The position after a mark. */
+/** The byte offset and the time at which the next mark begins. */
 export function endOf(mark: Mark | undefined): { readonly offset: number; readonly from: number } {
   if (mark === undefined || mark.kind === "start") return { offset: 0, from: 0 };
   const [length, duration] = [mark.kind === "segment" ? mark.length : 0, mark.kind === "end" ? 0 : mark.duration];

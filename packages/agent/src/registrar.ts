@@ -31,7 +31,7 @@ export interface RegistrarEvents {
 
 export interface Registrar {
   offer(head: Head): void;
-  /** Resolves when all is registered, or with the blocking error after `patience` milliseconds. */
+  /** Resolves once everything is registered, or after `patience` milliseconds with the error that prevented this. */
   settle(patience: number): Promise<AttestryError | undefined>;
   /** The marks that are not registered yet. */
   backlog(): Backlog;
@@ -63,7 +63,7 @@ export function createRegistrar(
   const open = new Map<number, Head>();
   /** The number of registered marks of each open recording. */
   const done = new Map<number, number>();
-  /** Recordings that the notary refused last time; the others go first. */
+  /** Recordings that the notary refused at the last attempt. All other recordings are sent before these. */
   const refused = new Set<number>();
   const stopping = new AbortController();
   /** The head that is being sent. */

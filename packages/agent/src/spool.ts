@@ -207,7 +207,7 @@ function open(path: string): DatabaseSync {
   }
 }
 
-/** Whether the space could be allocated. */
+/** Allocates the reserved disk space by writing zeros to the file. Returns false if that fails. */
 function fill(path: string): boolean {
   let descriptor: number | undefined;
   try {

@@ -12,7 +12,7 @@ export interface DeviceStatus {
   readonly lastSegment: number | undefined;
   /** Marks that are signed and not registered yet. */
   readonly waiting: number;
-  /** Age of the oldest of them in seconds; 0 when there is none. */
+  /** The age in seconds of the oldest mark that is not registered yet; 0 when there is none. */
   readonly waitedFor: number;
   /** The error of the last attempt, if any. */
   readonly trouble: AttestryError | undefined;
@@ -27,7 +27,7 @@ export interface Tally {
   status(backlog: Backlog): DeviceStatus;
 }
 
-/** One hour of two-second segments. */
+/** How many receipt latencies are stored: enough for one hour of two-second segments. */
 const remembered = 1800;
 
 export function createTally(clock: Clock): Tally {

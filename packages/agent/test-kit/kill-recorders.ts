@@ -13,7 +13,7 @@ export interface KillOptions {
   readonly kills: number;
   readonly seed: number;
   readonly folder: string;
-  /** Path of a small disk, which every other round fills. */
+  /** The path of a small disk, which is filled up in every second round. */
   readonly disk?: string | undefined;
   onFolder?(kills: number): void;
 }
@@ -21,7 +21,7 @@ export interface KillOptions {
 /** The length of each recording in bytes, if the recorder is not killed. */
 export const contentLength = 120_000;
 const killsInFolder = 4;
-/** About the number of steps of an uninterrupted recorder. */
+/** Roughly how many steps a recorder takes if it is not killed. */
 const steps = 60;
 const program = join(import.meta.dirname, "kill-child.ts");
 const year = 365 * 86_400;

@@ -18,7 +18,7 @@ export const withoutFfmpeg: string | false = version.status !== 0 && "ffmpeg is 
 export interface Camera {
   readonly container: "mp4" | "mov" | "ts";
   readonly codec: "h264" | "h265";
-  /** Seconds between key frames; roughly, at a variable rate. */
+  /** Seconds between key frames. At a variable frame rate this is approximate. */
   readonly keys: number;
   readonly hasBFrames: boolean;
   readonly isVariable: boolean;

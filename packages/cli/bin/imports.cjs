@@ -1,5 +1,6 @@
-// Loaded before a program that runs from its source. A relative import names its file exactly, and a package of this
-// repository is the same from everywhere, so Node need not look for them again: a fifth less processor time to start.
+// Preloaded when the program runs from source, to shorten Node's module resolution. A relative import names its file
+// exactly, and a package of this repository resolves to the same file from every importer. Skipping the search saves a
+// fifth of the processor time at start-up.
 const { registerHooks } = require("node:module");
 
 const formats = new Map([

@@ -1,5 +1,5 @@
-// Starts attestry on this Node, or, where it is too old, on the pinned one, which npm gets once into the user's own cache.
-// Runs on old versions of Node, so it is plain JavaScript.
+// Starts attestry with the current Node. If that is too old, it uses a pinned version, which npm downloads once into
+// the user's cache. This file is plain JavaScript, because it must run on old versions of Node.
 import { spawn, spawnSync } from "node:child_process";
 import {
   copyFileSync,
@@ -50,7 +50,7 @@ function install(cache, folder) {
     for (const name of ["package.json", "package-lock.json"])
       copyFileSync(join(here, "runtime", name), join(work, name));
     const ci = ["ci", "--ignore-scripts", "--prefer-offline", "--no-audit", "--no-fund", "--loglevel=error"];
-    const npm = process.env.npm_execpath; // where npm itself started this program
+    const npm = process.env.npm_execpath; // set if npm started this program
     const options = { cwd: work, stdio: ["ignore", 2, 2] };
     if (npm?.endsWith("npm-cli.js")) spawnSync(process.execPath, [npm, ...ci], options);
     else spawnSync("npm", ci, { ...options, shell: process.platform === "win32" });

@@ -14,7 +14,7 @@ import {
   temporaryHome,
 } from "../test-kit/program.ts";
 
-/** For a command whose clock is an hour ahead, or will be. */
+/** The environment that sets a command's clock an hour ahead, either from its start or later. */
 const ahead = {
   NODE_OPTIONS: `--import=${pathToFileURL(join(import.meta.dirname, "../test-kit/clock.ts")).href}`,
   CLOCK_AHEAD: "3600",

@@ -12,7 +12,7 @@ export function untilInterrupted(): Promise<void> {
   return promise;
 }
 
-/** Ends a waiting command, otherwise the process. */
+/** Tells a command that waits in `untilInterrupted` to end. If no command waits, ends the process. */
 export function interrupt(signal: "SIGINT" | "SIGTERM"): void {
   const now = performance.now();
   if (onInterrupt !== undefined && interruptedAt === 0) {

@@ -6,7 +6,8 @@ import { enableCompileCache } from "node:module";
 import { join } from "node:path";
 import { homeFolder } from "./settings/home.ts";
 
-// In the user's own folder: others could write code into a shared cache. Without a cache the start is only slower.
+// The cache is in the user's own folder, since others could write code into a shared one. If there is no such folder,
+// the program starts without a cache, which is only slower.
 const home = homeFolder();
 const caches = process.env["XDG_CACHE_HOME"] || (home && join(home, ".cache"));
 if (caches && !process.env["NODE_COMPILE_CACHE"]) {

@@ -11,7 +11,7 @@ const pages = globSync(["*.md", "docs/**/*.md", "{examples,vectors}/*.md", "pack
 const read = (page: string): string => readFileSync(join(root, page), "utf8");
 const withoutCode = (text: string): string => text.replace(/^ *```.*?^ *```/gms, "");
 
-/** The names by which links lead to a page's headings, as GitHub makes them. */
+/** The URL fragments of a page's headings, as GitHub generates them. */
 function anchorsOf(page: string): string[] {
   const headings = [...withoutCode(read(page)).matchAll(/^#+ (.+)$/gm)].map(([, heading = ""]) => heading);
   return headings.map((heading) =>
@@ -79,7 +79,7 @@ test("the manual's commands and options exist", async () => {
   assert.ok(checked > 50, `only ${checked} options were found`);
 });
 
-/** Counts the options of one command line; prose that begins like a command has none. */
+/** Checks that a command line's command and options exist, and returns the number of options that it checked. */
 function checkCommand(program: Command, line: string, page: string): number {
   const words = line.replace(/\s#.*$/, "").split(/\s+/);
   let command = program;

@@ -28,7 +28,7 @@ function folder(name: string, files: readonly string[]): { home: string } {
   return { home: join(home, name) };
 }
 
-test("nothing is registered if its proof cannot be written, or if the clock is too slow for any verdict to accept its time", async () => {
+test("nothing is registered if its proof cannot be written, or if the clock is too far behind", async () => {
   const long = "x".repeat(252);
   const here = folder("first", ["deed", "taken", long]);
   const before = await treeSize();

@@ -118,7 +118,7 @@ async function run(args: readonly string[]): Promise<number> {
   }
 }
 
-/** The command that `args` name. For an unknown command there is no help, and the user is told so. */
+/** Finds the command that `args` name. If a name matches no command, returns its parent with `unknown` set. */
 function named(program: Command, args: readonly string[]): { command: Command; unknown: boolean } {
   let command = program;
   for (const name of args.filter((arg) => !arg.startsWith("-"))) {

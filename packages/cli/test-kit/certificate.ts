@@ -3,7 +3,10 @@ import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-/** Writes `cert.pem` and `key.pem`, for this machine. @param days until it expires; negative: it has expired */
+/**
+ * Writes `cert.pem` and `key.pem` for this machine.
+ * @param days days until expiry; negative for an expired certificate
+ */
 export function makeCertificate(folder: string, days: string): void {
   const openssl = (...args: readonly string[]): void =>
     void execFileSync("openssl", args, { cwd: folder, stdio: "ignore" });

@@ -1,7 +1,7 @@
 /**
  * A process that runs one command line after another, so that tests load the program's modules once. Each command gets
- * its own folder and environment. After a command that leaves anything open or running, the host ends as the program
- * would. `hosts.ts` is the other side.
+ * its own folder and environment. After a command that leaves anything open or running, the host exits as the program
+ * would. `hosts.ts` starts these processes and sends them the commands.
  */
 import type { ChildProcess } from "node:child_process";
 import { subscribe } from "node:diagnostics_channel";

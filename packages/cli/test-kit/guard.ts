@@ -12,7 +12,7 @@ export interface TestGuard {
   begin(...args: string[]): Promise<Json>;
   /** Scans. @returns the result, with `said`: each alarm as "REASONS TABLE KEY COLUMNS", sorted */
   scan(): Promise<Json>;
-  /** Expects an error of the command. */
+  /** Runs the command, and asserts that it fails with that exit code and message. */
   fails(code: number, message: RegExp, command: string, ...args: string[]): Promise<void>;
 }
 

@@ -1,4 +1,7 @@
-/** Runs command lines in processes that have the program loaded already: 0.03 processor seconds in place of 0.4 to 2. */
+/**
+ * Runs command lines in hosts: processes that have already loaded the program. A command then takes 0.03 processor
+ * seconds instead of 0.4 to 2.
+ */
 import { type ChildProcess, fork } from "node:child_process";
 import type { Socket } from "node:net";
 import { join } from "node:path";

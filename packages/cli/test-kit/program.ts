@@ -15,7 +15,7 @@ const codeCache = join(process.env["XDG_CACHE_HOME"] ?? join(homedir(), ".cache"
 export interface RunOptions {
   readonly home: string;
   readonly input?: string | Uint8Array;
-  /** Another version of the program. */
+  /** The path of another version of the program, to run instead of this one. */
   readonly program?: string;
   readonly env?: Readonly<Record<string, string>>;
   /** Starts the real binary, for cases in which a reused process would not do. */

@@ -6,9 +6,9 @@ import type { Uploads } from "../upload/queue.ts";
 
 /** The files of a watched folder that have no proof. */
 export interface FolderHealth {
-  /** Not complete yet, or not compared with their proofs yet. */
+  /** The number of files that are not complete yet, or have not been compared with their proofs yet. */
   readonly waiting: number;
-  /** Hidden, empty and temporary files, and links. */
+  /** The number of files that are skipped: hidden, empty and temporary files, and links. */
   readonly passedOver: number;
   /** Files that were edited or cannot be signed, one message each. */
   readonly alarms: readonly string[];
@@ -18,7 +18,7 @@ export interface SourceHealth {
   readonly name: string;
   /** Why nothing can be recorded; undefined while it can. */
   readonly trouble?: string | undefined;
-  /** The number of segments since the recorder started. The other counts here begin then too. */
+  /** The number of segments. Like the other counts here, it starts at 0 when the recorder starts. */
   readonly segments: number;
   readonly bytes: number;
   readonly gaps: number;
@@ -29,7 +29,7 @@ export interface SourceHealth {
   readonly waitedFor: number;
   /** Seconds from a segment's end to its receipt: the 99th percentile of the last 1,800. */
   readonly receiptAfter?: number | undefined;
-  /** Answers of a feed that were error pages, and are not recorded. Absent until there is one. */
+  /** How many of a feed's responses were error pages, which are not recorded. Absent if there were none. */
   readonly errorPages?: number | undefined;
   /** Only for a watched folder. */
   readonly files?: FolderHealth | undefined;

@@ -11,7 +11,7 @@ import { AttestryError } from "@attestry/core";
 
 export interface Stream {
   readonly output: Readable;
-  /** Resolves when the stream ends, with the reason unless the input simply ended. */
+  /** Resolves when the stream ends: with the reason if it failed, and with undefined at the normal end of the input. */
   readonly ended: Promise<string | undefined>;
 }
 

@@ -13,7 +13,7 @@ const fragmentBoxes = new Set(["moof", "styp", "sidx", "emsg", "prft"]);
  * @param isTimed use the fragments' timestamps, for an existing file. Otherwise the arrival time counts, unless the
  * fragments arrive faster than they play
  * @param isApart whether tracks with separate fragments are signed separately, as channels
- * @param onTogether called once when that was requested but the tracks cannot be separated
+ * @param onTogether called once if `isApart` is set but the tracks cannot be separated
  */
 export async function* splitFragments(
   pieces: AsyncIterable<Piece>,

@@ -1,6 +1,6 @@
 /**
- * MAVLink flight logs (`.tlog`). Each packet follows its time: microseconds as an 8-byte big-endian number. Packets
- * begin with 0xFE (version 1) or 0xFD (version 2) and contain their length
+ * MAVLink flight logs (`.tlog`). Each packet is preceded by its time in microseconds, as an 8-byte big-endian number.
+ * Packets begin with 0xFE (version 1) or 0xFD (version 2) and contain their length
  * (https://mavlink.io/en/guide/serialization.html).
  */
 import type { PacketFormat } from "./packet-format.ts";

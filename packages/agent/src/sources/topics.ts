@@ -5,7 +5,7 @@
  */
 import type { Piece } from "../cutter.ts";
 
-/** The used part of the library `mqtt`, which is loaded on demand. */
+/** The part of the library `mqtt` that is used here. The library is loaded on demand. */
 export interface MqttLibrary {
   connect(url: string, options: Readonly<Record<string, unknown>>): MqttConnection;
 }
@@ -25,7 +25,7 @@ interface MqttMessage {
 }
 
 export interface Topics {
-  /** Without a user's name and password. */
+  /** The broker's URL, without the user name and password. */
   readonly broker: string;
   readonly username: string | undefined;
   readonly password: string | undefined;

@@ -19,7 +19,7 @@ export function withinBandwidth(vault: VaultClient, bytesPerSecond: number | und
         const part = content.subarray(at, at + most);
         free = Math.max(free, performance.now()) + (part.length / bytesPerSecond) * 1000;
         state = await vault.append(id, offset + at, part);
-        // The vault is at another offset, which is returned to the caller.
+        // The vault has another offset than expected. Stop, and return the vault's offset to the caller.
         if (state.offset !== offset + at + part.length) break;
       }
       return state;

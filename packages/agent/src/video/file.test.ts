@@ -30,7 +30,7 @@ test("a large file, which two threads read, has the same hash and frames as in m
   await assert.rejects(readVideoFile(path, AbortSignal.abort()), { name: "AbortError" });
 });
 
-test("the threads' memory gives each mebibyte of a file in one piece, so none is read twice", async (t) => {
+test("the ring buffer returns each mebibyte of a file in one piece, so that none is read twice", async (t) => {
   const [path, bytes] = [join(temporaryFolder(t), "large.bin"), randomBytes(14 * 2 ** 20)];
   writeFileSync(path, bytes);
   await using file = await open(path);

@@ -42,7 +42,7 @@ test("when moving a notary, the keys are transferred separately and only the new
   await assert.rejects((await startCopy(t, { data: join(home, "stale") })).notary.register(statements), /was moved/);
 });
 
-test("the newest copy is lost", async (t) => {
+test("after a restore from a backup that lacks the newest entries", async (t) => {
   const home = temporaryHome(t);
   const data = join(home, "old");
   const first = await createNotary({ data });
@@ -66,7 +66,8 @@ test("the newest copy is lost", async (t) => {
     writeFileSync(join(home, "scans", `${name}.proof`), await notary.proofFile(size - 1));
   }
   await notarize("kept");
-  // After the restart, `notary.mark` and the next administrative action both count an anchor and a cosignature.
+  // Restart, so that `notary.mark` and the next administrative action both record that there is an anchor and a
+  // cosignature.
   await old.close();
   old = await startCopy(t, { data, witnesses, anchoring: chainOf(data) });
   await fetch(`${old.url}/v1/tokens`, postJson({ name: "reader", roles: ["reader"] }, old.token));

@@ -28,7 +28,7 @@ function contentOf(folder: string): Record<string, string[]> {
   return content;
 }
 
-/** Without the checkpoint, whose ML-DSA signature is different each time. */
+/** A receipt without its evidence, since the checkpoint's ML-DSA signature is different each time. */
 async function receiptOf(notary: Notary): Promise<object> {
   return { ...parseReceipt(await notary.receipt(3)), evidence: undefined };
 }

@@ -10,7 +10,7 @@ export interface HeldProof {
   readonly proof: ProofFile;
 }
 
-/** Proof files, those beside the named files, and those below the named folders. @throws USAGE_FILE */
+/** Lists the proof files among the paths, beside the named files, and below the named folders. @throws USAGE_FILE */
 export function findProofs(given: readonly string[]): string[] {
   return given.flatMap((path) => {
     try {

@@ -147,7 +147,10 @@ function tellDifferences(part: Clip, out: string, output: Output): void {
     output.note(`${plain(out)} has the recording's container. Some players need its name to end with ${extension}.`);
 }
 
-/** A mistyped time would otherwise release, with no warning, the seconds that were meant to be withheld. */
+/**
+ * Warns of a range that lies after the recording's end. With a mistyped time, the clip would otherwise show the seconds
+ * that were meant to be withheld.
+ */
 function tellRangesAfterEnd(options: Options, { recording, frames }: ProofFile, output: Output): void {
   const last = recording?.marks.at(-1)?.mark;
   const ends = last?.kind === "end" ? { seconds: last.from / 1000, bytes: last.offset } : undefined;

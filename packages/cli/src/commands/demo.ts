@@ -77,7 +77,7 @@ Ctrl-C stops it; starting it again continues.`);
   return 0;
 }
 
-/** Never $ATTESTRY_DATA, which names a real notary's folder. @throws USAGE */
+/** The demo's folder. $ATTESTRY_DATA is ignored, since it names a real notary's folder. @throws USAGE */
 function demoFolder(option: string | undefined): string {
   if (option) return resolve(option);
   const home = homeFolder();

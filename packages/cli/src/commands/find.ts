@@ -93,8 +93,9 @@ async function find({ output }: Context, options: Options, what: string | undefi
 }
 
 /**
- * A revocation has the file's hash too, but does not vouch for the file. A lost proof is restored from the oldest entry
- * in force: it has the earliest time, and any issuer can register a copy later.
+ * Chooses the entry whose proof is saved. Revocations are avoided: they have the file's hash too, but do not vouch for
+ * the file. A lost proof is restored from the oldest entry in force, because that has the earliest time, and any issuer
+ * can register a copy later.
  * @param entries newest first
  */
 function entryToSave(entries: readonly EntrySummary[], restores: boolean): EntrySummary | undefined {
@@ -104,7 +105,7 @@ function entryToSave(entries: readonly EntrySummary[], restores: boolean): Entry
   return oldest ?? records[0] ?? entries[0];
 }
 
-/** Returns a note for the user; undefined without an entry. */
+/** Writes the entry's proof to `path`, and returns a note for the user. Does nothing if there is no entry. */
 async function save(notary: NotaryClient, entry: EntrySummary | undefined, path: string): Promise<string | undefined> {
   if (entry === undefined) return undefined;
   const proof = await notary.proofFile(entry.index);

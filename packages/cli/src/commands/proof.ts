@@ -219,8 +219,8 @@ async function refreshOne(
   const faultOf = (proof: Uint8Array): Promise<string | undefined> => findFault(proof, [before, fresh], options);
   const fault = await faultOf(fetched);
   if (fault !== undefined) throw new AttestryError("VERIFY_UNTRUSTED", `The notary's proof is refused: ${fault}`);
-  // A damaged proof is replaced as a whole. A proof signed with keys that were since stolen, or by an earlier log,
-  // keeps its cosignatures, anchors and segments, because nobody else may have them.
+  // A damaged proof is replaced as a whole. A proof that is only outdated (signed by an earlier log, or with keys that
+  // were since stolen) keeps its cosignatures, anchors and segments, because it may hold their only copy.
   const isOutdated = hasNewerKeys(fresh, before) || before.receipts.some(({ claims }) => !isOfLog(fresh, claims.iss));
   const held = (await faultOf(bytes)) === undefined || (report.verdict !== "invalid" && isOutdated);
   const merged = !held ? fetched : hasMore(fresh, before) ? mergeProofs(before, fresh) : bytes;

@@ -35,7 +35,7 @@ interface Options extends IdentityOptions, AttestOptions, Omit<TypedSource, "nam
   readonly tokenFile?: string;
 }
 
-/** @param permit throws for settings that this program must not follow */
+/** @param permit is called with the settings before recording starts, and may throw to refuse them */
 export function configure(command: Command, permit: (settings: RecorderSettings) => void = () => {}): void {
   command
     .description(

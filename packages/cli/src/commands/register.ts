@@ -1,4 +1,4 @@
-/** `attestry register`: registers of land, births and court orders, kept by rules. */
+/** `attestry register`: registers of land, births and court orders, whose changes must follow a rule file. */
 
 import { type Command, Option } from "commander";
 import { action, type ExitCode } from "../command.ts";

@@ -95,7 +95,10 @@ async function revoke({ output }: Context, options: Options, path: string): Prom
   return 0;
 }
 
-/** The issuer's entry inside a sealed PDF that was notarized again as a whole. Copies of the file verify by that entry. */
+/**
+ * If a sealed PDF was notarized again as a whole, returns the same issuer's entry from the proof inside it. That entry
+ * must be revoked too, or copies of the PDF would still verify.
+ */
 function sealedInside(path: string, whole: Statement): OtherEntry[] {
   const file = path.replace(/\.proof$/, "");
   const sealed = existsSync(file) ? readSealedPdf(file) : undefined;

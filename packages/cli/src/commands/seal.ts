@@ -84,7 +84,7 @@ async function seal({ output }: Context, options: Options, paths: readonly strin
   if (files.length + exits.length === 0) throw new AttestryError("USAGE", "There is no PDF to seal.");
   const outOf = outputPaths(options.out, paths.length === 1 && files[0]?.path === paths[0]);
   const inputs = new Map(found.map(({ path }) => [fileIdentity(path), path]));
-  /** Of the files that were found, only the sealed copies of an earlier run may be replaced. */
+  /** Whether writing `out` would overwrite another input file. Only an earlier run's sealed copy may be overwritten. */
   const isOtherOriginal = (out: string, own: string): boolean => {
     const input = inputs.get(fileIdentity(out) ?? "");
     if (input === undefined || fileIdentity(input) === fileIdentity(own)) return false;

@@ -56,7 +56,7 @@ async function showStatus({ output }: Context, options: Options): Promise<ExitCo
   return options.check === true && (status.repairNeeded || status.guardAlarm || problem !== undefined) ? 1 : 0;
 }
 
-/** A mirror's size and age come from what the log signed, not from the other members of its status. */
+/** Prints a mirror's status. Its size and age are taken from what the log signed, since the mirror could lie. */
 async function showMirror(url: string, { check }: Options, output: Output): Promise<ExitCode> {
   const reached = await reachNotary({ url });
   if ("error" in reached) throw reached.error;

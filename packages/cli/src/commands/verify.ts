@@ -205,7 +205,7 @@ async function verifyFiles(
   return summary.exit();
 }
 
-/** Joins small groups that follow each other within half a second, so that few requests ask about them all. */
+/** Merges small groups of files that arrive within half a second, so that fewer requests go to the notary. */
 async function* gathered(groups: AsyncIterable<readonly HashOutcome[]>): AsyncGenerator<readonly HashOutcome[]> {
   const waiting: HashOutcome[] = [];
   let since = performance.now();

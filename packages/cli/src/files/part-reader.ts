@@ -51,7 +51,7 @@ export async function openParts(path: string, onBytes: (count: number) => void):
     const buffer = older.length >= length ? older : Buffer.allocUnsafeSlow(length);
     buffers = [newer, buffer];
     const bytes = fill(file, buffer.subarray(0, length), at);
-    bytes.catch(() => {}); // this part may never be requested
+    bytes.catch(() => {}); // avoids an unhandled rejection if this part is never requested
     return bytes;
   }
 

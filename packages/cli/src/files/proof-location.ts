@@ -53,7 +53,7 @@ export function besideFile({ path }: Pick<NamedFile, "path">): string {
   return path.endsWith(name) ? asSpelt(path.slice(0, -name.length), `${name}.proof`) : `${path}.proof`;
 }
 
-/** Finds a file under its name on the disk: systems and archives compose or decompose accented letters. */
+/** Finds a file under the spelling that it has on disk, since systems and archives normalize accents differently. */
 function asSpelt(folder: string, name: string): string {
   const at = (spelt: string): string => (folder.endsWith("/") || folder === "" ? folder + spelt : join(folder, spelt));
   if (/^[\x20-\x7e]*$/.test(name) || existsSync(at(name))) return at(name);

@@ -1,6 +1,6 @@
 /**
- * SHA-256 of a file (FIPS 180-4), read once, with constant memory. Imports only the runtime, so that a thread with it
- * starts fast; `hash-file.ts` maps its errors.
+ * Computes a file's SHA-256 (FIPS 180-4) in one pass, with constant memory. This module imports only from Node, so that
+ * a worker thread loads it fast. `hash-file.ts` converts its errors to AttestryErrors.
  */
 
 import { createHash, hash } from "node:crypto";

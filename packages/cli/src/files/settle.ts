@@ -7,7 +7,7 @@ export type FileStamp = Pick<Stats, "dev" | "ino" | "size" | "mtimeMs" | "ctimeM
 export interface Settling {
   /** Records a file's metadata at `now` (milliseconds). True when it has not changed for the quiet period. */
   hasSettled(path: string, look: FileStamp, now: number): boolean;
-  /** Drops every file that is not among these. */
+  /** Forgets every file that is not in `paths`. */
   forgetOthers(paths: ReadonlySet<string>): void;
 }
 

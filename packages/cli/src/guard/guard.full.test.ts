@@ -18,7 +18,7 @@ test("a scan of SQLite takes no lock, leaves no file, and notices changes to tex
   const rename = (hex: string): string => `UPDATE deeds SET owner = CAST(x'${hex}' AS TEXT) WHERE id = 1`;
   sql("quiet.db", rename("4dfc6c6c6572"));
   using writer = new DatabaseSync(join(home, "quiet.db"));
-  writer.exec("BEGIN EXCLUSIVE"); // a reader of the file itself could not get its lock
+  writer.exec("BEGIN EXCLUSIVE"); // would block any reader that opens the database file in the usual way
   await guard.begin(...options);
   writer.exec(`${rename("4df66c6c6572")}; COMMIT; PRAGMA journal_mode = WAL`);
   writer.close();

@@ -145,7 +145,7 @@ test(
   },
 );
 
-test("a row change is reported however it is made; a blind spot of the stream is a gap", needs, async (t) => {
+test("a row change is reported however it is made; what the stream cannot see is a gap", needs, async (t) => {
   const server = await postgres.server();
   const large = "(SELECT string_agg(md5(i::text), '') FROM generate_series(1, 500) i)";
   const { guard, source, sql, url } = await agency(t, "ways", deeds, `UPDATE deeds SET scan = ${large} WHERE id = 9`);

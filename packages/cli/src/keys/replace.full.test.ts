@@ -100,7 +100,7 @@ test("the log's keys on a shared database: a notary with old keys stops", { skip
   assert.deepEqual(await Array.fromAsync(auditData(other)), []);
 });
 
-test("the log's keys on the local ledger: anchors' and registers' contracts follow", async (t) => {
+test("the log's keys on the local ledger: the contracts for anchors and registers accept the new keys", async (t) => {
   const { data, replace } = office(t);
   const start = () =>
     startTestServer(t, {

@@ -31,7 +31,7 @@ export interface Options extends LogOptions {
 
 type Evm = typeof import("@attestry/ledger/evm");
 
-/** The driver loads slowly, which must not delay the help. */
+/** The driver is imported on demand, since it loads slowly and would delay `--help`. */
 const loadEvm = (): Promise<Evm> => import("@attestry/ledger/evm");
 
 async function open(options: Options): Promise<{ evm: Evm; at: ContractAt; account: EvmAccount }> {

@@ -13,8 +13,8 @@ async function ask(node: string, method: string, ...params: unknown[]): Promise<
 }
 
 /**
- * Waits until each of the notary's ledgers has the problem that its pattern matches (`undefined`: none), and returns
- * them.
+ * Waits until each of the notary's ledgers reports a problem that matches its pattern, or no problem where the pattern
+ * is undefined. Returns the ledgers.
  */
 async function ledgersWith(url: string, ...problems: readonly (RegExp | undefined)[]): Promise<Json[]> {
   return eventually(
@@ -41,7 +41,7 @@ async function makeAccount(home: string, file: string): Promise<string> {
   return stdout.trim();
 }
 
-const ten = "0x8ac7230489e80000"; // ether
+const ten = "0x8ac7230489e80000"; // ten ether, in wei
 
 describe("ledgers on the command line", () => {
   test("ledger problems are reported, do not stop registration, and need no restart once fixed", async (t) => {

@@ -29,7 +29,7 @@ function told({ outcome, report }: Answer): string {
   return isOpen && outcome === "verified" ? "unchecked" : outcome;
 }
 
-/** A good entry, one that is revoked, and two of an issuer whose key is stolen between them. */
+/** Starts a notary with a good entry, a revoked one, and entries from before and after the theft of an issuer's key. */
 async function startScene(t: TestContext) {
   let ahead = 0;
   const server = await startTestServer(t, { clock: () => Date.now() + ahead });

@@ -223,7 +223,8 @@ test("a pass writes the checkpoint last; if it is interrupted, reads work and th
 
   const tidy = async (one: MemoryStore): Promise<number> => {
     await copy(server, one, { keep: 0 });
-    while ((await copy(server, one, { keep: 0 })).entries > 0); // a pass without new entries leaves no replaced files
+    // The first pass without new entries removes replaced files.
+    while ((await copy(server, one, { keep: 0 })).entries > 0);
     assert.equal(told(await ask(one, { digest: first.digest }, trust)), "revoked");
     return [...one.files.keys()].filter((name) => name.endsWith(".index") || name.endsWith(".map")).length;
   };
@@ -334,7 +335,7 @@ test("a mirror follows new keys and later cosignatures, and refuses an older, fo
   await assert.rejects(copy(fifth, store), { code: "VERIFY_CONSISTENCY", message: /map of current state/ });
 });
 
-test("a source mirror that is old or damaged, and a notary without a map, are no alarm about the log", async (t) => {
+test("an old or damaged source mirror, or a notary without a map, raises no alarm about the log", async (t) => {
   const server = await startTestServer(t);
   const [source, store] = [memoryStore(), memoryStore()];
   const copyFrom = (files: MirrorStore): Promise<MirrorPass> =>

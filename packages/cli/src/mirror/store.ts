@@ -62,7 +62,8 @@ async function blobStore(url: string, env: NodeJS.ProcessEnv): Promise<MirrorSto
 }
 
 /**
- * Names that an empty folder may have: a new file system's `lost+found`, and temporary files of a killed first pass.
+ * A folder with only these names counts as empty: a new file system's `lost+found`, and the temporary files of a first
+ * pass that was killed.
  */
 const nobodys = /^(lost\+found|\.attestry-.*\.tmp)$/;
 

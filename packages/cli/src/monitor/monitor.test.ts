@@ -81,7 +81,7 @@ test("a mirror is monitored like its notary, and the report says how old it is",
   assert.deepEqual([report.code, report.size, report.mirrorAsOf], [0, copied.size, copied.asOf]);
 });
 
-test("a service posts each entry under a watched name, also after the webhook failed and the monitor was killed", async (t) => {
+test("a service posts each entry with a watched name, even after a webhook failure and a crash", async (t) => {
   const court = await enrol(notary, "https://court.example.gov");
   const [refused, posted]: [number[], number[]] = [[], []];
   let isUp = false;

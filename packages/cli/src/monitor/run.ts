@@ -25,7 +25,7 @@ export interface RunOptions {
   readonly reports: string;
   readonly signer: NoteSigner;
   readonly webhook: URL | undefined;
-  /** Seconds between passes; undefined: one run to the log's end. */
+  /** Seconds between passes. If undefined, the monitor reads to the log's end once, and exits. */
   readonly every: number | undefined;
 }
 
@@ -93,7 +93,7 @@ async function record(pass: MonitorPass, before: Saved, options: RunOptions, out
   return saved;
 }
 
-/** A report that the receiver refuses does not hold up later ones, but a few failures end the attempt. */
+/** Posts the unsent reports. A refused report does not hold up later ones, but a few failures end the attempt. */
 async function deliver(saved: Saved, { webhook, reports, stateFile }: RunOptions, output: Output): Promise<Saved> {
   if (webhook === undefined || saved.unsent.length === 0) return saved;
   const waiting = [...saved.unsent];

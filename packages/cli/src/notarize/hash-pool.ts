@@ -1,7 +1,7 @@
 /**
  * Hashes many files, on all cores if that is faster, and signs statements on the same threads. Synchronous reads on
  * threads measured ten times faster for small files than the runtime's asynchronous reads: opening, reading and closing
- * 4 KB takes less time than one turn of the event loop's pool. Signing on the threads saves more than half of the
+ * 4 KB takes less time than one round trip to Node's thread pool. Signing on the threads saves more than half of the
  * signing time for the same reason.
  */
 import { once } from "node:events";
@@ -30,13 +30,15 @@ export interface HashOutcome {
 const fewFiles = 32;
 const fewBytes = 32 * 1024 * 1024;
 /**
- * Milliseconds of waiting for threads that justify starting more: about the processor time to start one and warm it up.
+ * More threads are started after waiting this many milliseconds for the current ones. That is about the processor time
+ * that it takes to start a thread and warm it up.
  */
 const patience = 500;
 
 /**
- * The results in the order of `files`, in groups. `onBytes` is called with bytes as they are read. With `signing` the
- * threads sign statements; a few files are hashed without threads, and without statements.
+ * Hashes the files, and yields the results in groups, in the order of `files`. `onBytes` is called with the number of
+ * bytes read. With `signing` the threads also sign statements. If there are only a few files, no thread is started and
+ * no statement is signed.
  * @throws the rejection of `signing`
  */
 export async function* hashFiles(

@@ -37,7 +37,7 @@ export interface GroupResult {
   readonly took: number;
 }
 
-/** Whether statements will be signed; `signing` then arrives once, before or after the first groups. */
+/** `states`: whether the thread signs statements. If so, it gets one `signing` message, possibly after some groups. */
 export interface WorkerData {
   readonly states: boolean;
 }
@@ -46,7 +46,7 @@ export interface WorkerData {
 export type WorkerMessage =
   | { readonly files: readonly FoundFile[] }
   | { readonly signing: SigningContext | undefined }
-  /** A thread that ends by itself stores its compiled code in the cache for the next run. */
+  /** Tells the thread to exit. Unlike a terminated thread, it then saves its compile cache for the next run. */
   | { readonly end: true };
 
 type State = (file: FoundFile, digest: Uint8Array) => ReturnType<typeof stateFile>;
@@ -127,7 +127,7 @@ async function stateGroup(
   return { statements: join(made), statementLengths, proofStatuses: found };
 }
 
-/** Separate buffers, which can be transferred to another thread. */
+/** Concatenates the parts into a buffer of its own, which can be transferred to another thread. */
 function join(parts: readonly Uint8Array[]): Uint8Array {
   const joined = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
   let at = 0;

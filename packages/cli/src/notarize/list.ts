@@ -92,8 +92,8 @@ function readColumns(
 }
 
 /**
- * Returns the names of the file column and the record number column, as spelt in the first line that has a usual name
- * for both. That line is the header; lines above it are titles.
+ * Finds the header: the first line with a recognized name for both the file column and the record number column. Lines
+ * above it are titles. Returns the two names as they are spelled there.
  */
 function namesIn(bytes: Uint8Array): string[] {
   for (const line of decodeSavedText(bytes.subarray(0, 65_536), "replace").split(/[\r\n]/)) {

@@ -44,7 +44,7 @@ export interface ManifestOptions extends Pick<NotarizeOptions, "connection" | "o
 export interface ManifestRun extends RunEvents {
   /** Adds an existing manifest that was found in the folder or below it. It is not notarized as an ordinary file. */
   addManifest(file: FoundFile): void;
-  /** Reports the manifest's result as that of a further file. */
+  /** Writes and notarizes the manifest, and reports its outcome like that of any other file. */
   finish(options: ManifestOptions): Promise<void>;
 }
 

@@ -78,7 +78,9 @@ export function hasNewerKeys(fresh: ProofFile, old: ProofFile): boolean {
   return changes(fresh) > changes(old);
 }
 
-/** The evidence for a receipt's tree besides the log's own, one text for each: anchors, time stamps, cosignatures. */
+/**
+ * Lists a receipt's evidence from other parties (anchors, time stamps, cosignatures) as strings that can be compared.
+ */
 function evidenceOf({ evidence, claims }: Receipt): string[] {
   const { anchors = [], timeStamps = [], checkpoint } = evidence;
   const signatures = checkpoint === undefined ? [] : parseNote(checkpoint).signatures;

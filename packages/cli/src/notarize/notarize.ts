@@ -1,7 +1,7 @@
 /**
- * Notarizes files in a pipeline: hashed on all cores, signed, registered in batches, two at a time, and each proof
- * written as soon as its batch is acknowledged. Stops only when continuing is useless, and then reports the files
- * without a proof.
+ * Notarizes files in a pipeline: hashes them on all cores, signs them, registers them with up to two batches in flight,
+ * and writes each proof as soon as its batch is acknowledged. Stops early only on an error that would affect every
+ * file, and then reports the files that have no proof.
  */
 import { existsSync } from "node:fs";
 import type { AttestryError } from "@attestry/core";

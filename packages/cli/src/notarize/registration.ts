@@ -5,7 +5,7 @@ import type { NotaryClient, Registration } from "@attestry/core/client";
 import { retry } from "@attestry/core/retry";
 import { enrolmentHint, type Identity } from "../settings/identity.ts";
 
-/** Seconds before each retry; 7 in all. */
+/** The seconds to wait before each retry. They add up to 7 seconds. */
 const patience = [0.25, 0.75, 2, 4] as const;
 const longestWait = 15;
 

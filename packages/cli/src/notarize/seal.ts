@@ -30,7 +30,7 @@ export interface SealOptions {
   /** Called only when a file has to be registered. */
   connect(): Promise<Connection>;
   readonly subject?: string | undefined;
-  /** The user chose the key or the issuer, so an existing proof does not count. */
+  /** Whether the user chose the key or the issuer. If so, an existing proof by another issuer is not reused. */
   readonly isIssuerNamed: boolean;
   /** Replace a file at `out`, unless that is the input. */
   readonly force?: boolean | undefined;

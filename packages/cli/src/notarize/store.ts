@@ -1,7 +1,7 @@
 /**
- * Notarizes files and stores them in the notary's vault, reading each once: hashed while it is uploaded, then signed,
- * committed, and its proof written. An upload resumes after a lost connection, and after a restart of either side (by
- * its id in the journal).
+ * Notarizes files and stores them in the notary's vault. Each file is read once, and hashed while it is uploaded. Then
+ * its statement is signed, the upload is committed, and the proof is written. The journal has each upload's id, so an
+ * upload resumes after a lost connection or a restart of either side.
  */
 
 import { existsSync } from "node:fs";
@@ -209,7 +209,7 @@ async function begin({ file, parts, options, connection }: Storing): Promise<Jou
   return entry;
 }
 
-/** Sends the missing content. After a failure the vault returns the offset; retries continue as long as it advances. */
+/** Sends the missing content. After a failure it resumes at the vault's offset, for as long as that offset advances. */
 async function send(
   vault: VaultClient,
   id: string,

@@ -32,7 +32,7 @@ export interface StatementOptions {
   readonly force?: boolean;
   /** Also notarize files that changed since their proof. */
   readonly renewChanged?: boolean;
-  /** The user chose the issuer: a proof by another one does not count. */
+  /** Whether the user chose the issuer. If so, an existing proof by another issuer is not accepted. */
   readonly isIssuerNamed?: boolean;
 }
 

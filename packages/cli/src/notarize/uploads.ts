@@ -18,7 +18,7 @@ export interface JournalEntry {
   readonly mtime: string;
   /** The id of the upload, and later of the object. */
   readonly id: string;
-  /** The signed statement for its commit, base64: sent again, it creates no second entry. */
+  /** The signed statement for the commit, in base64. A retry sends the same one, so that no second entry is made. */
   readonly statement?: string;
   /** SHA-256 of the stored object, hexadecimal. */
   readonly stored?: string;

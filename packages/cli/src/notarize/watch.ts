@@ -173,7 +173,7 @@ interface Bell {
   silence(wait: number): Promise<void>;
 }
 
-/** A notifier whose waits end at once when it is stopped. */
+/** Watches the folder for changes. All waits of the result end at once when `stop` aborts. */
 function createBell(folder: string, stop: AbortSignal): Bell {
   let rung = false;
   let wake = (): void => {};

@@ -22,7 +22,7 @@ export interface SourceSettings {
   /** Polling interval in milliseconds. */
   readonly every: number | undefined;
   readonly headers: Readonly<Record<string, string>> | undefined;
-  /** Milliseconds until the next recording starts; undefined: as long as one proof can hold. */
+  /** Milliseconds until the next recording starts. If undefined, it starts when the proof file is full. */
   readonly longest: number | undefined;
   /** How many bytes of this source's uploaded recordings to keep on disk. */
   readonly keep: number | undefined;
@@ -59,7 +59,7 @@ export interface TypedSource {
 }
 
 /**
- * @param option a member's name as the user typed it
+ * @param option returns a setting's name as the user would type it, for error messages
  * @throws USAGE
  */
 export function sourceSettings(typed: TypedSource, option: (name: string) => string): SourceSettings {

@@ -21,9 +21,9 @@ export function segmentSize(text: string, option = "--segment"): SegmentSize {
 const seconds: Readonly<Record<string, number>> = { s: 1, min: 60, h: 3600 };
 
 /**
- * A length of time as `15s`, `10min`, `1h`.
- * @param least seconds
- * @param most seconds
+ * Parses a duration such as `15s`, `10min` or `1h` into milliseconds.
+ * @param least the shortest allowed duration, in seconds
+ * @param most the longest allowed duration, in seconds
  * @throws USAGE
  */
 export function millisecondsFrom(

@@ -43,7 +43,7 @@ async function recordInput(recording: Recording): Promise<void> {
 
 /**
  * Checks that the tools for reading the sources are installed, and loads them.
- * @throws USAGE with the command that installs it
+ * @throws USAGE if a tool is missing, with the command that installs it
  */
 export async function loadTools(sources: readonly SourceSettings[]): Promise<{ readonly mqtt?: MqttLibrary }> {
   const addresses = sources.flatMap(({ source, every }) =>

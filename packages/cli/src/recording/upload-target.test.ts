@@ -7,7 +7,7 @@ import { temporaryHome } from "../../test-kit/program.ts";
 import { openJournal } from "../notarize/uploads.ts";
 import { openUploadTarget } from "./upload-target.ts";
 
-test("on a full disk the oldest uploaded recording is deleted, never a proof or one that the vault lacks", (t) => {
+test("on a full disk the oldest uploaded recording is deleted, never a proof or a recording not yet uploaded", (t) => {
   const folder = temporaryHome(t);
   const [data, server] = [temporaryHome(t), "http://notary.invalid"];
   const journal = openJournal(data, server);

@@ -1,4 +1,4 @@
-/** Hashes content with a renewal's algorithm, and with SHA-256 in the same pass: so both are of the same bytes. */
+/** Hashes content with a renewal's algorithm and with SHA-256 in one pass, so that both hashes cover the same bytes. */
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { AttestryError, equalBytes } from "@attestry/core";

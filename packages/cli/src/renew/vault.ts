@@ -1,4 +1,4 @@
-/** The new hashes of the records in a notary's vault. Each reading is a custody event. */
+/** Computes new hashes of the files in a notary's vault. The vault records each read as a custody event. */
 import { AttestryError, encodeHex, parseStatement } from "@attestry/core";
 import { type VaultClient, withinRate } from "@attestry/core/client";
 import type { RenewalHash } from "@attestry/core/renewal";

@@ -1,4 +1,4 @@
-// The files in deploy/, with the programs that read them. Only paths, names and ports are replaced.
+// Tests the files in deploy/ with the real programs that read them. Only paths, names and ports are replaced.
 import assert from "node:assert/strict";
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { randomBytes, X509Certificate } from "node:crypto";

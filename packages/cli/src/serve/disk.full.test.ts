@@ -1,4 +1,4 @@
-// On a real file system of a few megabytes: full, then read-only.
+// Runs a notary on a real file system of a few megabytes, which is first filled up and then made read-only.
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { appendFileSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";

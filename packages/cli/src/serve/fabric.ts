@@ -1,4 +1,4 @@
-/** The file that `--fabric` names: which channel, through which peer, and as whom. */
+/** Reads the file that `--fabric` names. It gives the channel, the peer to connect to, and the client's identity. */
 import { readFile } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { AttestryError, decodeSavedText } from "@attestry/core";

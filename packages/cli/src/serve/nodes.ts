@@ -3,7 +3,7 @@ import { isAttestryError } from "@attestry/core";
 import type { Ledger } from "@attestry/ledger";
 import type { LedgerConfig, OpenLedger } from "@attestry/server";
 
-/** @param nodes the same ledger at each node, the best first */
+/** @param nodes one configuration for each node of the ledger, in order of preference */
 export function overNodes(nodes: readonly [LedgerConfig, ...LedgerConfig[]]): LedgerConfig {
   const [first] = nodes;
   const hosts = nodes.flatMap(({ registers }) => registers ?? []);

@@ -100,7 +100,7 @@ export async function passphraseOfFolder(
   return passphraseOf(options.passphraseFile, keys.find(({ encrypted }) => encrypted)?.path);
 }
 
-/** An error in the log. For temporary errors the stack is left out; the message includes the causes. */
+/** Serializes an error for the logger. A temporary error has no stack trace. The message includes the causes. */
 function loggedError(error: Error): object {
   const logged = stdSerializers.err(error);
   const isForeseen = isAttestryError(error) && error.code.startsWith("UNAVAILABLE_");

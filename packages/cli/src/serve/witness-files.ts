@@ -41,7 +41,8 @@ export async function policySettings(
 }
 
 /**
- * The logs of the lists. An origin keeps the key that was named first: a list must not add a key to another's log.
+ * Reads the logs that the lists name. The first key given for an origin wins, so that one list cannot add a key to a
+ * log from another list.
  * @param named verifier keys that the operator gave
  * @throws USAGE, USAGE_FILE
  */

@@ -26,7 +26,7 @@ export function administratorToken(options: AdministratorOptions): string {
 
 /**
  * The token that a command sends; default: the one in the data folder.
- * @param what the required token, for the error
+ * @param what describes the required token, for the error message
  * @throws POLICY_UNAUTHORISED when there is none, USAGE_FILE, USAGE
  */
 export function bearerToken({ tokenFile, data }: AdministratorOptions, what: string): string {

@@ -10,8 +10,9 @@ export interface Contact {
 }
 
 /**
- * Connects to the notary and compares its keys with the pinned ones; pins them at first contact. The returned client
- * does the same with later keys, so a running command follows the log's key changes, or stops, as a new one would.
+ * Connects to the notary, and compares its keys with the pinned ones, or pins them at first contact. The returned
+ * client repeats this check when the keys change, so a long-running command accepts a signed key change and stops at
+ * any other.
  * @throws UNAVAILABLE_SERVER, UNAVAILABLE_TIMEOUT, VERIFY_UNTRUSTED when the keys are not the pinned ones
  */
 export async function contactNotary(url: string, dataFolder: string): Promise<Contact> {

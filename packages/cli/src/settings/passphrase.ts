@@ -1,6 +1,7 @@
 /**
  * Passphrases from files that users saved. What editors add (a byte order mark, blank lines, UTF-16) is ignored, so
- * that the same passphrase can be typed. Keys that were created when the whole file counted still open with it.
+ * that the same passphrase can be typed. Earlier versions used the whole file as the passphrase, and their keys still
+ * open.
  */
 import { AttestryError, decodeSavedText, isAttestryError, isInCodePage } from "@attestry/core";
 import { plain } from "../terminal/output.ts";
@@ -20,8 +21,8 @@ export function newPassphraseFrom(file: string | undefined): string | undefined 
 }
 
 /**
- * The result of `open` with the passphrase from a file or $ATTESTRY_PASSPHRASE; if `open` throws USAGE_PASSPHRASE, the
- * whole file is tried.
+ * Calls `open` with the passphrase from a file or $ATTESTRY_PASSPHRASE. If `open` throws USAGE_PASSPHRASE, calls it
+ * again with the file's whole content, which earlier versions used as the passphrase.
  * @throws USAGE_PASSPHRASE, USAGE_FILE, and the errors of `open`
  */
 export async function openWithPassphrase<T>(
@@ -47,7 +48,7 @@ export async function openWithPassphrase<T>(
 
 /**
  * The passphrase for existing keys, as `openWithPassphrase` finds it.
- * @param key the PEM file of one of them; undefined when there is none yet
+ * @param key an existing key in PEM, on which the passphrase is tried; undefined if there is no key yet
  */
 export async function passphraseOf(file: string | undefined, key: string | undefined): Promise<string | undefined> {
   if (file === undefined || key === undefined) return newPassphraseFrom(file);

@@ -4,8 +4,8 @@
 const direct = ["localhost", "127.0.0.1", "0.0.0.0", "[::1]", "::1", "169.254.169.254"];
 
 /**
- * Applies to every later `fetch` and `http.request` of the process; does nothing when no proxy is set. Not for a
- * notary, which checks the address of each webhook that it connects to.
+ * Applies to every later `fetch` and `http.request` of the process; does nothing when no proxy is set. A notary must
+ * not call this, since it checks the address of each webhook that it connects to.
  * @param addresses The addresses that will be contacted. NO_PROXY has no ranges, so each loopback address among them is
  * added to it.
  * @returns a warning if Node cannot use the proxy; requests then go directly

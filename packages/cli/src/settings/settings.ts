@@ -105,7 +105,8 @@ export function wrongValue(option: string): (cause: unknown) => never {
 }
 
 /**
- * As `wrongValue`, for a value that the notary refused; errors in the notary's own answers are not the user's fault.
+ * Like `wrongValue`, for a value that the notary refused. An unparsable answer from the notary stays as it is, since
+ * that is not the user's fault.
  */
 export function refusedValue(option: string): (cause: unknown) => never {
   return (cause) => {

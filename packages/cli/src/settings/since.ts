@@ -1,4 +1,4 @@
-/** `--since`, of commands that revoke a key: when it may have been lost. */
+/** The option `--since` of the commands that revoke a key: the earliest time at which the key may have been lost. */
 import { AttestryError } from "@attestry/core";
 
 export const sinceOption = [

@@ -9,8 +9,8 @@ export function isVbsKey(key: string | undefined): key is `vbs:${string}` {
 }
 
 /**
- * @param key `vbs:NAME`, which is created if it does not exist; undefined: a temporary key, which is lost when the
- *   process ends
+ * @param key `vbs:NAME`; the key is created if it does not exist. If undefined, a temporary key is created, which is
+ * lost when the process ends
  * @throws USAGE, UNAVAILABLE_EVIDENCE
  */
 export async function openWindowsKey(key: string | undefined): Promise<VbsKey> {

@@ -17,7 +17,7 @@ export interface Output {
   value(value: unknown): void;
   /** A note that is not part of the answer. */
   note(text: string): void;
-  /** Coloured when standard output is a terminal and NO_COLOR is not set. */
+  /** Colours the text, if standard output is a terminal and NO_COLOR is not set. */
   style(style: Style, text: string): string;
 }
 

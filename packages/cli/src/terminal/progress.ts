@@ -16,7 +16,7 @@ export interface Progress {
 
 const silent: Progress = { setTotal() {}, addFiles() {}, addBytes() {}, clear() {}, end() {} };
 
-// The cost of opening, signing and registering a file, as equivalent bytes: for the remaining time.
+// To estimate the remaining time: opening, signing and registering a file takes as long as hashing this many bytes.
 const bytesPerFile = 150_000;
 
 export function createProgress(verb: string, shown: boolean, unit = "files"): Progress {
@@ -62,7 +62,7 @@ export interface ProgressState {
   readonly bytes: number;
   readonly totalFiles: number;
   readonly seconds: number;
-  /** 0 to 1, if known. */
+  /** The fraction of the work that is done, from 0 to 1, if known. */
   readonly share: number | undefined;
 }
 
@@ -79,7 +79,7 @@ export function progressLine(verb: string, state: ProgressState, unit = "files")
   return `${verb} ${bar} ${Math.floor(part * 100)}%  ${counts} (${rate})${left}`;
 }
 
-/** 12,345 */
+/** Formats a number with thousands separators: "12,345". */
 export function count(value: number): string {
   return String(value).replace(/\B(?=(\d{3})+$)/g, ","); // Intl takes a tenth of a second to load
 }
@@ -89,7 +89,7 @@ export function counted(value: number, one: string, several = `${one}s`): string
   return `${count(value)} ${value === 1 ? one : several}`;
 }
 
-/** 1.5 MB, in powers of 1,000. */
+/** Formats a size in powers of 1,000: "1.5 MB". */
 export function size(bytes: number): string {
   const units = ["B", "kB", "MB", "GB", "TB"];
   let at = 0;

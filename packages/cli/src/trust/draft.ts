@@ -29,7 +29,7 @@ export interface DraftOptions {
 
 export interface Draft {
   readonly text: string;
-  /** What the notary has but the file does not name, each with advice on how to add it. */
+  /** A sentence for each part of the notary's setup that the trust file omits, with advice on how to add it. */
   readonly leftOut: readonly string[];
 }
 

@@ -33,7 +33,7 @@ function isSameLedger(entry: Entry, about: AnchorTargetSummary["about"]): boolea
   );
 }
 
-/** One entry or a list. @throws USAGE, USAGE_FILE */
+/** Reads a file that holds one ledger entry, or a list of entries. @throws USAGE, USAGE_FILE */
 function readEntries(path: string): Entry[] {
   const entries = [readJson(path)].flat();
   for (const [at, entry] of entries.entries())

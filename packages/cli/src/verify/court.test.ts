@@ -80,8 +80,8 @@ async function dossier(t: TestContext): Promise<{ home: string; proof: Buffer; b
   const again = await refresh("deed.pdf.proof");
   assert.match(again.stdout, /^= deed\.pdf\.proof: nothing new \(1 ledger anchor, 1 time stamp\)\n$/);
 
-  // The expert gets these on paper: the keys of log and witness, the block's hash or the validators, the authority's
-  // root.
+  // The court's expert gets these on paper: the keys of the log and the witness, the block's hash or the chain's
+  // validators, and the time stamp authority's root certificate.
   const { receiptKey } = await readStatus(notary.url);
   const [listed, inspected] = await Promise.all([
     runJson(["anchors", "--server", notary.url], { home }),
@@ -177,7 +177,8 @@ test("a record is proven offline, and each changed byte is refused for the right
     return changed;
   };
   /**
-   * In the note's line with that prefix: a signature character that is still valid base64 when its last bit is flipped.
+   * The position of a character in that signer's signature on the note that is still valid base64 when its last bit is
+   * flipped.
    */
   const inSignature = (name: string): number => {
     const line = note.lastIndexOf(`\n\u2014 ${name} `) + 1;
@@ -204,7 +205,7 @@ test("a record is proven offline, and each changed byte is refused for the right
   const wrongSealed: typeof wrong = {
     sealed: [sealed, "anchors", ""],
     "sealed header": [change(header, 40, sealed), "anchors", "VERIFY_ANCHOR_HEADER"],
-    // In the last signature: 43 bytes come after it.
+    // This byte is in the block's last validator signature, which ends 43 bytes before the header does.
     seal: [change(header, -70, sealed), "anchors", "VERIFY_ANCHOR_SEALS"],
     "sealed chain id": [change(chainId, -1, sealed), "anchors", "VERIFY_ANCHOR_LEDGER"],
   };

@@ -8,9 +8,9 @@ import { readProof } from "../files/proof.ts";
 import type { FileReport } from "./verification.ts";
 
 export interface Inventory {
-  /** A file of the run, and its hash when it could be read. */
+  /** Records a file that this run found, by its proof's path and, if the file could be read, its hash. */
   addFile(proof: string, digest: Uint8Array | undefined): void;
-  /** A proof without its file. */
+  /** Records a proof whose file was not found. */
   addLoneProof(proof: string): void;
   /**
    * The missing files, by the path that they should have. A file that was renamed or moved within the run is not
@@ -19,7 +19,7 @@ export interface Inventory {
   missing(): { readonly file: string; readonly report: FileReport }[];
 }
 
-/** @param proofs the folder of the proofs, when whole folders are verified whose proofs are not beside the files */
+/** @param proofs the folder of the proofs; set only when verifying whole folders whose proofs are stored apart */
 export function createInventory(proofs: string | undefined, exclude: readonly string[] = []): Inventory {
   const contents = new Set<string>();
   const used = new Set<string>();

@@ -8,7 +8,9 @@ import { readProof } from "../files/proof.ts";
 import { quoted } from "../terminal/output.ts";
 import type { FileReport } from "./verification.ts";
 
-/** The same verdict, with a more likely reason than a changed file, and the command for the right proof. */
+/**
+ * Keeps the verdict `altered`, but adds a more likely reason than tampering, and the command that uses the right proof.
+ */
 export function withOwnProof(report: FileReport, file: string, proof: string, digest: Uint8Array): FileReport {
   if (report.verdict !== "altered") return report;
   const ownProof = findOwnProof(proof, digest);

@@ -9,7 +9,7 @@ import { serve } from "../../test-kit/http.ts";
 import { run, runJson, temporaryHome } from "../../test-kit/program.ts";
 import { patientFetch } from "./patience.ts";
 
-/** Answers at once, except at /silent. */
+/** A fake `fetch` that answers at once, except for requests to /silent, which it never answers. */
 function createNotary(): { asked: string[]; send: typeof fetch } {
   const asked: string[] = [];
   const send: typeof fetch = async (url, init) => {

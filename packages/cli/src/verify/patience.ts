@@ -8,7 +8,7 @@ import { AttestryError } from "@attestry/core";
 const noticeable = 3000;
 
 /**
- * A `fetch` that refuses at once after a request ran out of time without any other answer arriving meanwhile.
+ * Wraps `fetch`. Once a request has timed out with no other answer arriving meanwhile, all later requests fail at once.
  * @param onSlow called once, when an answer first takes noticeably long
  */
 export function patientFetch(onSlow: () => void, send: typeof fetch = fetch): typeof fetch {

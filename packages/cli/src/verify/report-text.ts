@@ -54,7 +54,7 @@ export function verdictLine(file: string, report: FileReport, output: Output): s
   return `${output.style([colour, "bold"], `${symbol} ${plain(file)}: ${wordsFor(report)}`)}${asOf}. ${plain(report.summary)}${grade}`;
 }
 
-/** Who, when, where, and every check with its basis. */
+/** The lines of the detailed report: the facts about the entry, and every check with what it relies on. */
 export function detailLines(report: FileReport, output: Output): string[] {
   const checked = [...hashLines(report), factLine(["checked at", when(Math.floor(Date.now() / 1000))])];
   if (report.checks.length <= 1) return checked;

@@ -1,4 +1,4 @@
-/** The last lines about many files. They are what gets copied into a case file, so they repeat the caveats. */
+/** The closing lines after many files were verified. Clerks copy them into case files, so they repeat the caveats. */
 import type { ExitCode } from "../command.ts";
 import { count } from "../terminal/progress.ts";
 import { describeMirror } from "./mirror-age.ts";
@@ -9,7 +9,7 @@ export interface Summary {
   /** @param report undefined for a file that could not be read */
   add(exit: ExitCode, report?: FileReport): void;
   files(): number;
-  /** A negative verdict takes precedence over an unreadable file, and that over an unknown result. */
+  /** The run's exit code. In order of precedence: a negative verdict, an unreadable file, an unknown result. */
   exit(): ExitCode;
   lines(): string[];
 }

@@ -33,7 +33,7 @@ export async function amdCollateral(
   }
 }
 
-/** The whole chain as PEM, and the address under which AMD has the revocation list for that product and kind of key. */
+/** Returns the report's certificate chain as PEM, and AMD's address for the matching revocation list. */
 export async function amdCertificates(
   bytes: Uint8Array,
   given: Uint8Array | undefined,

@@ -38,7 +38,7 @@ interface Holds {
  * When a recording starts, a copy that was cached in the last few hours is used. At registration a copy is used only if
  * it was just fetched, since an older copy may be the very collateral that has expired. Only the stage `registered`
  * waits for a busy server.
- * @param folder undefined: nothing is cached
+ * @param folder the cache's folder; if undefined, nothing is cached
  */
 export function openCollateralCache(folder: string | undefined): (stage: Stage) => Fetch {
   const servers = new Map<string, Holds>();
@@ -74,7 +74,7 @@ export function openCollateralCache(folder: string | undefined): (stage: Stage) 
     };
 }
 
-/** Honours Retry-After (RFC 9110 §10.2.3). @param waits how often it may wait for a busy server */
+/** Fetches the URL, and obeys Retry-After (RFC 9110 §10.2.3). @param waits how often to wait for a busy server */
 async function fetchPolitely(url: string, header: string, holds: Holds, waits: number): Promise<Fetched> {
   for (let left = waits; ; ) {
     const wait = holds.asked - performance.now();

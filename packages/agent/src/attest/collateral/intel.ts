@@ -44,7 +44,7 @@ function signedMember({ bytes }: Fetched, name: string): { readonly text: Uint8A
   return { text: encodeUtf8(text), signature: new Uint8Array(Buffer.from(signature, "hex")) };
 }
 
-/** A cache returns revocation lists as hexadecimal text. */
+/** Returns a revocation list as DER. A caching service (PCCS) sends it as hexadecimal text instead. */
 function derOf({ bytes }: Fetched): Uint8Array {
   return bytes[0] === 0x30 && (bytes[1] ?? 0) >= 0x80 ? bytes : new Uint8Array(Buffer.from(decodeUtf8(bytes), "hex"));
 }

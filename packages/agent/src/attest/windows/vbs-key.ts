@@ -22,7 +22,7 @@ const noSuchKey = 0x8009_0016;
 
 /**
  * Opens the current user's key of that name, and creates it if there is none.
- * @param name undefined: a temporary key, which is lost when the process ends
+ * @param name if undefined, a temporary key is created, which is lost when the process ends
  * @throws UNAVAILABLE_EVIDENCE; USAGE when the key exists outside VBS
  */
 export async function openVbsKey(koffi: Koffi, name: string | undefined): Promise<VbsKey> {
@@ -106,7 +106,9 @@ async function opened(what: string, cure: string, call: (out: Buffer) => Promise
   return out.readBigUInt64LE();
 }
 
-/** Calls a function that takes a buffer, its size, and a place for the length of the result. */
+/**
+ * Calls a function that takes a buffer, the buffer's size and a pointer for the result's length. Returns the result.
+ */
 async function output(what: string, call: (...out: [Buffer, number, Buffer]) => Promise<number>): Promise<Buffer> {
   const [bytes, length] = [Buffer.alloc(2048), Buffer.alloc(4)];
   check(what, await call(bytes, bytes.length, length));

@@ -14,7 +14,7 @@ const formats = [
 ] as const;
 
 for (const [name, bytes, stride] of formats) {
-  test(`a stalled copy of ${name} is waited for two minutes, wherever it stops`, async (t) => {
+  test(`the recorder waits two minutes for a stalled copy of ${name}, wherever the copy stopped`, async (t) => {
     const path = join(temporaryFolder(t), "copy");
     const seen = async () => [
       await endingOf(path),

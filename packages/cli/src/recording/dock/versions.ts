@@ -40,7 +40,7 @@ export async function compareWithSigned({ path, name }: DockedFile, folder: stri
   return { kind: "new", version };
 }
 
-/** A damaged proof proves nothing, but its version number stays taken. */
+/** Undefined if the proof is damaged. Its version number is still not used again. */
 function tryProof(path: string): ProofFile | undefined {
   try {
     return readProof(path);

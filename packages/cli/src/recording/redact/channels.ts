@@ -19,8 +19,8 @@ export function countTracks(path: string, { length }: SegmentMark): Promise<numb
 /**
  * Finds the channels whose encoded content differs.
  * @param count channels of the recording
- * @param named those that the user says were changed
- * @throws USAGE when they cannot be determined, or nothing would be original
+ * @param named the channels that the user says were changed
+ * @throws USAGE if the changed channels cannot be determined, or no channel is unchanged
  */
 export async function findChanged(
   path: string,
@@ -105,7 +105,7 @@ interface ChangedPart {
 }
 
 /**
- * The wanted changed fragments, on the recording's timeline.
+ * Yields the changed channels' fragments that belong in the clip, with their times on the recording's timeline.
  * @param began the camera's timestamp at the recording's start, in seconds
  */
 async function* changedParts(

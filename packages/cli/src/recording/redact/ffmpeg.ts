@@ -11,7 +11,7 @@ export interface Running {
   readonly ended: Promise<void>;
 }
 
-/** @param before options for reading the file @param after options for the output, and the output */
+/** @param before ffmpeg's options for reading the input @param after its output options, and the output's path */
 export function startFfmpeg(path: string, after: readonly string[], before: readonly string[] = []): Running {
   return start("ffmpeg", path, ["-nostdin", ...before], after);
 }
