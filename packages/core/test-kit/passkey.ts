@@ -15,7 +15,7 @@ export interface Said {
 }
 
 /**
- * @param page where the register's passkeys sign
+ * @param page the origin of the web page on which the register's passkeys sign
  * @param hash of a step
  */
 export function assertion(phone: TestSigner, page: string, hash: Hash, said: Said = {}): Assertion {

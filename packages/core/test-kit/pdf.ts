@@ -45,7 +45,8 @@ export function testPdf(text: string, { isStream, trailer = "", object = "null" 
 
 /**
  * A form whose field `Owner` was filled in by an update. That update is hybrid (ISO 32000-1 §7.5.8.4): the field and the
- * form are in an object stream, which only a cross-reference stream lists. As in Word's files, an empty table names it.
+ * form are in an object stream, which only a cross-reference stream lists. As in Word's files, an empty cross-reference
+ * table points to that stream.
  * @param owner ASCII, without parentheses
  */
 export function filledForm(owner: string): Uint8Array {

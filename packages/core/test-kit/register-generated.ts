@@ -150,7 +150,7 @@ function orderOf({ order }: HistoryStep): Pick<HistoryStep, "order"> {
   return order === undefined ? {} : { order };
 }
 
-/** Applies, and lets everybody sign who is asked to. */
+/** Submits the application, then has each required approver sign it. */
 async function playOut(
   again: number,
   application: Applied,

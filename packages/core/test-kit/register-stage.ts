@@ -1,4 +1,7 @@
-/** Plays the histories of `register-histories.ts` on an engine: gives everybody a key, reads the changes, and keeps the records. */
+/**
+ * Plays the histories of `register-histories.ts` on an engine: gives everybody a key, reads the changes, and stores the
+ * records.
+ */
 import assert from "node:assert/strict";
 import {
   type Application,
@@ -29,7 +32,10 @@ import type { AgainStep, History, HistoryStep } from "./register-histories.ts";
 import { nameOf, names, party, signer } from "./register-people.ts";
 import { digestOf, findEntry, readChange } from "./register-words.ts";
 
-/** A register of deeds, which examines nothing. It shows that a rule file alone can define a register. */
+/**
+ * A register of deeds, which records documents without examining them. It shows that a rule file alone can define a
+ * register.
+ */
 const deedRules = JSON.stringify({
   register: "deeds",
   version: 1,

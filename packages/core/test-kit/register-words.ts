@@ -1,4 +1,4 @@
-/** Reads the changes of `register-histories.ts`, as its first comment lists them. */
+/** Parses the notation for changes that is described at the top of `register-histories.ts`. */
 import { type Change, fieldDigest, type Holder, type RecordState, type Share } from "../src/register/index.ts";
 import { names, party } from "./register-people.ts";
 
@@ -75,7 +75,7 @@ function readHolders(text: string): Holder[] {
   });
 }
 
-/** In lowest terms, as steps have it. */
+/** Parses a share such as "2/4" and reduces it to lowest terms, as steps require. */
 function shareOf(text = "1/1"): Share {
   const [numerator = 1, denominator = 1] = text.split("/").map(Number);
   const divisor = (a: number, b: number): number => (b === 0 ? a : divisor(b, a % b));

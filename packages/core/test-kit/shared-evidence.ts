@@ -16,7 +16,7 @@ import {
 
 const folder = join(import.meta.dirname, "../../../../shared/evidence");
 
-/** Why tests on them are skipped; false when they are there. */
+/** Why tests that need these samples are skipped; false when the samples are there. */
 export const lacksEvidence: string | false = existsSync(folder)
   ? false
   : "the samples are not here: ../shared/evidence";
@@ -60,7 +60,7 @@ interface TpmSample {
   readonly pcrs: readonly (string | readonly number[])[];
 }
 
-/** With or without padding, in either alphabet. */
+/** Decodes base64 or base64url, with or without padding. */
 function fromBase64(text: unknown): Uint8Array {
   return new Uint8Array(Buffer.from(String(text ?? ""), "base64"));
 }

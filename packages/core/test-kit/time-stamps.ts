@@ -115,7 +115,7 @@ export function certificateId(
   return derSequence(named, derOctets(digestOf(algorithm, der)), issuerSerial ?? new Uint8Array());
 }
 
-/** SigningCertificate and SigningCertificateV2 alike. */
+/** Encodes a SigningCertificate or SigningCertificateV2 attribute; both have this structure. */
 export function signingCertificate(...ids: readonly Uint8Array[]): Uint8Array {
   return derSequence(derSequence(...ids));
 }
@@ -179,7 +179,7 @@ async function sign({ keys, kind }: Issued, hash: DigestName, data: Uint8Array):
   return derSequence(derInteger(signature.subarray(0, half)), derInteger(signature.subarray(half)));
 }
 
-/** A granting response around a token, as files for `openssl ts` have it. */
+/** Wraps a token in a response with the status "granted", which is the form that `openssl ts` reads. */
 export function grant(token: Uint8Array): Uint8Array {
   return derSequence(derSequence(derInteger(0)), token);
 }

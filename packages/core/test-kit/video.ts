@@ -25,7 +25,10 @@ import { contentOf, noise } from "./recording.ts";
 const [sequence, picture] = [Uint8Array.of(0x67, 66, 0, 30, 1), Uint8Array.of(0x68, 1)];
 const config = Uint8Array.of(0x11, 0x88);
 
-/** Ten video frames and twenty audio frames a second, with a key frame every two seconds. Times are in 90,000ths. */
+/**
+ * Ten video frames and twenty audio frames a second, with a key frame every two seconds. Times are in ticks of 1/90,000
+ * second.
+ */
 export function framesOf(seconds: number, seed = 1): Frame[] {
   const [pictureSettings, soundSettings] = [[sequence, picture], [config]];
   const bytes = (number: number): Uint8Array => noise(60, seed * 100_000 + number).map((byte) => byte | 4);

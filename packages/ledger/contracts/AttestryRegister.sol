@@ -12,8 +12,8 @@ import {Consortium, RegisterRules} from "./register/RegisterRules.sol";
 /// @notice The contract stores a head for each version of a record: a hash of its holders and entries. The sender of a
 /// step supplies the record before and after the step; the parties have signed both. Anybody may send it. The log's own
 /// key must sign too, so every step here is also in the log.
-/// @dev `takeStep` in packages/core/src/register/ledger is a model of this contract. One test suite compares both with
-/// the rules engine.
+/// @dev `takeStep` in packages/core/src/register/contract is a model of this contract. One test suite compares both
+/// with the rules engine.
 contract AttestryRegister is Needs {
     /// @dev In the storage slot where `AttestryAnchors` has its roots, so that the same kind of storage proof shows a
     /// record's head.
@@ -37,7 +37,7 @@ contract AttestryRegister is Needs {
     event Taken(bytes32 indexed name, uint256 version, bytes32 step, bytes32 head);
     event Announced(bytes32 indexed name, bytes32 step);
 
-    /// @param consortium_ The anchors' contract, whose members decide about the rules.
+    /// @param consortium_ The `AttestryAnchors` contract, whose members decide about the rules.
     constructor(Consortium consortium_) RegisterRules(consortium_) {}
 
     /// @notice Checks and applies a step.
@@ -130,7 +130,7 @@ contract AttestryRegister is Needs {
     }
 
     /// @dev The log signs each admission of a step separately: for these rules, these versions of the records, and a
-    /// limited time. So the log's later decision on the step stays true, even if somebody sends the step again.
+    /// limited time. After that time the outcome cannot change, even if somebody sends the same call again.
     function _readApprovals(StepContext memory context, Sent calldata sent, Approval[] calldata approvals, bytes32[] memory heads) private view {
         uint256 count = approvals.length;
         if (sent.log >= count || block.timestamp > sent.until) revert Refused("LOG");

@@ -27,7 +27,7 @@ export interface AnchorRecord extends AnchorTarget {
   /** Set for a final anchor: the proof that core verifies. */
   readonly proof?: Uint8Array;
   readonly problem?: string;
-  /** A notary's signature over the other members. The store only keeps it. */
+  /** A notary's signature over the other members. The store does not check it. */
   readonly seal?: string;
 }
 

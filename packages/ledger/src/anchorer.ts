@@ -105,8 +105,8 @@ interface Memory {
   /** Submitted and included anchors, ordered by size. */
   unfinished: AnchorRecord[];
   /**
-   * The last check of the included anchors: the ledger's `progress` then, `since` when it has had that value, and the
-   * time `at` which the check ran.
+   * The last check of the included anchors. `progress` is what `Ledger.readProgress` returned, `since` is when it first
+   * returned that value, and `at` is when the check ran.
    */
   checked?: { readonly progress: string; readonly since: number; readonly at: number };
 }

@@ -36,9 +36,9 @@ export interface LedgerVersion {
 }
 
 /**
- * How long the log's admission of a step is valid, in seconds by the ledger's clock. It applies only to the rules and
- * record versions that it names. After that the ledger refuses the step, so the log can rely on the outcome not
- * changing.
+ * How long the log's signature on a step (its "admission") is valid, in seconds by the ledger's clock. The signature
+ * names the rules and record versions that it is for. Once it has expired the ledger refuses the step, so the log knows
+ * that the outcome can no longer change.
  */
 export const admissionSeconds = 300;
 
@@ -70,6 +70,9 @@ export interface RegisterLedger {
   readBack(rules: Rules): AsyncIterable<readonly TakenStep[]>;
   /** The number of the block that recorded a version; undefined if the node no longer knows. */
   blockOf(record: Hash, version: number): Promise<number | undefined>;
-  /** The proof of a version that is final, which `checkAnchor` takes. @param subject the record's subject in the log */
+  /**
+   * Proves that the ledger holds this final version of a record. `checkAnchor` verifies the proof.
+   * @param subject the record's subject in the log
+   */
   prove(subject: string, version: number, head: Hash): Promise<ProvenAnchor>;
 }

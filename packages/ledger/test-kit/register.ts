@@ -1,4 +1,4 @@
-/** Registers' contracts on a real local chain, for the conformance suite and for figures. */
+/** Deploys register contracts on a real local chain, for the conformance suite and for measuring gas. */
 import { type LedgerReason, type LedgerRecord, partyOf, type Rules } from "@attestry/core/register";
 import {
   type ContractFunctionArgs,
@@ -26,7 +26,7 @@ export interface RegisterChain {
   readonly gasUsed: number;
   /** A new contract, without rules yet: 40 hexadecimal digits. */
   deploy(): Promise<string>;
-  /** The contract with these rules, which name it. */
+  /** Opens the contract that these rules name, and installs the rules in it. */
   open(rules: Rules): Promise<PlayedLedger>;
   /** Sends a call to the contract, as any account could. @returns why the call was refused */
   send(contract: string, data: Hex, time?: number): Promise<string | undefined>;

@@ -145,7 +145,7 @@ test("a CA does not vouch for certificates signed by a CA with the same name and
   }
 });
 
-test("validity counts at the proven time, for each certificate, ends included", async () => {
+test("each certificate must be valid at the proven time, its first and last second included", async () => {
   const [start, end] = [noon("2026-03-01"), noon("2026-09-01")];
   const shortRoot = await issue({ subject: "CN=Root", ca: {}, notBefore: start, notAfter: end });
   const shortCa = await issue({ subject: "CN=Intermediate", by: root, ca: {}, notBefore: start, notAfter: end });

@@ -57,7 +57,7 @@ export async function checkChain({ chain, roots, at, signs = "statements" }: Che
     throw certificateFault("path_length", leaf, `The chain has more than ${longestPath} certificates.`);
   const certificates = [leaf, ...chain.slice(1).map(parseCertificate)];
   checkNamesMeet(certificates);
-  // A root may have been renewed under the same name: any of them may validate the chain.
+  // A renewed root has the same name as the old one, so every root with that name is tried.
   let failure: unknown;
   for (const path of pathsToRoots(certificates, roots.map(parseCertificate))) {
     try {
@@ -101,7 +101,7 @@ function pathsToRoots(certificates: readonly Certificate[], roots: readonly Cert
   return roots.filter((root) => last !== undefined && isNamedIssuer(root, last)).map((root) => [...certificates, root]);
 }
 
-// From the root down, so that no certificate's key is used before the certificate is known to be good.
+// Checks from the root down, so that no certificate's key is used before the certificate is known to be good.
 async function checkPath(path: readonly Certificate[], at: number, signs: Signs): Promise<void> {
   for (let i = path.length - 1; i >= 0; i--) {
     const certificate = path[i] as Certificate;

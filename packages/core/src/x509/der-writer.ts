@@ -25,7 +25,7 @@ export function derSet(...parts: readonly Uint8Array[]): Uint8Array {
   return derElement(0x31, ...parts.toSorted(compareElements));
 }
 
-/** X.690 §11.6: as octet strings, a shorter one padded with zeros. */
+/** Compares two encodings byte by byte, as if the shorter were padded with zeros (X.690 §11.6). */
 export function compareElements(a: Uint8Array, b: Uint8Array): number {
   for (let i = 0; i < Math.max(a.length, b.length); i++) {
     const difference = (a[i] ?? 0) - (b[i] ?? 0);

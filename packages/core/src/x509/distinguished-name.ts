@@ -4,7 +4,7 @@ import { unseen } from "../unseen.ts";
 import { type DerElement, DerReader, malformed, tag } from "./der.ts";
 
 export interface DistinguishedName {
-  /** RFC 4514: the most specific part first. Two names are the same only if their DER is. */
+  /** RFC 4514: the most specific part first. To test whether two names are equal, compare their DER, not this text. */
   readonly text: string;
   /** The most specific common name. */
   readonly commonName: string | undefined;

@@ -6,7 +6,7 @@ type Names = Pick<Certificate, "subject" | "commonName" | "subjectAltNames">;
 
 /**
  * Every `iss` that the leaf may use: its URIs; its DNS names, bare and as `https://`; its subject (RFC 4514); its common name,
- * unless that reads like a URI or a subject, which might be somebody else's. The preferred one comes first.
+ * unless that looks like a URI or a subject and so could impersonate another issuer. The preferred name comes first.
  */
 export function certificateNames({ subject, commonName, subjectAltNames }: Names): string[] {
   const dns = subjectAltNames.dns.flatMap((name) => [`https://${name}`, name]);

@@ -59,7 +59,7 @@ function parsePss(reader: DerReader): SignatureScheme | "weak" | "unsupported" {
   const isMgf1 = mask.oid() === "1.2.840.113549.1.1.8";
   if (hash === undefined || !isMgf1 || parseHash(mask) !== hash) return "unsupported";
   const saltLength = parameters.peek() === 0xa2 ? parameters.inside(0xa2).smallUnsigned() : 20;
-  // The trailer field has one value, which is the default; AMD writes it out.
+  // The trailer field may only have its default value, so DER omits it. AMD's certificates include it anyway.
   const isKnown = parameters.peek() !== 0xa3 || parameters.inside(0xa3).smallUnsigned() === 1;
   return isKnown && parameters.atEnd && reader.atEnd ? { name: "RSA-PSS", hash, saltLength } : "unsupported";
 }

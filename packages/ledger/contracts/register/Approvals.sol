@@ -23,7 +23,7 @@ library Approvals {
         }
     }
 
-    /// @notice What plain keys sign of a step.
+    /// @notice The hash that a plain key signs to approve a step.
     function messageOf(bytes32 step) internal pure returns (bytes32) {
         (bytes32 high, bytes32 low) = (_hex(uint256(step) >> 128), _hex(uint256(step) & type(uint128).max));
         return sha256(abi.encodePacked("attestry register approval\nsha-256 ", high, low, "\n"));
@@ -33,7 +33,7 @@ library Approvals {
         return P256.verify(message, approval.r, approval.s, approval.x, approval.y);
     }
 
-    /// @notice What a passkey signs of a step, or zero unless a verified user signed on the register's origin.
+    /// @notice The hash that a passkey signs for a step; zero unless a verified user signed on the register's origin.
     /// @dev Web Authentication §7.2, with the client data put together as browsers do (§5.8.1.1).
     function passkeyMessage(bytes32 step, bytes calldata device, Sent calldata sent) internal pure returns (bytes32) {
         if (!_isByPerson(device) || keccak256(abi.encode(sent.host, sent.page)) != sent.pageHash) return 0;

@@ -31,7 +31,7 @@ abstract contract Comparison is RegisterRules {
         return (context.rule >> (88 + state)) & 1 == 1;
     }
 
-    /// @dev Compares each record with itself after the step, and with those that are opened out of it.
+    /// @dev Compares each old record with its next version, and with the successors that the step opens.
     function _compare(StepContext memory context) internal view {
         Record[] memory later = context.change.later;
         uint256 existing = context.before.length;
@@ -184,7 +184,7 @@ abstract contract Comparison is RegisterRules {
         }
     }
 
-    /// @dev Each entry has a number of its own, and each charge a rank of its own.
+    /// @dev Whether entry `k` has the number of another entry, or the rank of another charge.
     function _isRepeated(Entry[] memory entries, uint256 k) private pure returns (bool) {
         for (uint256 i = 0; i < k; i++) {
             if (entries[i].id == entries[k].id) return true;

@@ -14,7 +14,7 @@ abstract contract RegisterRules {
         uint256 offices;
     }
 
-    /// @notice The words that `ledgerTable` in packages/ledger/src/evm/register makes of a rule file.
+    /// @notice A rule file as 256-bit words, as `ruleTable` in packages/ledger/src/evm/register encodes it.
     struct Rules {
         uint256 version;
         Terms terms;

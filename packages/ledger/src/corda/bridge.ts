@@ -60,9 +60,9 @@ export interface Bridge {
   beginAnchor(target: AnchorTarget, signed?: LogSignature): Promise<void>;
 }
 
-const timeoutMs = 60_000; // a node's first flow takes seconds, and many on a busy machine
+const timeoutMs = 60_000; // a node's first flow is slow, above all on a busy machine
 
-/** @throws USAGE for another address than http or https */
+/** @throws USAGE unless the address is an http or https URL */
 export function openBridge({ url, token, tlsRoots }: BridgeOptions): Bridge {
   const base = URL.parse(url);
   if (base === null || !/^https?:$/.test(base.protocol)) {

@@ -1,4 +1,7 @@
-/** The driver over a bridge's answers, with an anchor that a real network notarised. Real nodes: `network/src/corda/corda.test.ts`. */
+/**
+ * Tests the driver against a fake bridge that serves an anchor from a real network. The tests with real nodes are in
+ * `network/src/corda/corda.test.ts`.
+ */
 import assert from "node:assert/strict";
 import { verify } from "node:crypto";
 import { createServer } from "node:http";

@@ -26,7 +26,7 @@ export async function connectCorda(options: Omit<CordaLedgerOptions, "name">): P
 export interface CordaLedgerOptions extends BridgeOptions {
   /** The ledger's name in the configuration. */
   readonly name: string;
-  /** The log's ES256 key, which its anchors are found by. Default: that of the last submission. */
+  /** The log's ES256 key, by which its anchors are looked up. Default: the key of the last submission. */
   readonly logKey?: PublicKey | undefined;
 }
 

@@ -3,7 +3,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { join, relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 
-/** The Maven project: texts by their paths, in a fixed order. */
+/** Reads the Maven project's files: their contents by path, in a fixed order. */
 export async function readCordapp(): Promise<Record<string, string>> {
   const folder = fileURLToPath(new URL("../../cordapp/src/", import.meta.url));
   const found = await readdir(folder, { recursive: true, withFileTypes: true });

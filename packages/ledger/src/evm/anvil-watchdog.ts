@@ -58,7 +58,7 @@ async function awaitPort(): Promise<number> {
 const { Agent, request } = process.getBuiltinModule("node:http");
 const agent = new Agent({ keepAlive: true });
 
-/** With `node:http`, since `fetch` would add 20 MB to this small process. */
+/** Calls the node by JSON-RPC. It uses `node:http`, since `fetch` would add 20 MB to this small process. */
 async function ask(port: number, method: string, ...parameters: unknown[]): Promise<unknown> {
   const body = JSON.stringify({ jsonrpc: "2.0", id: 1, method, params: parameters });
   const headers = { "content-type": "application/json" };

@@ -21,7 +21,7 @@ export interface AnvilOptions {
    * the last `save`; a regular stop loses nothing. Without a folder the chain is not saved.
    */
   readonly folder?: string;
-  /** On the loopback address. Default: a free one. */
+  /** The port to listen on, at the loopback address. Default: a free port. */
   readonly port?: number;
   /** Further arguments for anvil. */
   readonly moreArguments?: readonly string[];
@@ -181,7 +181,9 @@ function isRunning(pid: number): boolean {
   }
 }
 
-/** The binary itself: the package's wrapper would be another process that could outlive this one. */
+/**
+ * Finds anvil's native binary. The npm package's wrapper script would be another process that could outlive this one.
+ */
 function findProgram(): string {
   const machine = `${process.platform}-${process.arch === "x64" ? "amd64" : process.arch}`;
   const name = process.platform === "win32" ? "anvil.exe" : "anvil";

@@ -31,7 +31,7 @@ export function artifactPath(contract: ContractName): string {
   return join(contracts, `${contract}.json`);
 }
 
-// London: the newest rules that every chain of the family has (GoQuorum and many Besu networks stop there). Without
+// London is the newest fork that every supported chain has (GoQuorum and many Besu networks have no later one). Without
 // metadata the code depends only on the source.
 const settings = {
   evmVersion: "london",

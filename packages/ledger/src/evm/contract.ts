@@ -87,7 +87,7 @@ export function toHex(bytes: Uint8Array): Hex {
 }
 
 // Every tag is ASCII, so no message can be mistaken for a COSE Sig_structure, which the same key signs and which starts
-// with 84.
+// with the byte 0x84.
 const anchorTag = stringToHex("attestry/anchor/v1", { size: 32 });
 const rotationTag = stringToHex("attestry/log-key-rotation/v1", { size: 32 });
 const anchorMessage = parseAbiParameters("bytes32, uint256, address, bytes32, uint64, bytes32");

@@ -13,7 +13,7 @@ export interface DeployOptions {
   /** The node's JSON-RPC address, http or https. */
   readonly url: string;
   readonly chainId: number;
-  /** Pays; has no rights in the contract unless it is listed below. */
+  /** The account that pays for the deployment. It has no rights in the contract unless it is listed below. */
   readonly account: EvmAccount;
   /** The first members. Default: those of the replaced contract, otherwise the account alone. */
   readonly members?: readonly string[];

@@ -29,7 +29,7 @@ export async function* readEventPages(
   while (last >= 0) {
     range = Math.min(range, limit, last + 1);
     const request = [{ ...filter, fromBlock: toQuantity(last - range + 1), toBlock: toQuantity(last) }];
-    // Nodes word a refusal of the range differently, so any error narrows it.
+    // Each kind of node has its own error for a range that is too wide, so the range is narrowed after any error.
     const answer =
       range > narrowest ? await rpc.ask("eth_getLogs", request) : { result: await rpc.call("eth_getLogs", request) };
     if ("error" in answer) {

@@ -90,10 +90,10 @@ async function readNonces(rpc: Rpc, address: Address): Promise<Nonces> {
 }
 
 /**
- * `done`: it is in a block. `waiting`: a node has it as pending. `dropped`: no node has it, and its nonce is the next
- * one. `gone`: it failed, its nonce is used by another, or there is a permanent gap below it; only another nonce helps.
- * The contract refuses the second of two anchors of one size, so an old transaction that is included after all is
- * harmless.
+ * The state of a sent transaction. `done`: it is in a block. `waiting`: a node has it as pending. `dropped`: no node
+ * has it, and its nonce is the next one. `gone`: it failed, its nonce is used by another, or there is a permanent gap
+ * below it; only another nonce helps. The contract refuses the second of two anchors of one size, so an old transaction
+ * that is included after all is harmless.
  */
 type State = "done" | "waiting" | "dropped" | "gone";
 

@@ -22,7 +22,7 @@ export interface Vote {
   readonly accounts: readonly [EvmAccount, ...EvmAccount[]];
   /** A proposal of this action that is open already. */
   readonly open?: Hex | undefined;
-  /** The chain's other nodes: none may see an approval before its proposal. */
+  /** URLs of the chain's other nodes. They are sent the proposal first, so that none sees an approval before it. */
   readonly others?: readonly string[] | undefined;
 }
 

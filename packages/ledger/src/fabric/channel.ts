@@ -1,4 +1,4 @@
-/** A channel through the gateway of one of its peers: querying chaincodes, reading blocks, sending calls. */
+/** A client for a channel. It queries chaincodes, reads blocks and sends calls through one peer's gateway. */
 import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
 import { AttestryError, encodeHex, isAttestryError } from "@attestry/core";
 import { configurationOf, type FabricBlock, fabricBlockHash, parseFabricBlock } from "@attestry/core/fabric";
@@ -22,7 +22,7 @@ export interface ChannelOptions {
   readonly chaincode: string;
   /** MSP ID of the notary's organization. */
   readonly organisation: string;
-  /** PEM; one of the organization's clients, and its key. */
+  /** PEM: the certificate of one of the organization's clients, and its private key. */
   readonly certificate: string;
   readonly key: string;
 }

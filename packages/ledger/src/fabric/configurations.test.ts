@@ -16,7 +16,7 @@ const checkpoint = { origin: "example.org/log", size: 7, rootHash: sha256(Uint8A
 
 /**
  * The configurations in the proof of an anchor after these changes, and the finding of a verifier who trusts `pinned`.
- * @param history Given four members: who the members are after each block, from block 0.
+ * @param history is given four members, and returns the channel's members after each block, from block 0 on
  */
 async function prove(
   consensus: Consensus,

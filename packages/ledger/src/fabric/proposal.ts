@@ -1,6 +1,6 @@
 /**
  * A call of the chaincode as a client proposes it to peers. The id of a transaction is the hash of its sender and a
- * nonce, and peers let an id take effect once. Here the nonce is derived from the anchor, so the ledger itself prevents
+ * nonce, and peers accept each id only once. Here the nonce is derived from the anchor, so the ledger itself prevents
  * duplicates even if a notary loses its state.
  */
 import { encodeHex, encodeUtf8, type PublicKey, sha256 } from "@attestry/core";

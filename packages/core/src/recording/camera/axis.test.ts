@@ -95,7 +95,7 @@ const look = (file: Buffer, roots: readonly Uint8Array[] = []) =>
   findCameraSignature(contentOf(file), { roots, at: noon("2026-06-01") });
 
 for (const isFirstFormat of [false, true])
-  test(`Axis's ${isFirstFormat ? "first" : "current"} format is good only if no frame was changed and a single key signed all`, async () => {
+  test(`Axis's ${isFirstFormat ? "first" : "current"} format needs unchanged frames and one key`, async () => {
     const units = film({ isFirstFormat });
     const [second, stranger] = [units.findIndex((unit) => unit.equals(frameOf(1, 1))), frameOf(8, 8)];
     const forged = film({ isFirstFormat, keys: newKey() });

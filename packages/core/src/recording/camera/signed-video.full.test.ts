@@ -56,7 +56,8 @@ function messageOf(group: number, hashes: readonly Buffer[], hasList: boolean, i
     ...(hasList ? [field(2, Buffer.of(1), ...hashes)] : []),
     field(6, Buffer.of(1), Buffer.from(pem)),
   ];
-  // The length includes most of the signature, which is enough to reach past every zero before it.
+  // The signature's size is not known yet, so 70 bytes are counted for it. That is enough: the declared length only has
+  // to cover the unescaped zeros in the fields before the signature.
   const length = 17 + Buffer.concat(fields).length + (isSigned ? 70 : 0);
   const size = Buffer.concat([Buffer.alloc(Math.floor(length / 255), 255), Buffer.of(length % 255)]);
   const head = Buffer.concat([Buffer.of(6, 5), size, uuid, Buffer.of(0), ...fields]);

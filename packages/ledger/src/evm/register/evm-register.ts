@@ -1,4 +1,4 @@
-/** The `RegisterLedger` of the EVM family: an `AttestryRegister` contract, and a node to reach it through. */
+/** Implements `RegisterLedger` for Ethereum-family chains, by calling an `AttestryRegister` contract through a node. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError, decodeHex, type Signer } from "@attestry/core";
 import type { LedgerReason, LedgerRecord, Rules } from "@attestry/core/register";

@@ -1,4 +1,7 @@
-/** Reads record heads from the contract. Concurrent reads are batched, up to a thousand versions per call. */
+/**
+ * Reads heads (the hash of each version of a record) from the contract. Concurrent reads are batched, up to a thousand
+ * versions per call.
+ */
 import type { Hash } from "@attestry/core/register";
 import { decodeFunctionResult, encodeFunctionData } from "viem";
 import type { LedgerVersion } from "../../register-ledger.ts";

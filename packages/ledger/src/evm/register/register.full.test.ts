@@ -1,4 +1,4 @@
-/** The contract, on a real node, against the suite that every engine of a register passes. */
+/** Runs the registers' conformance suite against the contract on a real node. */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import fc from "fast-check";

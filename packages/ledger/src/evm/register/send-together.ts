@@ -16,7 +16,7 @@ const mostBytes = 120_000;
 /** Milliseconds between polls of a transaction. */
 const pollInterval = 20;
 
-/** Resolves when they are in blocks, whether or not each succeeded. @throws as `transact` */
+/** Resolves when the calls are in blocks, whether or not each succeeded. @throws as `transact` */
 export type SendTogether = (calls: readonly Hex[]) => Promise<void>;
 
 /**
@@ -78,7 +78,7 @@ async function isSent(sender: Sender, data: Hex, gas: number): Promise<boolean> 
 
 /**
  * The call's gas; undefined if the contract refuses it. A step newer than the latest block is refused at that block's
- * time, so the next block is tried too. Not every node can estimate for that one.
+ * time, so the next block is tried too. Not every node can estimate gas for the next block.
  */
 async function estimate({ rpc, account, to }: Sender, data: Hex): Promise<number | undefined> {
   for (const block of ["latest", "pending"]) {
