@@ -139,7 +139,7 @@ const mp4Tracks: Mp4["tracks"] = [
   } as const,
 ].map(({ handler, entry, ...track }) => ({
   ...{ ...track, codec: "other" as const, id: 0, timescale: 90_000, view: new Uint8Array(), tables: new Uint8Array() },
-  ...{ playback: { turn: 0, isOff: false }, pcm: undefined, edit: { shift: 0, from: 0, to: 0 } },
+  ...{ playback: { rotation: 0, isOff: false }, pcm: undefined, edit: { shift: 0, from: 0, to: 0 } },
   header: {
     ...{ flags: 3, layout: concatBytes(numbers(2, [0, 0, 256, 0]), matrix, new Uint8Array(8)), language: 0 },
     mediaHeader: handler === "soun" ? [{ type: "smhd", body: new Uint8Array(8) }] : [],

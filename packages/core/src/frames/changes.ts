@@ -125,7 +125,7 @@ function withTrimmed(runs: readonly SignedRun[], found: readonly Match[], track:
 function playbackChanges({ tracks }: SignedFrames, channel: number, { track }: HashedTrack): PlaybackChange[] {
   const recorded = tracks[channel - 1]?.playback;
   if (track.playback.isOff && !recorded?.isOff) return [{ channel, change: "off" }];
-  return track.playback.turn === recorded?.turn ? [] : [{ channel, change: "turned" }];
+  return track.playback.rotation === recorded?.rotation ? [] : [{ channel, change: "turned" }];
 }
 
 /** Splits the track's frames into groups that match a signed run, and groups that match none. */

@@ -68,9 +68,9 @@ export function endOf({ from, duration }: Run): number {
 }
 
 export function encodeHead({ origin, duration, tracks }: Head): Uint8Array {
-  const listed = tracks.map(({ kind, codec, view, playback: { turn, isOff } }) => [
+  const listed = tracks.map(({ kind, codec, view, playback: { rotation, isOff } }) => [
     ...[kinds.indexOf(kind), codecs.indexOf(codec), view],
-    ...[turn, Number(isOff)],
+    ...[rotation, Number(isOff)],
   ]);
   return encodeCbor([0, origin, duration, listed]);
 }
@@ -126,10 +126,10 @@ export function parseFrames({ leaves, layout }: FrameTree): SignedFrames {
   const marks = leaves.map(({ index, bytes }) => ({ index, fields: list(decodeCbor(bytes, { code })) }));
   const [kind, origin, duration, listed] = marks[0]?.fields ?? [];
   const tracks = list(listed).map((track) => {
-    const [one, codec, view, turn, isOff] = list(track);
+    const [one, codec, view, rotation, isOff] = list(track);
     return {
       ...{ kind: oneOf(kinds, one), codec: oneOf(codecs, codec), view: asBytes(view, "A track's view", code, 32) },
-      playback: { turn: whole(turn), isOff: oneOf([false, true], isOff) },
+      playback: { rotation: whole(rotation), isOff: oneOf([false, true], isOff) },
     };
   });
   if (kind !== 0 || tracks.length > maxTracks || layout?.channels.some((one) => one > tracks.length)) refuse();

@@ -11,9 +11,9 @@ import {
   type Playback,
   pcmOf,
   type Read,
+  rotationOf,
   type SoundFormat,
   type Track,
-  turnOf,
   Unreadable,
   untilDamage,
 } from "./media.ts";
@@ -150,9 +150,9 @@ function fieldsIn(body: Uint8Array = new Uint8Array()): Map<number, Uint8Array> 
 /** §15.2: a picture is turned by the roll of its projection, and mirrored by a yaw of 180 degrees. */
 function playbackOf(fields: ReadonlyMap<number, Uint8Array>): Playback {
   const pose = fieldsIn(fieldsIn(fields.get(ids.video)).get(ids.projection));
-  const turn = turnOf(floatIn(pose.get(ids.roll)), Math.abs(floatIn(pose.get(ids.yaw))) > 90);
+  const rotation = rotationOf(floatIn(pose.get(ids.roll)), Math.abs(floatIn(pose.get(ids.yaw))) > 90);
   const enabled = fields.get(ids.enabled);
-  return { turn, isOff: enabled !== undefined && enabled.length > 0 && numberIn(enabled) === 0 };
+  return { rotation, isOff: enabled !== undefined && enabled.length > 0 && numberIn(enabled) === 0 };
 }
 
 function createDecoder(codec: Track["codec"], given: Uint8Array): (bytes: Uint8Array) => Payload {

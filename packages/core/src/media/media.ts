@@ -47,13 +47,13 @@ export function pcmOf(rate: number, bytesPerSample: number): Pcm {
 
 /** The part of a track's view that can be compared between containers. */
 export interface Playback {
-  /** Whole degrees by which a picture is turned counter-clockwise, from 0 to 359; 360 more if it is mirrored first. */
-  readonly turn: number;
+  /** Whole degrees by which a picture is rotated counter-clockwise, from 0 to 359; 360 more if it is mirrored first. */
+  readonly rotation: number;
   /** Whether the track is disabled, or its volume is 0. */
   readonly isOff: boolean;
 }
 
-export function turnOf(degrees: number, isMirrored: boolean): number {
+export function rotationOf(degrees: number, isMirrored: boolean): number {
   return (((Math.round(degrees) % 360) + 360) % 360) + (isMirrored ? 360 : 0);
 }
 

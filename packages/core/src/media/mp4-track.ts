@@ -2,7 +2,7 @@
 import { concatBytes, encodeUtf8 } from "../bytes.ts";
 import { type Box, boxAt, boxesIn } from "../recording/boxes.ts";
 import { aacSettings } from "./aac.ts";
-import { numberAt, numbers, type Playback, type SoundFormat, type Track, turnOf, Unreadable } from "./media.ts";
+import { numberAt, numbers, type Playback, rotationOf, type SoundFormat, type Track, Unreadable } from "./media.ts";
 import { type Blocks, blocksOf, groupingOf } from "./mp4-sound.ts";
 import { parseConfiguration } from "./nal.ts";
 
@@ -103,11 +103,11 @@ export function parseTrack(body: Uint8Array, movieHeader: Uint8Array, isFragment
 function playbackOf(kind: Track["kind"], flags: number, layout: Uint8Array, movieHeader: Uint8Array): Playback {
   const volumes = [numberAt(layout, 4, 2), controlsOf(movieHeader).volume];
   const isOff = !(flags & 1) || (kind === "sound" && volumes.includes(0));
-  if (kind !== "picture") return { turn: 0, isOff };
+  if (kind !== "picture") return { rotation: 0, isOff };
   const [own, movie] = [linearPartOf(layout.subarray(8)), linearPartOf(matrixOf(movieHeader))];
   const angle = Math.atan2(own.c * movie.a + own.d * movie.c, own.c * movie.b + own.d * movie.d);
   const isMirrored = (own.a * own.d - own.b * own.c) * (movie.a * movie.d - movie.b * movie.c) < 0;
-  return { turn: turnOf((angle * 180) / Math.PI, isMirrored), isOff };
+  return { rotation: rotationOf((angle * 180) / Math.PI, isMirrored), isOff };
 }
 
 function linearPartOf(matrix: Uint8Array): Record<"a" | "b" | "c" | "d", number> {

@@ -57,7 +57,7 @@ export function trackOf(pid: number, streamType: number, descriptors: Uint8Array
   const soundFormat = names.includes(0x6a) || names.includes("AC-3") ? "ac3" : soundFormats[streamType];
   const view = concatBytes(Uint8Array.of(streamType), descriptors);
   const codec = codecs[streamType] ?? "other";
-  const playback = { turn: 0, isOff: false };
+  const playback = { rotation: 0, isOff: false };
   const stream = { pid, streamType, descriptors, streamId: 0xbd };
   return { kind, codec, soundFormat, timescale: clockRate, view, playback, ...stream };
 }

@@ -21,13 +21,13 @@ export function printAddress(pdf: PdfEditor, address: string): void {
   const media = boxOf(pdf, page, "/MediaBox");
   const shown = page.inherited("/CropBox") === undefined ? media : overlap(media, boxOf(pdf, page, "/CropBox"));
   const [left, bottom, right, top] = shown;
-  const quarterTurns = (Math.round(Number(page.inherited("/Rotate")) / 90) || 0) & 3;
+  const rightAngles = (Math.round(Number(page.inherited("/Rotate")) / 90) || 0) & 3;
   const qr = encode(address, { ecc: "M", border: 0 }).data;
-  const width = quarterTurns % 2 === 0 ? right - left : top - bottom;
+  const width = rightAngles % 2 === 0 ? right - left : top - bottom;
   // A scan often has one point for each pixel, and is printed much smaller.
   const scale = Math.max(1, Math.min(right - left, top - bottom) / 612);
   const height = (qr.length * moduleSide + 2 * margin) * scale;
-  const { box, matrix } = addStrip(shown, quarterTurns, height);
+  const { box, matrix } = addStrip(shown, rightAngles, height);
   const content = [
     `/Artifact BMC q ${numbers(matrix)} cm 1 g ${numbers([0, 0, width, height])} re f`,
     `${numbers([scale, 0, 0, scale, 0, 0])} cm 0 g`,
@@ -51,15 +51,14 @@ export function printAddress(pdf: PdfEditor, address: string): void {
 /** The page with the strip at the edge that readers show at the bottom, and the matrix that places the strip there. */
 function addStrip(
   [left, bottom, right, top]: Box,
-  quarterTurns: number,
+  rightAngles: number,
   height: number,
 ): { box: Box; matrix: number[] } {
-  if (quarterTurns === 1)
+  if (rightAngles === 1)
     return { box: [left, bottom, right + height, top], matrix: [0, 1, -1, 0, right + height, bottom] };
-  if (quarterTurns === 2)
+  if (rightAngles === 2)
     return { box: [left, bottom, right, top + height], matrix: [-1, 0, 0, -1, right, top + height] };
-  if (quarterTurns === 3)
-    return { box: [left - height, bottom, right, top], matrix: [0, -1, 1, 0, left - height, top] };
+  if (rightAngles === 3) return { box: [left - height, bottom, right, top], matrix: [0, -1, 1, 0, left - height, top] };
   return { box: [left, bottom - height, right, top], matrix: [1, 0, 0, 1, left, bottom - height] };
 }
 
