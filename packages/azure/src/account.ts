@@ -43,7 +43,10 @@ export interface Answer {
   readonly reason: string;
 }
 
-/** Errors of the libraries: storage and Key Vault have `statusCode`, Cosmos DB has the status in `code`. */
+/**
+ * Reads the status and code from an error of Microsoft's libraries. Storage and Key Vault put the status in
+ * `statusCode`, and Cosmos DB puts it in `code`.
+ */
 export function answerOf(error: unknown): Answer {
   const { statusCode, code, name } = error as { statusCode?: unknown; code?: unknown; name?: unknown };
   const status = [statusCode, code].find((value) => typeof value === "number" && value >= 400 && value < 600);

@@ -1,5 +1,5 @@
-// Behaviour of real accounts that the emulator lacks. A proxy in front of the emulator answers as Azure's documentation
-// says.
+// Tests behaviour of real storage accounts that the emulator lacks. A proxy in front of the emulator answers as Azure's
+// documentation says.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";

@@ -34,7 +34,7 @@ test("a notary with its records in Blob Storage is backed up to another containe
   await assert.rejects(backUp({ ...where, data, location: location.replace("account1", "account2") }), {
     code: "USAGE",
   });
-  await t.test("a container also takes a mirror, with the headers for serving it", async () => {
+  await t.test("a mirror can be stored in a container too, with the headers for serving it", async () => {
     const notary = await startTestServer(t);
     const { entries } = await notary.batch([await notary.issuer.statement()]);
     const url = location.replace("backups/notary", "mirrors/county");

@@ -8,7 +8,7 @@ import { createGuard } from "./guard.ts";
 
 /**
  * The container is created with the first file.
- * @param headersOf for files that are served on the web, as a mirror's are
+ * @param headersOf Returns a file's HTTP headers, for files that are served on the web, such as a mirror's.
  * @throws USAGE for a wrong address, or when the library is not installed
  */
 export function openBlobBackup(

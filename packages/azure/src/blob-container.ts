@@ -26,7 +26,7 @@ export interface Requests {
 export function createRequests(container: Blobs.ContainerClient, guard: Guard): Requests {
   const ask = <T>(request: Request<T>): Promise<T> => guard((signal) => whileBusy(request, signal))();
 
-  /** A page may be empty and still have a continuation. */
+  /** Yields every page of a listing. An empty page may still have a continuation token. */
   async function* pages<P extends { continuationToken?: string }>(
     list: (options: Parameters<Request<P>>[0]) => { byPage(from: { continuationToken?: string }): AsyncIterator<P> },
   ): AsyncGenerator<P> {

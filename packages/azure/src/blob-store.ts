@@ -116,7 +116,7 @@ export async function openBlobStore(options: BlobStoreOptions): Promise<ObjectSt
   };
 }
 
-/** "https://ACCOUNT.blob…", or "http://127.0.0.1:10000/ACCOUNT" for emulators. */
+/** The account's name in "https://ACCOUNT.blob…", or in an emulator's "http://127.0.0.1:10000/ACCOUNT". */
 function accountOf({ hostname, pathname }: URL): string {
   return pathname.split("/")[1] || (hostname.split(".")[0] ?? "");
 }

@@ -1,9 +1,9 @@
 /**
  * The `ObjectStore` in Azure Cosmos DB for NoSQL. Each segment is an item with its bytes in base64. One more item, the
- * head, is written before the first segment and removed after the last; listings read the heads, and a number of
- * segments in the head completes the object. The partition key is the object's id, so an object is read from one
- * partition. Every step writes one item, which is atomic, so no transaction is needed. Items are limited to 2 MB and
- * partitions to 20 GB (Azure Cosmos DB service quotas): an object has at most about 14 GB.
+ * head, is written before the first segment and removed after the last; listings read the heads, and an object is
+ * complete once its head has the number of segments. The partition key is the object's id, so an object is read from
+ * one partition. Every step writes one item, which is atomic, so no transaction is needed. Items are limited to 2 MB
+ * and partitions to 20 GB (Azure Cosmos DB service quotas): an object has at most about 14 GB.
  */
 import { encodeBase64 } from "@attestry/core";
 import {
@@ -56,7 +56,7 @@ export async function openCosmosStore(options: CosmosStoreOptions): Promise<Obje
   });
 
   async function readItem<T extends object>(abortSignal: AbortSignal, object: string, id: string) {
-    // For a missing item the answer has no item, and there is no error.
+    // If the item is missing, the library returns no `resource` and does not throw.
     return (await container.item(id, object).read<T>({ abortSignal })).resource;
   }
 
@@ -225,7 +225,7 @@ async function checkItems(container: Cosmos.Container, abortSignal: AbortSignal)
   return findings.sort();
 }
 
-/** Returns whether it succeeded; false when the service answered with one of these statuses. */
+/** Whether the request succeeded. Returns false if the service answered with one of the statuses in `refusals`. */
 async function isDone(refusals: readonly number[], answer: Promise<unknown>): Promise<boolean> {
   try {
     await answer;

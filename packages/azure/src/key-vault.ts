@@ -70,8 +70,8 @@ export async function openKeyVault(options: KeyVaultOptions): Promise<KeyWrapper
   }
 
   /**
-   * Uses a version by its address alone. With the key's details, the library itself would refuse every operation of an
-   * expired key, even unwrapping, which the service allows.
+   * Describes a key version by its address alone. If it had the key's details, the library itself would refuse every
+   * operation of an expired key, even unwrapping, which the service allows.
    */
   function describe(version: string): Keys.KeyVaultKey {
     const id = `${vault.origin}/keys/${name}/${version}`;

@@ -13,8 +13,8 @@ import { issue, pem } from "../../core/test-kit/certificates.ts";
 import { type FakeVault, fakeToken } from "./key-vault.ts";
 
 /**
- * A scope that lasts for a test file, because Microsoft's library caches the address of the first identity that it
- * uses.
+ * Registers clean-up for the end of the test file. The servers must last that long, because Microsoft's library caches
+ * the address of the first identity service that it uses.
  */
 type Scope = { after(clean: () => void | Promise<void>): void };
 

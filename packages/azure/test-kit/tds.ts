@@ -19,7 +19,7 @@ export interface Asked {
 
 export interface Reply {
   readonly columns?: readonly string[];
-  /** null, bigint (as 8 bytes), number (as 4 bytes), text or bytes. */
+  /** The rows to send. A bigint is sent as 8 bytes, and a number as 4 bytes. */
   readonly rows?: readonly (readonly (null | number | bigint | string | Uint8Array)[])[];
   readonly affected?: number;
   readonly error?: { readonly number: number; readonly class?: number; readonly message?: string };

@@ -110,7 +110,10 @@ function nameExclusively(temporary: string, path: string): void {
   }
 }
 
-/** Random, since process ids repeat among containers and are shared by threads. */
+/**
+ * The part of temporary names that is unique to this thread. It is random, since process ids repeat among containers
+ * and are shared by threads.
+ */
 const writer = randomBytes(6).toString("hex");
 let serial = 0;
 

@@ -14,7 +14,7 @@ import { logFile } from "./process.ts";
 const refuse = (message: string, cause?: unknown): AttestryError =>
   new AttestryError("UNAVAILABLE_LEDGER", message, { cause });
 
-/** MiB. A node whose disk fills up can damage its database. */
+/** The free disk space that a node needs, in MiB. A node whose disk fills up can damage its database. */
 const leastFree = 512;
 
 export async function checkDisk({ path }: NetworkFolder): Promise<void> {

@@ -19,7 +19,7 @@ export interface WriteOptions extends FileOptions {
 export interface Changes {
   readonly added: readonly string[];
   readonly changed: readonly string[];
-  /** Existing files that the plan no longer produces, such as those of a member that left. They are kept. */
+  /** Existing files that the plan no longer produces, such as those of a member that left. They are not deleted. */
   readonly left: readonly string[];
   /**
    * Private keys in the output folder that the network's folder lacks. They may be the only copies, so they are not

@@ -7,7 +7,7 @@ import type { NetworkFolder } from "./folder.ts";
 import type { Member, MemberNode, Settings } from "./plan.ts";
 
 export interface NetworkKind extends Membership {
-  /** The settings that its plans have, by name. */
+  /** The settings that plans of this kind have, by name. */
   readonly settings: Readonly<Record<string, Setting>>;
   readonly survival: FaultTolerance;
 
@@ -155,7 +155,7 @@ export interface Observation {
   /** The node's address; null if the node does not run on this machine. */
   readonly url: string | null;
   readonly height?: number | undefined;
-  /** The hash of the node's first block. */
+  /** The hash of the first block of the node's chain. */
   readonly origin?: string | undefined;
   /** The number of other nodes that this node is connected to. */
   readonly peers?: number | undefined;
@@ -180,7 +180,7 @@ export interface ChainAccess {
   readonly urls: readonly string[];
   readonly contract: string;
   readonly account: EvmAccount;
-  /** Confirmations until final; undefined if the chain reports finality itself. */
+  /** The number of confirmations after which a block is final; undefined if the chain reports finality itself. */
   readonly finality: number | undefined;
   /** Lets a notary's log be anchored, by the votes of the members whose keys are here. */
   registerLog(log: { readonly origin: string; readonly publicKey: PublicKey }): Promise<Registration>;
@@ -188,7 +188,7 @@ export interface ChainAccess {
 
 export interface Registration {
   readonly registered: boolean;
-  /** If it is not registered: the proposal for other members to approve, and how many have. */
+  /** If the log is not registered: the proposal for other members to approve, and how many have approved it. */
   readonly proposal?: { readonly id: string; readonly approvals: number; readonly members: number };
 }
 

@@ -154,7 +154,10 @@ export async function acceptMember(path: string, file: string, fingerprint?: str
   return voteOf(path, member.name, ballot, fields);
 }
 
-/** A member may move its nodes but not add any, since each has a vote. */
+/**
+ * Returns the plan with the member's nodes as requested. A member may move its nodes but not add any, since each node
+ * has a vote.
+ */
 function planWith(plan: Plan, member: Member, isSigned: boolean): Plan {
   const known = plan.members.find(({ name }) => name === member.name);
   if (known === undefined) return withMember(plan, member);

@@ -54,7 +54,7 @@ export function makeMember(options: {
   readonly member: string;
   readonly nodes: number;
   readonly region?: string | undefined;
-  /** One for each node. */
+  /** The nodes' hosts, one for each node. */
   readonly hosts?: readonly string[] | undefined;
 }): Member {
   const { hosts, nodes } = options;
@@ -103,7 +103,7 @@ export function withNodes(plan: Plan, change: (node: PlannedNode) => PlannedNode
 }
 
 /**
- * A version becomes part of an image name and of a download URL.
+ * Checks a version strictly, since it becomes part of an image name and of a download URL.
  * @throws USAGE
  */
 export function checkVersion(text: string): string {
@@ -145,7 +145,7 @@ export function regionsOf(plan: Plan): string[] {
 const heading =
   "The plan of this network. Add here where each node is reached (host: …). Members join and leave by attestry network.";
 
-/** The plan as its file has it. */
+/** The plan in the form in which `network.yaml` stores it. */
 export function planFields({ kind, settings, members, mayJoin }: Plan): object {
   return { version: 1, kind, ...settings, mayJoin: mayJoin?.length === 0 ? "nobody" : (mayJoin ?? "anyone"), members };
 }
@@ -154,7 +154,7 @@ export function formatPlan(plan: Plan): string {
   return `# ${heading}\n${stringify(planFields(plan), { lineWidth: 0 })}`;
 }
 
-/** Names become folders, host names and labels: "County Court" is `county-court`. @throws USAGE */
+/** Normalizes a name for use in folders, host names and labels: "County Court" becomes `county-court`. @throws USAGE */
 export function checkName(text: string, what: string): string {
   const name = text
     .trim()

@@ -26,7 +26,7 @@ export interface PlanOptions {
   readonly regions?: readonly string[] | undefined;
   /** Each node's host is its name in this domain. */
   readonly domain?: string | undefined;
-  /** "anyone", "nobody", or names with commas. */
+  /** Who may join: "anyone", "nobody", or names separated by commas. */
   readonly mayJoin?: string | undefined;
   /** Overrides of the kind's defaults. */
   readonly settings?: Settings | undefined;

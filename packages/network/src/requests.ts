@@ -22,7 +22,7 @@ export interface Request {
   readonly carried: unknown;
   /** Milliseconds since 1970; 0 if the request has no time. */
   readonly made: number;
-  /** For people to compare over a different channel than the one the file came by. */
+  /** A digest of the request. People compare it over a different channel than the one that carried the file. */
   readonly fingerprint: string;
 }
 
@@ -101,7 +101,7 @@ export async function checkRequest({ path, plan }: NetworkFolder, { member, fiel
 
 const latestFile = (folder: string): string => join(folder, "requests.json");
 
-/** By member: requests made before this time are refused. */
+/** Reads, for each member, the time before which its requests are refused. */
 export async function readLatest(folder: string): Promise<Map<string, number>> {
   const file = latestFile(folder);
   return new Map(existsSync(file) ? Object.entries(await readJson<Record<string, number>>(file)) : []);
@@ -112,7 +112,7 @@ export async function noteLatest(folder: string, times: Fields): Promise<void> {
   await writeJson(latestFile(folder), Object.fromEntries([...(await readLatest(folder)), ...given]));
 }
 
-/** MiB. The invitation to a Fabric network of 50 members takes about 3. */
+/** The size limit of a file, in MiB. The invitation to a Fabric network of 50 members takes about 3 MiB. */
 const longest = 32;
 
 /** @throws USAGE_FILE */

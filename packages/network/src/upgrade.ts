@@ -42,7 +42,7 @@ export async function restartNodes(path: string, tell?: (node: string) => void):
     );
   }
   const before = await checkWell(path);
-  // Other members' nodes take a while to dial again, and the network needs them when the next one stops.
+  // Other members' nodes take a while to reconnect, and the network needs those connections when the next node stops.
   const isBack = ({ healthy, peers }: NodeStatus, at: number): boolean =>
     healthy && (peers ?? 0) >= Math.min(before[at]?.peers ?? 0, before.length - 1);
   await startNetwork(path); // checks the new programs before any node is stopped

@@ -11,7 +11,7 @@ export interface BesuLimits {
   readonly connections: number;
 }
 
-/** ApiConfigurationOptions and JsonRpcConfiguration */
+/** The defaults from Besu's ApiConfigurationOptions and JsonRpcConfiguration. */
 export const defaultLimits: BesuLimits = { logRange: 5000, connections: 80 };
 
 export interface StartedBesu {
@@ -32,8 +32,8 @@ function parseToml(text: string): Record<string, unknown> {
 }
 
 /**
- * @param read gives a file of the node's folder by its name
- * @throws Besu's own message where it would not start
+ * @param read Reads a file in the node's folder, given its name.
+ * @throws an error with Besu's own message, if Besu would not start
  */
 export function startBesu(read: (name: string) => string): StartedBesu {
   const settings = parseToml(read("besu.toml"));

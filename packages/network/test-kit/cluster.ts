@@ -9,7 +9,10 @@ export interface Cluster {
   readonly programs: readonly string[];
   /** A file of a program's configuration. */
   file(program: string, name: string): string;
-  /** One for each external address: the program behind each of its ports, and whether it sees who connects. */
+  /**
+   * One load balancer for each external address: the programs behind each port, and whether they see the client's own
+   * address.
+   */
   readonly balancers: readonly { readonly ports: Record<number, string[]>; readonly keepsSource: boolean }[];
   /** The program whose pod this name resolves to in the cluster's DNS. */
   podOf(name: string): string | undefined;

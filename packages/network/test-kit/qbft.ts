@@ -18,7 +18,7 @@ export interface QbftChain {
   readonly urls: ReadonlyMap<string, string>;
   /** Ids of nodes that have connected. */
   readonly connected: Set<string>;
-  /** A test may lower it, since anvil takes long to make 5,000 blocks. */
+  /** A test may lower `logRange`, since anvil takes a long time to make 5,000 blocks. */
   readonly limits: { logRange: number };
   /** Accounts with a transaction that stays pending, as happens to unfunded accounts on Besu 26.4.0 to 26.7.0. */
   readonly leavesOut: Set<string>;

@@ -7,7 +7,7 @@ export function listeningAt(pid: number): string[] {
     try {
       return readlinkSync(`/proc/${pid}/fd/${fd}`);
     } catch {
-      return []; // closed meanwhile
+      return []; // the process has closed the descriptor meanwhile
     }
   });
   const rows = ["tcp", "tcp6", "udp", "udp6"]

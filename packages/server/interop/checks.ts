@@ -26,7 +26,7 @@ const merkle = pinned("github.com/transparency-dev/merkle");
 const formats = pinned("github.com/transparency-dev/formats");
 const sumdb = `golang.org/x/${pinned("golang.org/x/mod")} sumdb/note`;
 
-/** The log as monitors read it: C2SP tlog-tiles, tlog-checkpoint, signed-note, tlog-cosignature. */
+/** Checks the log as monitors read it: C2SP tlog-tiles, tlog-checkpoint, signed-note, tlog-cosignature. */
 export async function checkLog(report: Report, go: Toolset, scene: Scene): Promise<void> {
   const { notary, older, witness, size } = scene;
   const log = `${notary.url}/log/`;
@@ -54,7 +54,7 @@ export async function checkLog(report: Report, go: Toolset, scene: Scene): Promi
   );
 }
 
-/** The verdict is the last line of its output; it exits with 0 either way. */
+/** Runs Tessera's fsck. Its verdict is the last line of its output, and it exits with 0 either way. */
 async function fsck(commandOf: CommandOf, log: string, keyFile: string): Promise<string> {
   const flags = ["-ui=false", "-N=4", `-storage_url=${log}`, `-public_key=${keyFile}`];
   const { stderr } = await run([...commandOf("fsck"), ...flags]);
@@ -81,7 +81,7 @@ async function withChangedByte<T>(url: string, path: string, use: (url: string) 
   }
 }
 
-/** Statements, receipts and proof files: COSE_Sign1, COSE receipts, SCITT transparent statements. */
+/** Checks statements, receipts and proof files: COSE_Sign1, COSE receipts, SCITT transparent statements. */
 export async function checkStatements(report: Report, python: Toolset, { notary, issuers }: Scene): Promise<void> {
   const scitt = pinned("scitt-cose");
   await report.check(scitt, "receipts of /entries/{id}, key of /.well-known/scitt-keys", python, async (commandOf) =>
@@ -97,7 +97,7 @@ export async function checkStatements(report: Report, python: Toolset, { notary,
   }
 }
 
-/** Ed25519 signatures, over the bytes that the standards say are signed. */
+/** Checks Ed25519 signatures over the bytes that the standards say are signed. */
 export async function checkSignatures(
   report: Report,
   openssl: Toolset,

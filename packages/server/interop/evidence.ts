@@ -18,7 +18,7 @@ interface Case {
   readonly name: string;
   readonly quote: Uint8Array;
   readonly collateral: IntelCollateral;
-  /** In DER. Default: Intel's root. */
+  /** The root certificate, in DER. Default: Intel's root. */
   readonly root?: Uint8Array;
   readonly at: number;
 }

@@ -10,14 +10,16 @@ import { attestry, startNotary } from "./notary.ts";
 import { printed, run } from "./processes.ts";
 import { type CommandOf, installed } from "./tools.ts";
 
-/** Paths; the files in the three folders have the same names, except for the notary's own. */
+/**
+ * Paths of the test PDFs. The files in the three folders have the same names, except for the notary's own documents.
+ */
 export interface SealedPdfs {
   readonly originals: string;
-  /** With the proof alone. */
+  /** The folder of PDFs that are sealed with the proof only. */
   readonly sealed: string;
-  /** With a PAdES signature and a printed address, and refreshed since. */
+  /** The folder of PDFs that were sealed with a PAdES signature and a printed address, and then refreshed. */
   readonly signed: string;
-  /** A copy of a signed one in which a byte of the original was changed. */
+  /** A copy of a signed PDF in which a byte of the original was changed. */
   readonly changed: string;
   /** PEM: the roots of the judge, the agency and the time stamp authority. */
   readonly roots: readonly string[];
@@ -28,7 +30,7 @@ export const subject = "2026-004711";
 
 const pdfA1 = 'pdf:writer_pdf_Export:{"SelectPdfVersion":{"type":"long","value":"1"}}';
 
-/** Each writes NAME.pdf, if it is installed. */
+/** Shell commands by producer. Each writes NAME.pdf if that producer is installed. */
 const producers: Readonly<Record<string, string>> = {
   chromium: "chromium --headless --no-sandbox --user-data-dir=../chromium --print-to-pdf=chromium.pdf ../deed.html",
   libreoffice: `soffice -env:UserInstallation=file://WORK/libreoffice --convert-to ${pdfA1} ../libreoffice.txt`,
@@ -37,7 +39,7 @@ const producers: Readonly<Record<string, string>> = {
   encrypted: "qpdf --encrypt  owner 256 -- scan.pdf encrypted.pdf",
 };
 
-/** @param python the command of a script in python/ */
+/** @param python Returns the command line that runs a script in python/. */
 export async function sealPdfs(python: CommandOf, work: string): Promise<SealedPdfs> {
   const at = (name: string): string => join(work, name);
   const [originals, sealed, signed] = [at("originals"), at("sealed"), at("signed")];

@@ -1,4 +1,4 @@
-/** Other programs, each in a process group of its own and within a time limit, so that none outlives the run. */
+/** Runs other programs, each in a process group of its own and within a time limit, so that none outlives the run. */
 import { type ChildProcessByStdio, spawn } from "node:child_process";
 import { once } from "node:events";
 import type { Readable, Writable } from "node:stream";

@@ -52,7 +52,10 @@ function namesOf(files: readonly string[]): string {
   return files.map((file) => basename(file)).join(", ");
 }
 
-/** The verdicts that a validator should print for each file, with `ours` and `judges` as its words for a valid one. */
+/**
+ * The verdicts that a validator should print for each file, where `ours` and `judges` are its words for a valid
+ * signature by the agency and by the judge.
+ */
 function expectedOf({ sealed, signed }: SealedPdfs, words: { ours: string; judges: string }): [string, string][] {
   const earlier = (file: string): string => (byJudge.test(basename(file)) ? `${words.judges} ` : "");
   return [

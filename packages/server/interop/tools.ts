@@ -80,7 +80,7 @@ export async function opensslTool(): Promise<Toolset> {
   return { commandOf: (tool) => ["openssl", tool] };
 }
 
-/** A program of the system. */
+/** A program that is expected to be installed on the system. */
 export async function installed(program: string): Promise<Toolset> {
   const { code } = await run(["sh", "-c", 'command -v "$0"', program]);
   return code === 0 ? { commandOf: () => [program] } : { missing: `${program} is not installed` };

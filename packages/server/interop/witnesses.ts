@@ -31,7 +31,7 @@ export async function startTheirWitness(commandOf: CommandOf, logKey: string): P
   return { url, verifierKeys, stop: async () => JSON.parse(await started.stop("end of input")) as string[] };
 }
 
-/** Gives up after half a minute: the checks then say what is missing. */
+/** Waits for the witness's cosignatures for up to half a minute. After that, the checks report what is missing. */
 export async function awaitCosignatures(notary: Notary, witness: WitnessHello | undefined): Promise<void> {
   const wanted = witness?.verifierKeys.length ?? 0;
   for (const deadline = Date.now() + 30_000; Date.now() < deadline; ) {

@@ -1,4 +1,4 @@
-/** The bridge between a member's node and its notary. */
+/** Starts and configures the bridge: the Java program through which a member's notary reaches its Corda node. */
 import { join } from "node:path";
 import { type NetworkFolder, pathsOf, writeWhole } from "../folder.ts";
 import { lastProcess, type ProcessRecord, runningProcess, startProcess } from "../process.ts";

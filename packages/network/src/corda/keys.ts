@@ -93,7 +93,7 @@ export async function makeKeys(
   return writeCard(path, { member, authority: authority.certificate, nodes: cards });
 }
 
-/** New keys for one node. @returns the member's new card */
+/** Makes new keys for one node. @returns the member's new card */
 export async function replaceKeys(path: string, card: Card, name: string): Promise<Card> {
   const authority = await readAuthority(path, card.member);
   const nodes = await Promise.all(
@@ -102,7 +102,7 @@ export async function replaceKeys(path: string, card: Card, name: string): Promi
   return writeCard(path, { ...card, nodes });
 }
 
-/** New certificates for the same keys, so that trust files stay as they are. @returns the member's new card */
+/** Issues new certificates for the same keys, so that trust files stay as they are. @returns the member's new card */
 export async function renewCertificates(path: string, card: Card): Promise<Card> {
   const authority = await readAuthority(path, card.member);
   const keys = await Promise.all(card.nodes.map(({ name }) => readJson<NodeKeys>(keyFile(path, card.member, name))));

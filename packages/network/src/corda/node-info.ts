@@ -11,7 +11,7 @@ export interface Address {
   readonly port: number;
 }
 
-/** Corda 4.10 */
+/** The platform version of Corda 4.10. */
 const platformVersion = 12;
 
 /** @param path DER certificates, from the authority's to the node's own */

@@ -30,7 +30,7 @@ export function addressOf({ name, port, beside }: NamedNode, site: Site): Addres
   return beside === undefined ? { host: name, port: machinePorts.node } : { host: beside, port: machinePorts.notary };
 }
 
-/** HOCON, without secrets. */
+/** The node's configuration file, in HOCON. It contains no secrets. */
 export function formatConfiguration(node: NamedNode, site: Site): string {
   const { host, port } = addressOf(node, site);
   const local = (offset: number): string => `"127.0.0.1:${port + offset}"`;

@@ -16,7 +16,7 @@ export interface Programs {
   readonly bridgeJava: string;
   /** The node's libraries. */
   readonly libraries: string;
-  /** Contract and flows, which each node has. */
+  /** The jars with the contract and the flows, which every node loads. */
   readonly cordapps: readonly string[];
   readonly bridge: string;
 }

@@ -21,7 +21,9 @@ import {
 } from "./prepare.ts";
 import { findPrograms, loggingFile, nodeArguments, type Programs, runTool } from "./programs.ts";
 
-/** Startup takes half a minute on an idle machine, and many minutes on a busy one. */
+/**
+ * How long to wait for a node to start. That takes half a minute on an idle machine, and many minutes on a busy one.
+ */
 const patienceMs = 900_000;
 
 export async function startCorda(network: NetworkFolder): Promise<StartedNetwork> {

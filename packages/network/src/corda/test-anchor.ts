@@ -10,7 +10,10 @@ import { bridgeFolder, readToken } from "./bridge.ts";
 import { isHere, secretFile } from "./keys.ts";
 import { localNodes } from "./prepare.ts";
 
-/** The bridge drops a request while it is busy, for example with another log's first anchor. */
+/**
+ * How often the request is sent again. The bridge drops a request while it is busy, such as with another log's first
+ * anchor.
+ */
 const resendMs = 5000;
 
 /** Implements `NetworkKind.sendTestAnchor`. A node's first flow can take minutes on a busy machine. */

@@ -11,7 +11,7 @@ export interface Deployment {
   /** The plan's nodes, and those that the kind adds. Each gets a machine. */
   readonly nodes: readonly MemberNode[];
   programsOf(node: PlacedNode, all: readonly PlacedNode[]): readonly Program[];
-  /** Whether programs dial one another by their names, which each machine then has to resolve. */
+  /** Whether programs connect to one another by name. Each machine must then be able to resolve those names. */
   readonly dialsNames?: boolean;
   readonly metrics: Metrics;
   /** The registry of each member that has its own copy of Docker Hub. */
@@ -20,7 +20,7 @@ export interface Deployment {
    * More files for the folder that runs these nodes. In a trial, the n-th node's ports are offset by `n * portStep`.
    */
   extras?(target: Target, nodes: readonly PlacedNode[]): MadeFiles;
-  /** More files for the top folder, whatever the target. */
+  /** Additional files for the top folder of every target. */
   readonly beside?: MadeFiles;
   /** The offset between the ports of consecutive nodes in a trial. Default 10. */
   readonly portStep?: number;
@@ -34,7 +34,10 @@ export interface Deployment {
 export type PlacedNode = MemberNode & {
   /** The host name or address at which other nodes reach it. */
   readonly host: string;
-  /** Set for a node in the same cluster as the one being configured: the name of the address that its pod connects from. */
+  /**
+   * The DNS name of the node's pod, from whose address its connections come. It is set only for a node in the same
+   * cluster as the node being configured.
+   */
   readonly podName?: string;
 };
 
@@ -90,7 +93,10 @@ export interface Port {
   readonly number: number;
   /** Who may connect to the port: all members, the node's own member, or the programs of the same node. */
   readonly reach: "members" | "own" | "node";
-  /** Whether the program admits connections by the address that they come from, which a load balancer must then keep. */
+  /**
+   * Whether the program accepts or refuses connections by their source address. A load balancer must then preserve that
+   * address.
+   */
   readonly checksSource?: boolean;
 }
 

@@ -30,7 +30,8 @@ export function kubernetesFiles(deployment: Deployment): MadeFiles {
     isTrial || machines.every((one) => one.member !== member || one.region === region) ? member : `${member}/${region}`;
   const folders = [...Map.groupBy(machines, clusterOf)].map(([folder, placed]) => {
     const { member } = placed[0] as Machine;
-    // A connection to a load balancer of the same cluster never leaves it, and so comes from the pod's own address.
+    // A connection to a load balancer of the same cluster never leaves the cluster, so its source is the pod's own
+    // address.
     const seen = machines.map((one) =>
       !isTrial && placed.includes(one) ? { ...one, podName: podNameOf(one.name) } : one,
     );
@@ -83,7 +84,7 @@ function nameFor({ name, host }: Alias): object[] {
   return [service(name, { clusterIP: "None" }), slice];
 }
 
-/** In a ConfigMap a file's name has no slashes. */
+/** The key of a file in a ConfigMap, where slashes are not allowed. */
 const keyOf = (path: string): string => path.replaceAll("/", ".");
 
 const podNameOf = (node: string): string => `${node}-pod`;
@@ -171,7 +172,8 @@ function statefulSet(program: Program, configuration: Configuration, labels: obj
   return {
     serviceName: name,
     replicas: 1, // two pods must never run with the same key
-    podManagementPolicy: "Parallel", // otherwise a pod without peers, which is never ready, is never restarted
+    // Otherwise a pod that has no peers, and so never becomes ready, would never be restarted.
+    podManagementPolicy: "Parallel",
     selector: { matchLabels: labels },
     persistentVolumeClaimRetentionPolicy: { whenDeleted: "Retain", whenScaled: "Retain" },
     template: {

@@ -1,4 +1,4 @@
-/** Code common to all targets: gives each node its address and programs, and puts files into folders. */
+/** Code common to all targets: it gives each node its address and programs, and puts files into folders. */
 import { isIP } from "node:net";
 import { AttestryError } from "@attestry/core";
 import { stringify } from "yaml";

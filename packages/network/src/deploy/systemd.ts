@@ -62,7 +62,7 @@ function filesOf(program: Program, machine: Machine): MadeFiles {
   );
 }
 
-/** systemd.service(5), "Command lines" */
+/** Quotes a text as one argument in a unit file: see systemd.service(5), "Command lines". */
 const unitWord = (text: string): string =>
   /^[\w=:,./-]+$/.test(text) ? text : JSON.stringify(text).replace(/[$%]/g, "$&$&");
 
@@ -125,7 +125,10 @@ ExecStart=/usr/sbin/nft -f /etc/ledger-firewall.nft
 WantedBy=multi-user.target
 `;
 
-/** Only the other nodes reach this one. Names are resolved when the rules are loaded. */
+/**
+ * The firewall rules, which let only the other nodes reach this machine. Host names are resolved when the rules are
+ * loaded.
+ */
 function firewallOf(own: Machine, machines: readonly Machine[]): string {
   const ports = own.programs.flatMap(openPorts).map(({ number }) => `tcp dport ${number}`);
   const sources = machines

@@ -7,7 +7,7 @@ import { hasStake } from "./settings.ts";
 
 const forks = "homestead eip150 eip155 eip158 byzantium constantinople petersburg istanbul berlin london".split(" ");
 
-/** Fees are tiny, so this balance never runs out. */
+/** The starting balance of each account. Fees are tiny, so it never runs out. */
 const balance = `0x${(10n ** 27n).toString(16)}`;
 
 interface Genesis {

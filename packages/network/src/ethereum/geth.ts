@@ -130,7 +130,7 @@ export async function planAddresses({ path, plan }: NetworkFolder, nodes: readon
   );
 }
 
-/** The peer port can be bound to one address only in a configuration file. */
+/** geth's configuration file, which is the only way to bind the peer port to a single address. */
 function configOf(chainId: number, peerPort: string): string {
   return `[Eth]
 NetworkId = ${chainId}
@@ -154,7 +154,7 @@ interface Arguments {
 function argumentsOf({ config, ipc, key, password, httpPort, node }: Arguments): string[] {
   return [
     ...["--config", config, "--nodekey", key, "--nat", "none", "--syncmode", "full", "--cache", "64"],
-    // The listening port serves no admin calls; those use the socket.
+    // The HTTP port serves no admin calls; they go through the IPC socket.
     ...["--http", "--http.addr", "127.0.0.1", "--http.port", httpPort, "--http.api", "eth,net", "--ipcpath", ipc],
     ...["--authrpc.addr", "127.0.0.1", "--authrpc.port", "0"],
     ...["--miner.etherbase", node.validator, "--miner.gasprice", "0"],
@@ -172,8 +172,8 @@ async function connectNodes(running: readonly ProcessRecord[], others: readonly 
       ),
     );
   await Promise.all(running.flatMap(({ ipc }) => others.map((address) => callIpc(ipc, "admin_addPeer", [address]))));
-  // Two nodes that dial each other at once refuse each other and retry after half a minute, so one direction goes
-  // first. On a busy machine that takes a while.
+  // Two nodes that dial each other at once refuse each other and retry after half a minute, so only one node of each
+  // pair dials at first. On a busy machine connecting takes a while.
   await dial((from, to) => from < to);
   if (await areConnected(running, 10_000)) return;
   await dial((from, to) => from > to);

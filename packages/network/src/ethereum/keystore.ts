@@ -5,7 +5,8 @@ import { keccak256 } from "viem";
 export const keystorePassword = "none";
 
 /**
- * The plain key is stored beside it and file modes protect both, so the password is not stretched.
+ * Encrypts a key as a keystore file. The plain key is stored beside that file and file modes protect both, so the
+ * password is not stretched.
  * @param key 64 hexadecimal digits
  */
 export function formatKeystore(key: string, address: string): string {

@@ -8,7 +8,7 @@ import type { Plan } from "../plan.ts";
 /** A member's public data: addresses, no secrets. */
 export interface MemberCard {
   readonly name: string;
-  /** The account that represents it in the anchors' contract, and that its notary anchors with. */
+  /** The account that represents the member in the anchor contract, and that its notary anchors with. */
   readonly account: string;
   readonly nodes: readonly NodeCard[];
   /** Validators whose nodes have new keys, until they are voted out. */
@@ -17,7 +17,7 @@ export interface MemberCard {
 
 export interface NodeCard {
   readonly name: string;
-  /** Signs blocks. */
+  /** The address with which the node signs blocks. */
   readonly validator: string;
   /**
    * The uncompressed public key without its first byte, 128 hexadecimal digits: the id by which other nodes know this
@@ -71,7 +71,7 @@ export function ownNodes({ path, cards }: EvmNetwork): { readonly member: string
   );
 }
 
-/** The settings in plans of this family. */
+/** The settings in the plan of an Ethereum-family network. */
 export interface EvmSettings {
   /** Prevents replay of transactions on another chain. */
   readonly chainId: number;

@@ -128,7 +128,7 @@ function all(...ballots: readonly Ballot[]): Ballot {
   return ballots.every(({ decided }) => decided) ? { decided: true } : { decided: false, votes };
 }
 
-/** A vote counts when its voter makes the next block: that takes a round of all validators. */
+/** Votes on validators. A vote counts only once its node has made a block, which can take a round of all validators. */
 async function decide(
   { voters, roundMs = 15_000 }: Voting,
   nodes: readonly { readonly name: string; readonly validator: string }[],

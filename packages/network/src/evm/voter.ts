@@ -1,4 +1,4 @@
-/** One of a member's own nodes, where it votes on who makes blocks. Addresses are in lower case. */
+/** The voting interface of one of a member's own nodes, for votes on the validators. Addresses are in lower case. */
 export interface Voter {
   /** The validators at a block; by default at the newest one. */
   validators(block?: number): Promise<string[]>;
@@ -18,7 +18,7 @@ export interface Voter {
 export const blockName = (number: number | undefined): string =>
   number === undefined ? "latest" : `0x${number.toString(16)}`;
 
-/** More than half of the validators decide, by Clique's rule and by QBFT's. */
+/** The votes needed to add or remove a validator: more than half, in both Clique and QBFT. */
 export const votesNeeded = (validators: number): number => Math.floor(validators / 2) + 1;
 
 /** Counts the open votes in a snapshot from Clique or GoQuorum. */

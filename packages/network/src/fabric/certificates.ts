@@ -14,7 +14,7 @@ import {
 import { DerReader } from "@attestry/core/timestamp";
 
 export interface Issued {
-  /** PEM */
+  /** The certificate, in PEM. */
   readonly certificate: string;
   readonly key: KeyObject;
   readonly name: Name;
@@ -70,7 +70,7 @@ export function revokeCertificates(certificates: readonly string[], by: Issued):
   return encodePem("X509 CRL", attachSignature(content, signLow(content, by.key)));
 }
 
-/** Milliseconds since 1970. */
+/** When the certificate expires, in milliseconds since 1970. */
 export const expiryOf = (certificate: string): number => new X509Certificate(certificate).validToDate.getTime();
 
 /** Whether two certificates, in PEM or DER, have the same key. */

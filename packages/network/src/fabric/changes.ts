@@ -11,7 +11,7 @@ import type { FabricCard, FabricNodeCard } from "./members.ts";
 import { quorumOf } from "./quorum.ts";
 
 export interface Change {
-  /** A description for users. */
+  /** The subject of the change, in words for users. */
   readonly on: string;
   /** `common.ConfigUpdate` */
   readonly update: Uint8Array;

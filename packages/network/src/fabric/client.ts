@@ -127,7 +127,7 @@ export async function readHeight(client: Client): Promise<number> {
 }
 
 export interface LivePeers {
-  /** Includes the queried peer. */
+  /** The number of live peers, including the one that was queried. */
   readonly count: number;
   heightOf(node: FabricNodeCard): number | undefined;
 }

@@ -62,7 +62,7 @@ export interface Consenter {
   readonly id: number;
   readonly address: string;
   readonly organisation: string;
-  /** PEM */
+  /** The orderer's certificate, in PEM. */
   readonly certificate: string;
   readonly message: channelValues.Consenter;
 }
@@ -102,7 +102,7 @@ function channelGroup(members: readonly FabricCard[]): Group {
   const orderer = groupOf({
     groups: organisations((member) => organisationGroup(member, true)),
     values: {
-      // Small blocks: a proof of an anchor holds its whole block.
+      // Blocks are kept small, because the proof of an anchor contains its whole block.
       BatchSize: encode(ordererValues.BatchSize, {
         maxMessageCount: 10,
         absoluteMaxBytes: 512 * 1024,

@@ -16,9 +16,12 @@ export interface FabricCard {
   readonly organisation: string;
   readonly authority: string;
   readonly tlsAuthority: string;
-  /** Administers the organization's nodes, and votes on the channel's configuration. */
+  /**
+   * The certificate of the administrator, who manages the organization's nodes and votes on the channel's
+   * configuration.
+   */
   readonly admin: string;
-  /** The notary's client. */
+  /** The notary's client certificate. */
   readonly notary: string;
   readonly nodes: readonly FabricNodeCard[];
   /** Revocation lists: one for each node that was replaced. */
@@ -42,7 +45,7 @@ export function keyPath(member: string, what: string): string {
 
 export const hasKeys = (folder: string, member: string): boolean => existsSync(join(folder, keyPath(member, "admin")));
 
-/** `county-court` is CountyCourtMSP. */
+/** A member's MSP ID: `county-court` becomes `CountyCourtMSP`. */
 export function mspIdOf(member: string): string {
   return `${member.replace(/(?:^|-)([a-z0-9])/g, (_, first: string) => first.toUpperCase())}MSP`;
 }

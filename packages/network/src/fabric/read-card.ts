@@ -6,7 +6,7 @@ import { type Ports, portNames } from "./addresses.ts";
 import { isIssuedBy } from "./certificates.ts";
 import { type FabricCard, mspIdOf } from "./members.ts";
 
-/** Exactly one PEM block, since the text goes into scripts and settings. */
+/** Matches exactly one PEM block and nothing else, since the text is copied into scripts and settings. */
 const pem = (label: string): RegExp =>
   new RegExp(`^-----BEGIN ${label}-----\n[A-Za-z0-9+/=\n]{1,8000}-----END ${label}-----\n$`);
 

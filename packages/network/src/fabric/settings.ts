@@ -1,4 +1,7 @@
-/** The settings of orderer and peer, as environment variables, and the folder of certificates that these name. */
+/**
+ * The settings of orderer and peer, as environment variables, and the folder of certificates that those variables refer
+ * to.
+ */
 import type { Layout } from "../deploy/deployment.ts";
 import { addressOf, nameOf, usualPorts } from "./addresses.ts";
 import type { FabricNode } from "./folder.ts";

@@ -46,7 +46,7 @@ export async function callGrpc(
   timeoutMs: number = patienceMs,
 ): Promise<Uint8Array> {
   const { url, servername, ca, client } = endpoint;
-  // The stream reports the same error.
+  // Errors of the session can be ignored, because the request's stream reports them too.
   const session = connect(url, { ...client, servername, ca }).on("error", () => {});
   const timer = setTimeout(() => session.destroy(new Error("no answer in time")), timeoutMs);
   const headers: IncomingHttpHeaders = {};

@@ -86,7 +86,7 @@ function count(change: Change, own: readonly Administrator[], carried: Fields, {
   return { ...change, id, signatures, needed: Math.floor(voters.length / 2) + 1 };
 }
 
-/** Longer than the orderers take to replace a failed leader. */
+/** How long to wait for a change: longer than the orderers take to replace a failed leader. */
 const patienceMs = 120_000;
 
 /**

@@ -41,7 +41,7 @@ export async function installProgram(name: ProgramName, options: DownloadOptions
   return installers[name](options);
 }
 
-/** The `data` of an error that `attestry install` would fix, so that a command can offer to run it. */
+/** Builds the `data` for an error that `attestry install` would fix, so that a command can offer to run it. */
 export const curedBy = (install: ProgramName): { readonly data: { readonly install: ProgramName } } => ({
   data: { install },
 });

@@ -1,4 +1,4 @@
-/** The first block of a QBFT chain, as Besu reads it: who the validators are. Gas is free. */
+/** The genesis block of a QBFT chain, in Besu's format. It names the validators, and makes gas free. */
 import { toRlp } from "viem";
 import { type MemberCard, settingsOf } from "../evm/cards.ts";
 import type { Plan } from "../plan.ts";

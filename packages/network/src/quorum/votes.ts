@@ -10,7 +10,7 @@ import type { Voter } from "../evm/voter.ts";
 import { type NetworkFolder, readJson, writeJson } from "../folder.ts";
 import { openVoter } from "./voter.ts";
 
-/** By the validator's address. `made` is in milliseconds since 1970. */
+/** Votes by the address of the validator that they are about. `made` is in milliseconds since 1970. */
 type Votes = Record<string, { readonly isToJoin: boolean; readonly made: number }>;
 
 /** How long a vote is remembered: as long as the contract keeps the proposal that belongs to it. */

@@ -1,6 +1,7 @@
 /**
  * A simulated channel that accepts updates by the rules of Fabric's `common/configtx`. It parses everything with
- * Fabric's own message classes, and shares no code with what it tests. It enforces only the rules that this file names.
+ * Fabric's own message classes, and shares no code with the code under test. It enforces only the rules that this file
+ * names.
  */
 import assert from "node:assert/strict";
 import { createHash, verify, X509Certificate } from "node:crypto";
@@ -31,7 +32,7 @@ export function checkSignature(creator: Uint8Array, content: Uint8Array, signatu
 
 const kinds = ["Groups", "Values", "Policies"];
 
-/** By paths like /Groups:Orderer/Values:Orderers */
+/** Lists the parts of a configuration group by their paths, such as /Groups:Orderer/Values:Orderers. */
 function flatten(group: Message, path = ""): [string, Message][] {
   const parts = kinds.flatMap((kind) =>
     [...group[`get${kind}Map`]().entries()].flatMap(([name, part]): [string, Message][] =>
@@ -55,7 +56,7 @@ function assemble(parts: Map<string, Message>, path = ""): Message {
 
 const smartBft = (): Message => load("@hyperledger/fabric-protos/lib/orderer/smartbft/configuration_pb.js");
 
-/** The first block as version 0.1.0 made it: with a limit of 10 MiB for requests. */
+/** Returns the first block as version 0.1.0 made it, with a limit of 10 MiB for requests. */
 export function withLargeRequests(first: Uint8Array): Uint8Array {
   const { common, orderer } = protos();
   const block = common.Block.deserializeBinary(first);

@@ -27,7 +27,8 @@ interface Node extends Signer {
 }
 
 export async function standInForFabric(home: string): Promise<void> {
-  const world = { peers: new Set(), chaincodes: new WeakMap() } as World; // the first orderer that joins brings the channel
+  // The channel is set when the first orderer joins.
+  const world = { peers: new Set(), chaincodes: new WeakMap() } as World;
   for (const folder of ["config", "builders/ccaas"]) mkdirSync(join(home, folder), { recursive: true });
   for (const file of ["core.yaml", "orderer.yaml"]) writeFileSync(join(home, "config", file), "");
   await standIn(join(home, "bin/orderer"), " Version: v3.1.5", serveOrderer(world));

@@ -18,7 +18,7 @@ import (
 
 var hasher = rfc6962.DefaultHasher
 
-// openLog gives Tessera's client of the log and sumdb's verifier of its Ed25519 key.
+// openLog returns Tessera's client for the log, and sumdb's verifier for the log's Ed25519 key.
 func openLog(logURL, vkey string) (*client.HTTPFetcher, note.Verifier, error) {
 	root, err := url.Parse(logURL)
 	if err != nil {
@@ -67,9 +67,9 @@ func checkpoint(ctx context.Context, logURL, vkey string, otherKeys []string) (s
 	return fmt.Sprintf("size %d, %d signatures, each refused once the size is changed", cp.Size, len(verifiers)), nil
 }
 
-// proofs reads every entry of the log, has Tessera's client build its inclusion proof from the tiles and checks it against the
-// checkpoint; and the same for the consistency proof from every smaller tree, whose roots come from the entries. Older
-// checkpoints must be among those trees.
+// proofs reads every entry of the log, has Tessera's client build its inclusion proof from the tiles, and checks that
+// proof against the checkpoint. It does the same for the consistency proof from every smaller tree, whose root it
+// computes from the entries. Each older checkpoint must match one of those trees.
 func proofs(ctx context.Context, logURL, vkey string, olderFiles []string) (string, error) {
 	fetcher, verifier, err := openLog(logURL, vkey)
 	if err != nil {

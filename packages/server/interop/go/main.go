@@ -1,11 +1,11 @@
-// What transparency-dev's and Go's own libraries say of a notary: each command exits 0 when they agree, prints in one line
-// what they saw, and exits 1 with the reason when they do not.
+// Checks a notary with the libraries of transparency-dev and Go. If a check passes, the command prints a one-line
+// summary and exits with 0. Otherwise it exits with 1 and the reason.
 //
-//	interop checkpoint LOG_URL ED25519_VKEY [VKEY...]     every key has signed the checkpoint
-//	interop proofs LOG_URL ED25519_VKEY [OLD_CHECKPOINT]  inclusion and consistency, built from the log's tiles
-//	interop tlog-proof ED25519_VKEY PROOF ENTRY OUT       verifies a C2SP tlog-proof, and writes it again
-//	interop witness ED25519_VKEY                          serves C2SP tlog-witness until standard input ends
-//	interop stamp TSA_URL                                 a time stamp is read, and its signature holds
+// interop checkpoint LOG_URL ED25519_VKEY [VKEY...]     every key has signed the checkpoint
+// interop proofs LOG_URL ED25519_VKEY [OLD_CHECKPOINT]  inclusion and consistency, built from the log's tiles
+// interop tlog-proof ED25519_VKEY PROOF ENTRY OUT       verifies a C2SP tlog-proof, and writes it again
+// interop witness ED25519_VKEY                          serves C2SP tlog-witness until standard input ends
+// interop stamp TSA_URL                                 a time stamp is read, and its signature holds
 package main
 
 import (

@@ -33,8 +33,8 @@ type witness struct {
 	steps  []string
 }
 
-// serveWitness prints its address and verifier keys as JSON, cosigns with Ed25519 and ML-DSA-44, and when standard input ends
-// gives the steps in which it saw the log grow.
+// serveWitness prints its address and verifier keys as JSON, cosigns with Ed25519 and ML-DSA-44, and, when standard
+// input ends, returns the steps in which it saw the log grow.
 func serveWitness(logKey string) (string, error) {
 	w := &witness{}
 	var err error
@@ -128,7 +128,7 @@ func (w *witness) isContinued(next log.Checkpoint, path [][]byte) bool {
 	return proof.VerifyConsistency(hasher, w.latest.Size, next.Size, path, w.latest.Hash, next.Hash) == nil
 }
 
-// cosign signs the note's text and gives the new signature lines alone.
+// cosign signs the note's text and returns only the new signature lines.
 func (w *witness) cosign(opened *note.Note) ([]byte, error) {
 	signed, err := note.Sign(&note.Note{Text: opened.Text}, w.signers...)
 	if err != nil {

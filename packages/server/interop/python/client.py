@@ -1,4 +1,4 @@
-"""client.py FOLDER: registers, finds and uploads FOLDER/deed with the client in FOLDER/generated alone, and saves its proof."""
+"""client.py FOLDER: registers, finds and uploads FOLDER/deed with FOLDER/generated, and saves its proof."""
 
 import os
 import sys

@@ -1,4 +1,4 @@
-"""credentials.py FOLDER: c2pa signs a picture and a video with the key there, changes a byte of each, and prints what it objects to."""
+"""credentials.py FOLDER: c2pa signs a picture and a video, changes a byte of each, and prints its objections."""
 
 import json
 import os
@@ -36,7 +36,7 @@ def write(name, content):
 
 
 def objections(path):
-    """Codes of C2PA 2.2 §15.2.2; that nobody vouches for the certificate is none here."""
+    """Returns the failure codes (C2PA 2.2 §15.2.2), except the one for an untrusted certificate."""
     report = json.loads(c2pa.Reader(path).json())
     failures = report.get("validation_results", {}).get("activeManifest", {}).get("failure", [])
     return [one["code"] for one in failures if one["code"] != "signingCredential.untrusted"]

@@ -1,4 +1,4 @@
-"""What a notary publishes, read with the standard library, cbor2 and cryptography alone."""
+"""Reads what a notary publishes, using only the standard library, cbor2 and cryptography."""
 
 import base64
 import urllib.request
@@ -32,7 +32,7 @@ def kid(message):
 
 
 def checkpoint(url):
-    """Size and root hash; the signatures are for others to check."""
+    """Returns the checkpoint's size and root hash, without checking its signatures."""
     _origin, size, root, *_rest = get(f"{url}/log/checkpoint").decode().split("\n")
     return int(size), base64.b64decode(root)
 

@@ -1,4 +1,4 @@
-"""quotes.py FILE: dcap-qvl verifies each quote of a JSON list, and prints a list of TCB statuses, or of what it objects to."""
+"""quotes.py FILE: dcap-qvl verifies each quote of a JSON list, and prints its TCB status or the error."""
 
 import json
 import sys

@@ -68,7 +68,7 @@ def check(roots, *files):
         pdf = Path(file).read_bytes()
         # In strict mode pyHanko validates no signature in a file with a hybrid cross-reference table, whoever signed it.
         reader = PdfFileReader(io.BytesIO(pdf), strict=b"/XRefStm" not in pdf)
-        if "/DSS" in reader.root:  # every certificate needs revocation data, and only the file's own is at hand
+        if "/DSS" in reader.root:  # every certificate needs revocation data, and only the file's data is available
             trust = DocumentSecurityStore.read_dss(reader).as_validation_context({**settings, "revocation_mode": "require"})
         else:
             trust = ValidationContext(**settings)

@@ -1,4 +1,4 @@
-"""tink_objects.py FOLDER: Tink opens each NAME.object with the key in NAME.key, finds NAME.plain, and writes it anew as NAME.tink."""
+"""tink_objects.py FOLDER: checks that Tink decrypts NAME.object to NAME.plain, then writes NAME.tink."""
 
 import io
 import sys
@@ -10,7 +10,7 @@ from tink.proto import aes_gcm_hkdf_streaming_pb2, tink_pb2
 
 
 class Kept(io.BytesIO):
-    """Keeps what was written when Tink closes it."""
+    """A buffer whose content stays readable after Tink has closed it."""
 
     def close(self):
         self.kept = self.getvalue()

@@ -1,4 +1,4 @@
-"""vault_example.py PAGE: the decrypter that the page on the vault's format prints opens the example that it prints."""
+"""vault_example.py PAGE: checks that the decrypter in the vault's format page opens that page's example."""
 
 import re
 import sys

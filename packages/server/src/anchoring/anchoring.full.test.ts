@@ -130,7 +130,7 @@ async function listAnchors(server: TestServer, query = ""): Promise<Record<strin
   return ((await response.json()) as { anchors: Record<string, unknown>[] }).anchors;
 }
 
-/** A trusted ledger for each of the proof's anchors, which lists the hashes of all blocks that the node has. */
+/** For each of the proof's anchors, returns a trusted ledger that lists the hashes of all blocks that the node has. */
 async function pinBlocks(node: string, { anchors }: Proven): Promise<EvmLedger[]> {
   return Promise.all(
     anchors.map(async (bytes) => {

@@ -32,7 +32,8 @@ export interface AnchoringOptions extends AnchorStoreOptions {
   readHead(): CurrentHead;
   readonly keyChanges: readonly KeyChange[];
   /**
-   * Called with the log's newest head on the ledger, or with a head that was sent to the ledger: `Continuity.check`.
+   * Checks that the log still contains a head (`Continuity.check`). Called with the log's newest head on the ledger, or
+   * with a head that was sent to the ledger.
    */
   check(seen: SeenHead, who: string): Promise<unknown>;
   /** Whether the log may be an older copy. */
@@ -80,7 +81,7 @@ export async function createAnchoring(options: AnchoringOptions): Promise<Anchor
     opening.move();
     return anchorWith(store, names, options);
   } catch (error) {
-    // These errors fail the start: an outage may be over by the next one, and the operator can grant a privilege.
+    // These errors stop the start, since they can be cured: an outage may end, and the operator can grant a privilege.
     if (options.storage.isShared && isAttestryError(error) && /^(USAGE|UNAVAILABLE)/.test(error.code)) throw error;
     logger.error({ err: error }, "anchoring cannot be started");
     const refuse = async (): Promise<never> => {

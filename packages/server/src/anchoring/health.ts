@@ -7,7 +7,7 @@ export interface HealthCheck {
   ask(): Promise<void>;
 }
 
-/** Milliseconds. */
+/** Milliseconds between checks. */
 const every = 60_000;
 
 /** Checks the ledger at once and then each minute, until the signal aborts. */
@@ -20,7 +20,7 @@ export function checkHealth({ health }: Ledger, signal: AbortSignal): HealthChec
       const since = problem?.since ?? Date.now();
       problem = problems.length === 0 ? undefined : { code: "POLICY_LEDGER", message: problems.join(" "), since };
     } catch {
-      // The anchorer's status says why a node does not answer.
+      // Ignored: the anchorer's status already says why a node does not answer.
     }
   }
 

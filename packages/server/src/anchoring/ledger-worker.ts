@@ -42,7 +42,7 @@ export interface LedgerWorkerOptions {
   check(seen: SeenHead, who: string): Promise<unknown>;
   /** Whether another worker has opened a ledger of that name. */
   isOpen(name: string): boolean;
-  /** Ends the work. */
+  /** Aborting this signal stops the worker. */
   readonly signal: AbortSignal;
   readonly logger: Logger;
 }

@@ -36,7 +36,8 @@ export async function openAnchorStore(
   }
   opening.move();
   const store = sharedAnchors(tables);
-  // Restoring an older database also removes this row. Then only the mark file shows that the log had been longer.
+  // The mark file is synced before an anchor is stored. Restoring an older database would remove the anchor too, and
+  // then only the mark file shows that the log had been longer.
   return { ...store, put: (record) => syncHighWaterMark(storage.folder.folder).then(() => store.put(record)) };
 }
 

@@ -18,7 +18,7 @@ export interface OverdueParts extends Pick<LedgerConfig, "everyMs" | "overdueAft
 const hour = 3_600_000;
 /** How many times longer an anchor may take once it is in a block: operators may ask for very deep finality. */
 const forFinality = 24;
-/** Milliseconds. */
+/** The longest pause between two checks, in milliseconds. */
 const longestPoll = 10_000;
 
 /** Watches until the signal aborts. The returned function gives the problem, if an anchor is overdue. */

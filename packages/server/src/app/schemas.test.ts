@@ -10,7 +10,7 @@ import type { Schema } from "../db/sql/schema.ts";
 import { sqliteTables } from "../db/sqlite/tables.ts";
 import { schemas, sharedSchemas } from "./schemas.ts";
 
-/** By each table's name in a shared database, what the notary may do besides SELECT and INSERT. */
+/** The notary's privileges besides SELECT and INSERT, by each table's name in a shared database. */
 function rightsIn(some: readonly Schema[]): Map<string, readonly string[]> {
   return new Map(
     some.flatMap(({ tables }) => Object.entries(tables).map(([name, one]) => [one.sharedName ?? name, one.may])),

@@ -57,7 +57,7 @@ export interface ServerOptions
       | "notices"
       | "securityLog"
     > {
-  /** Default 127.0.0.1. */
+  /** The address to listen on. Default 127.0.0.1. */
   readonly host?: string;
   /** Default 8080; 0 picks a free port. */
   readonly port?: number;
@@ -89,7 +89,7 @@ export interface ServerOptions
 }
 
 export interface RunningServer {
-  /** E.g. `http://127.0.0.1:8080`. */
+  /** The server's address, such as `http://127.0.0.1:8080`. */
   readonly url: string;
   readonly notary: Notary;
   /** Why the notary has no registers; undefined if it has them. */
@@ -112,7 +112,7 @@ export const defaultRateLimits: NonNullable<AppOptions["rateLimits"]> = {
 
 /**
  * Starts a notary. On a loopback address it enrolls the local user's key (DIR/keys/issuer.pem, created if missing), and
- * limits no client's rate, unless configured to, or a proxy in front names the clients.
+ * applies no rate limits, unless they are configured or a proxy in front names the clients.
  * @throws as `createNotary`; USAGE_PASSPHRASE for unencrypted keys on an address that others can reach; USAGE when the
  *   address cannot be listened on; USAGE_PENDING when the settings would end pending applications
  */

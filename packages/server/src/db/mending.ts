@@ -7,7 +7,7 @@ export interface Repaired {
   readonly needsBackup: string[];
 }
 
-/** Gets each edited row before it is overwritten or deleted. */
+/** Called with each edited row before it is overwritten or deleted. */
 export type SaveEvidence = (table: string, row: object) => void | Promise<void>;
 
 /** Whether a row has these values; its other columns are ignored. */

@@ -11,7 +11,7 @@ import { isSqlServerUrl } from "./sqlserver/settings.ts";
 export interface Storage {
   /** Every process that writes files in this folder holds the folder's lock (`lockFolder`). */
   readonly folder: DataFolder;
-  /** Undefined: the tables are in files of the folder. */
+  /** Undefined if the tables are in SQLite files in the folder. */
   readonly database: Database | undefined;
   /** Whether other notaries may use it too, each with its own data folder and the same keys. */
   readonly isShared: boolean;

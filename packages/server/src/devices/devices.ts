@@ -25,7 +25,7 @@ export interface Devices {
   /** @throws POLICY_UNAUTHORISED for an invalid code, CONFLICT_EXISTS for a key that is enrolled under another name */
   enrol(code: string, key: PublicKey): Promise<{ readonly name: string; readonly token: string }>;
   report(who: Principal, report: DeviceReport): Promise<void>;
-  /** In the order in which they were enrolled. */
+  /** The devices, in the order in which they were enrolled. */
   list(): Promise<readonly Device[]>;
 }
 

@@ -17,9 +17,9 @@ export interface DataFolder {
   /** The notary's own signing key, for its own records, such as custody events. */
   readonly custodyKey: string;
   readonly issuers: string;
-  /** The map of current state: a cache, which follows from the log. */
+  /** The map of current state. It is a cache, which can be rebuilt from the log. */
   readonly map: string;
-  /** The index of files' hashes: also a cache that follows from the log. */
+  /** The index of files' hashes. It is also a cache that can be rebuilt from the log. */
   readonly digests: string;
   /** Credentials, sessions, administrative actions. */
   readonly access: string;

@@ -5,12 +5,15 @@ import { replacePrivateFile } from "../system/private-file.ts";
 
 export const lastBackupName = "backup.time";
 
-/** Never rejects: the backup of a full or read-only disk is complete without this note. @param time RFC 3339 */
+/**
+ * Records the time of a backup. Never rejects: the backup of a full or read-only disk is complete without this note.
+ * @param time RFC 3339
+ */
 export function noteBackup(folder: string, time: string): Promise<void> {
   return replacePrivateFile(join(folder, lastBackupName), `${time}\n`).catch(() => {});
 }
 
-/** Seconds of Unix time; undefined when none is known. */
+/** The time of the last backup, in seconds of Unix time; undefined if none is known. */
 export function readLastBackup(folder: string): number | undefined {
   try {
     return Date.parse(readFileSync(join(folder, lastBackupName), "utf8").trim()) / 1000 || undefined;

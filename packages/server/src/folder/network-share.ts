@@ -5,7 +5,7 @@
 import fs from "node:fs";
 import type { Logger } from "pino";
 
-/** Linux, statfs(2). */
+/** File system types, as statfs(2) reports them on Linux. */
 const kinds: ReadonlyMap<number, string> = new Map([
   [0x6969, "NFS"],
   [0x517b, "SMB"],

@@ -44,7 +44,7 @@ export interface GuardParts {
   readonly notary: Notary;
   readonly access: Pick<Access, "actions" | "ownIssuer">;
   readonly notices: Pick<Notices, "send">;
-  /** Whether the notary registers nothing, so that no guard can reach it. */
+  /** Whether the notary is serving only. It then registers nothing, so no guard can report to it. */
   readonly serveOnly?: boolean | undefined;
   /** Whole seconds of Unix time. */
   readonly now: () => number;

@@ -73,7 +73,7 @@ export function addReport(
 }
 
 export interface Summaries {
-  /** By the guard's id. */
+  /** The summaries, by guard id. */
   readonly all: Map<string, Summary>;
   /** Loads the summaries that other notaries of the database have updated. */
   refresh(): Promise<void>;

@@ -41,7 +41,7 @@ export function takeBytes(app: FastifyInstance, contentTypes: readonly string[],
   app.removeAllContentTypeParsers();
   app.decorateRequest("heldBytes", 0);
   app.addHook("onRequest", (request, reply, done) => {
-    // Reserved until the answer is sent or the client is gone, since the body is in use until then.
+    // The memory stays reserved until the answer is sent or the client is gone, since the body is in use until then.
     reply.raw.on("close", () => {
       intake.release(request.heldBytes);
       request.heldBytes = 0;
@@ -89,7 +89,7 @@ export async function* streamBody(body: unknown): AsyncGenerator<Uint8Array, voi
   for await (const piece of (body ?? []) as AsyncIterable<Uint8Array>) {
     yield piece;
     const { buffer } = piece;
-    // A view of a larger buffer shares it with others.
+    // A chunk that is a view of a larger buffer shares that buffer with others, so it is not freed.
     if (buffer instanceof ArrayBuffer && buffer.byteLength === piece.byteLength) buffer.transfer(0);
   }
 }

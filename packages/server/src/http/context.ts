@@ -3,9 +3,9 @@ import type { Intake } from "./body.ts";
 import type { RateLimiter } from "./rate-limit.ts";
 
 export interface Limits {
-  /** Bytes of one batch of statements. */
+  /** The maximum size of a batch of statements, in bytes. */
   readonly batchBytes: number;
-  /** Statements in one batch. */
+  /** The maximum number of statements in a batch. */
   readonly batchStatements: number;
 }
 
@@ -16,8 +16,8 @@ export interface HttpContext {
   readonly registering: RateLimiter | undefined;
   readonly isStopping: () => boolean;
   /**
-   * The notary's public address: an origin such as `https://notary.example.gov`. Undefined: the one that the client
-   * used.
+   * The notary's public address: an origin such as `https://notary.example.gov`. If undefined, the address that the
+   * client used applies.
    */
   readonly publicUrl: string | undefined;
 }

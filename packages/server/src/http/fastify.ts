@@ -159,7 +159,9 @@ function createTimeLimit(milliseconds: number): TimeLimit {
   };
 }
 
-/** Connections without a valid request: too slow, too large a header, or not HTTP. */
+/**
+ * Answers and closes a connection that sent no valid request: it was too slow, had too large a header, or was not HTTP.
+ */
 function refuseConnection(error: Error & { code?: string }, socket: Socket): void {
   if (error.code === "ECONNRESET" || !socket.writable) return void socket.destroy();
   const status = error.code === "ERR_HTTP_REQUEST_TIMEOUT" ? 408 : error.code === "HPE_HEADER_OVERFLOW" ? 431 : 400;

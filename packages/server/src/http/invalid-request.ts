@@ -18,7 +18,7 @@ interface Schema {
   readonly maxItems?: number;
 }
 
-/** As ajv returns it with `verbose`. */
+/** A validation error, as ajv returns it with the option `verbose`. */
 interface Refusal extends FastifySchemaValidationError {
   readonly parentSchema?: Schema;
 }

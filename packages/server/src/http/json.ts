@@ -1,4 +1,7 @@
-/** JSON bodies are counted before they are parsed, so that their memory stays in proportion to the route's size limit. */
+/**
+ * The values and containers in a JSON body are counted before it is parsed, so that its memory use stays in proportion
+ * to the route's size limit.
+ */
 import { AttestryError } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { measureJson } from "../system/json-shape.ts";

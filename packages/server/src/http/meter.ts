@@ -1,4 +1,4 @@
-/** Charges a group of routes' requests and bytes to each client, before a body is read. */
+/** Applies per-client rate limits on requests and bytes to a group of routes, before a body is read. */
 import { type Readable, Transform } from "node:stream";
 import { AttestryError } from "@attestry/core";
 import type { FastifyReply, FastifyRequest } from "fastify";
@@ -15,7 +15,7 @@ export interface MeterLimits {
 /**
  * Returns the stream to read the body from.
  * @param payer who is charged; default: the request's IP address
- * @throws POLICY_RATE, PUSHBACK; so does that stream
+ * @throws POLICY_RATE, PUSHBACK; the returned stream can fail with these too
  */
 export type Meter = (request: FastifyRequest, reply: FastifyReply, body: Readable, payer?: string) => Readable;
 

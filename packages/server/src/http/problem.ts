@@ -24,7 +24,7 @@ export interface Problem {
   readonly code: ErrorCode;
   readonly title: string;
   readonly detail: string;
-  /** Seconds. */
+  /** The value of Retry-After, in seconds. */
   readonly retryAfter: number | undefined;
   /**
    * Says what prevents an action on a record. This reveals nothing new: anybody who may request the action may also

@@ -9,7 +9,7 @@ export interface ByteRange {
   readonly end: number;
 }
 
-/** Undefined: the whole content, as without the header. "unsatisfiable": 416 (§15.5.17). */
+/** Returns undefined if the whole content is to be sent, and "unsatisfiable" if the answer is 416 (§15.5.17). */
 export function parseRange(header: string | undefined, size: number): ByteRange | "unsatisfiable" | undefined {
   const match = /^bytes=(?:(\d{1,15})-(\d{0,15})|-(\d{1,15}))$/.exec(header?.replaceAll(/[\t ]/g, "") ?? "");
   if (match === null) return undefined;

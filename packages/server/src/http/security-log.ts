@@ -37,7 +37,7 @@ export interface SecurityLog {
 const most = { ofClient: 60, inAll: 300 };
 
 /**
- * @param path "-": standard error.
+ * @param path The file, or "-" for standard error.
  * @throws USAGE_FILE when the file cannot be opened, unless the disk is full
  */
 export function openSecurityLog(path: string, logger: Logger): SecurityLog {

@@ -4,11 +4,14 @@ import { createSecureContext, Server, type TlsOptions } from "node:tls";
 import { AttestryError, parsePemCertificates } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 
-/** PEM. */
+/** Certificates and keys, in PEM. */
 export interface Tls {
   readonly cert: string;
   readonly key: string;
-  /** The authorities of client certificates; clients are asked for one, and served without one too. */
+  /**
+   * The authorities that issue client certificates. Clients are asked for a certificate, but are also served without
+   * one.
+   */
   readonly clientCa?: string;
 }
 

@@ -13,7 +13,7 @@ export type Cost = ScryptCost | { readonly iterations: number };
 const scryptCost: ScryptCost = { N: 16_384, r: 8, p: 5 };
 /** The lowest cost that readers accept. */
 export const leastScryptCost: ScryptCost = { N: 1024, r: 8, p: 1 };
-/** As OWASP recommends. */
+/** The number of iterations that OWASP recommends. */
 export const pbkdf2Iterations = 600_000;
 
 /**
@@ -33,7 +33,7 @@ export function newCost(origin: PassphraseOrigin = "chosen"): Cost {
   throw new AttestryError("USAGE", `ATTESTRY_KDF takes scrypt or pbkdf2, not "${wanted}".`);
 }
 
-/** 32 bytes, computed on the thread pool. @throws as `checkScryptAllowed` */
+/** Derives a 32-byte key, on the thread pool. @throws as `checkScryptAllowed` */
 export async function deriveKey(passphrase: string, salt: Uint8Array, cost: Cost): Promise<Uint8Array> {
   if ("iterations" in cost) return promisify(pbkdf2)(passphrase, salt, cost.iterations, 32, "sha256");
   checkScryptAllowed();

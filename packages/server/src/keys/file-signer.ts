@@ -152,7 +152,7 @@ async function describe(path: string): Promise<KeyFile> {
     const block = /-----BEGIN PUBLIC KEY-----[^-]*-----END PUBLIC KEY-----/.exec(text);
     if (block !== null) publicKey = publicKeyOf(createPublicKey(block[0]));
   } catch {
-    // a key of an unsupported kind is listed without its public half
+    // A key of an unsupported kind is listed without its public half.
   }
   return { path, encrypted: /^-----BEGIN ENCRYPTED PRIVATE KEY-----/m.test(text), publicKey };
 }

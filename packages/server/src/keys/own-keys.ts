@@ -20,7 +20,7 @@ import type { DataFolder } from "../folder/data-folder.ts";
 import { replacePrivateFile } from "../system/private-file.ts";
 import { listKeyFiles } from "./file-signer.ts";
 
-/** One COSE_Key (RFC 9052 §7) a line, in base64. */
+/** The file of known public keys. Each line is one COSE_Key (RFC 9052 §7) in base64. */
 const knownKeys = "custody.pub";
 
 export async function readOwnKeys({ keys }: Pick<DataFolder, "keys">): Promise<PublicKey[]> {

@@ -81,8 +81,8 @@ export function parseKeyPem(text: string, passphrase?: string): KeyObject {
     try {
       return createPrivateKey({ key: text, format: "pem", passphrase: form });
     } catch {
-      // Not kept as the cause: OpenSSL's details of a failed decryption would help only an attacker who guesses
-      // passphrases.
+      // The error is not attached as the cause: OpenSSL's details of a failed decryption would help only an attacker
+      // who guesses passphrases.
     }
   }
   throw encrypted

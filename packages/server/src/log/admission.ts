@@ -134,8 +134,8 @@ interface CertifiedKey {
 }
 
 /**
- * Keys of certificates. A chain is checked when its leaf is first seen, stored for proof files, and accepted from then
- * on while every certificate is valid and its root enrolled.
+ * Returns a function that finds the key of a statement's certificate. A chain is checked when its leaf is first seen,
+ * stored for proof files, and accepted from then on while every certificate is valid and its root enrolled.
  */
 function createCertifiedKeys(
   issuers: Issuers,

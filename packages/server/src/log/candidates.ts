@@ -1,5 +1,5 @@
 /**
- * The entries that are under all of several look-up keys, newest first. Each key skips ahead to the other keys' next
+ * Finds the entries that have all of several look-up keys, newest first. Each key skips ahead to the other keys' next
  * entry (a leapfrog join), so the work depends on the rarest key, whichever that is.
  */
 import type { LogStore } from "./store/log-store.ts";

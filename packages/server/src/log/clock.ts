@@ -10,7 +10,7 @@ import type { Logger } from "pino";
 
 /** Another server's clock. */
 export interface OtherClock {
-  /** Subject of a sentence: "The witness at X". */
+  /** The clock's name, worded as the subject of a sentence: "The witness at X". */
   readonly name: string;
   /** Milliseconds of Unix time. @throws when the clock cannot be read */
   read(signal: AbortSignal): Promise<number>;
@@ -25,7 +25,7 @@ export interface ClockCheck {
 
 export interface ClockCheckOptions {
   readonly others: readonly OtherClock[];
-  /** Records when this machine was started, by its own clock. */
+  /** The file that records when this machine was started, by its own clock. */
   readonly path: string;
   /** The operator confirms the clock: a jump is accepted unless another clock contradicts it. */
   readonly isRight: boolean;

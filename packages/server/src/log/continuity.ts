@@ -20,7 +20,7 @@ export interface Continuity {
   readonly behind: string | undefined;
   /**
    * Compares the log with a head that somebody has seen. The caller must know that the log published that head.
-   * @param who subject of a sentence: "The ledger X"
+   * @param who Who has seen the head, worded as the subject of a sentence: "The ledger X"
    * @returns whether the log has it
    */
   check(seen: SeenHead, who: string): Promise<boolean>;
@@ -107,7 +107,7 @@ export async function createContinuity({ store, signer, path, logger }: Continui
   }
 
   async function checkSavedCheckpoint(): Promise<void> {
-    // Best effort: the saved checkpoint is only a safety net.
+    // Errors in reading the saved checkpoint are ignored, since it is only an extra safeguard.
     const saved = await readPrivateFile(path).catch(() => undefined);
     if (saved !== undefined && (await checkNote(encodeUtf8(saved), "Somebody"))) await rm(path, { force: true });
   }

@@ -30,7 +30,7 @@ export interface EarlierHeads {
   withCosignatures(head: CurrentHead, stored: Uint8Array): Uint8Array;
 }
 
-/** The proofs of a batch ask for the same few heads. */
+/** The number of re-signed heads that are cached. The proofs of a batch ask for the same few heads. */
 const maxRemembered = 256;
 
 export function createEarlierHeads(signer: HeadSigner, reader: LogReader): EarlierHeads {

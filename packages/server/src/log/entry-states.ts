@@ -4,10 +4,16 @@ import type { EntryState } from "@attestry/core/client";
 import type { Currency } from "./currency.ts";
 import type { Entries } from "./entries.ts";
 
-/** Kept low, so that one request leaves the other database connections free for registrations. */
+/**
+ * The number of entries that are read concurrently. It is low, so that one request leaves the other database
+ * connections free for registrations.
+ */
 const atOnce = 4;
 
-/** In the given order; indexes from `size()` on are left out. @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT */
+/**
+ * Returns the entries' states in the given order. Indexes from `size()` on are left out.
+ * @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT
+ */
 export async function readEntryStates(
   { entries, currency, size }: { entries: Entries; currency: Currency; size(): number },
   indexes: readonly number[],

@@ -1,8 +1,8 @@
-/** How long queued requests wait for others, to share a batch and its head. */
+/** Decides how long queued requests wait for more to arrive, so that they share a batch and its signed head. */
 
 /**
- * With this many requests in the queue, none waits longer: one batch gathers while the previous one is signed and
- * written.
+ * Once this many requests are queued, the batch starts without further waiting: one batch gathers while the previous
+ * one is signed and written.
  */
 const enoughRequests = 32;
 

@@ -99,7 +99,7 @@ export interface HeadVerifier {
   readonly verifierKeys: readonly [ed25519: VerifierKey, mlDsa44: VerifierKey];
   readonly receiptKey: PublicKey;
   readonly receiptKeyThumbprint: Uint8Array;
-  /** Oldest first. */
+  /** The changes of the log's keys, oldest first. */
   readonly keyChanges: readonly KeyChange[];
 
   /** The keys that signed the stored head of that size. */

@@ -102,7 +102,7 @@ for (const { name, killSteps, rounds } of [
       return answers.length;
     };
     const kept: number[] = [];
-    // Two logs at a time: a process is mostly waiting to start.
+    // Two logs run at a time, since each process spends most of its time waiting to start.
     for (let at = 0; at < rounds; at += 2) kept.push(...(await Promise.all(folders.slice(at, at + 2).map(kill))));
     const total = kept.reduce((sum, count) => sum + count, 0);
     t.diagnostic(`${total} acknowledged entries were there after ${killSteps.length * rounds} kills`);

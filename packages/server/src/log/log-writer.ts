@@ -200,7 +200,10 @@ function assignIndexes(entries: readonly AdmittedEntry[], seen: readonly (number
   return { fresh, assigned };
 }
 
-/** Whole seconds, never before the last head. @throws FATAL_CLOCK when the clock is too far behind */
+/**
+ * The time for the next head, in whole seconds. It is never earlier than the last head's.
+ * @throws FATAL_CLOCK when the clock is too far behind
+ */
 export function timeAfter(last: Head | undefined, milliseconds: number): number {
   const now = Math.floor(milliseconds / 1000);
   if (last === undefined || now >= last.time) return now;

@@ -25,7 +25,7 @@ const maxRead = 1000;
 /** With more matching issuers than this, the log is read in order. */
 const maxIssuers = 50;
 
-/** Newest first. A page may be empty and still have a `next`. */
+/** Returns a page of results, newest first. A page may be empty and still have a `next`. */
 export async function findLoosely(log: Searched, query: LooseQuery): Promise<FoundPage> {
   const branches = await branchesOf(log, query);
   const step = Math.min(query.limit, Math.ceil(maxRead / branches.length));

@@ -103,7 +103,10 @@ function noLog({ folder }: DataFolder): AttestryError {
   return new AttestryError("USAGE", message);
 }
 
-/** Usually the address of the database is missing or mistyped, so no empty log is left there. */
+/**
+ * The error for a log that is stored elsewhere. Usually the database's address is missing or mistyped, so no empty log
+ * is created in its place.
+ */
 function logElsewhere({ folder, isShared }: Storage, size: number): AttestryError {
   const message = `The log had ${size} entries, but there is no log in ${isShared ? "this database" : folder.folder}. If it is in ${isShared ? "another" : "a"} database, name that with --database or ATTESTRY_DATABASE. If it was lost, restore it (docs/restore.md).`;
   return new AttestryError("FATAL_CORRUPT", message);

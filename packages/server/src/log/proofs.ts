@@ -72,7 +72,7 @@ export interface ProverOptions {
   readonly size: () => number;
   /** The newest head that witnesses cosigned, which may not be stored yet. */
   readonly cosigned: () => CurrentHead | undefined;
-  /** Heads that cover the entry and are anchored or time-stamped. */
+  /** Returns the heads that cover the entry and are anchored or time-stamped. */
   readonly anchored: (index: number) => Promise<readonly AnchoredHead[]>;
   /** The keys of the configured witnesses. */
   readonly witnessKeys: readonly VerifierKey[];

@@ -102,7 +102,10 @@ interface HashedTile {
   readonly nodes: Nodes;
 }
 
-/** In heap order: 1 is the tile's root, 2 and 3 are its children. One buffer, since tens of thousands are cached. */
+/**
+ * A tile's inner nodes, in heap order: 1 is the tile's root, 2 and 3 are its children. They share one buffer, since
+ * tens of thousands of nodes are cached.
+ */
 interface Nodes {
   readonly hashes: Uint8Array;
   /** 1 for each node that is computed. */

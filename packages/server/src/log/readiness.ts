@@ -1,6 +1,6 @@
 /**
- * Tells load balancers whether a statement would be registered now. It is tested by a write: an idle notary has no
- * recent batch to judge by, and an unreachable database sends no notice.
+ * Tells load balancers whether a statement would be registered now. This is tested with a write, because an idle notary
+ * has no recent batch to judge by, and an unreachable database sends no notice.
  */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { Sequencer } from "./sequencer.ts";

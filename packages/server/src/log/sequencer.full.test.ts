@@ -285,7 +285,7 @@ for (const { step, when, error } of oneFault) {
     const sequencer = await openSequencer(store);
     const answers = await sequencer.submit(sampleEntries(250, "before"));
     const fault = { step, when, ...(error && { error }) };
-    // The steps of recovery come only after an append of unknown outcome.
+    // The recovery steps run only after an append whose outcome is unknown.
     if (step !== "append" && step !== "findSeen") store.failNext({ step: "append", when });
     store.failNext(fault);
     const rounds = await Promise.all([

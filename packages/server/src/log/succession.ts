@@ -17,7 +17,7 @@ export async function inheritedSize(store: LogStore, own: readonly string[]): Pr
   return (await listSuccessions(store, own)).at(-1)?.index ?? 0;
 }
 
-/** The oldest first. @param own names of the notary's own keys */
+/** Lists the entries that name a predecessor log, oldest first. @param own names of the notary's own keys */
 export async function listSuccessions(
   store: LogStore,
   own: readonly string[],

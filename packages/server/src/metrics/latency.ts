@@ -39,7 +39,7 @@ const bucketsPerOctave = 4;
 const lastBucket = 80; // a quarter of an hour
 
 /**
- * @param path of its file; if damaged or missing, it starts empty
+ * @param path The history's file. If it is damaged or missing, the history starts empty.
  * @param now milliseconds of Unix time
  */
 export function openLatency(path: string, now: () => number): Latency {
@@ -91,7 +91,10 @@ function slotAt({ slots, length }: Ring, number: number): Histogram {
   return slot;
 }
 
-/** Uses the minutes where they reach back far enough or the period is not of whole hours, otherwise the hours. */
+/**
+ * Sums the histograms of a period. It uses those of the minutes if they reach back far enough or the period is not made
+ * of whole hours, and otherwise those of the hours.
+ */
 function gather(rings: readonly Ring[], from: number, to: number): Histogram {
   const ring = rings.findLast(({ step }) => from % step === 0 && to % step === 0);
   const sum: Histogram = new Map();

@@ -11,7 +11,10 @@ export interface CertificateIssuer {
 /** Each seal adds a permanent entry to the log, so there are at most 600 an hour, for all accounts together. */
 const allowance: RateLimit = { perSecond: 1 / 6, burst: 600 };
 
-/** A notary that cannot sign or register now, or has used up its allowance, still issues certificates: they are not sealed. */
+/**
+ * A notary that cannot sign or register now, or has used up its allowance, still issues certificates, but without a
+ * seal.
+ */
 export function createCertificateSealer(
   notary: Pick<Notary, "proofFile" | "signPdf">,
   issuer: CertificateIssuer,

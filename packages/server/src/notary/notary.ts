@@ -74,7 +74,7 @@ export interface NotaryOptions {
   readonly clockIsRight?: boolean;
   /** Serves the log, even if it has lost entries, and registers nothing. */
   readonly serveOnly?: boolean | undefined;
-  /** Named on certificates and extracts. */
+  /** The agency that certificates and extracts name. */
   readonly agency?: Letterhead | undefined;
   /** Adds the agency's signature to a PDF. */
   readonly signPdf?: ((pdf: Uint8Array) => Promise<Uint8Array>) | undefined;

@@ -13,9 +13,9 @@ export type Outcome =
   | { readonly error: unknown };
 
 export interface Registered {
-  /** In the order of the statements. */
+  /** The outcomes, in the order of the statements. */
   readonly outcomes: readonly Outcome[];
-  /** A durable head that covers all of them, cosigned if witnesses answered in time. */
+  /** A durable head that covers all the registered statements, cosigned if witnesses answered in time. */
   readonly head: CurrentHead;
 }
 

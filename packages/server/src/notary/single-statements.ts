@@ -1,13 +1,13 @@
 /**
- * Statements that arrive one by one. Those of one turn of the event loop are registered together, since most of what a
- * registration costs the main thread does not depend on the number of its statements.
+ * Groups statements that arrive in separate requests. Those that arrive in one iteration of the event loop are
+ * registered together, since a registration costs the main thread about the same for one statement as for many.
  */
 import { isAttestryError } from "@attestry/core";
 import type { Notary } from "./notary.ts";
 
 export interface Receipted {
   readonly index: number;
-  /** With the checkpoint and the log's keys. */
+  /** The receipt, including the checkpoint and the log's keys. */
   readonly receipt: Uint8Array;
 }
 
@@ -17,7 +17,10 @@ interface Request {
   reject(error: unknown): void;
 }
 
-/** The receipts of a group share a buffer, which stays in memory until its slowest client has read the answer. */
+/**
+ * The most statements in a group. A group's receipts share a buffer, which stays in memory until the slowest client has
+ * read its answer.
+ */
 const maxGroup = 64;
 
 /** The returned function rejects if the statement is refused, and with the errors of `Notary.register`. */

@@ -5,7 +5,7 @@ import type { MailConfig, NoticeConfig } from "./config.ts";
 export type Channel = "mail" | "webhook";
 
 export interface Message {
-  /** Contains only the product's own text and the log's name. */
+  /** The subject, which contains only the product's own text and the log's name. */
   readonly subject: string;
   /** The events, one per line. The lines may contain text that users wrote. */
   readonly lines: readonly string[];
@@ -20,7 +20,7 @@ export interface Message {
 /** A mail to one member of the public. */
 export interface Letter {
   readonly to: string;
-  /** Contains only the product's own text. */
+  /** The subject, which contains only the product's own text. */
   readonly subject: string;
   /** The paragraphs may contain text that users wrote. */
   readonly paragraphs: readonly string[];
@@ -28,7 +28,7 @@ export interface Letter {
   readonly stop?: string;
 }
 
-/** Milliseconds for each phase of a delivery. */
+/** The time-out for each phase of a delivery, in milliseconds. */
 const timeout = 15_000;
 
 export function channelsOf({ mail, webhook }: NoticeConfig): Channel[] {

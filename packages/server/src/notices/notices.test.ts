@@ -18,7 +18,7 @@ const times = { gather: 1, quiet: 40, retry: 5 };
 const notice = (line: string) => ({ subject: "Something happened", line, advice: "Look into it." });
 
 const opened: Notices[] = [];
-// Registered first, so that it runs before the folders are removed.
+// This hook is registered first, so that it runs before the folders are removed.
 afterEach(() => Promise.all(opened.splice(0).map(({ close }) => close())));
 
 async function open(data: string, logged: unknown[] = []): Promise<Notices> {

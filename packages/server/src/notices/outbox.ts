@@ -8,7 +8,7 @@ import { type TSchema, Type } from "typebox";
 import type { Channel, Message } from "./channels.ts";
 import { createSaver, readSaved } from "./saved-file.ts";
 
-/** Milliseconds. */
+/** The outbox's delays, in milliseconds. */
 export interface OutboxTimes {
   /** The delay from a bundle's first notice until it is sent. */
   readonly gather: number;

@@ -54,7 +54,7 @@ export interface PeersStatus {
   readonly running: number;
 }
 
-/** Milliseconds. */
+/** The heartbeat's timing, in milliseconds. */
 export interface PeerTimes {
   readonly beat: number;
   /** A notary whose row has not changed for this long has ended. It gives up its duties one beat earlier. */
@@ -74,9 +74,12 @@ export interface PeersParts {
 interface Beat {
   /** The notary's display name. */
   readonly name: string;
-  /** Higher than that of each notary that was running when this one started, or came back. */
+  /**
+   * Determines who gets a duty: the lowest rank wins. It is higher than the rank of every notary that was running when
+   * this one started or came back.
+   */
   readonly rank: number;
-  /** Milliseconds of Unix time; it grows with each beat. */
+  /** When the beat was written, in milliseconds of Unix time. It grows with each beat. */
   readonly time: number;
   readonly duties: readonly string[];
   /** Whether the notary knows that it leads. With delayed beats, each notary could take another for the leader. */
@@ -92,7 +95,10 @@ interface Peer extends Beat {
 }
 
 const usualTimes: PeerTimes = { beat: 1000, lease: 6000 };
-/** Clocks differ by less than a minute. So an older beat either comes from a notary that has ended, or was replayed. */
+/**
+ * The maximum age of a beat, in milliseconds. Clocks differ by less than a minute, so an older beat either comes from a
+ * notary that has ended, or was replayed.
+ */
 const oldestBeat = 120_000;
 /**
  * How many lease periods may pass without a leader: a minute, which is twice as long as a database failover may take.

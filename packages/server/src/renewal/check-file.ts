@@ -18,7 +18,10 @@ import { blockLength, blockTree, readBlock } from "./stored.ts";
 
 export interface CheckedFile {
   readonly seal: Uint8Array;
-  /** The names of the keys that signed the renewal, and the number of its time stamps. */
+  /**
+   * Who sealed the renewal, as phrases for a report: the name of each key that signed it, and the number of time
+   * stamps.
+   */
   readonly sealers: readonly string[];
 }
 

@@ -24,13 +24,13 @@ export interface RenewLogOptions {
   readProof(index: number): Promise<Uint8Array>;
   /** The new hash of a proof's file, if the file is available. */
   readonly hashContent?: ((proof: Uint8Array) => Promise<Uint8Array | undefined>) | undefined;
-  /** Called with the number of further entries that are done. */
+  /** Called with the number of entries that were finished since the last call. */
   onProgress?(count: number): void;
 }
 
 /**
  * @returns the renewal's file
- * @throws USAGE, CONFLICT_LOCKED, UNAVAILABLE_STORAGE, FATAL_CORRUPT, and as the options' functions
+ * @throws USAGE, CONFLICT_LOCKED, UNAVAILABLE_STORAGE, FATAL_CORRUPT, and the errors of the functions in `options`
  */
 export async function renewLog(options: RenewLogOptions): Promise<string> {
   const { data, sealer, hashContent } = options;

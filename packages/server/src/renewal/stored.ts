@@ -1,6 +1,7 @@
 /**
- * The renewals of a whole log: `renewals/1.db`, `2.db`, … in the data folder. Each has the proofs as they were, in
- * compressed blocks, and never changes. The newest has the earlier ones inside its proofs.
+ * The renewals of a whole log: `renewals/1.db`, `2.db`, … in the data folder. Each file holds the proofs as they were
+ * when it was made, in compressed blocks, and never changes. The proofs in the newest file contain the earlier
+ * renewals.
  */
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -50,7 +51,7 @@ export function listRenewals(folder: string): number[] {
   return names.map((name) => Number.parseInt(name, 10)).sort((one, other) => one - other);
 }
 
-/** 0 when there is none. */
+/** The number of the newest renewal; 0 if there is none. */
 export function newestRenewal(folder: string): number {
   return listRenewals(folder).at(-1) ?? 0;
 }

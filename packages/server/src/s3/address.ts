@@ -9,11 +9,13 @@ export function isS3Address(text: string): boolean {
 }
 
 /**
- * `prefix` is empty or ends in a slash. The message does not repeat the text, which may have a secret in it.
+ * Splits an `s3://` address. `prefix` is empty or ends in a slash. The error message does not repeat the text, which
+ * may have a secret in it.
  * @throws USAGE
  */
 export function parseS3Address(text: string): { readonly bucket: string; readonly prefix: string } {
-  // "General purpose bucket naming rules". A key has at most 1,024 bytes, and the prefix leaves half of them.
+  // The pattern follows Amazon's "General purpose bucket naming rules". A key has at most 1,024 bytes, and the prefix
+  // may take up to half of them.
   const [, bucket, path = ""] = /^[sS]3:\/\/([a-z0-9][a-z0-9.-]{1,61}[a-z0-9])(\/[^?#]*)?$/.exec(text) ?? [];
   const folders = path.split("/").filter(Boolean);
   if (bucket === undefined || folders.some(isDots) || Buffer.byteLength(path) > 512) {

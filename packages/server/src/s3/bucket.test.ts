@@ -35,7 +35,7 @@ test("files are put under conditions, read, listed page by page and removed", as
   assert.deepEqual([...s3.files.keys()].sort(), ["a folder/tile/0", "a folder/tile/z", "a folder/tiles", "page"]);
 });
 
-test("a backup store is the same in a folder and in buckets with versions, without, or without their API", async (t) => {
+test("a backup store works alike in a folder and in buckets with or without versions or their API", async (t) => {
   const folder = temporaryFolder(t);
   await checkBackupStore(() => openStore(folder, {}));
   const withoutApi: MockS3["intercept"] = ({ query }) =>

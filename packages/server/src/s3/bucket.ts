@@ -15,18 +15,18 @@ export interface BucketOptions {
   readonly endpoint?: string | undefined;
   /** Default: `AWS_REGION`, `AWS_DEFAULT_REGION`, or us-east-1. */
   readonly region?: string | undefined;
-  /** In the format of `~/.aws/credentials`. Default: the credentials that the environment names. */
+  /** A file in the format of `~/.aws/credentials`. Default: the credentials that the environment names. */
   readonly credentialsFile?: string | undefined;
-  /** Default: the process's. */
+  /** The environment variables. Default: those of this process. */
   readonly env?: Environment | undefined;
   /** For how many milliseconds a request is tried. Default: a minute. */
   readonly patience?: number | undefined;
 }
 
 export interface PutOptions {
-  /** Only if no file has the name. */
+  /** Writes only if no file has that name. */
   readonly ifNoneMatch?: boolean | undefined;
-  /** Only if the file has this `etag`. */
+  /** Writes only if the existing file has this `etag`. */
   readonly ifMatch?: string | undefined;
   readonly contentType?: string | undefined;
   readonly cacheControl?: string | undefined;
@@ -121,7 +121,10 @@ function storedOf({ headers }: S3Answer): Stored {
   return { etag: headers.get("etag") ?? "", versionId: headers.get("x-amz-version-id") ?? undefined };
 }
 
-/** Not every 404 counts: a missing bucket, or a proxy's error page, does not show that the file is gone. */
+/**
+ * Whether the answer shows that the file does not exist. Not every 404 does: it may mean a missing bucket, or be a
+ * proxy's error page.
+ */
 function isMissing({ code }: S3Answer): boolean {
   return code === "NoSuchKey" || code === "NoSuchVersion";
 }

@@ -64,7 +64,9 @@ async function find(env: Environment, region: string): Promise<Credentials> {
   throw new AttestryError("USAGE", message);
 }
 
-/** A character that a header cannot carry would make `fetch` quote the value in its error. */
+/**
+ * Checks the credentials' characters. One that a header cannot carry would make `fetch` quote the secret in its error.
+ */
 function checked(source: string, id = "", secret = "", token = ""): Credentials {
   const [accessKeyId, secretAccessKey, sessionToken] = [id.trim(), secret.trim(), token.trim()];
   if (!/^[!-~]+$/.test(accessKeyId) || secretAccessKey === "" || !/^[!-~]*$/.test(sessionToken))

@@ -72,8 +72,9 @@ export function createListing(requests: Requests, root: string): Listing {
   }
 
   /**
-   * Some servers cannot list versions. The current files are all that there is only if the bucket says that it never had
-   * versioning (GetBucketVersioning then has no Status). It is asked each time, since a proxy may answer 501 by mistake.
+   * Some servers cannot list versions. Then the list of current files is complete only if the bucket says that it never
+   * had versioning (GetBucketVersioning then has no Status). The bucket is asked each time, since a proxy may answer
+   * 501 by mistake.
    */
   async function checkUnversioned(): Promise<void> {
     const answer = await requests.send({ method: "GET", query: { versioning: "" } });

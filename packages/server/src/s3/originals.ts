@@ -11,7 +11,7 @@ import type { Listed, ListOptions } from "./listing.ts";
 /** All versions that a bucket has under one name. */
 export interface History {
   readonly name: string;
-  /** With the delete markers; the newest first. */
+  /** The versions and delete markers, newest first. */
   readonly versions: readonly Listed[];
   /** The version that is read. Undefined if there are only delete markers. */
   readonly original: Listed | undefined;
@@ -19,7 +19,7 @@ export interface History {
 
 /** Errors of every call: as `Bucket`. */
 export interface Originals {
-  /** In the order of their names. */
+  /** The histories of the names with that prefix, in the order of the names. */
   histories(prefix: string, options?: ListOptions): AsyncGenerator<History>;
   history(name: string): Promise<History | undefined>;
   /** @param find lists the name's history, if its version is not known yet. Default: `history` */
@@ -33,7 +33,7 @@ export interface Originals {
   erase(history: History): Promise<void>;
 }
 
-/** For a name that is still listed after all its versions were deleted. */
+/** The error for a name that is still listed after all its versions were deleted. */
 export function notErased(name: string): AttestryError {
   const cure = "Try again. If it stays, check that nothing else writes to the bucket.";
   return new AttestryError("UNAVAILABLE_STORAGE", `S3 still has a version of ${name} after it was deleted. ${cure}`);

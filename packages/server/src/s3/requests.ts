@@ -55,7 +55,7 @@ export interface RequestOptions {
 }
 
 const busyStatuses = [429, 500, 502, 503, 504];
-// PutObject: "On a 409 failure you should retry the upload."
+// Error codes that mean "try again". Amazon's PutObject reference says: "On a 409 failure you should retry the upload."
 const busyCodes = ["SlowDown", "InternalError", "RequestTimeout", "ConditionalRequestConflict", "OperationAborted"];
 const keyCodes = [
   "ExpiredToken",
@@ -70,7 +70,7 @@ const maxLostConnections = 3;
 export function createRequests(options: RequestOptions): Requests {
   const { bucket, endpoint, credentials, patience } = options;
   let { region } = options;
-  /** How far the service's clock is ahead, in milliseconds. It only dates signatures. */
+  /** How far the service's clock is ahead, in milliseconds. It is used only for the time in request signatures. */
   let skew = 0;
   const signingKeys = new Map<string, ArrayBuffer>();
   const where = (): string => `The bucket ${bucket} at ${new URL(bucketUrl(bucket, region, endpoint)).host}`;

@@ -1,7 +1,7 @@
 /** Measures JSON without building it: parsing `{}` takes a hundred bytes of memory for two of text. */
 
 export interface JsonShape {
-  /** Objects and lists. */
+  /** The number of objects and arrays. */
   readonly containers: number;
   /** The approximate number of members and items. */
   readonly values: number;

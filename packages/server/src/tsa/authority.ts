@@ -28,15 +28,17 @@ export interface TimeStampAuthority {
 }
 
 export interface TimeStampAuthorityOptions {
-  /** ES256. */
+  /** The authority's ES256 key. */
   readonly signer: Signer;
-  /** DER, the signer's certificate first; included in the tokens of clients that request certificates. */
+  /**
+   * The certificates in DER, the signer's first. They are included in the tokens of clients that request certificates.
+   */
   readonly chain: readonly Uint8Array[];
   /** Object identifier of the policy in the tokens. */
   readonly policy: string;
   /** Whole seconds of Unix time, accurate to one second. */
   readonly now: () => number;
-  /** At most 20 bytes, never repeated. Default: 128 random bits. */
+  /** Returns a token's serial number: at most 20 bytes, and never repeated. Default: 128 random bits. */
   readonly nextSerial?: () => Uint8Array;
   /** Called with the cause when an answer is a system failure. */
   readonly logger: Pick<Logger, "error">;

@@ -1,6 +1,6 @@
 /**
- * Certificates for a new authority (RFC 5280 §4, RFC 3161 §2.3): a root of its own, and the authority's under it. Also
- * the root's revocation list.
+ * Certificates for a new authority (RFC 5280 §4, RFC 3161 §2.3): a self-signed root, and the authority's certificate,
+ * which that root issues. This module also makes the root's revocation list.
  */
 import { AttestryError, encodeUtf8, type PublicKey, type Signer } from "@attestry/core";
 import {
@@ -14,9 +14,9 @@ import { type Certificate, derBits, derContext, derElement, derOid, derSequence 
 import { encodeEcdsaSignature } from "./signed-data.ts";
 
 export interface AuthorityCertificateOptions {
-  /** ES256; signs the two certificates, and later the revocation lists. */
+  /** The root's ES256 key. It signs the two certificates, and later the revocation lists. */
   readonly root: Signer;
-  /** ES256, the authority's key. */
+  /** The authority's ES256 public key. */
   readonly authority: PublicKey;
   /** The operator's name, such as the log's origin; at most 48 characters. */
   readonly name: string;
@@ -27,7 +27,7 @@ export interface AuthorityCertificateOptions {
   readonly listAddress?: string | undefined;
 }
 
-/** DER. Clients trust `root`; `leaf` is the authority's, and both are its chain. */
+/** The certificates, in DER. Clients trust `root`, and `leaf` is the authority's own. Together they are its chain. */
 export interface AuthorityCertificates {
   readonly root: Uint8Array;
   readonly leaf: Uint8Array;
@@ -57,8 +57,8 @@ export async function createAuthorityCertificates(
 }
 
 /**
- * The root's certificate once more, now allowed to sign revocation lists. Name, key and dates stay, so every stamp leads
- * to the old and the new certificate alike.
+ * Reissues the root's certificate with permission to sign revocation lists. Name, key and dates are unchanged, so every
+ * stamp verifies under both the old and the new certificate.
  */
 export function reissueRoot({ commonName = "", notBefore, notAfter }: Certificate, root: Signer): Promise<Uint8Array> {
   const issuer = partyOf(commonName, root.publicKey);

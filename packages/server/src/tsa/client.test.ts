@@ -28,7 +28,7 @@ function fails(code: string, reason?: string): (error: unknown) => true {
 }
 
 for (const kind of ["RSA", "P-256"] as const) {
-  test(`a token from openssl's authority with ${kind} comes back checked`, { skip: noOpenssl }, async (t) => {
+  test(`a token from openssl's authority with ${kind} is verified and returned`, { skip: noOpenssl }, async (t) => {
     const authority = opensslAuthority(openssl, kind);
     const url = await serveAnswers(t, (request) => authority.reply(request));
     const roots = [authority.root];

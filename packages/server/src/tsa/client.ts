@@ -17,12 +17,12 @@ export interface RequestTimeStampOptions {
   readonly roots: readonly Uint8Array[];
   /** Time-out of the exchange in milliseconds. Default 10,000. */
   readonly timeout?: number;
-  /** Instead of the runtime's own `fetch`. */
+  /** Replaces the runtime's own `fetch`. */
   readonly fetch?: typeof fetch;
 }
 
 export interface RequestedTimeStamp extends TimeStamp {
-  /** DER, fully checked. */
+  /** The token in DER. It has been fully verified. */
   readonly token: Uint8Array;
 }
 

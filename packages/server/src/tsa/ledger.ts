@@ -18,7 +18,7 @@ import { requestTimeStamp } from "./client.ts";
 export interface TimeStampLedgerOptions {
   readonly name: string;
   readonly url: string;
-  /** DER certificates; the authority's must lead to one of them. */
+  /** Root certificates in DER. The authority's certificate must chain to one of them. */
   readonly roots: readonly Uint8Array[];
 }
 

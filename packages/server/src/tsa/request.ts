@@ -3,11 +3,11 @@ import { AttestryError, isAttestryError } from "@attestry/core";
 import { checkDer, DerReader, parseImprint, type TimeStampFailure, tag } from "@attestry/core/timestamp";
 
 export interface AuthorityRequest {
-  /** MessageImprint, unchanged: the token repeats it. */
+  /** The request's MessageImprint, unchanged, since the token must repeat it. */
   readonly imprint: Uint8Array;
   /** Object identifier of the requested policy. */
   readonly policy: string | undefined;
-  /** The INTEGER, unchanged. */
+  /** The request's nonce as an encoded INTEGER, unchanged. */
   readonly nonce: Uint8Array | undefined;
   readonly certReq: boolean;
 }

@@ -69,7 +69,7 @@ export async function encodeSignedData(content: Content, options: SignedDataOpti
   );
   const raw = await signer.sign(attributes);
   const signature = signer.publicKey.algorithm === "RS256" ? raw : encodeEcdsaSignature(raw);
-  // §5.3
+  // SignerInfo (RFC 5652 §5.3).
   const signerInfo = derSequence(
     derInteger(1),
     derSequence(certificate.raw.issuer, serialOf(certificate)),
@@ -79,7 +79,7 @@ export async function encodeSignedData(content: Content, options: SignedDataOpti
     derOctets(signature),
     unsigned === undefined ? absent : derContext(1, await unsigned(signature)),
   );
-  // §5.1
+  // SignedData (RFC 5652 §5.1).
   const signedData = derSequence(
     derInteger(isEnclosed ? 3 : 1),
     derSet(encodeDigestAlgorithm(hash)),

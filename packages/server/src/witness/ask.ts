@@ -43,10 +43,10 @@ interface AskOptions {
 const longestAnswer = 128 * 1024;
 
 /**
- * Requests a cosignature of the head. A witness that has another size than `lastSize` says so, and gets one more
- * request with that size.
- * @throws UNAVAILABLE_SERVER when it does not answer, VERIFY_CONSISTENCY when it has a head that is not of this log's
- *   past
+ * Requests a cosignature of the head. If the witness's last size is not `lastSize`, it answers with its size, and the
+ * request is repeated once with that.
+ * @throws UNAVAILABLE_SERVER when it does not answer, VERIFY_CONSISTENCY when it has cosigned a head that this log
+ * never had
  */
 export async function askWitness(
   target: WitnessTarget,
@@ -144,7 +144,10 @@ function isBy({ name, keyId }: NoteSignature, key: VerifierKey): boolean {
   return name === key.name && equalBytes(keyId, key.keyId);
 }
 
-/** The witness has cosigned another history of this log: it was rewritten, restored from an old copy, or forked. */
+/**
+ * The error for a witness that has cosigned another history of this log. The log was rewritten, restored from an old
+ * copy, or forked.
+ */
 function ahead(target: WitnessTarget, head: CurrentHead, size: number | undefined): AttestryError {
   const data = { witness: target.url, ourSize: head.size, ourRoot: encodeBase64(head.rootHash), witnessSize: size };
   const what =

@@ -21,7 +21,7 @@ export interface WitnessStatus {
   readonly verifierKeys: readonly string[];
   /** The size of the last head that the witness cosigned; 0 for none. */
   readonly lastSize: number;
-  /** Whole seconds of Unix time, by its cosignature. */
+  /** The time in the witness's last cosignature, in whole seconds of Unix time. */
   readonly lastTime: number | undefined;
   readonly healthy: boolean;
   /** Why the last request failed. */
@@ -34,7 +34,7 @@ export interface WitnessClientOptions {
   readonly targets: readonly WitnessTarget[];
   /** How many witnesses make a head count as cosigned. */
   readonly quorum: number;
-  /** Which witnesses must cosign; replaces the number above. */
+  /** Which witnesses must cosign. If set, it replaces `quorum`. */
   readonly group?: WitnessGroup | undefined;
   readonly consistencyPath: (size1: number, size2: number) => Promise<Uint8Array[]>;
   /** The log's key changes, for witnesses that do not know its keys. */
@@ -169,7 +169,7 @@ export function createWitnessClient(options: WitnessClientOptions): WitnessClien
     witness.failures += 1;
     const problem = error instanceof Error ? error.message : String(error);
     const code = isAttestryError(error) ? error.code : "FATAL_INTERNAL";
-    // a restored or forked log is a serious error; an unreachable witness is common
+    // A restored or forked log is a serious error, whereas an unreachable witness is common.
     const level = code === "VERIFY_CONSISTENCY" ? "error" : "warn";
     if (witness.status.problem !== problem)
       logger[level]({ witness: witness.status.name, code, problem }, "witness did not cosign");

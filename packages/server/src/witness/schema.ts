@@ -21,7 +21,7 @@ async function createTables({ hasTable, createTable }: Migrator): Promise<void> 
 export const witnessSchema: Schema<WitnessTables> = {
   name: "witness",
   title: "The witness's state",
-  // Two witnesses on one file would each trust their own cache.
+  // The file is exclusive, because two witnesses that shared it would each trust their own cache.
   file: { name: "witness.db", isExclusive: true },
   isLocal: true,
   tables: { heads: { may: ["UPDATE"] }, log_keys: { may: ["UPDATE"] } },

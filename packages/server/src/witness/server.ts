@@ -23,7 +23,7 @@ export interface WitnessServerOptions extends HttpOptions, Pick<WitnessOptions, 
   readonly logs: readonly string[];
   /** The witness's name in signature lines. Default: derived from its key. Another name gives other verifier keys. */
   readonly name?: string;
-  /** Default 127.0.0.1. */
+  /** The address to listen on. Default 127.0.0.1. */
   readonly host?: string;
   /** Default 8081; 0 picks a free port. */
   readonly port?: number;

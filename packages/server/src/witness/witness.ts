@@ -30,7 +30,7 @@ import { currentLogKeys, isSignedByOneOf } from "./log-keys.ts";
 import type { WitnessMark } from "./mark.ts";
 import type { WitnessedHead, WitnessState } from "./state.ts";
 
-/** The answers to `POST …/add-checkpoint`. `size`: the witness's own, for 409. */
+/** The answers to `POST …/add-checkpoint`. With status 409, `size` is the last size that the witness cosigned. */
 export type AddCheckpointAnswer =
   | { readonly status: 200; readonly signatures: readonly NoteSignature[] }
   | { readonly status: 409; readonly size: number }
@@ -108,8 +108,8 @@ export function createWitness(options: WitnessOptions): Witness {
       if (oldSize !== (known?.size ?? 0)) return { status: 409, size: known?.size ?? 0 };
       const step = { size1: oldSize, root1: known?.rootHash ?? emptyRoot, size2: size, root2: rootHash, path };
       if (!isContinued(step)) {
-        // For another root at the same size v1.0.0 answers 409, later versions of the specification 422: a 409 would
-        // make the log send the same request again.
+        // For another root at the same size, v1.0.0 of the specification answers 409 and later versions 422. We use
+        // 422, since a 409 would make the log send the same request again.
         return { status: 422, reason: "The proof does not show that the checkpoint extends the last one." };
       }
       // The signatures are made first, and released only once the head is durable.

@@ -20,9 +20,9 @@ export interface VirtualMachine {
   /** The machine's security group, if its subnet has none. */
   readonly group?: string;
   readonly identity: string;
-  /** GiB */
+  /** The size of the data disk, in GiB. */
   readonly disk: number;
-  /** GiB of a second disk, at `backupDevice`. */
+  /** The size in GiB of a second disk, which is attached at `backupDevice`. */
   readonly backupDisk?: number;
   /** A template expression that yields the deployment script. */
   readonly script: string;
@@ -93,7 +93,7 @@ function profilesOf({ name, disk, backupDisk }: VirtualMachine): object {
     path: "[format('/home/{0}/.ssh/authorized_keys', parameters('adminUsername'))]",
     keyData: "[parameters('adminPublicKey')]",
   };
-  // The disks survive the machine's deletion: a validator that returns without its disk endangers the others.
+  // The disks survive the machine's deletion: a validator that restarts without its data endangers the network.
   const empty = { createOption: "Empty", deleteOption: "Detach" };
   const forBackups = {
     lun: 1,
@@ -141,8 +141,9 @@ export const secretsScript = (): string =>
 
 /**
  * The deployment script, which writes the files and restarts the services.
- * @param files By absolute path. Long files are compressed, so placeholders in them are not filled in.
- * @param services By name: the script that runs the container of that name.
+ * @param files The files' contents, by absolute path. Long files are compressed, so placeholders in them are not filled
+ * in.
+ * @param services For each container's name, the script that runs that container.
  */
 export function configureScript(
   files: Readonly<Record<string, Content>>,

@@ -108,7 +108,7 @@ export interface Rule {
   readonly access?: string;
 }
 
-/** SSH is closed to the internet, except to the operator's address where the deployment names one. */
+/** SSH is closed to the internet, except from the operator's address if the deployment names one. */
 export const operatorRule: Rule = {
   name: "operator",
   from: "[if(empty(parameters('operatorAddress')), 'Internet', parameters('operatorAddress'))]",

@@ -2,7 +2,10 @@
 import type { Alert } from "../deployment.ts";
 import { slotMinutes } from "./slots.ts";
 
-/** Seconds since 1970, with the label `node`. A backup that has started and not succeeded has failed, however it ended. */
+/**
+ * The names of the backup metrics. Their values are seconds since 1970, and they have the label `node`. A backup that
+ * has started and not succeeded counts as failed, however it ended.
+ */
 export const backupMetrics = {
   started: "ledger_backup_started_timestamp_seconds",
   succeeded: "ledger_backup_succeeded_timestamp_seconds",

@@ -4,7 +4,7 @@ import { shellScript } from "../shell.ts";
 import { backupMetrics, textfileFolder } from "./alerts.ts";
 import { retainedBackups } from "./slots.ts";
 
-/** Shell commands, which may use `$name` and `$data` of the current part. */
+/** The shell commands that stop, copy and start one part of a node. They may use that part's `$name` and `$data`. */
 export interface Copier {
   /** A part is stopped and archived only after the previous one is running again. */
   readonly parts: readonly { readonly name: string; readonly data: string }[];

@@ -8,10 +8,10 @@ export const retainedBackups = 7;
 export const slotMinutes = 25;
 export const copyMinutes = 20;
 
-/** There are more slots than a plan can have nodes. */
+/** The number of backup slots in a day, which is more than a plan can have nodes. */
 const slots = Math.floor((24 * 60) / slotMinutes);
 
-/** UTC */
+/** A time of day in UTC. */
 export interface TimeOfDay {
   readonly hour: number;
   readonly minute: number;

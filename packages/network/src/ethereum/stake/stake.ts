@@ -43,8 +43,8 @@ export const stake: NetworkKind = {
 };
 
 /**
- * The most unfinalized blocks that are normal. A new beacon chain takes four epochs to finalize, and the previous one
- * may have left three epochs unfinalized.
+ * The largest number of unfinalized blocks that is still normal. A new beacon chain takes four epochs to finalize, and
+ * the previous one may have left three epochs unfinalized.
  */
 const mostOpenBlocks = 8 * slotsPerEpoch;
 

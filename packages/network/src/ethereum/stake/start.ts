@@ -1,6 +1,6 @@
 /**
- * Starts a beacon node beside each geth node. It joins the running beacon chain, or else a new one that builds on the
- * existing blocks.
+ * Starts a beacon node beside each geth node. The beacon node joins the running beacon chain, or else a new chain that
+ * builds on the existing blocks.
  */
 import { rm } from "node:fs/promises";
 import { join } from "node:path";

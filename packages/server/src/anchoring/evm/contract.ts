@@ -50,7 +50,7 @@ export function evmLedger(options: EvmLedgerSettings): LedgerConfig {
   };
 }
 
-/** Reasons for which a register needs a new contract: there is none at its address, or one of another version. */
+/** The reasons why a register needs a new contract: its address has no contract, or a contract of another version. */
 const gone: readonly string[] = ["no-contract", "other-contract"];
 
 /**

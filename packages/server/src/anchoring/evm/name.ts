@@ -1,7 +1,7 @@
 /** The name that anchors on an EVM chain are stored under. */
 import { ledgerFacts, type TrustedLedger } from "@attestry/core";
 
-/** The same for every node of the chain and every spelling of the address. */
+/** The name is the same for every node of the chain and every spelling of the contract's address. */
 export function storedName(chainId: number, contract: string): string {
   return `chain ${chainId} ${contract.toLowerCase()}`;
 }

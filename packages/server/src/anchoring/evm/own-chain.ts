@@ -19,7 +19,10 @@ export async function hostAmong(
 ): Promise<RegisterHost> {
   const host = await opening;
   if (peers === undefined || isLocal !== true) return host;
-  /** Remembered, since each attempt deploys a contract, and since the other notary may only be restarting. */
+  /**
+   * The contracts that were found to be on another notary's chain. They are remembered because each attempt deploys a
+   * contract, and because the other notary may only be restarting.
+   */
   const elsewhere = new Set<string | undefined>();
   return {
     async openRegister(known, log) {

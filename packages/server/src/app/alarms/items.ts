@@ -3,7 +3,7 @@ import type { Alarm } from "@attestry/core/client";
 
 type Item = NonNullable<Alarm["item"]>;
 
-/** The first pattern that matches gives the kind, and its group the id. */
+/** The first pattern that matches gives the kind, and its capture group gives the id. */
 type Patterns = readonly (readonly [Item["kind"], RegExp])[];
 
 const inRegister: Patterns = [

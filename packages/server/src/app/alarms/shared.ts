@@ -17,7 +17,7 @@ const mostCleared = 2000;
 const keyOf = ({ part, what }: Mismatch): string => `${part} ${what}`;
 const oldestFirst = (one: Mismatch, other: Mismatch): number =>
   one.time - other.time || (keyOf(one) < keyOf(other) ? -1 : 1);
-/** Of several mismatches about the same data, the last counts. */
+/** Indexes mismatches by the data that they concern. If several concern the same data, the last one is used. */
 const byKey = (all: readonly Mismatch[]): Map<string, Mismatch> => new Map(all.map((one) => [keyOf(one), one]));
 
 /** @param onChange called after adding mismatches that another notary has found and already announced */

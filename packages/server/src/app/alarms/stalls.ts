@@ -8,7 +8,7 @@ import { poll } from "../../db/shared/poll.ts";
 import type { Notary } from "../../notary/notary.ts";
 import type { Notice, Notices } from "../../notices/notices.ts";
 
-/** Milliseconds. */
+/** Milliseconds between checks for stalls, and between reminders. */
 const [lookEvery, remindEvery] = [1000, 86_400_000];
 
 const noLeader: Notice = {

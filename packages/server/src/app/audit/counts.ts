@@ -15,7 +15,7 @@ import { checkRuns } from "../../log/head-run.ts";
 import { highWaterPath } from "../../log/store/high-water.ts";
 import type { LogStore } from "../../log/store/log-store.ts";
 
-/** The notary's mark; an invalid one is a finding, and counts as none. */
+/** Reads the mark file. An invalid mark is added to the findings, and treated as missing. */
 export async function readMark(
   { mark }: DataFolder,
   keys: readonly PublicKey[],

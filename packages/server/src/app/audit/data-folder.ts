@@ -38,7 +38,10 @@ import { auditPart } from "./parts.ts";
 import { auditSettings } from "./settings.ts";
 
 export interface AuditDataOptions {
-  /** A notary's data folder: it has the log's keys, and the log unless that is in a database. Or a witness's. */
+  /**
+   * A notary's or a witness's data folder. A notary's folder has the log's keys, and the log itself unless that is in a
+   * database.
+   */
   readonly data: string;
   /** Address of the database with the log, if it is in one. */
   readonly database?: string;
@@ -49,7 +52,7 @@ export interface AuditDataOptions {
    * checked.
    */
   readonly passphrase?: string | undefined;
-  /** Called now and then with the progress: entries done, and in all. */
+  /** Called now and then with the progress: the number of entries checked, and their total. */
   readonly onProgress?: (done: number, total: number) => void;
   /** As `onProgress`, for the vault's objects. */
   readonly onObjects?: (done: number) => void;

@@ -4,7 +4,7 @@ import type { Finding } from "../../log/audit/finding.ts";
 import { reasonOf } from "../../log/audit/scan.ts";
 
 export interface Part {
-  /** As in "the audit of the vault". */
+  /** The part's name, worded to follow "the audit of": "the vault". */
   readonly name: string;
   /** The files that this part reads, unless its data is in a shared database. */
   readonly files: readonly string[];

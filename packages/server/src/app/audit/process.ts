@@ -10,10 +10,10 @@ import { type AuditReport, type AuditScope, maxNamed } from "./report.ts";
 export type AuditTask = Pick<AuditDataOptions, "data" | "database" | "witnessKeys" | "passphrase">;
 
 export interface AuditProgress {
-  /** Entries of the log done, and in all. */
+  /** The number of the log's entries that have been checked, out of `total`. */
   readonly entries: number;
   readonly total: number;
-  /** Stored objects done. */
+  /** The number of stored objects that have been checked. */
   readonly objects: number;
   /** The number of findings so far. */
   readonly findings: number;

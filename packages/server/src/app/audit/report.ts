@@ -27,7 +27,7 @@ export interface AuditReport {
   readonly scope?: AuditScope;
   /** Number of inconsistencies. */
   readonly findings: number;
-  /** The first findings, at most 1,000: `attestry audit` prints all. */
+  /** The first findings, at most 1,000. `attestry audit` prints all of them. */
   readonly named: readonly Finding[];
   /** What the audit did not or cannot check, as sentences. */
   readonly limits: readonly string[];
@@ -89,5 +89,8 @@ export function readReport(path: string): AuditReport | undefined {
   }
 }
 
-/** The note with the time at which `attestry repair` last left no problem, in whole seconds of Unix time. */
+/**
+ * The name of the shared note that holds the time of the last `attestry repair` that left no problem, in whole seconds
+ * of Unix time.
+ */
 export const mendedNote = "mended";

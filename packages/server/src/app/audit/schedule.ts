@@ -28,7 +28,10 @@ export interface Auditing {
   state(): AuditState;
   /** As `state`, after asking the other notaries of a database. Never rejects. */
   currentState(): Promise<AuditState>;
-  /** Starts an audit, unless one is running. In the log when it resolves. @throws as `ActionLog.record` */
+  /**
+   * Starts an audit, unless one is running. The start is in the log when this resolves.
+   * @throws as `ActionLog.record`
+   */
   start(who: Principal): Promise<AuditState>;
   /** Aborts the running audit, which leaves no report. */
   close(): Promise<void>;
@@ -170,7 +173,7 @@ export function openAuditing({ task, path, actions, now, logger, every, peers, o
     await saveReport(who, { startedAt, endedAt: time(), by: who.name, findings, limits: [], ...end, named });
   }
 
-  /** The report's hash is in the log, so it cannot be replaced by a more favourable one. */
+  /** The report's hash is in the log, so the report cannot be replaced by a more favourable one. */
   async function saveReport(who: Principal, report: AuditReport): Promise<void> {
     const content = JSON.stringify(report);
     const { findings, problem } = report;
@@ -246,6 +249,6 @@ function lowerPriority(pid: number): void {
   try {
     setPriority(pid, Math.min(getPriority() + steps, constants.priority.PRIORITY_LOW));
   } catch {
-    // the priority cannot be lowered, so the audit competes with the notary
+    // The priority cannot be lowered, so the audit competes with the notary.
   }
 }

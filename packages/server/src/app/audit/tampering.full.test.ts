@@ -1,4 +1,5 @@
-// Each database file of a notary, changed in at least ten ways, one at a time: the audit names each.
+// Changes each database file of a notary in at least ten ways, one at a time, and checks that the audit reports each
+// change.
 import assert from "node:assert/strict";
 import { globSync, rmSync } from "node:fs";
 import { join } from "node:path";
@@ -139,6 +140,6 @@ test("the audit names each kind of tampering in each database file", async (t) =
   const data = await usedNotary(t);
   rmSync(join(data, "map.db")); // the map is checked whenever it is read, and is rebuilt from the log
   assert.deepEqual(globSync("**/*.db", { cwd: data }).sort(), Object.keys(tamperings).sort());
-  rmSync(join(data, "keys/vault.passphrase")); // an auditor needs no secret for any of these
+  rmSync(join(data, "keys/vault.passphrase")); // an auditor needs no secret to detect these changes
   await testTamperings(t, data, tamperings);
 });

@@ -46,7 +46,7 @@ export interface BackupOptions extends BackupLocation {
 export interface BackupResult {
   readonly snapshot: Snapshot;
   readonly bytesWritten: number;
-  /** Damaged files of the backup that were found. */
+  /** The number of damaged files that were found in the backup. */
   readonly repaired: number;
   /** False when the passphrase is stored next to the keys. */
   readonly isProtected: boolean;

@@ -17,7 +17,7 @@ import { isDatabase, listFiles, preparePath } from "./files.ts";
 /** Files that must agree with the databases. Others, such as log files, may be a moment older. */
 const isSetting = (path: string): boolean => /^(keys\/.*|notary\.mark|(vault|audit)\.json)$/.test(path);
 
-/** Milliseconds. */
+/** How long the copy is retried, in milliseconds. */
 const patience = 60_000;
 
 /**
@@ -69,7 +69,7 @@ async function beginTogether(
 }
 
 interface Reader {
-  /** Changes with each commit (https://sqlite.org/pragma.html#pragma_data_version). */
+  /** A value that changes with each commit (https://sqlite.org/pragma.html#pragma_data_version). */
   version(): unknown;
   begin(): void;
   end(): void;

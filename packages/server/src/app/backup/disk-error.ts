@@ -1,9 +1,9 @@
-/** A full disk, as the system or SQLite report it. */
+/** Recognizes the errors with which the system or SQLite report a full disk. */
 import { AttestryError } from "@attestry/core";
 
 const sqliteFull = 13;
 
-/** For `catch`. @throws UNAVAILABLE_STORAGE for a full disk; other errors unchanged */
+/** Returns an error handler for `.catch()`. @throws UNAVAILABLE_STORAGE for a full disk; other errors unchanged */
 export function diskError(folder: string): (cause: unknown) => never {
   return (cause) => {
     const { code, errcode } = cause as { readonly code?: string; readonly errcode?: number };

@@ -33,7 +33,7 @@ export interface Missing {
   readonly hasAskedOthers: boolean;
   /** The largest head that the copy lacks; undefined when nobody knows one. */
   readonly lacked: Seen | undefined;
-  /** The sources that know entries which the copy lacks. */
+  /** The clients' proofs whose entries the copy lacks. */
   readonly lostProofs: readonly LostProof[];
   /** Whether the log's keys are known to have changed after the snapshot. */
   readonly hasOldKeys: boolean;
@@ -41,7 +41,7 @@ export interface Missing {
 
 type Question = readonly [who: string, ask: () => Promise<Seen | undefined>];
 
-/** Milliseconds for an answer. */
+/** How long to wait for a source's answer, in milliseconds. */
 const patience = 15_000;
 
 /**

@@ -28,7 +28,7 @@ export interface RestoreOptions extends BackupLocation, Sources {
   readonly data: string;
   /** An empty database. Default: files in the data folder. */
   readonly database?: string | undefined;
-  /** Default: the newest. */
+  /** The number of the snapshot to restore. Default: the newest. */
   readonly snapshot?: number | undefined;
   /** The origin (name) of the successor log, if the restored copy is to become one. */
   readonly successor?: string | undefined;

@@ -41,7 +41,7 @@ export interface Successor {
 }
 
 const announcementName = "succession.json";
-/** Files that are valid for one origin only. */
+/** Files that are valid only for the old log's origin. */
 const ofOrigin = ["missing.checkpoint", "ledger/contract", "keys/log.changes"];
 
 /**

@@ -8,7 +8,7 @@ export async function together<T>(items: Iterable<T>, act: (item: T) => Promise<
     yield* items;
   })();
   const work = async (): Promise<void> => {
-    for (const item of queue) await act(item); // an error closes the queue for all
+    for (const item of queue) await act(item); // an error closes the queue for all workers
   };
   const results = await Promise.allSettled(Array.from({ length: atOnce }, work));
   for (const result of results) if (result.status === "rejected") throw result.reason;

@@ -33,7 +33,7 @@ export async function runChecks<Subject>(checks: Checks<Subject>, subject: Subje
   return diagnoses;
 }
 
-/** Negative for the past. @param time seconds of Unix time */
+/** The days until a time; negative if that time has passed. */
 export const daysUntil = (time: number): number => (time - Date.now() / 1000) / 86_400;
 
 /**

@@ -15,12 +15,12 @@ import { runningChecks } from "./running.ts";
 export type { Diagnosis };
 
 export interface DoctorOptions {
-  /** Undefined: only the running notary is examined. */
+  /** The data folder. If undefined, only the running notary is examined. */
   readonly data: string | undefined;
   readonly database?: string | undefined;
-  /** Without a trailing slash. */
+  /** The notary's address, without a trailing slash. */
   readonly url: string;
-  /** Milliseconds for each request. Default 10,000. */
+  /** The time-out of each request, in milliseconds. Default 10,000. */
   readonly timeout?: number;
 }
 
@@ -67,7 +67,7 @@ async function examineStorage(
   }
 }
 
-/** @param origin of the data folder's log */
+/** @param The origin of the data folder's log. */
 async function examineRunning(url: string, timeout: number, origin?: string): Promise<Diagnosis[]> {
   const client = createNotaryClient({ url, timeout });
   const absent = (message: string) => [

@@ -9,11 +9,11 @@ import { version } from "../../system/version.ts";
 import { type Checks, checkExpiry, fail, pass, warn } from "./diagnosis.ts";
 
 export interface RunningNotary {
-  /** Without a trailing slash. */
+  /** The notary's address, without a trailing slash. */
   readonly url: string;
   readonly client: Pick<NotaryClient, "checkReady">;
   readonly status: NotaryStatus;
-  /** Milliseconds for each request. */
+  /** The time-out of each request, in milliseconds. */
   readonly timeout: number;
 }
 
@@ -53,7 +53,7 @@ export const runningChecks: Checks<RunningNotary> = {
     const time = Date.parse((await ask(`${url}/healthz`, timeout)).headers.date ?? "");
     if (Number.isNaN(time)) throw new Error("The response has no Date header.");
     const seconds = Math.round(Math.max(before - time, time - Date.now()) / 1000);
-    // Agreement is not reported as a pass, because on one machine both sides read the same clock.
+    // Matching clocks are not reported as a pass, because on one machine both sides read the same clock.
     return seconds > 30
       ? warn(`The notary's clock and this machine's differ by ${seconds} seconds.`, "Synchronize both by NTP.")
       : [];

@@ -1,6 +1,6 @@
 /**
- * `@attestry/server/keys`: key files alone, for commands that sign and run no notary: loading the whole server takes
- * long.
+ * `@attestry/server/keys`: only the functions for key files. Commands that sign but run no notary import this, since
+ * loading the whole server is slow.
  */
 export {
   createFileSigner,

@@ -11,17 +11,20 @@ import {
 import { openToken } from "../../vault/keys/pkcs11-token.ts";
 import { parseTokenAddress, type TokenAddress } from "./token-address.ts";
 
-/** DigestInfo of SHA-256 up to the hash (RFC 8017 §9.2). Many cards cannot hash, so they get the digest. */
+/**
+ * The prefix that makes a SHA-256 hash a DigestInfo (RFC 8017 §9.2). Many cards cannot hash, so they are sent the
+ * digest.
+ */
 const digestInfo = Buffer.from("3031300d060960864801650304020105000420", "hex");
 
-/** By CKA_EC_PARAMS, the curve's object identifier. */
+/** The supported curves, by the object identifier in CKA_EC_PARAMS. */
 const curves = new Map([
   ["06082a8648ce3d030107", { algorithm: "ES256", pointLength: 65 }],
   ["06052b81040022", { algorithm: "ES384", pointLength: 97 }],
 ] as const);
 
 /**
- * @param uri RFC 7512
+ * @param uri A PKCS#11 URI (RFC 7512).
  * @param askPin called once, after the address and the library were found valid; a wrong PIN is not tried again
  * @throws USAGE, USAGE_PASSPHRASE (the PIN), UNAVAILABLE_KEYS, MALFORMED_KEY
  */
@@ -93,7 +96,8 @@ function needsPinEachTime(library: Pkcs11Library, session: Handle, key: Handle):
   try {
     return read(library, session, key, library.constants.CKA_ALWAYS_AUTHENTICATE)[0] === 1;
   } catch (error) {
-    if (returnValue(error) === "CKR_ATTRIBUTE_TYPE_INVALID") return false; // modules before v2.20
+    // Modules older than v2.20 lack the attribute.
+    if (returnValue(error) === "CKR_ATTRIBUTE_TYPE_INVALID") return false;
     throw error;
   }
 }

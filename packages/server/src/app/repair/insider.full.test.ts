@@ -97,7 +97,8 @@ async function tryEdits(t: TestContext, scene: Scene, copyDatabase: () => Promis
   const original = await open(scene);
   const questions = listQuestions(scene);
   const reads = new Map<string, string[]>();
-  // This comes first: nothing is cached yet, and the first use of a token changes its row.
+  // The tables that each question reads are found first, while nothing is cached. The first use of a token also changes
+  // its row.
   for (const { name, ask } of questions) reads.set(name, await findTablesRead(() => ask(original.server)));
   for (const [name, happens] of listForbidden(scene, original.server))
     reads.set(name, await findTablesRead(async () => assert.ok(!(await happens()), name)));
@@ -164,7 +165,10 @@ async function askAll(questions: Iterable<Question>, server: RunningCopy): Promi
   return answers;
 }
 
-/** The questions and acts that read the table, and a few others in case they depend on a cache of it. A group of edits gets all. */
+/**
+ * The questions and acts that read the table, and a few others in case they depend on a cache of it. For a group of
+ * edits, all are returned.
+ */
 function namesFor({ reads }: Trial, edit: Edit): string[] {
   const all = [...reads.keys()];
   const others = shuffled(all, `${seed} ${labelOf(edit)}`).slice(0, pattern === undefined ? 3 : undefined);

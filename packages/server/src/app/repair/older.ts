@@ -9,7 +9,7 @@ import { type BackupLocation, noBackup, openRepository, type Repository } from "
 import { listSnapshots, readNewest, readSnapshot, type Snapshot } from "../backup/repository/snapshot.ts";
 
 export interface OlderLocation extends BackupLocation {
-  /** Default: the newest that was made without known damage; if there is none, the newest. */
+  /** The number of the snapshot to use. Default: the newest that was made without known damage, or else the newest. */
   readonly snapshot?: number | undefined;
 }
 

@@ -73,8 +73,8 @@ export interface RepairResult extends Repaired, WrittenOff {
   /** The backup's snapshot that was used. */
   readonly snapshot: number | undefined;
   /**
-   * Newer snapshots that were skipped because they were made after damage was known. They may still have data that the
-   * snapshot used lacks.
+   * Newer snapshots that were skipped because they were made after damage was known. They may still have data that is
+   * missing from the snapshot that was used.
    */
   readonly passedOver: readonly number[];
 }

@@ -1,4 +1,5 @@
-// Whatever arrives, the server answers: no 5xx, no crash, no hang. In-process, so that many inputs fit in little time.
+// Checks that the server answers any input without a 5xx, a crash or a hang. Requests are injected in-process, so that
+// many inputs fit in little time.
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

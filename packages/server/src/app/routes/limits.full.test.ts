@@ -1,4 +1,4 @@
-// Needs a process of its own: it measures the memory of this process.
+// These tests need a process of their own, because they measure its memory.
 import assert from "node:assert/strict";
 import { connect, type Socket } from "node:net";
 import { test } from "node:test";
@@ -99,7 +99,7 @@ test("requests to a stopping server are refused", async (t) => {
   app.get("/", async () => "served");
   let answer: Response | undefined;
   app.addHook("preClose", async () => {
-    answer = await fetch(url); // stopping has begun, listening has not ended
+    answer = await fetch(url); // the server has begun to stop, but is still listening
   });
   const url = await listen(app, "127.0.0.1", 0);
   t.after(() => app.close());

@@ -92,7 +92,7 @@ export async function networkRoutes(app: FastifyInstance, { networks }: RouteCon
   });
 }
 
-/** An impossible plan is a bad request, not a usage error of this program. */
+/** Reports an impossible plan as a bad request instead of a usage error of this program. */
 async function refusing<T>(made: Promise<T>): Promise<T> {
   try {
     return await made;

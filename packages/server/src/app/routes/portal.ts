@@ -82,7 +82,7 @@ interface Asset {
   readonly type: string;
   /** True if the file's name contains a hash of its content, so that the file never changes. */
   readonly immutable: boolean;
-  /** By content coding; `identity` always exists. */
+  /** The file's encodings, by content coding. `identity` always exists. */
   readonly variants: ReadonlyMap<string, Variant>;
 }
 

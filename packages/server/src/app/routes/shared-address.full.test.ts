@@ -1,4 +1,4 @@
-// A stranger and a holder behind one IP address.
+// Tests the rate limits when a stranger and a record's holder share one IP address.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { openSealedPdf } from "@attestry/core";

@@ -208,7 +208,10 @@ const int8 = 20;
 const bytea = 17;
 const integers = new Set([21, 23, 26]);
 
-/** Text as the server sends it. Other types stay text. */
+/**
+ * Returns the function that parses a PostgreSQL type from the text that the server sends. Values of other types stay
+ * text.
+ */
 function typeParser(oid: number): (text: string) => unknown {
   if (oid === bytea) return parseBytes;
   if (oid === int8) return parseInteger;
@@ -217,7 +220,7 @@ function typeParser(oid: number): (text: string) => unknown {
   return (text) => text;
 }
 
-/** `\x` and hexadecimal digits (`bytea_output` = hex, the default). */
+/** Parses a `bytea` value: `\x` and hexadecimal digits (`bytea_output` = hex, the default). */
 function parseBytes(text: string): Uint8Array {
   const { buffer, byteOffset, length } = Buffer.from(text.slice(2), "hex");
   return new Uint8Array(buffer, byteOffset, length);

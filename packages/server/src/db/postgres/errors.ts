@@ -1,6 +1,6 @@
 /**
- * PostgreSQL's errors as ours (SQLSTATE codes: PostgreSQL 18, appendix A). Only the cause's code and message are kept:
- * the driver attaches its client to errors, and the client has the password.
+ * Maps PostgreSQL's errors to ours (SQLSTATE codes: PostgreSQL 18, appendix A). Only the cause's code and message are
+ * kept: the driver attaches its client to errors, and the client has the password.
  */
 import { AttestryError, type ErrorCode, isAttestryError } from "@attestry/core";
 import type { DatabaseErrors } from "../shared/database.ts";
@@ -19,7 +19,10 @@ export const errors: DatabaseErrors = {
   isDeadConnection,
 };
 
-/** An error of a query: UNAVAILABLE_STORAGE, FATAL_CORRUPT or FATAL_INTERNAL; our own errors unchanged. */
+/**
+ * Converts a query's error to UNAVAILABLE_STORAGE, FATAL_CORRUPT or FATAL_INTERNAL. Our own errors are returned
+ * unchanged.
+ */
 export function translateError(error: unknown): AttestryError {
   if (isAttestryError(error)) return error;
   const sqlState = sqlStateOf(error);
@@ -29,7 +32,9 @@ export function translateError(error: unknown): AttestryError {
   return new AttestryError(code, messages[code], { cause, data });
 }
 
-/** An error when opening, which the operator sees and can correct: also USAGE, with what to do. */
+/**
+ * Converts an error from opening the database. If the operator can correct it, the result is USAGE and says what to do.
+ */
 export function translateOpenError(error: unknown): AttestryError {
   if (isAttestryError(error) && error.data["sqlState"] === undefined) return withConnectionAdvice(error);
   const sqlState = sqlStateOf(error) ?? "";
@@ -68,11 +73,11 @@ function sqlStateOf(error: unknown): string | undefined {
   return typeof code === "string" && /^[0-9A-Z]{5}$/.test(code) && !/^E[A-Z]{4}$/.test(code) ? code : undefined;
 }
 
-// Connection lost; out of resources, disk full; stopping, starting or timed out; locks; failed over to a read-only
-// copy.
+// SQLSTATE codes that mean "unavailable": a lost connection, no resources or a full disk, a server that is stopping,
+// starting or timed out, locks, and a failover to a read-only copy.
 const unavailable = /^(08|28|40|53|57|58030|55|25006|42501|3D000)/;
-// Broken pages and indexes; missing files, tables and columns; rows that violate a constraint that this program
-// respects.
+// SQLSTATE codes that mean "corrupt": broken pages and indexes; missing files, tables and columns; and rows that
+// violate a constraint that this program respects.
 const corrupt = /^(XX001|XX002|58P01|42P01|42703|3F000|23)/;
 
 function codeFor(sqlState: string | undefined): keyof typeof messages | "UNAVAILABLE_STORAGE" {

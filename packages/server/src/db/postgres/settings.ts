@@ -11,10 +11,10 @@ export interface DatabaseSettings {
   readonly host: string;
   readonly port: number;
   readonly user: string | undefined;
-  /** Undefined: the driver uses PGPASSWORD. */
+  /** If undefined, the driver uses PGPASSWORD. */
   readonly password: string | undefined;
   readonly database: string;
-  /** False: unencrypted, only on this machine. */
+  /** `false` means no encryption, which is allowed only for a server on this machine. */
   readonly tls: { readonly ca?: string } | false;
 }
 
@@ -27,8 +27,8 @@ export function isDatabaseUrl(text: string): boolean {
 }
 
 /**
- * `postgres://USER:PASSWORD@HOST:PORT/DATABASE?sslmode=verify-full&sslrootcert=FILE`. The certificate's chain and name
- * are checked whenever TLS is used, whatever the mode.
+ * Parses `postgres://USER:PASSWORD@HOST:PORT/DATABASE?sslmode=verify-full&sslrootcert=FILE`. The certificate's chain
+ * and name are checked whenever TLS is used, whatever the mode.
  * @throws USAGE, with what to write instead; USAGE_FILE when the authority's file cannot be read
  */
 export function parseDatabaseUrl(text: string): DatabaseSettings {

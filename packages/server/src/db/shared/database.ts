@@ -44,7 +44,10 @@ export interface Answer {
 export interface DatabaseErrors {
   /** Converts a statement's error to an `AttestryError`. */
   translate(error: unknown): AttestryError;
-  /** An error when opening, which the operator sees and can correct: also USAGE, with what to do. */
+  /**
+   * Converts an error from opening the database. If the operator can correct it, the result is USAGE and says what to
+   * do.
+   */
   translateOpen(error: unknown): AttestryError;
   isDuplicate(error: unknown): boolean;
   /** Whether the server rolled the transaction back in favour of another, so that it should be run again. */
@@ -55,7 +58,7 @@ export interface DatabaseErrors {
 export interface Database extends Querier {
   readonly kind: "postgres" | "sqlserver";
   readonly errors: DatabaseErrors;
-  /** @param timeout milliseconds that a statement may take on PostgreSQL, if not the usual time */
+  /** @param timeout Overrides the statement time-out on PostgreSQL, in milliseconds. */
   lend(timeout?: number): Promise<Connection>;
   /** As `query`, for reads: repeated when the connection turns out to be dead, as idle ones can be. */
   read(text: string, values?: readonly unknown[]): Promise<Row[]>;
@@ -77,7 +80,7 @@ export function closedDatabase(): AttestryError {
   return new AttestryError("UNAVAILABLE_STORAGE", "The connection to the database was closed.");
 }
 
-/** Opens a store on its own handle, which is closed if that fails. */
+/** Opens a store on a new database handle, and closes the handle if opening fails. */
 export async function onOwnHandle<D extends { close(): Promise<void> }, S>(
   shared: { share(): D },
   open: (database: D) => Promise<S>,

@@ -12,7 +12,7 @@ interface Borrower extends DatabaseConnection {
   held: Connection | undefined;
 }
 
-/** @param timeout milliseconds that a statement may take, if not the usual time */
+/** @param timeout Overrides the statement time-out, in milliseconds. */
 export function createSharedDriver(database: Database, { title, conflict }: Schema, timeout?: number): Driver {
   const { errors } = database;
 

@@ -9,7 +9,10 @@ export function unreachableDatabase(cause: Error, data: AttestryError["data"]): 
   return new AttestryError("UNAVAILABLE_STORAGE", message, { cause, data: { ...data, storage: unreachable } });
 }
 
-/** For an operator who opens the database: adds the system's error code and what to check. Other errors are unchanged. */
+/**
+ * Adds the system's error code and advice for the operator to the error for an unreachable database. Other errors are
+ * unchanged.
+ */
 export function withConnectionAdvice(error: AttestryError): AttestryError {
   if (error.data["storage"] !== unreachable) return error;
   const { code, cause, data } = error;

@@ -3,7 +3,7 @@ import { type RawBuilder, type SelectQueryBuilder, sql } from "kysely";
 
 /**
  * - `id`, `name`, `key`, `text`: at most 64, 128, 160 and 512 characters, compared by their code points. SQL Server
- *   allows 450 characters in a primary key.
+ * allows 450 characters in a primary key.
  * - `long`: text of any length; `bytes`: bytes of any length. Neither can be part of a key or an index.
  * - `digest`: at most 32 bytes.
  * - `serial`: the table's key, which the database numbers in ascending order, perhaps with gaps.
@@ -21,7 +21,7 @@ export interface Dialect {
   readonly ignoresSpaces: boolean;
   /** The value stored in an `emptyForNull` column to mean "no value". SQL Server accepts no untyped null for bytes. */
   readonly noBytes: Uint8Array | null;
-  /** One row if the table exists. @param table its name in this database */
+  /** A query that returns one row if the table exists. @param table its name in this database */
   findTable(table: string): RawBuilder<unknown>;
   /** @param table its name in this database */
   listIndexes(table: string): RawBuilder<{ name: string }>;
@@ -57,7 +57,8 @@ export const postgres: Dialect = {
   lastCharacter: "\u{10ffff}",
   ignoresSpaces: false,
   noBytes: new Uint8Array(),
-  // Not `to_regclass`: its cache can miss a table that another session created while this one waited for a lock.
+  // `to_regclass` is not used, because its cache can miss a table that another session created while this one waited
+  // for a lock.
   findTable: (table) => sql`select 1 as found from pg_tables where schemaname = 'attestry' and tablename = ${table}`,
   listIndexes: (table) =>
     sql`select indexname as name from pg_indexes where schemaname = 'attestry' and tablename = ${table}`,

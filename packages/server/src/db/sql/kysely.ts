@@ -1,4 +1,7 @@
-/** Kysely for one schema on one kind of database. Its compiler writes the names that tables and columns have there. */
+/**
+ * Creates Kysely for one schema on one kind of database. Its compiler maps table and column names to those used in that
+ * database.
+ */
 import {
   type ColumnNode,
   type DefaultQueryCompiler,

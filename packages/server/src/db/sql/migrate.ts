@@ -29,7 +29,9 @@ export function isReadable({ migrations }: Schema, version: number): boolean {
 export interface MigrateOptions {
   /** The last migration to run; default: all. */
   readonly version?: number | undefined;
-  /** Runs first in the transaction, and keeps other processes out until it ends. SQLite's transactions do that anyway. */
+  /**
+   * Runs first in the transaction, and locks other processes out until it ends. SQLite's transactions do that anyway.
+   */
   lock?(on: Sql<AnyTables>): Promise<void>;
 }
 

@@ -30,7 +30,9 @@ export function insertRows<DB, T extends keyof DB & string>(
   return insert(on, table, rows as readonly Row[]);
 }
 
-/** Inserts rows, or replaces those with the same key. Of several with one key, the last counts. */
+/**
+ * Inserts rows, or replaces those with the same key. If several given rows have the same key, the last one is stored.
+ */
 export async function putRows<DB, T extends keyof DB & string>(
   on: Sql<DB>,
   table: T,

@@ -17,7 +17,7 @@ export interface Schema<DB = AnyTables> {
   readonly file?: SqliteFile;
   /** Set if the schema stays in the data folder even when the notary has a shared database. */
   readonly isLocal?: true;
-  /** By the names that statements and SQLite use. */
+  /** The tables, by the names that statements and SQLite use. */
   readonly tables: { readonly [T in keyof DB]: TableFacts };
   /** The migrations in order, numbered from 1. Append only: a released migration never changes. */
   readonly migrations: readonly Migration[];
@@ -29,7 +29,10 @@ export interface Schema<DB = AnyTables> {
 
 export interface SqliteFile {
   readonly name: string;
-  /** In the file's header, so that another program's database is not mistaken for this one. */
+  /**
+   * SQLite's application id. It is stored in the file's header, so that another program's database is not mistaken for
+   * this one.
+   */
   readonly applicationId?: number;
   /** Pragmas of a connection that writes. */
   readonly settings?: string;
@@ -70,9 +73,9 @@ export interface Migration {
 }
 
 export interface TableShape {
-  /** A name that ends in "?" may be null. */
+  /** The columns' types by name. A column whose name ends in "?" may be null. */
   readonly columns: Readonly<Record<string, ColumnType>>;
-  /** Omitted if a column is `serial`. */
+  /** The columns of the primary key. Omitted if a column is `serial`. */
   readonly key?: readonly string[];
   readonly indexes?: readonly (readonly string[])[];
   /** Conditions that every row meets, in SQL that all databases accept. */
@@ -84,7 +87,7 @@ export interface TableShape {
 export interface IndexOptions {
   readonly name?: string;
   readonly isUnique?: boolean;
-  /** Only rows that meet this condition, in SQL. */
+  /** A condition in SQL: only the rows that meet it are indexed. */
   readonly where?: string;
 }
 

@@ -1,4 +1,7 @@
-/** The data folder's lock, and SQLite's errors as ours (result codes: https://www.sqlite.org/rescode.html). */
+/**
+ * The data folder's lock, and the mapping of SQLite's errors to ours (result codes:
+ * https://www.sqlite.org/rescode.html).
+ */
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { AttestryError, isAttestryError } from "@attestry/core";
@@ -76,9 +79,10 @@ export function cannotBeUsed(what: string): string {
   return `${what} cannot be used (no permission, or the disk is full or read-only). Correct that, or name another folder: --data DIR.`;
 }
 
-// PERM, BUSY, LOCKED, NOMEM, READONLY, IOERR, FULL, CANTOPEN.
+// The result codes that mean "unavailable": PERM, BUSY, LOCKED, NOMEM, READONLY, IOERR, FULL, CANTOPEN.
 const refused = new Set([3, 5, 6, 7, 8, 10, 13, 14]);
-// ERROR (a table or column is missing); CORRUPT; CONSTRAINT (a row beyond the head); NOTADB; IOERR_SHORT_READ, _DATA and _CORRUPTFS.
+// The result codes that mean "corrupt": ERROR (a table or column is missing); CORRUPT; CONSTRAINT (a row beyond the
+// head); NOTADB; IOERR_SHORT_READ, _DATA and _CORRUPTFS.
 const corrupt = new Set([1, 11, 19, 26, 522, 8202, 8458]);
 
 function resultCode(error: unknown): number | undefined {

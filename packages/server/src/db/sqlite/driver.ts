@@ -4,10 +4,12 @@ import type { CompiledQuery, DatabaseConnection, Driver, QueryResult } from "kys
 import { ManyRows } from "../sql/many-rows.ts";
 import type { Transactions } from "./write-group.ts";
 
-/** Statements that stay prepared. */
+/** The maximum number of prepared statements that are cached. */
 const mostPrepared = 256;
 
-/** `node:sqlite` binds null for an empty array that has no memory behind it. */
+/**
+ * Used in place of any empty array, because `node:sqlite` binds null for an empty array that has no memory behind it.
+ */
 const empty = new Uint8Array(new ArrayBuffer(1), 0, 0);
 
 const toValues = (parameters: readonly unknown[]): SQLInputValue[] =>

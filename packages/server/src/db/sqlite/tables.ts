@@ -101,7 +101,7 @@ export function sqliteTables<DB>(database: DatabaseSync, schema: Schema<DB>, bul
       }),
     close: () =>
       alone(async () => {
-        await bulk?.close(); // first, since the connection that closes last removes the write-ahead file
+        await bulk?.close(); // closed first, since the connection that closes last removes the write-ahead file
         if (database.isOpen) database.close();
       }),
   };
@@ -158,7 +158,9 @@ function translate({ title, conflict }: Schema, cause: unknown): unknown {
   return new AttestryError(code, message, options);
 }
 
-/** At the start only the operator sees an error, so it may name the path. */
+/**
+ * Converts an error from opening the file. Only the operator sees errors at start-up, so the message may name the path.
+ */
 function toOpenError(error: unknown, { file }: Schema, path: string): unknown {
   if (!isAttestryError(error) || error.code !== "UNAVAILABLE_STORAGE") return error;
   if (file?.isExclusive && locked.has(Number(error.data["sqlite"]) & 0xff)) return folderInUse(dirname(path), error);

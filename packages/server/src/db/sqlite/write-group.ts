@@ -4,7 +4,7 @@
  */
 import type { DatabaseSync } from "node:sqlite";
 
-/** All but `durably` throw SQLite's errors. */
+/** All methods except `durably` throw SQLite's own errors. */
 export interface Transactions {
   begin(): void;
   commit(): void;

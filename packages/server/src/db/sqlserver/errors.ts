@@ -1,5 +1,5 @@
 /**
- * SQL Server's errors as ours (numbers: "Database Engine events and errors"; for Azure SQL "Troubleshoot
+ * Maps SQL Server's errors to ours (numbers: "Database Engine events and errors"; for Azure SQL "Troubleshoot
  * connectivity"). Only the cause's number and message are kept, without the values that messages repeat.
  */
 import { AttestryError, type ErrorCode, isAttestryError } from "@attestry/core";
@@ -33,7 +33,10 @@ export const errors: DatabaseErrors = {
   isDeadConnection,
 };
 
-/** An error of a query: UNAVAILABLE_STORAGE, FATAL_CORRUPT or FATAL_INTERNAL; our own errors unchanged. */
+/**
+ * Converts a query's error to UNAVAILABLE_STORAGE, FATAL_CORRUPT or FATAL_INTERNAL. Our own errors are returned
+ * unchanged.
+ */
 export function translateError(error: unknown): AttestryError {
   if (isAttestryError(error)) return error;
   const sqlError = numberOf(error);
@@ -50,7 +53,9 @@ function codeFor(error: unknown, sqlError: number | undefined): keyof typeof mes
   return internal.has(sqlError) ? "FATAL_INTERNAL" : "UNAVAILABLE_STORAGE";
 }
 
-/** An error when opening, which the operator sees and can correct: also USAGE, with what to do. */
+/**
+ * Converts an error from opening the database. If the operator can correct it, the result is USAGE and says what to do.
+ */
 export function translateOpenError(error: unknown): AttestryError {
   if (isAttestryError(error) && error.data["sqlError"] === undefined) return withConnectionAdvice(error);
   const sqlError = numberOf(error);
@@ -81,7 +86,7 @@ function adviceFor(error: unknown, sqlError: number | undefined): string | undef
   return isDenied ? "The database user lacks a privilege. docs/databases.md lists the required ones." : undefined;
 }
 
-/** Whether a statement may have been carried out although it failed, or may still be. */
+/** Whether a failed statement may nevertheless have been executed, or may still be running. */
 export function isUncertain(error: AttestryError): boolean {
   if (error.code !== "UNAVAILABLE_STORAGE" && error.code !== "FATAL_INTERNAL") return false;
   const { sqlError } = error.data;

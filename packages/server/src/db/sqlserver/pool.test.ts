@@ -10,7 +10,7 @@ interface Counted {
   readonly count: { opened: number; open: number; most: number };
 }
 
-/** A pool over connections that do nothing; `failing` says of each attempt whether it fails. */
+/** A pool over connections that do nothing; `failing` decides whether each attempt to connect fails. */
 function counted(options: { patience?: number; idle?: number } = {}, failing: () => boolean = () => false): Counted {
   const count = { opened: 0, open: 0, most: 0 };
   const connect = async (): Promise<SqlServerConnection> => {

@@ -10,11 +10,11 @@ export interface SqlServerSettings {
   readonly host: string;
   readonly port: number;
   readonly database: string;
-  /** Undefined: this program's identity in Entra ID. */
+  /** If undefined, the program logs in with its identity in Entra ID. */
   readonly login: { readonly user: string; readonly password: string } | undefined;
   /**
    * "strict" is TDS 8.0 (SQL Server 2022, Azure SQL): TLS from the first byte. "mandatory" negotiates TLS first (TDS
-   * 7.4). Both verify the certificate. False: unencrypted, only on this machine.
+   * 7.4). Both verify the certificate. `false` means no encryption, which is allowed only for a server on this machine.
    */
   readonly tls: { readonly mode: "mandatory" | "strict"; readonly ca?: string } | false;
 }
@@ -32,8 +32,8 @@ export function isSqlServerUrl(text: string): boolean {
 }
 
 /**
- * `sqlserver://USER:PASSWORD@HOST:PORT/DATABASE?encrypt=strict&sslrootcert=FILE`. Without a user: Entra ID. Without a
- * password: SQLCMDPASSWORD.
+ * Parses `sqlserver://USER:PASSWORD@HOST:PORT/DATABASE?encrypt=strict&sslrootcert=FILE`. Without a user, Entra ID is
+ * used. Without a password, SQLCMDPASSWORD is used.
  * @throws USAGE, with what to write instead; USAGE_FILE when the authority's file cannot be read
  */
 export function parseSqlServerUrl(text: string): SqlServerSettings {

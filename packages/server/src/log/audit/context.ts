@@ -15,7 +15,7 @@ export interface AuditOptions {
   checkNote(note: Uint8Array): Promise<{ readonly size: number; readonly rootHash: Uint8Array }>;
   /** Whether the entry corrects the clock, which lets time go back between two heads. Default: none does. */
   isCorrection?(entry: Uint8Array, before: Head, head: Head): Promise<boolean>;
-  /** Called now and then with the progress: entries done, and in all. */
+  /** Called now and then with the progress: the number of entries checked, and their total. */
   onProgress?(done: number, total: number): void;
 }
 

@@ -67,7 +67,10 @@ async function checkDatabase(database: DatabaseSync, { file, tables }: DatabaseF
   return result === "ok" ? found : [...found, finding(file, "unreadable", `is damaged: ${result.split("\n").at(-1)}`)];
 }
 
-/** Runs the migrations in memory. For a file that names no version, or an unknown one, those of the first version count. */
+/**
+ * Finds the tables that the file should have, by running the migrations in memory. If the file names no version, or an
+ * unknown one, the first version's tables are expected.
+ */
 async function expectedTables(database: DatabaseSync, schema: Schema): Promise<string[]> {
   const stated = await readVersion(schema, sqliteTables(database, schema)).catch(() => 0);
   using model = new DatabaseSync(":memory:");

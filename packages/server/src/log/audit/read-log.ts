@@ -17,13 +17,16 @@ export interface AuditedLog {
   size(): Promise<number>;
   /** An entry's statement; undefined beyond the log's end, and when it cannot be read. */
   entry(index: number): Promise<Statement | undefined>;
-  /** The custody statements of those issuers, in order. */
+  /** The custody statements of the given issuers, in order. */
   custody(issuers: readonly string[]): AsyncIterable<LoggedStatement>;
-  /** Those issuers' statements about registers (steps, rule files and erasures), in order. */
+  /** The given issuers' statements about registers (steps, rule files and erasures), in order. */
   registered(issuers: readonly string[]): AsyncIterable<LoggedStatement>;
-  /** Those issuers' statements with that subject and content type, in order. */
+  /** The given issuers' statements with the given subject and content type, in order. */
   ofKind(issuers: readonly string[], subject: string, contentType: string): AsyncIterable<LoggedStatement>;
-  /** Which of those keys were replaced by another of them, and in which entry: their later signatures do not count. */
+  /**
+   * Maps each of the given issuers whose key was replaced by another of them to the index of the entry that replaced
+   * it. Its later signatures do not count.
+   */
   replaced(issuers: readonly string[]): Promise<ReadonlyMap<string, number>>;
 }
 
@@ -51,7 +54,7 @@ export function auditedLog(store: LogStore): AuditedLog {
     }
   }
 
-  /** Those issuers' statements among the entries with that key. */
+  /** The given issuers' statements among the entries that have these look-up keys. */
   async function* statements(keys: readonly Uint8Array[], issuers: readonly string[]): AsyncGenerator<LoggedStatement> {
     const size = (await store.readHead())?.size ?? 0;
     for (let from = 0; from < size; from += pageWidth) {

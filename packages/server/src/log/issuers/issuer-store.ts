@@ -9,7 +9,9 @@ export interface Issuer {
   /** `key`: RFC 9679 thumbprint of the key. `root`: SHA-256 of the certificate. Both as base64url. */
   readonly id: string;
   readonly kind: "key" | "root";
-  /** `iss` of the statements; undefined for a root whose certificates may use any of their own names. */
+  /**
+   * The `iss` claim of the issuer's statements; undefined for a root whose certificates may use any of their own names.
+   */
   readonly issuer: string | undefined;
   /** `key`: COSE_Key. `root`: the certificate, DER. */
   readonly material: Uint8Array;

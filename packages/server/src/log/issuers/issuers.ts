@@ -216,7 +216,7 @@ function sameOrRefuse(known: EnrolledIssuer, wanted: Issuer): EnrolledIssuer {
   throw new AttestryError("CONFLICT_EXISTS", `This ${known.kind === "key" ? "key" : "certificate"} ${why}.`);
 }
 
-/** One damaged row must not stop all other issuers. */
+/** Parses an issuer's row; undefined if it is damaged, since one damaged row must not stop all other issuers. */
 function enrolledIfValid(issuer: Issuer): EnrolledIssuer | undefined {
   try {
     return enrolled(issuer);

@@ -25,7 +25,7 @@ const blockLength = 2 ** 18;
  * @param mustStay whether a bucket may not be dropped, even beyond the limit
  */
 export function createBucketCache(limit: number, mustStay: (bucket: number) => boolean): BucketCache {
-  /** The oldest first. */
+  /** The blocks, oldest first. */
   const blocks: Block[] = [];
   const blockOf = new Array<Block | undefined>(bucketCount).fill(undefined);
   const [offsets, lengths] = [new Uint32Array(bucketCount), new Uint32Array(bucketCount)];
@@ -69,7 +69,7 @@ export function createBucketCache(limit: number, mustStay: (bucket: number) => b
     }
   }
 
-  /** Replaced buckets may take a third as much memory as current ones. */
+  /** Outdated copies of buckets may take up to a third as much memory as the current ones. */
   const isTooLarge = (): boolean => size > limit || allocated > (4 / 3) * size + 2 * blockLength;
 
   return {
@@ -77,7 +77,8 @@ export function createBucketCache(limit: number, mustStay: (bucket: number) => b
     set(bucket, bytes) {
       const before = allocated;
       append(bucket, bytes);
-      // At most eight blocks for each new one, since freeing a block gains nothing if all its buckets must stay.
+      // At most eight blocks are freed for each new one, since freeing a block gains nothing if all its buckets must
+      // stay.
       const most = allocated === before ? 0 : Math.min(8, blocks.length - 1);
       for (let freed = 0; freed < most && isTooLarge(); freed++) freeOldest();
     },

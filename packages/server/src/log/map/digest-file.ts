@@ -25,9 +25,12 @@ export interface DigestFile {
 
 export const recordLength = 12;
 const pageCount = 256;
-/** For each page: where it ends (4 bytes), and its checksum. */
+/** The length of a page's slot in the header: the page's end offset (4 bytes), then its checksum. */
 const slotLength = 20;
-/** After the slots: the size of the covered tree (6 bytes), its root, and an ES256 signature. */
+/**
+ * Offsets in the header. The slots are followed by the size of the covered tree (6 bytes), its root, and an ES256
+ * signature.
+ */
 const [sizeAt, rootAt, signatureAt, headerLength] = [5120, 5126, 5158, 5222];
 
 const checksumOf = (page: Uint8Array): Uint8Array => sha256(page).subarray(0, slotLength - 4);

@@ -179,7 +179,10 @@ function keysOf(entry: Uint8Array): Uint8Array {
   return statement ? concatBytes(digestKey(statement.digest), issuerKey(statement.issuer)) : new Uint8Array();
 }
 
-/** Ascending. The unused end of a block is zeros, which read as position 0 again. */
+/**
+ * The positions of the records with that key, in ascending order. The unused end of a block is zeros, which read as
+ * position 0 again.
+ */
 function positionsOf(key: Uint8Array, records: Buffer): number[] {
   const positions: number[] = [];
   for (let at = records.indexOf(key); at >= 0; at = records.indexOf(key, at - (at % recordLength) + recordLength)) {

@@ -57,7 +57,7 @@ const nothing: Covered = { size: 0, rootHash: emptyRoot };
 const saveDelay = 5000;
 /** While the log keeps growing, the map is saved only after this many delays: saving rewrites most of its file. */
 const delaysWhileBusy = 6;
-/** Buckets that are hashed without a pause. */
+/** The number of buckets that are hashed before yielding to the event loop. */
 const hashedAtOnce = 128;
 /** The most appended runs that wait in memory. Further ones are read again from the store. */
 const maxWaiting = 16;

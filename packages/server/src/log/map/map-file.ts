@@ -30,13 +30,13 @@ export interface MapFile extends BucketStore {
 export class DamagedMapError extends Error {}
 
 const hashLength = 32;
-/** A bucket's checksum, then its hash in the tree; zeros for "none". */
+/** The length of a bucket's slot: its checksum, then its hash in the tree. Zeros mean "none". */
 const slotLength = 2 * hashLength;
 const [empty, unhashed, hashed] = [0, 1, 2];
 
 /** The limits in bytes on all buckets in memory, and on the unsaved ones among them. */
 const [cacheBytes, unsavedBytes] = [24 * 2 ** 20, 20 * 2 ** 20];
-/** Buckets that are saved without a pause. */
+/** The number of buckets that are saved before yielding to the event loop. */
 const savedAtOnce = 1024;
 
 const schema = `

@@ -19,7 +19,7 @@ export interface Mismatches {
   report(part: string, what: string): AttestryError;
   /** Removes a mismatch once the data passes its check again. */
   clear(part: string, what: string): void;
-  /** Oldest first; the newest thousand. */
+  /** The newest thousand mismatches, oldest first. */
   list(): Mismatch[];
   /** Calls back for each mismatch that is not listed yet, and for each that is forgotten. Listeners must not throw. */
   watch(listener: (mismatch: Mismatch) => void, onCleared?: () => void): void;

@@ -27,14 +27,14 @@ export interface Fact {
   readonly name: string;
   /** How many values the fact has had; 0 for a fact that was never stated. */
   readonly version: number;
-  /** 32 bytes. */
+  /** The fact's value: 32 bytes. */
   readonly value: Uint8Array | undefined;
   /** The entry that stated the value. */
   readonly index: number | undefined;
 }
 
 export interface Facts {
-  /** In the order of the names. @throws as `LogState.read` */
+  /** Reads these facts, and returns them in the order of the names. @throws as `LogState.read` */
   read(names: readonly string[]): Promise<Fact[]>;
   /**
    * The fact's next version, for the claim `facts` of an event whose content type begins `application/vnd.attestry.`.
@@ -209,7 +209,8 @@ function readFact(map: MapReader, own: readonly OwnKey[], secret: Uint8Array, na
 }
 
 function blind(secret: Uint8Array, name: string, version: number): { oneTimeName: Uint8Array; mask: Uint8Array } {
-  // In one call, and as text: an HMAC object or a Buffer for each of millions of facts costs several times as much.
+  // The hash is computed in one call and returned as text. An HMAC object or a Buffer for each of millions of facts
+  // would cost several times as much.
   const digest = hash("sha512", `${encodeHex(secret)} ${version} ${name}`, "latin1");
   const [oneTimeName, mask] = [new Uint8Array(32), new Uint8Array(32)];
   for (let at = 0; at < 32; at++) {

@@ -21,7 +21,7 @@ export interface CheckPool {
 
 /** With this many statements in one turn of the event loop, or in the queue, the threads are used. */
 const rush = 16;
-/** Statements in one message: some milliseconds of work. */
+/** The number of statements in one message, which is some milliseconds of work. */
 const chunkLength = 128;
 /** The number of messages queued for each thread, so that it has work while the main thread writes a batch. */
 const chunksEach = 4;
@@ -133,7 +133,7 @@ export function createCheckPool(count: number = availableParallelism()): CheckPo
     }
   }
 
-  /** Statements from one turn of the event loop go together. */
+  /** Statements that arrive in one iteration of the event loop are checked together. */
   function proceed(): void {
     gathering = false;
     const isBusy = [...threads].some(({ chunks }) => chunks.length > 0);

@@ -88,7 +88,10 @@ export function createRoots(options: RootsOptions): Roots {
     newest = undefined;
   }
 
-  /** Damage to the record of administrative actions must not stop status proofs. */
+  /**
+   * Hashes the revoked issuers; undefined if they cannot be read, since damage to the record of administrative actions
+   * must not stop status proofs.
+   */
   async function hashRevoked(): Promise<Uint8Array | undefined> {
     try {
       const all = await options.issuers();

@@ -72,7 +72,7 @@ export function openHighWaterMark(folder: string): HighWaterWriter {
         writeSync(descriptor, `${String(size).padEnd(16)} ${encodeHex(rootHash)}\n`, 0);
         written = size;
       } catch {
-        // The append is durable already; an outdated mark only detects less.
+        // Ignored: the append is already durable, and an outdated mark only detects fewer losses.
       }
     },
     close: () => closeSync(descriptor),
@@ -80,8 +80,9 @@ export function openHighWaterMark(folder: string): HighWaterWriter {
 }
 
 /**
- * Makes the mark durable, before the folder gives up other evidence of how long the log is.
- * @param size the least size that it must have, since a failed write of the mark is not reported
+ * Makes the mark durable, before other evidence of the log's length is removed from the folder.
+ * @param size The size that the mark must have reached. It is checked because a failed write of the mark is not
+ * reported
  * @throws UNAVAILABLE_STORAGE
  */
 export async function syncHighWaterMark(folder: string, size = 0): Promise<void> {

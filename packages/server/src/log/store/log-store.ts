@@ -52,7 +52,10 @@ export interface Tile {
 export interface Batch {
   /** The size that the batch extends; 0 also when there is no head yet. */
   readonly expectedSize: number;
-  /** Index `expectedSize`, `expectedSize + 1`, … in order. Empty only for the first head of an empty log. */
+  /**
+   * The entries, which get the indexes `expectedSize`, `expectedSize + 1` and so on. Empty only for the first head of
+   * an empty log.
+   */
   readonly entries: readonly AdmittedEntry[];
   /** Every tile that changes, with all its hashes. */
   readonly tiles: readonly Tile[];
@@ -184,7 +187,7 @@ export interface SharedLog {
 /** Length of a look-up key in bytes. */
 export const keyLength = 8;
 
-/** An entry's look-up keys, each a view. */
+/** Splits an entry's concatenated look-up keys into views, without copying. */
 export function splitKeys(keys: Uint8Array): Uint8Array[] {
   const split: Uint8Array[] = [];
   for (let at = 0; at < keys.length; at += keyLength) split.push(keys.subarray(at, at + keyLength));

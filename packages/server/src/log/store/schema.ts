@@ -7,7 +7,7 @@ import type { Schema } from "../../db/sql/schema.ts";
 /** "Atst": in the header of `log.db`, so that another program's database is not mistaken for a log. */
 export const applicationId = 0x41747374;
 
-/** STRICT: a value has its column's type. */
+/** In a STRICT table, SQLite enforces each column's type. */
 export const sqliteStatements: readonly string[] = [
   `CREATE TABLE log (id INTEGER PRIMARY KEY CHECK (id = 1), origin TEXT NOT NULL, note BLOB) STRICT`,
   `CREATE TABLE entry (idx INTEGER PRIMARY KEY, entry BLOB NOT NULL) STRICT`,

@@ -26,7 +26,7 @@ export function addBehindHook(app: FastifyInstance, notary: Pick<Notary, "behind
   });
 }
 
-/** A header can hold only printable ASCII. */
+/** Puts the reason into a response header, which can hold only printable ASCII. */
 export function sayBehind(reply: FastifyReply, reason: string): void {
   reply.header("x-attestry-behind", reason.replace(/[^ -~]+/g, " ").slice(0, 500));
 }

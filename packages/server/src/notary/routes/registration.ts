@@ -93,7 +93,10 @@ const names = {
   checkpoint: encodeCbor("checkpoint"),
 };
 
-/** Written directly: building a value first would take several times as long. Keys are in their deterministic order. */
+/**
+ * Writes the answer's CBOR directly, since building a value first would take several times as long. Keys are in their
+ * deterministic order.
+ */
 async function encodeAnswer({ outcomes, head }: Registered, { notary }: NotaryRouteContext): Promise<Uint8Array> {
   const indexes = outcomes.flatMap((outcome) => ("error" in outcome ? [] : [outcome.index]));
   const writeReceipt = await notary.receipts(indexes, head);

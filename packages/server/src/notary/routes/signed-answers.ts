@@ -7,7 +7,10 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { generatePrivateKey, publicKeyOf } from "../../keys/pkcs8.ts";
 import type { Notary } from "../notary.ts";
 
-/** In seconds. A key is replaced long before it expires, so answers stay signed while a key vault is down. */
+/**
+ * In seconds: an answer key's lifetime, its age when it is replaced, and the pause after a failed replacement. A key is
+ * replaced long before it expires, so answers stay signed while a key vault is down.
+ */
 const [lifetime, renewAfter, retryAfter] = [86_400, 3600, 10];
 
 interface AnswerKey {

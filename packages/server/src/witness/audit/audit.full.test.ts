@@ -1,4 +1,4 @@
-// A witness's database, changed in at least ten ways, one at a time: the audit names each.
+// Changes a witness's database in at least ten ways, one at a time, and checks that the audit reports each change.
 import assert from "node:assert/strict";
 import { copyFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

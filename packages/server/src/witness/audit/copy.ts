@@ -1,4 +1,4 @@
-/** A running witness locks its file against readers too, so the audit reads a copy. */
+/** Copies a witness's database for the audit, because a running witness locks the file even against readers. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { AttestryError } from "@attestry/core";
 import { systemReason } from "../../system/system-reason.ts";

@@ -34,7 +34,7 @@ export async function openSession(url: string): Promise<Session> {
 /** SQL Server's error when snapshot isolation is off. */
 const noSnapshots = 3952;
 
-/** Only the operator sees the database server's message. */
+/** The error includes the database server's message, which is safe because only the operator sees it. */
 function refused(cause: Error & { readonly number?: number }): never {
   if (cause.number !== noSnapshots)
     throw new AttestryError("UNAVAILABLE_STORAGE", `The database refused: ${cause.message}`, { cause });

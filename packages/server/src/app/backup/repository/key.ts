@@ -5,7 +5,7 @@ import { keyLength, newLock, openSeal, parseKeyring, sealKeyring, unlock } from 
 import type { BackupStore } from "./store.ts";
 
 const keyringName = "keys/backup.keyring";
-/** Generated when the operator sets none, as the vault's is. */
+/** The file of the passphrase that is generated when the operator sets none, as for the vault. */
 const passphraseName = "keys/backup.passphrase";
 
 export interface BackupKey {
@@ -26,7 +26,7 @@ export async function readKey(store: BackupStore, given: string | undefined): Pr
     try {
       return { secret: openSeal(keyring, key), isProtected: beside === undefined };
     } catch {
-      // the other passphrase may be the right one
+      // The other passphrase may be the right one.
     }
   }
   const message =

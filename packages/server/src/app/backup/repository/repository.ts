@@ -1,6 +1,6 @@
 /**
- * A backup's files, each encrypted and bound to its name (docs/format/backup.md; HKDF: RFC 5869, AES-GCM: NIST SP
- * 800-38D). Those below `keys/` may be in another location than the rest.
+ * Reads and writes a backup's files, each encrypted and bound to its name (docs/format/backup.md; HKDF: RFC 5869,
+ * AES-GCM: NIST SP 800-38D). The files below `keys/` may be in another location than the rest.
  */
 import { createCipheriv, createDecipheriv, createHmac, hkdfSync, randomBytes, randomUUID } from "node:crypto";
 import { AttestryError, encodeUtf8, equalBytes } from "@attestry/core";

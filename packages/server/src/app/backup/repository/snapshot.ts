@@ -9,17 +9,17 @@ import type { Repository } from "./repository.ts";
 
 export interface Snapshot {
   readonly format: 1;
-  /** 1 for the first of its backup. */
+  /** The snapshot's number. A backup's first snapshot has number 1. */
   readonly number: number;
-  /** ISO 8601. */
+  /** When the snapshot was taken, in ISO 8601. */
   readonly time: string;
   /** The version of the program that made it. */
   readonly version: string;
   readonly origin: string;
   readonly treeSize: number;
-  /** Hexadecimal. */
+  /** The log's root hash, in hexadecimal. */
   readonly rootHash: string;
-  /** The log's checkpoint when the backup ended. A busy log has grown by then. */
+  /** The log's checkpoint when the backup ended. On a busy log it is newer than `treeSize`. */
   readonly lastCheckpoint: string;
   /** Whether this is the final backup of a retired notary. */
   readonly isFinal: boolean;
@@ -41,7 +41,7 @@ export interface Erasures {
 }
 
 const [text, count] = [Type.String(), Type.Integer({ minimum: 0 })];
-/** A path that stays below the folder that it is joined to. */
+/** The pattern of a relative path that cannot leave the folder that it is joined to. */
 const below = Type.String({ pattern: "^(?!(?:[^]*[/\\\\])?\\.\\.(?:[/\\\\]|$))[^/\\\\]" });
 const form = Type.Object({
   format: Type.Literal(1),

@@ -12,8 +12,8 @@ export interface Writer extends Pick<Repository, "idOf"> {
   /** Removes the segments of the records at these locations. Returns how many records the storage's policy retains. */
   removeRecords(storageIds: ReadonlySet<string>): Promise<number>;
   /**
-   * Removes all but the newest snapshots, and the chunks that only the others had. Returns how many of those snapshots
-   * the storage's policy retains; they stay complete.
+   * Removes all but the newest snapshots, and the chunks that only the removed snapshots used. Returns how many of
+   * those snapshots the storage's policy retains; they stay complete.
    */
   prune(keep: number): Promise<number>;
 }

@@ -1,4 +1,7 @@
-/** The SQL of the log's store that differs by kind of database. Columns and values are in the order given here. */
+/**
+ * The SQL of the log's store that differs by kind of database. A comment of the form "a, b → c" lists a statement's
+ * parameters and then its result columns, in order.
+ */
 import type { AttestryError } from "@attestry/core";
 import type { Statement } from "../../../db/shared/database.ts";
 import type { LockName, SessionLock } from "../../../db/shared/lock.ts";
@@ -8,9 +11,9 @@ import type { KeyValue, ScannedTable } from "../rows.ts";
 export const logLock: LockName = { postgres: 0x4174_7375, sqlserver: "attestry.turn" };
 
 export interface LogSql {
-  /** The origin; no row without a log. */
+  /** Returns the origin, or no row if there is no log. */
   readonly readOrigin: string;
-  /** Creates the log: origin. Does nothing if there is one. */
+  /** Creates the log with the given origin. Does nothing if there is a log. */
   readonly addLog: string;
 
   /**
@@ -20,12 +23,12 @@ export interface LogSql {
   putBatch(batch: Batch, fence: number): Statement;
   /** Increments the fence, and returns it. Waits for a batch that is being written. */
   readonly moveFence: string;
-  /** Fence, size (null before the first head), size of the newest head: a consistent snapshot. */
+  /** Returns the fence, the log's size (null before the first head) and the newest head's size, from one snapshot. */
   readonly readState: string;
-  /** Whether a statement may have been carried out although it failed, or may still be. */
+  /** Whether a failed statement may nevertheless have been executed, or may still be running. */
   isUncertain(error: AttestryError): boolean;
 
-  /** Held by the notary that writes. */
+  /** The lock that a notary holds while it writes. */
   readonly lock: SessionLock;
   /** Writes the log's row without changing it. */
   readonly tryWrite: string;
@@ -49,13 +52,13 @@ export interface LogSql {
   readonly readEntries: string;
   /** level, index → hashes. */
   readonly readTile: string;
-  /** index → `headColumns` and previous_size of the first head after it. */
+  /** index → `headColumns` and previous_size of the first head that covers that entry. */
   readonly readHeadOf: string;
   /** time → size of the last head before it. */
   readonly readSizeAt: string;
-  /** size, note. */
+  /** Stores a cosigned checkpoint. Its parameters are size and note. */
   readonly putCosigned: string;
-  /** index → size, note of the first one after it. */
+  /** index → size and note of the first cosigned checkpoint that covers that entry. */
   readonly readCosigned: string;
   readonly readLatestCosigned: string;
   /** first run, last run, key, from, to, limit → indexes, in order. */

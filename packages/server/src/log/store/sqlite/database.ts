@@ -51,7 +51,7 @@ export async function migrateSqliteLog(
   await (await openSqliteTables(databasePath(folder), schema)).close();
 }
 
-/** Undefined if there is no file. */
+/** Opens the log's file just long enough to call `read`. Returns undefined if there is no file. */
 function peek<T>(folder: string, read: (db: DatabaseSync) => T): T | undefined {
   if (!existsSync(databasePath(folder))) return undefined;
   return translate(() => {

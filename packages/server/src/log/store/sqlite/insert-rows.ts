@@ -1,7 +1,7 @@
 /** Inserts many rows with few statements: running a statement costs more than a short row does. */
 import type { DatabaseSync, SQLInputValue } from "node:sqlite";
 
-/** Larger statements are no faster. */
+/** The number of rows in one statement. Larger statements are no faster. */
 const rowsAtOnce = 32;
 
 /**

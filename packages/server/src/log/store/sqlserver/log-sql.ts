@@ -14,7 +14,8 @@ import { type LogSql, logLock } from "../shared/log-sql.ts";
 import { maxProbed } from "../shared/log-store.ts";
 
 /**
- * Tables: @9 position, time of issue, leaf hash; @10 position, 0, entry; @11 index, 0, key; @12 level, index, hashes.
+ * The table-valued parameters have these columns: @9 (position, time of issue, leaf hash), @10 (position, 0, entry),
+ * @11 (index, 0, key) and @12 (level, index, hashes).
  */
 const putBatch = `
   BEGIN TRANSACTION;
@@ -50,7 +51,7 @@ function batchValues({ expectedSize, entries, tiles, head }: Batch, fence: numbe
   ];
 }
 
-/** A repeated key counts once. */
+/** Removes repeated keys. */
 function distinct(keys: readonly Uint8Array[]): Uint8Array[] {
   return [...new Map(keys.map((key) => [encodeHex(key), key])).values()];
 }

@@ -10,8 +10,8 @@ import org.verapdf.pdfa.results.TestAssertion;
 import org.verapdf.pdfa.results.ValidationResult;
 
 /**
- * Prints veraPDF's verdicts on each file in one line: PDF/A-1b (ISO 19005-1) for LibreOffice's, and for the others
- * PDF/A-2a (ISO 19005-2) and PDF/UA-1 (ISO 14289-1).
+ * Prints veraPDF's verdicts on each file in one line: PDF/A-1b (ISO 19005-1) for files from LibreOffice, and for other
+ * files PDF/A-2a (ISO 19005-2) and PDF/UA-1 (ISO 14289-1).
  */
 public final class ValidatePdf {
   private static final List<PDFAFlavour> TAGGED = List.of(PDFAFlavour.PDFA_2_A, PDFAFlavour.PDFUA_1);

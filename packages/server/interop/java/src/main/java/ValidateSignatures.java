@@ -28,7 +28,10 @@ public final class ValidateSignatures {
     }
   }
 
-  /** Adds the verdict, for the agency's signature its level and the verdicts on its time stamps, and every objection. */
+  /**
+   * Adds the verdict and every objection. For the agency's signature it also adds the level and the verdicts on the
+   * time stamps.
+   */
   private static void describe(SimpleReport report, String id, List<String> words) {
     SignatureLevel level = report.getSignatureFormat(id);
     if (report.getIndication(id) != Indication.TOTAL_PASSED) words.add(report.getIndication(id).name());
