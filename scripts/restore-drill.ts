@@ -1,6 +1,7 @@
 /**
- * The drill of a lost machine (docs/restore.md): load, a backup, more load, the notary and its folder gone, a successor
- * elsewhere. It uses the program as an operator and a clerk would, and prints whether each guarantee held.
+ * The drill of a lost machine (docs/restore.md). It registers files, makes a backup, registers more files, destroys the
+ * notary and its folder, and starts a successor elsewhere. It uses the program as an operator and a clerk would, and
+ * prints whether each guarantee held.
  */
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";

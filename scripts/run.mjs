@@ -19,8 +19,9 @@ function installWhenNeeded() {
   if (existsSync(stamp) && readFileSync(stamp, "utf8") === wanted) return;
   console.error("attestry: installing the locked dependencies (once; about a minute)");
   const npm = process.env.npm_execpath;
-  // The machine's Node may be older than some packages require; they run on the pinned one, so the warning is
-  // irrelevant. No dependency needs its install scripts, and this project's own is for installations elsewhere.
+  // Only errors are logged: npm would warn that this machine's Node is too old for some packages, but they run on the
+  // pinned Node. Install scripts are skipped: no dependency needs them, and this project's own script is only for
+  // installations outside a clone.
   const ci = ["ci", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"];
   const options = { cwd: root, stdio: ["ignore", "inherit", "inherit"], shell: !npm && process.platform === "win32" };
   const result = npm ? spawnSync(process.execPath, [npm, ...ci], options) : spawnSync("npm", ci, options);

@@ -83,7 +83,7 @@ async function render(
   return { pages, pictures };
 }
 
-/** `docs/format/README.md` is `format`; files outside `docs/` are below `project`. */
+/** A page's name in the portal: `docs/format/README.md` becomes `format`. Files outside `docs/` go below `project`. */
 function nameOf(file: string): string {
   const name = file.startsWith("docs/") ? file.slice("docs/".length) : `project/${file}`;
   return name.replace(/(^|\/)README\.md$|\.md$/, "");

@@ -21,7 +21,7 @@ export interface DevNotary {
 
 const cli = join(import.meta.dirname, "../../packages/cli");
 
-/** @param options of `attestry up` */
+/** @param options the command-line options for `attestry up` */
 export function createDevNotary(options: readonly string[]): DevNotary {
   const lock = createLock();
   let child: ChildProcess | undefined;

@@ -1,6 +1,6 @@
 /**
- * The failover drill of a whole site: while clients are working, each notary, the primary and the object store are
- * killed in turn.
+ * The failover drill of a whole site: while clients are working, each notary, the primary database and the object store
+ * are killed in turn.
  */
 import { createNotaryClient } from "../../packages/core/src/client/index.ts";
 import { browsing } from "./browsing.ts";

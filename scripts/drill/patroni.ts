@@ -24,7 +24,7 @@ export interface Databases {
   readonly servers: readonly DatabaseServer[];
   /** The password of the role attestry_owner. */
   readonly password: string;
-  /** The primary, once it has a synchronous standby and a second one. */
+  /** Waits until the primary has a synchronous standby and one more standby, and returns the primary. */
   settled(): Promise<DatabaseServer>;
 }
 
@@ -103,7 +103,7 @@ async function prepareServer(stage: Stage, name: string, shared: Shared): Promis
   };
   let patroni: ChildProcess | undefined;
 
-  /** @param endPostgres is given the id of PostgreSQL's first process, which does not end with Patroni */
+  /** @param endPostgres is called with the pid of PostgreSQL's main process, which outlives Patroni */
   async function end(endPostgres: (pid: number) => void): Promise<void> {
     const [running, pidFile] = [patroni, join(home, "attestry/postmaster.pid")];
     if (running === undefined) return;

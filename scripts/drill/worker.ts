@@ -24,7 +24,7 @@ export interface Worker extends Pick<Work, "name"> {
   readonly errors: readonly string[];
   /** When a call last failed, and why. */
   readonly failed: { readonly at: number; readonly reason: string };
-  /** When the last call that had failed or hung finished. */
+  /** The end time of the latest call that had failed or was slow. */
   readonly troubledUntil: number;
   /** Lets the round finish, and checks every acknowledged item. */
   finish(): ReturnType<Work["check"]>;

@@ -99,7 +99,8 @@ async function admit({ story, machines }: Scene): Promise<void> {
   await story.attestry("network", "invite", "founders");
   await story.attestry("network", "join", "founders/invitation.json", "newcomer", "--member", "health", ...host);
   await machines.start("newcomer", ["health-1"]);
-  // The first vote puts the newcomer into the plan. The nodes learn its address from their next files.
+  // The first vote adds the newcomer to the plan. Each node learns the newcomer's address when it is restarted with
+  // files from that plan.
   await story.attestry("network", "accept", "founders", "newcomer/request.json");
   for (const node of founding) {
     await machines.start("founders", [node]);

@@ -14,7 +14,7 @@ import type { Story } from "./story.ts";
 export interface Machines {
   /** The domain of the nodes' hosts; undefined in a trial. */
   readonly domain: string | undefined;
-  /** Starts these nodes of a network's folder, or restarts them with its present plan. They may not answer yet. */
+  /** Starts these nodes, or restarts them with the folder's current plan. Does not wait until they answer. */
   start(folder: string, nodes: readonly string[]): Promise<void>;
   /** Kills a node, as a power cut would. */
   kill(folder: string, node: string): Promise<void>;

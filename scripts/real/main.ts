@@ -38,7 +38,7 @@ const subjects: Readonly<Record<string, Subject>> = {
   geth: {
     play: gethStory,
     async prepare() {
-      // The story's commands have another home folder, and so another cache.
+      // The story's commands run with another home folder, so they would not find geth in this user's cache.
       process.env["ATTESTRY_GETH"] = await findGeth();
       return [];
     },

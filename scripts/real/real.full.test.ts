@@ -27,7 +27,7 @@ async function mustPass(t: TestContext, play: Play): Promise<string> {
   return text;
 }
 
-/** Puts a `docker` in front of any real one. Returns a function that lists its calls. */
+/** Puts a fake `docker` first on the PATH. Returns a function that lists its calls. */
 function standInForDocker(t: TestContext, script = "echo what Docker says"): () => string[] {
   const folder = temporaryFolder(t);
   writeFileSync(join(folder, "docker"), `#!/bin/sh\necho "$*" >> "$0.calls"\n${script}\n`, { mode: 0o755 });

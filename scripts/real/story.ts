@@ -27,7 +27,7 @@ export interface Story extends Scope {
   note(fact: string): void;
   /** Keeps this text out of the report. */
   hide(secret: string): void;
-  /** Adds to the report of a failed story, before anything is removed. */
+  /** Adds a section to the report if the story fails. `read` is called before anything is removed. */
   onFailure(title: string, read: () => Promise<string>): void;
 }
 

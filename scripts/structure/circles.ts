@@ -4,7 +4,8 @@
  *
  * - A subfolder counts as one part, with all the files in it and below it.
  * - Each file directly in a folder is a part by itself, beside the subfolders. So drivers in subfolders may import
- *   their port from the parent, and another file of the parent may list the drivers; the port may not import a driver.
+ *   their interface from the parent, and another file of the parent may list the drivers. The interface may not import
+ *   a driver.
  * - Entry points and barrels get no exemption. They are files like any other.
  */
 import type { Import } from "./imports.ts";
@@ -13,7 +14,7 @@ import type { Import } from "./imports.ts";
 type Graph = Map<string, Map<string, Import[]>>;
 
 export interface Link {
-  /** A file, or a folder with a closing slash. */
+  /** The path of a file, or of a folder with a trailing slash. */
   readonly from: string;
   readonly to: string;
   readonly imports: readonly Import[];

@@ -55,7 +55,7 @@ test("a cycle of folders is found at any depth and length, even if no files form
   assert.deepEqual(circlesOf("a/1 b/1", "b/1 c/1", "a/1 c/1"), []);
 });
 
-test("a parent may list the drivers of its port, but the port may not import one", () => {
+test("a parent folder may list the drivers of an interface, but the interface may not import a driver", () => {
   assert.deepEqual(circlesOf("drivers evm/driver", "evm/driver port"), []);
   assert.deepEqual(circlesOf("port evm/types", "evm/driver port"), ["evm/,port"]);
 });

@@ -1,6 +1,7 @@
 /**
- * Which test files share a process. Loading and warming up the program costs more than most files' cases, so neighbours
- * run one after another in one process. The batches depend on the list of files alone, so a failure can be repeated.
+ * Decides which test files share a process. Loading and warming up the program costs more than most files' tests, so
+ * neighbouring files run one after another in one process. The batches depend only on the list of files, so a failure
+ * can be reproduced.
  */
 import { readFileSync } from "node:fs";
 

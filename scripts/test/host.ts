@@ -1,7 +1,7 @@
 /**
  * A process that runs the test files of its arguments one after another, each with Node's test runner. Modules are then
- * loaded and compiled once for all of them. A file has ended when nothing is left running, as a process would. After a
- * file that failed, or that changed the process, the host ends. `run-files.ts` is the other side.
+ * loaded and compiled once for all of them. A file has ended when the event loop is empty. The host exits after a file
+ * that failed, or that changed the process's state. `run-files.ts` starts these hosts and reads their output.
  */
 import crypto from "node:crypto";
 import fs from "node:fs";
@@ -23,7 +23,7 @@ function judge({ success, counts }: { success: boolean; counts: { topLevel: numb
   if (!success || isEmpty) process.exitCode = 1;
 }
 
-/** Prints why a case failed at once. Node's reporter prints that only at the end, which a hung file never reaches. */
+/** Prints a test's error as soon as it fails. Node's reporter waits for the end, which a hung file never reaches. */
 async function* printCauses(events: AsyncIterable<TestEvent>): AsyncGenerator<TestEvent> {
   for await (const event of events) {
     yield event;

@@ -16,7 +16,7 @@ const { commonJs, folder, libraries } = require("./libraries.cjs") as {
 
 const wrapper = "\0wrapper:";
 
-/** A bundle of a CommonJS library would have only a default export, so this module names the others. */
+/** A bundle of a CommonJS library has only a default export. This wrapper module adds the named exports. */
 function wrapperOf(name: string): string {
   const names = Object.keys(require(name) as object).filter((key) => key !== "default");
   return `const library = require(${JSON.stringify(require.resolve(name))});

@@ -1,5 +1,6 @@
-// Loaded before every test file. Node's test runner follows each promise to its test, only to know which test to fail
-// on an uncaught error. That costs a tenth of all processor time. Here it follows none, and fails the running test.
+// Loaded before every test file. Node's test runner tracks which test created each promise, only to know which test to
+// fail on an uncaught error. That costs a tenth of all processor time. This file turns the tracking off, and fails the
+// test that is running instead.
 const hooks = require("node:async_hooks");
 
 const { createHook, executionAsyncId } = hooks;
@@ -8,7 +9,7 @@ let blameRunningTest = () => {};
 
 /**
  * Called once for each test file.
- * @param hook the runner's hook; its `init` assigns the given id to a test if the resource is one
+ * @param hook the runner's async hook; its `init` links an async id to the resource, if that resource is a test
  */
 function followTestsOnly({ init }) {
   const tests = [];
@@ -27,7 +28,7 @@ function followTestsOnly({ init }) {
   });
 }
 
-// The runner keeps the function that it finds when it is loaded.
+// The runner saves `createHook` when it is loaded, so the replacement is needed only during this `require`.
 if (require("node:worker_threads").isMainThread) {
   hooks.createHook = followTestsOnly;
   require("node:test");

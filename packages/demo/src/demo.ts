@@ -11,7 +11,7 @@ import { createStage } from "./stage/stage.ts";
 export interface DemoOptions {
   /** An absolute path: a new or empty folder, or one of an earlier demo. */
   readonly data: string;
-  /** 0 picks a free one. Default: 8090, or a free one if that is taken. */
+  /** The port to listen on; 0 picks a free one. Default: 8090, or a free port if that is taken. */
   readonly port?: number | undefined;
   /** The folder of the built portal. */
   readonly portal: string;

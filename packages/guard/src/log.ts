@@ -51,7 +51,7 @@ export async function newestInLog(
 
 /**
  * Checks that the state has the log's newest scan.
- * @returns the scans after that one, oldest first: a crash came before they were registered, or the log lost them
+ * @returns the later scans, oldest first. Either a crash prevented their registration, or the log lost them
  * @throws VERIFY_AUDIT
  */
 async function compareWithLog(state: State, notary: NotaryClient, issuer: string): Promise<StoredScan[]> {

@@ -41,7 +41,7 @@ const ofVersion = "WHERE tbl = ? AND key = ? AND since = ?";
 const contentType = "application/json";
 const storedAtOnce = 16;
 
-/** Moves the values that are no longer current. It can be interrupted at any point. The caller holds the guard's lock. */
+/** Moves values that are no longer current to the vault. It is safe to interrupt. The caller holds the guard's lock. */
 export async function moveToVault(state: State, issuer: Issuer, signal?: AbortSignal): Promise<void> {
   const { vault: recordClass, name } = state.settings();
   if (recordClass === undefined) return;

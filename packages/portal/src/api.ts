@@ -22,7 +22,7 @@ const maxEmptyPages = 30;
 /**
  * Searches with inexact matching: the subject may differ in case and leading zeros, and the issuer may be a part of a
  * name.
- * @param terms of `GET /v1/search`
+ * @param terms the query parameters of `GET /v1/search`
  * @throws UNAVAILABLE_SERVER, POLICY_RATE, MALFORMED_REQUEST
  */
 export async function search(terms: Readonly<Record<string, string>>): Promise<EntryPage> {

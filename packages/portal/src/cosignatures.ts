@@ -1,7 +1,7 @@
 /** Checks signatures on a checkpoint with given keys. */
 import { checkNote, equalBytes, isAttestryError, type Note, type VerifierKey } from "@attestry/core";
 
-/** A valid signature by one of the keys. `time`: whole seconds of Unix time; 0 when the signature has none. */
+/** A valid signature by one of the keys. `time` is in whole seconds of Unix time, or 0 if the signature has no time. */
 export interface GoodSignature {
   readonly time: number;
 }

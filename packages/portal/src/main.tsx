@@ -9,7 +9,7 @@ import "./style/main.scss";
 const root = document.querySelector("#app");
 if (root !== null) render(<App />, root);
 
-// After the first page is shown: caching must not delay it.
+// The service worker is registered after the page has loaded, so that its caching does not delay the first page.
 addEventListener("load", () => {
   if (isMirror) return;
   navigator.serviceWorker?.register(scriptUrl("/sw.js")).catch(() => {}); // without it the portal works, but only online

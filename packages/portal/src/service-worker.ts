@@ -43,7 +43,7 @@ async function dropOldCaches(): Promise<void> {
   await Promise.all(names.filter((name) => name !== cacheName).map((name) => caches.delete(name)));
 }
 
-/** The network first, so that a new version appears at once; every page of the portal is the same document. */
+/** Tries the network before the cache, so that a new version appears at once. All pages share one cached document. */
 async function openPage(request: Request): Promise<Response> {
   try {
     return await fetch(request);

@@ -183,7 +183,7 @@ describe("videos of every kind", { skip: withoutFfmpeg }, () => {
   }
 
   for (const sound of ["aac", "other"] as const) {
-    test(`a trimmed video's hidden frames may be missing from a remux, and are in no clip (${sound} sound)`, async (context) => {
+    test(`a remux may drop a trimmed video's hidden frames, and a clip has none (${sound} sound)`, async (context) => {
       const folder = temporaryFolder(context);
       const [original, shorter] = [join(folder, "original.mov"), join(folder, "shorter.mov")];
       film(original, { container: "mov", codec: "h264", keys: 1, hasBFrames: true, isVariable: false, sound }, 9);

@@ -64,7 +64,7 @@ test("--from copies earlier logs, theft dates and settings not overridden; stole
   assert.match((await run(["trust", "export", "next.json"], { home })).stderr, /only stolen keys/);
 });
 
-test("a witness is set up from a list of logs, the notary from a policy, and the proof is exported as text", async (t) => {
+test("a list of logs sets up the witness, a policy sets up the notary, and a proof is exported as text", async (t) => {
   await attestry("trust new", ...notaryArgs);
   const list = await run("trust export trust.json --format log-list --contact it --per-day 24".split(" "), { home });
   assert.equal(list.stdout, `logs/v0\n\nvkey ${notary.verifierKeys[0]}\nqpd 24\ncontact it\n`);

@@ -477,7 +477,7 @@ describe("verify", { concurrency: 2 }, () => {
     assert.deepEqual([code, values[0].error.code], [2, "USAGE_FILE"]);
   });
 
-  test("the report dates a signature between the quoted checkpoint, which a whole run shares, and its entry", async () => {
+  test("the report dates a signature between the checkpoint that its whole run quotes and its entry", async () => {
     await notarized("interval-before"); // so that the log is not empty
     const { home, file, proof } = await notarized("interval");
     const second = join(home, "map.pdf");

@@ -1,4 +1,4 @@
-/** Verify a deed, change its price, verify again. */
+/** The chapter in which the visitor verifies a deed, changes its price, and verifies it again. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { dollars } from "../county/deeds.ts";
 import { line } from "../stage/stage.ts";

@@ -1,4 +1,6 @@
-/** Be the insider: edit the owner in the notary's own database, and see the edit refused, reported and repaired. */
+/**
+ * The chapter in which the visitor edits an owner in the notary's database. The edit is refused, reported and repaired.
+ */
 import { DatabaseSync } from "node:sqlite";
 import { eleanorsHouse } from "../county/land.ts";
 import { castMember } from "../county/people.ts";

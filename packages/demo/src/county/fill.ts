@@ -1,4 +1,4 @@
-/** Makes the county, through the commands and the API that every office uses. */
+/** Creates the county's data, using only the commands and the API that a real office would use. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { createRegisterClient, type OldRecord } from "@attestry/core/client";
 import type { Stage } from "../stage/stage.ts";
@@ -65,7 +65,7 @@ async function makeCourtOrders({ must, path }: Stage): Promise<void> {
   }
 }
 
-/** GPX 1.1: the trip that ended just now. */
+/** A bus trip that ended just now, as GPX 1.1. */
 function busTrack(): string {
   const points = busRoute.map((point, at) => {
     const [longitude, latitude] = onEarth(point);

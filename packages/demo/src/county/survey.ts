@@ -30,7 +30,7 @@ export function chance(...seeds: number[]): number {
   return ((state ^ (state >>> 13)) >>> 0) / 2 ** 32;
 }
 
-/** The streets follow the river's bends. */
+/** Shifts a point of the street grid, so that the streets follow the river's bends. */
 function bend(x: number, y: number): Point {
   const tenths = (value: number): number => Math.round(value * 10) / 10;
   return [tenths(x + 9 * Math.sin(y / 120 + 0.6)), tenths(y + 15 * Math.sin(x / 150 + 0.4))];

@@ -22,7 +22,7 @@ export function json(value: unknown): Answer {
   return { type: "application/json", body: JSON.stringify(value) };
 }
 
-/** RFC 9457, as the notary's clients read it. */
+/** Converts an error to a problem details response (RFC 9457), the form that the notary's clients expect. */
 export function problem(error: unknown): Answer {
   const [code, status] = isAttestryError(error) ? [error.code, error.facts.status] : ["INTERNAL", 500];
   const detail = error instanceof Error ? error.message : String(error);

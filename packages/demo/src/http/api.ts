@@ -1,5 +1,5 @@
 /**
- * The tour's shortcuts, below `/tour/api/`. They belong to the demo's own server; no notary has them.
+ * The routes that the tour's page calls, below `/tour/api/`. Only the demo's server has them, not a real notary.
  *
  *     GET  demo, map, parcels/NUMBER, chapters/NAME?INPUT, files/NAME
  *     POST chapters/NAME/STEP?INPUT, notary/stop, notary/start, sign-in

@@ -93,15 +93,15 @@ async function listen(server: Server, port: number): Promise<void> {
   }
 }
 
-/** Another site can point its own name at this machine (DNS rebinding). Its requests then carry that name. */
+/** Refuses other host names, since another site can point its own name at this machine (DNS rebinding). */
 function checkHost({ headers }: IncomingMessage): void {
   if (/^(localhost|127\.0\.0\.1)(:\d+)?$/.test(headers.host ?? "")) return;
   throw new AttestryError("POLICY_FORBIDDEN", "The demo answers only as localhost or 127.0.0.1.");
 }
 
 /**
- * Browsers say which page sent a request (Fetch Metadata; Origin, RFC 6454). And they send another site's JSON only
- * after a preflight, which is never granted here.
+ * Refuses requests from other sites' pages, by the headers Sec-Fetch-Site and Origin (RFC 6454). A change must also be
+ * JSON, which a browser sends across sites only after a CORS preflight, and this server grants none.
  */
 function checkOwnPage({ method, headers }: IncomingMessage): void {
   const own = `http://${headers.host}`;

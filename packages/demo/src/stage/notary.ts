@@ -13,9 +13,9 @@ import type { DemoFolder } from "./folder.ts";
 export interface DemoNotary extends AsyncDisposable {
   /** Undefined while the notary is stopped. */
   running(): RunningServer | undefined;
-  /** The address of the chain's node, once that runs; undefined if it cannot, or is stopped. */
+  /** The address of the chain's node, once it has started. Undefined if it cannot start, or is stopped. */
   chain(): Promise<string | undefined>;
-  /** Starts witness, notary and chain, unless they run. Calls of `start` and `stop` must not overlap. */
+  /** Starts the witness, the notary and the chain, unless they are running. `start` and `stop` must not overlap. */
   start(): Promise<void>;
   stop(): Promise<void>;
 }

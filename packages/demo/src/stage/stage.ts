@@ -26,7 +26,7 @@ export interface Stage {
   /** How a client reaches the notary as its administrator. @throws UNAVAILABLE_SERVER while it is stopped */
   connection(): HttpOptions;
   attestry(...args: string[]): Line;
-  /** Runs a command of `attestry`. @throws with what it printed, unless it succeeds */
+  /** Runs a command of `attestry`. @throws an error with the command's output if it fails */
   must(...args: string[]): Promise<void>;
   readonly stop: Line;
   readonly start: Line;

@@ -39,7 +39,7 @@ export interface ComparedRows {
   readonly storedHash: StoredHash;
 }
 
-/** Frees the bucket's buffers. */
+/** Hashes a bucket's rows, and compares them with the stored rows if there are any. Frees the bucket's buffers. */
 export function hashBucket(bucket: Bucket): Hashed {
   const hashed = bucket.stored === undefined ? hashNew(bucket) : compare(bucket, bucket.stored);
   release(bucket.lines);

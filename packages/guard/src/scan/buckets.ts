@@ -7,7 +7,7 @@ import { setImmediate } from "node:timers/promises";
 import { Worker } from "node:worker_threads";
 import { type Bucket, type Hashed, hashBucket } from "./bucket.ts";
 
-/** The most buckets at the helper thread at a time, and the most that are queued in all. */
+/** The most buckets that the helper thread has at a time, and the most that are queued for both threads together. */
 const [mostGiven, mostAhead] = [3, 4];
 
 /** Yields each task with its bucket's hashes, in order. */

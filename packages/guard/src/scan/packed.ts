@@ -1,6 +1,7 @@
 /**
- * The rows of a bucket in one buffer, which moves between threads without a copy. As objects they would outlive the
- * heap's young generation while they wait, which costs more for each row the larger the table is.
+ * Packs a bucket's rows into one buffer, which can be transferred between threads without a copy. As separate objects,
+ * queued rows would survive into the heap's old generation, and garbage collection would cost more per row the larger
+ * the table is.
  */
 import type { KeyedCells } from "../state/tree.ts";
 import { keyLength } from "./sorter.ts";
@@ -26,7 +27,10 @@ export function packer({ bytes, length }: Packed): (key: string) => Buffer {
   };
 }
 
-/** A row with a malformed key, or of another length than the first, is damaged. Zeros are left for it, so that the bucket's check fails. */
+/**
+ * A row is damaged if its key is malformed or its length differs from the first row's. Such a row is packed as zeros,
+ * so that the bucket's check fails.
+ */
 export function pack(rows: readonly KeyedCells[]): Packed {
   const packed = allocatePacked(rows.length, rows[0]?.cells.length ?? 0);
   const append = packer(packed);
@@ -36,7 +40,7 @@ export function pack(rows: readonly KeyedCells[]): Packed {
 
 const isKey = /^[0-9a-f]{64}$/;
 
-/** The rows' cells are views of the packed ones. */
+/** Yields the rows. Their cells are views into the packed buffer, not copies. */
 export function* unpack({ bytes, length }: Packed): Generator<KeyedCells> {
   const all = Buffer.from(bytes.buffer);
   for (let at = keyLength; at <= all.length; at += keyLength + length)

@@ -36,7 +36,7 @@ const blockLength = 32_768;
 
 /**
  * @param folder where the temporary file is created; it is unlinked at once, so that no value outlasts the process
- * @param mostBytes a partition that is larger is read several times, for some of its buckets each time
+ * @param mostBytes the memory limit: a larger partition is read several times, for some of its buckets each time
  */
 export function createSorter(folder: string, mostBytes = 3_000_000): Sorter {
   const path = join(folder, randomUUID());

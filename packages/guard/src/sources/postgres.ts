@@ -100,7 +100,9 @@ async function describe(session: PostgresConnection, table: TableSettings, { id,
   return layoutOf(table, columns, keyNames);
 }
 
-/** A query's rows through a cursor, within a transaction. The server prepares one batch while the last is used. */
+/**
+ * Yields a query's rows through a cursor, inside a transaction. Each batch is fetched while the previous one is used.
+ */
 export async function* fetchAll(
   session: PostgresConnection,
   query: string,

@@ -123,7 +123,7 @@ function bracket(name: string): string {
 }
 
 const bytes = /^(binary|varbinary|image|timestamp|geometry|geography|hierarchyid)\(/;
-/** The styles of CONVERT that lose nothing, and depend on no language. */
+/** For each type, a style number for CONVERT that loses no precision and does not depend on the session's language. */
 const styles: readonly (readonly [RegExp, number])[] = [
   [/^(date|time|datetime|datetime2|smalldatetime|datetimeoffset)\(/, 126],
   [/^(float|real)\(/, 3],

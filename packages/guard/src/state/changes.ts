@@ -13,7 +13,7 @@ export interface Change {
   readonly columns: readonly string[];
   /** Why the change raises an alarm; empty if it raises none. */
   readonly reasons: readonly string[];
-  /** The number of its transaction, if the stream showed it. */
+  /** The id of the transaction that made the change, if the replication stream reported it. */
   readonly transaction: number | null;
 }
 

@@ -47,7 +47,7 @@ export interface TableWriter {
   replace(before: Version | undefined, after: Version | undefined): void;
   /** Stores or drops the values of a row that did not change. */
   keep(key: string, kept: string | null): void;
-  /** If the bucket changed, gets its new hash by calling `hash`. This saves reading its rows again. */
+  /** Stores the bucket's new hash from `hash` if the bucket changed, so that its rows need not be read again. */
   settle(prefix: string, hash: () => Hash | undefined): void;
   finish(): Pick<TableDescription, "rows" | "root">;
 }

@@ -80,7 +80,7 @@ export function branchesTo(sorted: readonly Subtree[], key: string): MapPath["br
   return branches;
 }
 
-/** The first bit in which the keys differ, and the first key that has 1 there. */
+/** The position of the first bit in which the keys differ, and the index of the first key that has a 1 there. */
 function split(sorted: readonly Subtree[], from: number, to: number): { position: number; middle: number } {
   const first = (sorted[from] as Subtree).key;
   const last = (sorted[to - 1] as Subtree).key;

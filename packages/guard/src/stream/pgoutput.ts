@@ -33,7 +33,8 @@ export function parseMessage(bytes: Buffer): Message | undefined {
     case "B":
       return { kind: "begin", commit: bytes.readBigUInt64BE(take(16)), xid: int32() };
     case "R": {
-      const [relation] = [int32(), name(), name(), letter()]; // then its schema, name and replica identity
+      // The relation's id; its schema, name and replica identity are skipped.
+      const [relation] = [int32(), name(), name(), letter()];
       const columns = list(bytes.readUInt16BE(take(2)), () => [letter(), name(), take(8)][1] as string);
       return { kind: "relation", relation, columns };
     }
@@ -72,7 +73,7 @@ export interface Visibility {
   has(xid: number): boolean;
 }
 
-/** Reads `xmin:xmax:running,…`. The stream's numbers of transactions have only the lower 32 bits, and wrap around. */
+/** Parses `xmin:xmax:running,…`. Transaction ids in the stream have only the lower 32 bits, and wrap around. */
 export function parseSnapshot(text: string): Visibility {
   const [, xmax = "", running = ""] = text.split(":");
   const low = (xid: string): number => Number(BigInt(xid) & 0xffffffffn);

@@ -6,8 +6,8 @@ import { Icon, type IconName } from "./icons.tsx";
 import type { VerdictWords } from "./verdict.tsx";
 
 /**
- * How a check is displayed: by its status, except that a pass which nobody or only the notary confirms is not shown as
- * a pass.
+ * How a check is displayed. This is its status, except for a check that passed although nobody confirms it (`unasked`),
+ * or only the notary does (`alone`).
  */
 export type Look = Check["status"] | "unasked" | "alone";
 

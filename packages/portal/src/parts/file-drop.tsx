@@ -5,9 +5,9 @@ import { droppedFiles } from "./dropped.ts";
 import { Icon } from "./icons.tsx";
 
 export interface FileDropProps {
-  /** "Drop a file here or" */
+  /** The first part of the prompt, such as "Drop a file here or". */
   readonly label: string;
-  /** "choose from this device" */
+  /** The rest of the prompt, which opens the file chooser, such as "choose from this device". */
   readonly action: string;
   readonly hint?: ComponentChildren;
   readonly multiple?: boolean;

@@ -5,7 +5,7 @@ import "../style/rows.scss";
 export interface Row {
   readonly label: string;
   readonly value: ComponentChildren;
-  /** Its basis or meaning, in smaller print. */
+  /** What the value is based on, or what it means. It is shown in smaller print. */
   readonly note?: ComponentChildren;
 }
 

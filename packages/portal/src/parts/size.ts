@@ -1,6 +1,6 @@
 /** Formats file sizes. */
 
-/** In powers of a thousand, with three digits. */
+/** Formats a size in powers of a thousand, with three significant digits. */
 export function formatBytes(bytes: number): string {
   const units = ["B", "kB", "MB", "GB", "TB"];
   const power = bytes < 1000 ? 0 : Math.min(units.length - 1, Math.floor(Math.log10(bytes) / 3));

@@ -1,4 +1,4 @@
-/** A time in the user's language and time zone; the exact one is in the markup. */
+/** Shows a time in the user's language and time zone. The exact time is in the `datetime` attribute. */
 import type { VNode } from "preact";
 import { useShell } from "../shell.ts";
 

@@ -1,4 +1,4 @@
-/** A verdict: one sentence with a symbol and a colour, so that each can be understood without the others. */
+/** Shows a verdict as a sentence, a symbol and a colour. Each of the three can be understood by itself. */
 import type { VouchedBy } from "@attestry/core";
 import type { ComponentChildren, Ref, VNode } from "preact";
 import type { Outcome } from "../verify/question.ts";

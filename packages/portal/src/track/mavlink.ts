@@ -59,7 +59,7 @@ function packetAt(content: Uint8Array, at: number): Packet | undefined {
   };
 }
 
-/** CRC-16/MCRF4XX over the packet without its first byte, and a byte that differs from message to message. */
+/** Checks the checksum: CRC-16/MCRF4XX over the packet after its first byte, plus the message type's `extra` byte. */
 function isWhole(bytes: Uint8Array, extra: number, expected: number): boolean {
   let sum = 0xffff;
   for (const byte of [...bytes, extra]) {

@@ -1,6 +1,6 @@
 /** Lengths on drawings of land. */
 
-/** Metres of a degree of latitude; of longitude at the equator. */
+/** The metres in one degree of latitude, or in one degree of longitude at the equator. */
 export const degree = 111_320;
 
 /** The longest of 1, 2 or 5 times a power of ten that is not over `most`: for a scale bar. */

@@ -4,7 +4,7 @@ import type { RenewalHash } from "@attestry/core/renewal";
 
 const pieceLength = 8 * 1024 * 1024;
 
-/** Makes the option `rehash` of `verify` for this file. @throws USAGE_FILE when the file cannot be read any more */
+/** Returns `verify`'s option `rehash` for this file. That function throws USAGE_FILE if the file cannot be read. */
 export function rehashBlob(file: Blob): (hash: RenewalHash) => Promise<Uint8Array> {
   const known: Partial<Record<RenewalHash, Promise<Uint8Array>>> = {};
   async function read(hash: RenewalHash): Promise<Uint8Array> {

@@ -3,7 +3,9 @@ import { decodeSavedText, isAttestryError } from "@attestry/core";
 import type { ReadRowProof } from "@attestry/core/row";
 import type { RemoteContent } from "./recording.ts";
 
-/** Core's `maxRowProofLength`, copied because importing it would add the rows' code to the first load of the page. */
+/**
+ * Core's `maxRowProofLength`, copied because importing it would add the code for row proofs to the page's first load.
+ */
 export const maxRowLength: number = 32 * 1024 * 1024;
 
 /**

@@ -1,4 +1,4 @@
-/** Verify a deed, change its price, verify again. */
+/** The chapter in which the visitor verifies a deed, changes its price, and verifies it again. */
 import type { VNode } from "preact";
 import type { DeedView } from "../../chapters/deed.ts";
 import type { RanLine } from "../../stage/protocol.ts";

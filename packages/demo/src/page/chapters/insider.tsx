@@ -1,4 +1,6 @@
-/** Be the insider: edit the owner in the real database, and see it refused, named and repaired. */
+/**
+ * The chapter in which the visitor edits an owner in the notary's database. The edit is refused, reported and repaired.
+ */
 import type { NotaryStatus, RegisterRecord } from "@attestry/core/client";
 import type { VNode } from "preact";
 import type { InsiderView } from "../../chapters/insider.ts";

@@ -1,4 +1,4 @@
-/** Cut four seconds out of a body camera's video, and see which. */
+/** The chapter in which the visitor cuts four seconds out of a body camera's video, and the verdict names them. */
 import type { Span } from "@attestry/core";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
@@ -171,7 +171,7 @@ function Strip({ missing, chosen, seconds, time }: StripProps): VNode {
   );
 }
 
-/** The address of a file's bytes in memory, where a player can seek. @param version changes when the file does */
+/** Fetches a file into a blob URL, so that a player can seek in it. @param version changes whenever the file does */
 function useFile(name: string, version: unknown): string | undefined {
   const [url, setUrl] = useState<string>();
   useEffect(() => {

@@ -19,7 +19,7 @@ export function useTour(): Tour {
   return useContext(TourContext);
 }
 
-/** The server's refusal. Any other error means that it did not answer. */
+/** An error response from the server. Any other kind of error means that the server did not answer. */
 export class Refusal extends Error {
   readonly code: string;
 

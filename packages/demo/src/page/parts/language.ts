@@ -1,4 +1,4 @@
-/** The page's language. It is chosen and saved as in the portal, so that one choice holds for both. */
+/** The page's language. It is chosen and saved as in the portal, so that one choice applies to both. */
 import { type Context, createContext } from "preact";
 import { useContext } from "preact/hooks";
 

@@ -165,7 +165,8 @@ test("a token's secret is shown once, can be copied, works, and stops working wh
   await page.getByLabel("Name in the certificate").fill(`CN=${hostile}`);
   await page.getByLabel("Creator").check();
   await page.getByRole("button", { name: "Enroll the certificate" }).click();
-  await page.getByText("The notary refused this.").waitFor(); // a name that reverses the text direction
+  // The name is refused because it reverses the text direction.
+  await page.getByText("The notary refused this.").waitFor();
   await page.getByLabel("Name in the certificate").fill("CN=<b>gateway</b>,O=Kent");
   await page.getByRole("button", { name: "Enroll the certificate" }).click();
   await row(page, "CN=<b>gateway</b>,O=Kent").waitFor();

@@ -4,7 +4,7 @@ import type { AdminWords } from "./context.ts";
 
 export interface DeviceProblem {
   readonly kind: keyof AdminWords["devices"]["problems"];
-  /** Seconds; for `sources`, a count. */
+  /** The size of the problem: a duration in seconds or, for the kind `sources`, a count. */
   readonly amount: number;
 }
 

@@ -1,4 +1,4 @@
-/** A new token's secret: only on the screen, until it is dismissed. */
+/** Shows a new token's secret until the user dismisses it. The secret is not stored anywhere. */
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Key } from "../../parts/rows.tsx";

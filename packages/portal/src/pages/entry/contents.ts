@@ -47,7 +47,7 @@ export interface ReceiptContents {
 
 export interface CosignatureContents {
   readonly name: string;
-  /** Set for a valid signature by a key that the notary names; undefined for others. */
+  /** The cosignature's time. Undefined unless the signature is valid and by a witness key that the notary lists. */
   readonly time: number | undefined;
 }
 
@@ -61,7 +61,7 @@ export interface AnchorContents {
 }
 
 /**
- * @param status names the witnesses' keys
+ * @param status the notary's status, which lists the witnesses' keys
  * @throws MALFORMED_* when it is not a proof file
  */
 export async function readContents(bytes: Uint8Array, status: NotaryStatus | undefined): Promise<Contents> {

@@ -19,7 +19,7 @@ import type { EntryWords } from "./context.ts";
 import { type EntryState, useEntry } from "./use-entry.ts";
 import "../../style/entry.scss";
 
-/** Core's `scanContentType`, copied because importing it would add the rows' code to the page. */
+/** Core's `scanContentType`, copied because importing it would add the code for row proofs to the page. */
 const guardScan = "application/vnd.attestry.guard-scan+json";
 
 export function Page({ words, route }: PageProps<EntryWords>): VNode {
@@ -97,8 +97,8 @@ function Found({ words, index, state, answer, onFiles }: FoundProps): VNode | nu
   // A revocation carries the revoked record's number and hash. With the file, `verify()` reports "revoked"; without the
   // file, the page must too.
   const outcome = answer.outcome === "registered" && relation?.kind === "revokes" ? "revoked" : answer.outcome;
-  // A guard's scan gets no comparison: a row's proof is not the file that the scan registered, and would show as
-  // altered.
+  // For a guard's scan, the page offers no file comparison. Users would drop a row's proof, which is not the registered
+  // document, and so would show as altered.
   const isScan = outcome === "registered" && report?.statement?.contentType === guardScan;
   const headline = isScan && { title: words.scan.title, sentence: words.scan.sentence };
   return (

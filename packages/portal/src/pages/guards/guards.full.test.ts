@@ -70,7 +70,7 @@ test("the proof of a row verifies without the notary, and shows its columns only
   if ((await openBrowser(t)) === undefined) return;
   const server = await startPortal(t);
   const text = await inventRowProof(server, { id: "42", owner: "<b>Ada</b> Moreau", lien: null });
-  // The scan's own page, to which a certificate leads, does not offer to compare the proof as if it were the scan.
+  // A certificate links to the scan's entry page. That page must not offer to compare a row's proof with the scan.
   const page = await openPage(t, `${server.url}/entry/0`, { serviceWorker: true });
   assert.ok(page);
   await page.getByRole("heading", { name: "A database’s scan is registered" }).waitFor();

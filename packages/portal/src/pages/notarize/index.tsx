@@ -120,7 +120,7 @@ function useDeviceData(): DeviceData | "none" | undefined {
   return stored;
 }
 
-/** One per tab, because work that continues on other pages uses the key and the journal too. */
+/** The key and the journal are opened once per tab, because work that continues on other pages uses them too. */
 let opened: Promise<DeviceData> | undefined;
 
 async function open(): Promise<DeviceData> {

@@ -80,9 +80,9 @@ export interface Refused extends Described {
 export type JournalEntry = Dropped | Signed | Registered | Refused;
 
 export interface Journal {
-  /** As stored on the device, oldest first. */
+  /** Reads the entries that are stored on this device, oldest first. */
   read(): Promise<JournalEntry[]>;
-  /** Atomic, after all earlier writes. */
+  /** Writes the entries atomically, after all earlier writes. */
   write(...entries: readonly JournalEntry[]): Promise<void>;
   forget(ids: readonly number[]): Promise<void>;
 }

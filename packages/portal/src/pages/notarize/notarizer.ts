@@ -1,6 +1,6 @@
 /**
- * The processing of dropped files: recorded in the journal, hashed one by one, signed, recorded again, and sent by the
- * outbox.
+ * Processes dropped files: records them in the journal, hashes them one by one, signs a statement for each, records
+ * that too, and passes it to the outbox.
  */
 import { decodeHex, defaultSubject, type QuotedCheckpoint, signStatement } from "@attestry/core";
 import type { NotaryClient } from "@attestry/core/client";
@@ -41,12 +41,12 @@ export interface Notarizer {
   decide(held: readonly Signed[], decision: Decision): void;
   /** Stops waiting for the user to drop the files of these unfinished items again. */
   abandon(ids: readonly number[]): void;
-  /** Whether a file is not signed yet: it would have to be dropped again. */
+  /** Whether any file is not signed yet. If the page were closed now, the user would have to drop it again. */
   readonly isReading: boolean;
   close(): void;
 }
 
-/** Files that are recorded together, before the first of them is read. */
+/** How many files are written to the journal together, before the first of them is hashed. */
 const groupLength = 100;
 
 interface Waiting {
@@ -90,7 +90,8 @@ export function createNotarizer(parts: NotarizerParts): Notarizer {
   async function readAll(): Promise<void> {
     if (reading) return;
     reading = true;
-    // The statement quotes a checkpoint, which proves that it was signed later. Without an answer it is signed anyway.
+    // A statement quotes a checkpoint to prove that it was signed after that checkpoint. If the notary does not answer,
+    // the statement is signed without one.
     const newest = parts.notary.newestCheckpoint().catch(() => undefined);
     for (let next = queue.shift(); next !== undefined && !closed; next = queue.shift()) {
       const signed = await sign(next, newest);

@@ -1,6 +1,6 @@
 /**
- * Signed, unanswered statements: sent many at a time, with retries, and recorded with the answer. A statement whose
- * content is already in the log is held back until the user decides.
+ * Sends signed statements in batches, with retries, and writes each answer to the journal. A statement whose content is
+ * already in the log is held back until the user decides what to do.
  */
 
 import {
@@ -41,7 +41,7 @@ export interface Outbox {
   close(): void;
 }
 
-/** Sends everything that waits in a few requests, with retries while the notary is unreachable. */
+/** Sends all waiting statements in a few requests, and retries while the notary is unreachable. */
 export function createOutbox({ notary, journal, trust, uploader, onItem, onTrouble }: OutboxParts): Outbox {
   const waiting = new Set<Signed>();
   /** The statements whose content was not in the log. */

@@ -4,8 +4,8 @@ import { encodeHex } from "@attestry/core";
 const sliceLength = 16 * 1024;
 
 /**
- * SHA-256 over its beginning, middle and end, where scans of the same size differ. Empty for a file that cannot be
- * read, which is reported later.
+ * Hashes the file's beginning, middle and end with SHA-256, which is enough to tell scans of the same size apart.
+ * Returns "" for a file that cannot be read; that error is reported later.
  */
 export async function sampleOf(file: Blob): Promise<string> {
   const middle = Math.floor(file.size / 2);

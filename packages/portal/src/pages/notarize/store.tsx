@@ -12,7 +12,7 @@ type Words = NotarizeWords["files"]["keep"];
 export interface StoreFieldsProps {
   readonly words: Words;
   readonly vault: Pick<VaultClient, "recordClasses">;
-  /** Undefined: files are not stored there. */
+  /** Undefined if the files are not stored in the vault. */
   readonly keep: StoreRequest | undefined;
   onChange(keep: StoreRequest | undefined): void;
 }
@@ -51,7 +51,7 @@ export interface StoreLineProps {
   readonly mayRead: boolean;
 }
 
-/** Empty for a file that is not stored there. */
+/** Shows the state of a file's upload. Renders nothing for a file that is not stored in the vault. */
 export function StoreLine({ words, item, mayRead }: StoreLineProps): VNode | null {
   const { keep, course, name } = item;
   if (keep === undefined) return null;

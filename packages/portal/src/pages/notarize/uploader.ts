@@ -184,7 +184,7 @@ function isWanted(entry: Registered): entry is Wanted {
   return entry.keep !== undefined && entry.keep.object === undefined && entry.keep.refused === undefined;
 }
 
-/** One attempt: resumes at the vault's offset, and ends when there is an object. */
+/** Makes one attempt: resumes the upload at the vault's offset, and commits it as an object. */
 async function send(
   { vault, mayFind, onItem }: UploaderParts,
   entry: () => Wanted,

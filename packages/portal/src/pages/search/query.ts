@@ -1,12 +1,12 @@
 /** The search parameters in the page's address, so that a search can be shared as a link. */
 
-/** As typed; empty if not given. */
+/** The search form's fields as the user typed them; a field that was not filled in is empty. */
 export interface SearchFields {
   readonly subject: string;
   readonly issuer: string;
   /** Hexadecimal. */
   readonly hash: string;
-  /** Days: 2026-11-22. */
+  /** The first and the last day, like 2026-11-22. */
   readonly from: string;
   readonly to: string;
   /** "yes" lists custody events too. */

@@ -17,7 +17,7 @@ interface Examined {
   readonly checkpoint: Checkpoint;
   /** Whether every signature of the log is present and valid. */
   readonly isSigned: boolean;
-  /** Whole seconds of Unix time of a valid cosignature; undefined if there is none. */
+  /** `time` is that of the witness's valid cosignature, in whole seconds of Unix time; undefined if it has none. */
   readonly witnesses: readonly { readonly name: string; readonly time: number | undefined }[];
 }
 

@@ -71,7 +71,7 @@ export function Recording({ context, reference }: RecordingProps): VNode {
   );
 }
 
-/** The record according to its custody events, for users who may not read the record. */
+/** Reads the record's subject and hash from its custody events, for users who may not read the record itself. */
 function describe(reference: string, custody: Custody): { subject: string; hash: string } | undefined {
   const event = readCustody(reference, custody)[0]?.event;
   return event && { subject: event.subject, hash: encodeHex(event.contentHash) };

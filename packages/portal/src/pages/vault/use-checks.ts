@@ -1,4 +1,4 @@
-/** The state of checking custody: the displayed events, one by one, each once. */
+/** Checks the displayed custody events one by one, and remembers the results so that each is checked only once. */
 import {
   type CheckedEvent,
   type CustodyContext,

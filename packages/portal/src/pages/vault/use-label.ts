@@ -9,7 +9,7 @@ export function useLabel({ vault }: VaultContext, object: VaultObject | undefine
   return useRemote(async () => (id === undefined ? undefined : vault.label(id)), `${id}`).value;
 }
 
-/** As players show it: 0:07, 12:05, 1:02:03. */
+/** Formats a duration as video players do: 0:07, 12:05, 1:02:03. */
 export function formatLength(length: number): string {
   const seconds = Math.round(length);
   const parts = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];

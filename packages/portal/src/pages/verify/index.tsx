@@ -1,6 +1,6 @@
 /**
- * The front page: anybody drops a file and learns who signed it, when, and whether it is unchanged. Nothing is sent
- * anywhere. Below that, the portal's other tasks.
+ * The front page: anybody drops a file and learns who signed it, when, and whether it is unchanged. The file itself
+ * never leaves the browser. Below that are links to the portal's other tasks.
  */
 
 import type { VNode } from "preact";

@@ -19,7 +19,7 @@ const dictionaries = {
   es: () => import("../../words/es/recording.ts"),
 };
 
-/** For the verdict: the other recordings under the same file name. */
+/** Lists, in the verdict, the other recordings that the device signed under the same file name. */
 export function Namesakes({ statement }: Pick<SameNameProps, "statement">): VNode | null {
   const { language } = useShell();
   const { value } = useRemote(

@@ -10,11 +10,11 @@ export interface MapMarksProps {
   /** Length of the scale bar. */
   readonly scale: number;
   /**
-   * A hundredth of the drawing's longer side, so that marks have the same size on every drawing. They need 21 of these
-   * units below it.
+   * A hundredth of the drawing's longer side. Marks are sized in this unit, so that they look the same on every
+   * drawing. They take up 21 units below the drawing.
    */
   readonly unit: number;
-  /** "N" */
+  /** The north arrow's label, such as "N". */
   readonly north: string;
 }
 

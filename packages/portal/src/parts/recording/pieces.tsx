@@ -24,7 +24,7 @@ export interface RecordingPiecesProps {
   readonly player?: StripPlayer | undefined;
 }
 
-/** Maximum positions listed of each kind; the strip shows all. */
+/** The most positions of each kind that the list names. The strip shows all of them. */
 const named = 50;
 
 export function RecordingPieces({ words, recording, player }: RecordingPiecesProps): VNode {

@@ -13,7 +13,7 @@ export interface FragmentedHeader {
 
 interface Box {
   readonly name: string;
-  /** Without its length and name. */
+  /** The box's content, without its length and name. */
   readonly body: DataView;
 }
 

@@ -25,7 +25,7 @@ export interface SegmentList {
 /** How many lists under a record number are examined, newest first. */
 const most = 5;
 
-/** The candidate objects for the list. The search is not recorded as an access. */
+/** Finds the objects that may hold the recording's segment list. The search is not recorded as an access. */
 export async function findLists(vault: VaultClient, { subject }: VaultObject): Promise<readonly VaultObject[]> {
   const { objects } = await vault.find({ subject: `${subject}.proof`, state: "whole", limit: most });
   return objects.filter(({ contentType, size }) => contentType === "application/cose" && size <= maxProofFileLength);

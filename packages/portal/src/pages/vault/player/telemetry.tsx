@@ -1,4 +1,4 @@
-/** Telemetry cannot be played: it shows its strip, and where it has positions the track and a table of them. */
+/** Shows telemetry, which cannot be played: its strip and, if it has positions, a map and a table of them. */
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { Failure } from "../../../parts/failure.tsx";
