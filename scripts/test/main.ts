@@ -17,7 +17,8 @@ const { values: options, positionals: named } = parseArgs({
     full: { type: "boolean", default: false },
     "test-name-pattern": { type: "string", multiple: true, default: [] },
     "test-skip-pattern": { type: "string", multiple: true, default: [] },
-    // Starts the command from a bundle also for named files, as for a whole tier. Stack traces then show the bundle.
+    // Bundles the command even if only some test files are named. A whole tier always does. Stack traces then show the
+    // bundle instead of the sources.
     bundle: { type: "boolean", default: false },
     // Writes each file's result to a JSON file.
     report: { type: "string" },

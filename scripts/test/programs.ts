@@ -1,7 +1,8 @@
 /**
- * Bundles the programs that tests start: the command, and the threads and processes that it starts in turn. From source,
- * a notary loads 1,500 modules, which is three quarters of its start. `programs.cjs` runs the bundles in their place.
- * Each module keeps the address of its source, so it finds the same files beside it.
+ * Bundles the programs that tests start: the command, and the threads and processes that it starts in turn. From
+ * source, a notary loads 1,500 modules, which takes three quarters of its start-up time. `programs.cjs` runs the
+ * bundles instead. Each module's `import.meta` is replaced with the location of its source, so that it still finds the
+ * files beside it.
  */
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";

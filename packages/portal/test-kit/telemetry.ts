@@ -26,7 +26,7 @@ export function vehiclePosition(name: string, latitude: number, longitude: numbe
   return Uint8Array.of(...header, ...field(2, [...field(1, [...Buffer.from(name)]), ...vehicle]));
 }
 
-/** A MISB ST 0601 set without a checksum; its mission's name makes it longer than a packet of a transport stream. */
+/** A MISB ST 0601 set without a checksum. A long mission name makes it span two packets of a transport stream. */
 export function cameraPosition(time: number, latitude: number, longitude: number): Uint8Array {
   const values = Buffer.alloc(16);
   values.writeBigUInt64BE(BigInt(time) * 1000n);

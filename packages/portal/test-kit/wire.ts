@@ -1,4 +1,4 @@
-/** A plain proxy in front of a notary that counts what goes over the wire, so that the portal's weight is measured and not guessed. */
+/** A proxy in front of a notary that counts the transferred bytes, to measure the size of the portal's downloads. */
 import { createServer, request } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { TestContext } from "node:test";

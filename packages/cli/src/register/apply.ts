@@ -50,7 +50,7 @@ export async function applyFor(target: Target, options: ApplyOptions, output: Ou
   const [register, number, name] = target;
   const { client, signer } = await openApplicant(register, options, output);
   const documents = options.store === true ? readDocuments(options.instrument ?? []) : [];
-  // Without --key the data folder's key signs, which is the office's and not a parent's.
+  // Without --key, the data folder's key signs. That key is the office's, so it must not get a parent's rights.
   const asked = { ...options, entitlesApplicant: options.key !== undefined };
   const { state, words } = await submitApplication(target, client, asked, signer);
   if (words !== undefined) {
@@ -62,7 +62,8 @@ export async function applyFor(target: Target, options: ApplyOptions, output: Ou
         `The documents were not stored, because the application is not listed yet. Once it is: attestry register documents ${register} ${state.application} --add FILE --key KEY.pem`,
       );
     await storeDocuments(client, register, state.application, documents);
-    // The applicant has approved too, and can still withdraw or tell a registrar.
+    // Applying also approves the step, so the applicant is shown the warnings: they can still withdraw, or tell a
+    // registrar.
     if (state.state !== "received") printWarnings(await client.application(register, state.application), output);
     return code;
   }
@@ -153,7 +154,8 @@ export async function lodge(
 
 /**
  * Remarks to print with a step: the state that it leaves the record in (such as "declared" for a birth that is not
- * registered yet), the offices in which nobody can approve it, and the command that writes its certificate.
+ * registered yet), the step that must follow, the offices in which nobody can approve it, and the command that writes
+ * its certificate.
  */
 function remarksOn(rules: Rules, step: Step): Pick<ApplicationWords, "leaves" | "next" | "vacancies" | "certificate"> {
   const { register, record, name, applicant } = step;

@@ -89,7 +89,7 @@ export function readChange(given: ChangeOptions, { name, rule, record, others }:
     ...(closes && options.into !== undefined ? [] : (options.end ?? [])).map(
       (entry): Change => ({ verb: "end", entry }),
     ),
-    // Added after the entries that end, so that a new loan gets the rank of the one that it pays off.
+    // The new entry comes after the entries that end, so that a new loan gets the rank of the loan that it pays off.
     ...readAdded(options, hashed),
     ...(options.set ?? []).map((text): Change => {
       const [field, value] = readPair("--set", "NAME=VALUE", text);
@@ -112,7 +112,10 @@ export function readChange(given: ChangeOptions, { name, rule, record, others }:
   );
 }
 
-/** Enters recipients and a lender who have no key: by `--name` or `--for-name` alone, or by `--and =SHARE=NAME`. */
+/**
+ * Creates parties for recipients and lenders without a key, who are given by name: `--name`, `--for-name`, or `--and
+ * =SHARE=NAME`.
+ */
 function withPartiesByName(options: ChangeOptions, byName: (name: string) => Party): ChangeOptions {
   const { name, forName, and = [], ...others } = options;
   return {

@@ -1,7 +1,7 @@
 /** Gives a parent who declares a birth the right to see it and to order certificates, as the portal's form does. */
 import { type Change, isDeclared, type Party, type Rules, type StepRule } from "@attestry/core/register";
 
-/** Leaves the change as it is if it entitles somebody already, or if an official applies. */
+/** Returns the change unchanged if it already entitles somebody, or if the applicant is an official. */
 export function withDeclarantEntitled(
   change: readonly Change[],
   { register, officials }: Rules,

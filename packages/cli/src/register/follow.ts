@@ -72,8 +72,8 @@ async function run(context: Context, options: Options, register: string, record?
   }
   const seconds = wholeNumber(options.every, "--every", 1, 86_400);
   const which = record === undefined ? {} : { record };
-  // Read the record to catch a mistyped number, but not with --key: a party may follow an application whose record does
-  // not exist yet.
+  // Fetch the record to catch a mistyped number. This is skipped with --key: a party may follow an application whose
+  // record does not exist yet.
   if (record !== undefined && options.key === undefined) await client.record(register, record);
   let last = printNews(await client.news(register, which), output);
   if (options.once === true) return 0;

@@ -143,7 +143,7 @@ async function identify(register: string, name: string, options: IdentifyOptions
   return code;
 }
 
-/** Selects the parties of one record that match the person being identified. `left` is the reason to skip it. */
+/** Selects a record's parties that match the person being identified. `left` is set to a reason to skip the record. */
 function choose(
   found: readonly NamedParty[],
   { only, except }: IdentifyOptions,

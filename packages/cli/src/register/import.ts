@@ -79,7 +79,7 @@ export async function importTable(
   const seen = dryRun && { dryRun, table: describe(table), mapping: mappingJson(mapping), records: accepted };
   const remarks = Object.entries({ leftOut, warnings, notes }).filter(([, { length }]) => length > 0);
   output.value({ ...done, ...Object.fromEntries(remarks), ...seen });
-  // A table with the usual columns needs no mapping, unless a refused row asks for a line in one.
+  // The mapping is not shown for a table with the usual columns, unless a row's error says to edit the mapping.
   const needsMapping = named === undefined && done.refused.some(({ why }) => why.includes("the mapping"));
   if (dryRun) printTable(table, mapping, isProposed || needsMapping, output);
   printRecords(accepted, output);

@@ -11,7 +11,7 @@ import { signerOf, startTestServer, temporaryFolder } from "../../../server/test
 import { awaitLedger } from "../../../server/test-kit/register-sale.ts";
 import { runJson, temporaryHome } from "../../test-kit/program.ts";
 
-test("one command freezes a title on a ledger, which reads no orders; a release ends only the freeze that it names", async (t) => {
+test("one command freezes a title even on a ledger; a release ends only the freeze that it names", async (t) => {
   const [data, home] = [temporaryFolder(t), temporaryHome(t)];
   const anchoring = [localLedger({ folder: join(data, "ledger") })];
   const { url, token } = await startTestServer(t, { data, anchoring, ledgerRegisters: ["land"] });

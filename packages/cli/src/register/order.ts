@@ -1,4 +1,4 @@
-/** `attestry register order`: a court's order about records, carried out at once. */
+/** `attestry register order`: submits a court order about records, and carries it out at once. */
 
 import { AttestryError, decodeBase64Url, encodeHex } from "@attestry/core";
 import { type ApplicationState, type CourtOrder, type RegisterClient, recordStateOf } from "@attestry/core/client";

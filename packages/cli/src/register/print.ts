@@ -1,4 +1,4 @@
-/** Prints where an application stands, and who must do what next. */
+/** Prints an application's status, and who must do what next. */
 import { decodeBase64Url } from "@attestry/core";
 import type { ApplicationState } from "@attestry/core/client";
 import { parseStep } from "@attestry/core/register";

@@ -143,7 +143,7 @@ const nameLimits: Readonly<Record<NonNullable<ApplicationState["nameAccess"]>, s
 };
 
 /**
- * Explains why some names are not shown to this reader; empty if the change lacks none.
+ * Explains why some names are not shown to this reader. Empty if all names in the change are shown.
  * @param changes the lines that the reader is shown
  */
 export function nameLimitText(

@@ -6,8 +6,8 @@ import { Icon, type IconName } from "./icons.tsx";
 import type { VerdictWords } from "./verdict.tsx";
 
 /**
- * How a check is displayed. This is its status, except for a check that passed although nobody confirms it (`unasked`),
- * or only the notary does (`alone`).
+ * How a check is displayed. This is its status, except for a pass that required no witness (`unasked`), or that only
+ * the notary itself confirms (`alone`).
  */
 export type Look = Check["status"] | "unasked" | "alone";
 

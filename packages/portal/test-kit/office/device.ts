@@ -10,7 +10,7 @@ export interface Device {
   readonly page: Page;
   /**
    * Opens an address as if on that person's own device: it has their passkey, and no data of anybody else.
-   * @param who undefined: somebody without a passkey
+   * @param who undefined for somebody without a passkey
    * @param pass a pass that they have shown in this tab
    */
   open(who: PasskeyHolder | undefined, address: string, pass?: string): Promise<void>;

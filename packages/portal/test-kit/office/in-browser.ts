@@ -98,8 +98,8 @@ function actionsOf(task: Task, { people }: Office): Action[] {
 }
 
 /**
- * @param desk has a registrar's session
- * @param lookAt returns a check for the forms that are to be drawn once they are filled in
+ * @param desk a device with a registrar's session
+ * @param lookAt returns a check to run on a task's filled-in form, if any. Only forms with a check are drawn
  */
 export function inBrowser(
   office: Office,

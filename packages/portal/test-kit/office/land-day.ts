@@ -55,8 +55,8 @@ export async function importCounty({ desk, people, registrar, anybody }: Day): P
 }
 
 /**
- * A person from the older register is identified at the desk.
- * @param known their passkey, if they have one elsewhere
+ * Identifies a person from the older register at the officer's desk, and returns them with their passkey.
+ * @param known their existing passkey; without it, a new one is created
  */
 async function identify(day: Day, name: string, known?: PasskeyHolder): Promise<PasskeyHolder> {
   const { desk, phone, people } = day;

@@ -5,7 +5,7 @@ import { type Party, parseRules, type StepRule, shippedRules } from "@attestry/c
 import type { Office } from "./office.ts";
 import { type Move, walks } from "./walks.ts";
 
-/** A move with its references resolved. */
+/** A move, with its record and people looked up. */
 export interface Task extends Move {
   readonly register: string;
   readonly rule: StepRule;

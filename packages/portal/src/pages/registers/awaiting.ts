@@ -15,7 +15,7 @@ export function askedFor(
   return apart.includes(as) ? office.filter((one) => one !== applicant) : office;
 }
 
-/** Whether the applicant holds an office whose approval is missing. They may not give it to their own application. */
+/** Whether the applicant holds an office whose approval is missing. Officials may not approve their own application. */
 export function barsApplicant(
   missing: readonly Missing[],
   { officials, apart }: Pick<Rules, "officials" | "apart">,

@@ -53,8 +53,8 @@ export function workHref(register: string): string {
 }
 
 /**
- * @param name of the person whose records are listed
- * @param isLost whether they have lost the passkey that those records have
+ * @param name the name of the person whose records are listed
+ * @param isLost whether that person has lost the passkey that is entered in those records
  */
 export function identificationHref(register: string, name = "", isLost = false): string {
   return at(register, `identify${name === "" ? "" : `?${new URLSearchParams({ name, ...(isLost && { lost: "" }) })}`}`);

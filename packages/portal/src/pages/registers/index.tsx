@@ -17,7 +17,7 @@ import { Identify } from "./identify.tsx";
 import { say, titleOf } from "./terms.ts";
 import "../../style/registers.scss";
 
-/** Maximum records that the notary returns. */
+/** The most records that the notary returns for a search. */
 const most = 50;
 
 export function Page({ words, route }: PageProps<RegisterWords>): VNode {

@@ -15,7 +15,10 @@ export function currentPass(): string | undefined {
   }
 }
 
-/** @throws USAGE when the person declines, UNAVAILABLE_SERVER */
+/**
+ * Signs a pass with the user's passkey, and stores it for this tab.
+ * @throws USAGE if they decline, UNAVAILABLE_SERVER
+ */
 export async function signPass(): Promise<void> {
   const { origin } = await notary.status();
   const until = Math.floor(Date.now() / 1000) + passSeconds;

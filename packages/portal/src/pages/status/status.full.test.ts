@@ -66,7 +66,7 @@ async function grow(t: TestContext, data: string): Promise<Grown> {
   return { vkey: verifierKeys[0] ?? "", origin, heads };
 }
 
-/** Stores made-up anchors of two ledgers: one for every second head, dated a few seconds after it. */
+/** Stores made-up anchors of a ledger and a time stamp authority: one for every second head, a few seconds after it. */
 async function anchor(data: string, origin: string, heads: Grown["heads"]): Promise<void> {
   const store = openSqliteAnchorStore(data);
   const places = { "chain 1337 0x5FbDB2315678afecb367f032d93F642f64180aa3": 9, "tsa stamps.example.org/tsa": 2 };

@@ -1,6 +1,6 @@
 /**
- * The page behind the links in mails: it confirms an address, or stops its alerts. Either takes a click, because mail
- * scanners open links too.
+ * The page that the links in mails open: it confirms an address, or stops its alerts. Both need a click on a button,
+ * because mail scanners open links too.
  */
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";

@@ -164,7 +164,7 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
   const after = isOpen ? lookAhead(shown) : undefined;
   const needed = after?.decision === "possible" ? after.missing : [];
   const missing = isOpen ? stillMissing(shown) : (application.missing ?? []);
-  // The notary names no missing approvals while only strangers have signed.
+  // While only strangers have signed, the notary does not list the missing approvals.
   const awaitsFirst = application.signedByApplicant && application.reason === "STRANGER";
   const awaited = awaitsFirst ? { ...application, reason: "APPROVALS", missing } : application;
   const holdersOf = ({ as, party, entry }: Missing): Party[] =>

@@ -1,4 +1,4 @@
-/** Asks for a reason, and does nothing without one. */
+/** A form that asks for a reason, and cannot be submitted without one. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { TextField } from "../../../parts/field.tsx";

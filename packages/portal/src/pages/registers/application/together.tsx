@@ -1,4 +1,4 @@
-/** The other titles and charges of a person who is being identified, to be approved in one go. */
+/** Lists the other applications that identify the same person, so that all can be approved at once. */
 import { recordStateOf } from "@attestry/core/client";
 import { isSameIdentification, stepHash } from "@attestry/core/register";
 import type { VNode } from "preact";

@@ -41,7 +41,7 @@ export function readDraft(draft: Draft, given: Form): Asked {
   readOpening(sheet);
   readMove(sheet);
   change.push(...form.ends.filter((id) => draft.end.includes(id)).map((entry): Change => ({ verb: "end", entry })));
-  readEntry(sheet); // Added after the entries that end, so that a new loan gets the rank of the one that it pays off
+  readEntry(sheet); // comes after the entries that end, so that a new loan gets the rank of the loan that it pays off
   readParticulars(sheet);
   if (form.ranks && draft.ranks.length > 0) change.push({ verb: "set", ranks: draft.ranks });
   readLinks(sheet);

@@ -32,14 +32,14 @@ export interface PartTyped {
 }
 
 export interface Draft {
-  /** The giving holder, as an index into the form's givers. */
+  /** The holder who gives a share, as an index into the form's `givers`. */
   readonly from: string;
   /** The share as typed: "1/2". */
   readonly share: string;
   readonly to: PersonTyped;
   /** Further recipients of the same giver, such as other heirs. */
   readonly alsoTo: readonly HolderTyped[];
-  /** Kind of a new entry; empty: none. */
+  /** The kind of the new entry; empty if no entry is added. */
   readonly kind: string;
   readonly whose: PersonTyped;
   readonly amount: string;

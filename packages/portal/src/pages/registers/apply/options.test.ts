@@ -35,7 +35,7 @@ function formOf(forms: readonly StepForm[], name: string): StepForm {
   return found;
 }
 
-test("a register that nobody has written code for gets its forms", () => {
+test("a custom register gets its forms from its rule file alone", () => {
   const rules = parseRules(`{
     "register": "vehicles", "version": 1, "title": "Vehicles", "states": ["on the road", "scrapped"], "held": ["on the road"],
     "officials": { "clerk": [] }, "entries": { "lien": { "ranked": true } },

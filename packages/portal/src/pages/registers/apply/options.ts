@@ -74,7 +74,8 @@ function formOf(name: string, rule: StepRule, rules: Rules, record: RegisterReco
     sets: particularsOf(rule, rules, record),
     ranks: all("set ranks") && entries.filter(({ rank }) => rank !== undefined).length > 1,
     links: linksOf(rule, rules),
-    // A step with a ground, such as a death, is approved only by officials. They cannot also apply, so the heirs do.
+    // A step that rests on a ground, such as a death, needs only officials' approvals. An official may not approve
+    // their own application, so parties such as the heirs must be able to apply.
     isForParties:
       rule.needs.flat().some((need) => partyNeeds.includes(need) || need in rules.entries) ||
       (rule.ground !== undefined && !isRepresented(rule)),
@@ -87,7 +88,7 @@ function linksOf(rule: StepRule, { register }: Rules): StepForm["links"] {
   return hidesLink(rule) ? "hidden" : "open";
 }
 
-/** The objects of a verb in the rule: ["mortgage"] for "add mortgage". */
+/** What the rule allows a verb to act on: for the verb "add", the rule's "add mortgage" gives ["mortgage"]. */
 function about(rule: StepRule, verb: string): string[] {
   return rule.change.flatMap((allowed) => (allowed.startsWith(`${verb} `) ? [allowed.slice(verb.length + 1)] : []));
 }

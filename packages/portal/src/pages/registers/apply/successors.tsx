@@ -80,7 +80,7 @@ function Joined({ words, rules, record, draft, wrong, change }: PartWithPeoplePr
       else setProblem(code === "UNAVAILABLE_MISMATCH" ? mismatch : succeed.unreachable);
     }
   };
-  /** Enter adds the record that was typed; it must not send the application without it. */
+  /** Makes Enter add the record number that was typed, instead of submitting the application without that record. */
   const addByKey = (event: KeyboardEvent): void => {
     if (event.key !== "Enter" || !(event.target instanceof HTMLInputElement)) return;
     event.preventDefault();

@@ -19,14 +19,14 @@ export function readParty(text: string): Party | undefined {
   return thumbprint === undefined ? undefined : encodeHex(thumbprint);
 }
 
-/** "1/2", or "1" for all; in lowest terms. Undefined when it is not a share. */
+/** Parses a share such as "1/2", or "1" for the whole, and reduces it. Undefined if the text is not a share. */
 export function readShare(text: string): Share | undefined {
   const [, above, below = "1"] = /^\s*(\d{1,15})\s*(?:\/\s*(\d{1,15})\s*)?$/.exec(text) ?? [];
   const [a, b] = [Number(above), Number(below)];
   return a >= 1 && a <= b ? reduce(a, b) : undefined;
 }
 
-/** In lowest terms. */
+/** Reduces a fraction to its lowest terms. */
 export function reduce(above: number, below: number): Share {
   const common = divisor(above, below);
   return [above / common, below / common];

@@ -48,7 +48,7 @@ interface FindProps {
   readonly words: Words;
   readonly register: string;
   readonly name: string;
-  /** Whether the person has a passkey in their records, and has lost it. */
+  /** Whether the person's records already name a passkey, which the person has lost. */
   readonly isLost: boolean;
   readonly session: Session;
 }
@@ -111,7 +111,7 @@ interface ChooseProps extends FindProps {
 
 /**
  * The parties whose name is exactly the one searched for. If two of them hold the same record, both are left out, since
- * they may be father and son. So are parties with different keys, who may be namesakes.
+ * they may be father and son. If the matches have different keys, none is returned, since they may be namesakes.
  */
 function likely(parties: readonly NamedParty[]): Party[] {
   const same = parties.filter(({ sameName, pending }) => sameName && pending === undefined);

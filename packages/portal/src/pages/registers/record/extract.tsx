@@ -1,4 +1,4 @@
-/** Issues a certified extract and hands over its two files. */
+/** Issues a certified extract, and offers its two files for download. */
 import type { RegisterRecord } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
