@@ -1,6 +1,7 @@
 /**
- * A notary that is killed while it sends a sale to the ledger, or together with its chain once the sale is answered:
- * `node doomed-register.ts DATA before|after|answered`.
+ * A notary that is killed just before or after it sends a sale to the ledger. With `answered`, the notary and its
+ * blockchain node are both killed after the client has the answer. Usage: `node doomed-register.ts DATA
+ * before|after|answered`.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -36,5 +37,7 @@ await awaitLedger(server.url);
 await sellTitle({ url: server.url, token: readFileSync(join(data, "admin.token"), "utf8").trim() });
 // The chain's node is in the process group of its watchdog.
 process.kill(-Number(readFileSync(`${chainFile}.keeper`, "utf8")), "SIGKILL");
-writeFileSync(chainFile, chainWhenSent); // undoes any periodic save since, so the sale cannot depend on one
+// Restores the chain's file as it was when the sale was sent, so that a later periodic save cannot be what preserves
+// the sale.
+writeFileSync(chainFile, chainWhenSent);
 process.kill(process.pid, "SIGKILL");

@@ -41,7 +41,10 @@ export async function startMailServer(t: TestContext, options: SMTPServerOptions
   execFileSync("openssl", request.split(" "), { cwd: folder, stdio: "ignore" });
   const events = new EventEmitter();
   const [received, passwords]: [Mail[], string[]] = [[], []];
-  /** The clients' ports. The server calls `onConnect` only after 100 ms, when it may be up again. */
+  /**
+   * The ports of clients that connected while the server was down. `onConnect` is called only 100 ms later, when the
+   * server may be up again.
+   */
   const cameWhileDown = new Set<number | undefined>();
   const smtp = new SMTPServer({
     key: readFileSync(join(folder, "key.pem")),

@@ -44,7 +44,7 @@ export interface Access {
   readonly enrollment: Enrollment;
   /** The retention periods that administrative actions have set, by record class, as far as this notary has read. */
   loggedClasses(): ReadonlyMap<string, number | "forever">;
-  /** The session's id. */
+  /** The cookie that holds the session's id. */
   readonly sessionCookie: CookieJar;
   readonly signIn: SignIn;
   /** Binds a sign-in in progress to its browser. */
@@ -70,7 +70,7 @@ export interface AccessParts extends PublicAddress {
   readonly folder: DataFolder;
   readonly notary: Notary;
   readonly adminToken: string;
-  /** Whether the notary serves what may be an older copy. */
+  /** Whether the notary was started with `--serve-only`, because its data may be an older copy. */
   readonly serveOnly?: boolean | undefined;
   readonly passphrase?: string | undefined;
   /** Whole seconds of Unix time. */
@@ -79,7 +79,7 @@ export interface AccessParts extends PublicAddress {
 }
 
 /**
- * Call it before any issuer is enrolled.
+ * Opens access control. Call it before any issuer is enrolled.
  * @throws as `openNotaryIssuer`; USAGE and USAGE_FILE for `portal.json` and the files that it names; FATAL_CORRUPT,
  *   FATAL_VERSION, UNAVAILABLE_STORAGE
  */

@@ -1,6 +1,7 @@
 /**
- * Checks tokens against the `admin.token` of this data folder, and those of the other running notaries on its database.
- * The log records when one is replaced, so that a copy in another folder or in a join file stops working too.
+ * Checks a token against the `admin.token` of this data folder, and against the admin tokens of the other running
+ * notaries on its database. The log records when an admin token is replaced, so that a copy of the old token in another
+ * folder or in a join file stops working too.
  */
 import type { Logger } from "pino";
 import { writeAdminToken } from "../folder/data-folder.ts";
@@ -13,7 +14,7 @@ import { type Ended, readEnding } from "./state/endings.ts";
 
 export interface AdminTokenParts {
   readonly path: string;
-  /** The content of that file. */
+  /** The content of the folder's `admin.token` file. */
   readonly token: string;
   readonly issuer: { readonly state: OwnState };
   readonly late: Pick<LateEndings, "has">;

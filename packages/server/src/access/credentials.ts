@@ -1,6 +1,6 @@
 /**
- * API tokens and client certificates: adds, lists and revokes them, and finds the principal of a given one. A token is
- * returned only when it is created; only its hash is stored.
+ * API tokens and client certificates: adds, lists and revokes them, and finds the principal that each belongs to. A
+ * token is returned only when it is created; only its hash is stored.
  */
 import { AttestryError } from "@attestry/core";
 import { certificateName, isOfForm, tokenName } from "@attestry/core/client";
@@ -68,7 +68,7 @@ export function createCredentials({ store, reader, actions, now }: CredentialsPa
     const at = now();
     if (revokedAt !== undefined) throw refused(`${kind} ${name} was revoked`);
     if (expiresAt !== undefined && at >= expiresAt) throw refused(`${kind} ${name} has expired`);
-    // a full disk must not prevent access
+    // A failure to store the time of use is ignored, so that a full disk does not lock users out.
     if (lastUsedAt === undefined || at >= lastUsedAt + useInterval) await store.useCredential(id, at).catch(() => {});
     return { name, kind, roles: new Set(roles) };
   }
@@ -108,7 +108,7 @@ export function createCredentials({ store, reader, actions, now }: CredentialsPa
       }),
 
     async findToken(token: string): Promise<Principal> {
-      // found by its hash, so the timing of comparisons reveals nothing about the token
+      // The token is looked up by its hash, so the timing of comparisons reveals nothing about it.
       const found = tokenForm.test(token) ? await reader.credential("token", hashSecret(token)) : undefined;
       if (found === undefined) throw refused("unknown token");
       return principalOf(found);

@@ -1,4 +1,4 @@
-/** Enrolls and revokes issuers as administrative actions, and lets admission use only the issuers that are proved. */
+/** Enrolls and revokes issuers as administrative actions. Only issuers that are proved may register statements. */
 import { AttestryError, encodeBase64Url, isAttestryError, keyThumbprint, type PublicKey, sha256 } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
@@ -40,14 +40,14 @@ export interface GuardParts extends Omit<IssuerProofParts, "issuer" | "history" 
 }
 
 /**
- * On a shared database, the milliseconds between polls of the log. They reveal another notary's revocation even if the
- * issuer's row never changes.
+ * On a shared database, the milliseconds between polls of the log. Polling finds a revocation by another notary even if
+ * the issuer's row never changes.
  */
 const interval = 1000;
 
 /**
- * Makes admission use only issuers that are proved against the log. While the log is too damaged to prove anything,
- * nobody is admitted. Returns a function that stops the guard.
+ * Makes the notary accept statements only from issuers that are proved against the log. While the log is too damaged to
+ * prove anything, no issuer is accepted. Returns a function that stops the polling.
  * @param interrupted ids of issuers whose revocation is in the log but, because of a crash, not in their rows
  */
 export async function guardIssuers(parts: GuardParts, interrupted: Set<string>): Promise<() => void> {

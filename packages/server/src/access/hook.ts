@@ -28,7 +28,8 @@ export function addAccessHook(app: FastifyInstance, identify: Identify): void {
   app.decorateRequest("principal", undefined);
   app.addHook("onRequest", (request, _reply, done) => {
     const { permission } = request.routeOptions.config;
-    if (permission === undefined && !showsSomething(request)) return done(); // most requests: nothing asynchronous
+    // Most requests take this path, which stays synchronous.
+    if (permission === undefined && !showsSomething(request)) return done();
     identify(request)
       .then((principal) => {
         request.principal = principal;

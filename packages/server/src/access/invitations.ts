@@ -6,7 +6,7 @@ import { invitationContent } from "./state/sealed.ts";
 import type { Invitation } from "./store.ts";
 
 export interface Invitations {
-  /** Durable when it resolves; removes those that expired before `now`. */
+  /** Stores the invitation durably, and removes the invitations that expired before `now`. */
   add(invitation: Invitation, now: number): Promise<void>;
   /** Undefined when it was used, or never issued. */
   find(key: string): Promise<Proved<Invitation> | undefined>;

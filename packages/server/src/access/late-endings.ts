@@ -51,7 +51,7 @@ export interface LateEndingsParts {
 }
 
 const topic = "endings";
-/** Milliseconds. */
+/** Milliseconds between attempts to record waiting endings: at first, and at most. */
 const [interval, longestPause] = [1000, 300_000];
 
 /** @throws as `readLateEndings` */
@@ -81,7 +81,7 @@ export async function openLateEndings({
       });
   }
 
-  /** Each failed attempt leaves a pending action, so the pauses grow. */
+  /** Tries to record the waiting endings. It backs off after a failure, since each one leaves a pending action. */
   async function recordWaiting(): Promise<void> {
     if (waiting.size === 0 || performance.now() < nextTry) return;
     try {

@@ -51,12 +51,12 @@ export async function startMarkWriter({ path, issuer, keys, notary, logger }: Ma
     logger.error({ err, path }, "notary.mark was not written by this notary and is replaced: run attestry audit");
   }
   const lock = createLock();
-  // Heads are written only on closing, or each registration would rewrite the file. Each administrative action records
-  // the heads too.
+  // The range of signed heads is saved only when the notary stops; otherwise each registration would rewrite the file.
+  // Each administrative action records that range too.
   const { heads: earlierHeads } = mark;
   const withHeads = (): NotaryMark => ({ ...mark, heads: joinRuns(earlierHeads, notary.signedHeads) });
 
-  /** One write at a time; a failed one is repeated with the next check. */
+  /** Applies a change and writes the file, one write at a time. A failed write is repeated at the next interval. */
   function note(change: () => NotaryMark | Promise<NotaryMark>): Promise<void> {
     return lock.run(async () => {
       try {

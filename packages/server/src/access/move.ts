@@ -25,7 +25,7 @@ export const hasAccessToMove = (storage: Storage): boolean => storage.isShared &
 /**
  * Adds the file's rows to the database, in one transaction. Edited rows are copied as they are, so that the notary still
  * refuses them and the audit still finds them.
- * @returns the file's credentials that fit the log
+ * @returns the file's credentials that match the log
  * @throws as `openTables` and `LogState.read`
  */
 export async function copyAccess(storage: Storage, shared: Tables<AccessTables>, own: OwnState): Promise<Credential[]> {

@@ -55,7 +55,7 @@ before(() => {
 
 after(() => rmSync(folder, { recursive: true, force: true }));
 
-/** One exchange on a connection of its own. */
+/** Sends one request on a new connection. */
 function ask(
   server: TestServer,
   path: string,

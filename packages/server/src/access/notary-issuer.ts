@@ -1,6 +1,7 @@
 /**
- * The notary as an issuer: statements by its own key (`DIR/keys/custody.pem`) about its own events, i.e. custody of
- * records and administrative actions. A statement is a hash envelope (RFC 9995): the log has only the event's SHA-256.
+ * Lets the notary act as an issuer. With its own key (`DIR/keys/custody.pem`) it signs statements about its own events,
+ * such as custody of records and administrative actions. A statement is a hash envelope (RFC 9995): the log has only
+ * the event's SHA-256.
  */
 import { dirname } from "node:path";
 import {

@@ -100,7 +100,7 @@ export function encodeMarkFile(note: Uint8Array, statement: Uint8Array): Uint8Ar
 
 /**
  * Reads the mark; undefined when the file does not exist.
- * @param keys the notary's own, including earlier ones
+ * @param keys the notary's own keys, including earlier ones
  * @throws FATAL_CORRUPT when it is damaged, VERIFY_SIGNATURE when none of the keys signed it, UNAVAILABLE_STORAGE
  */
 export async function readNotaryMark(path: string, keys: readonly PublicKey[]): Promise<NotaryMark | undefined> {

@@ -186,7 +186,7 @@ async function fetchOrUnavailable(url: string, init: OpenIdClient.CustomFetchOpt
   return response;
 }
 
-/** Converts errors to ours. The library wraps the errors that its fetch function throws. */
+/** Runs the action, and converts its errors to `AttestryError`. The library wraps errors of its fetch function. */
 async function told<T>(action: () => Promise<T>): Promise<T> {
   try {
     return await action();

@@ -43,7 +43,7 @@ export interface ActionLog {
    */
   record(who: Principal, action: ActionName, facts: Facts, details?: Facts): Promise<void>;
   /**
-   * Records an action, then calls `apply`. One whose `apply` was interrupted is completed at the next start.
+   * Records an action, then calls `apply`. If `apply` is interrupted, the action is completed at the next start.
    * @throws as `record`; CONFLICT_EXISTS if what it revokes or ends has already ended
    */
   perform<T>(who: Principal, wanted: WantedAction, apply: () => Promise<T>): Promise<T>;
@@ -80,7 +80,7 @@ export function createActionLog({ store, issuer, history, isShared, now, kept }:
       await store.setActionEntry(sequence, index);
       throw new AttestryError("CONFLICT_EXISTS", "Another request did this at the same time.");
     }
-    // Other notaries may have registered actions meanwhile, which count in the order of the log.
+    // Other notaries may have registered actions meanwhile, and actions must be applied in the order of the log.
     if (isShared) await history();
     else known.add({ sequence, event, entryIndex: index });
     const result = await apply();

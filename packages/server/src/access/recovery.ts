@@ -43,7 +43,10 @@ export async function findInterrupted(
   return interrupted;
 }
 
-/** Rows of issuers are completed by `guardIssuers`. @throws as `ActionLog.record` */
+/**
+ * Carries out an interrupted action. `guardIssuers` does this for the rows of issuers.
+ * @throws as `ActionLog.record`
+ */
 export async function completeAction(parts: RecoveryParts, interrupted: RecordedAction): Promise<void> {
   const { store, history, actions, now } = parts;
   const { action, facts, time, sequence, entryIndex } = interrupted;
@@ -65,8 +68,8 @@ export async function completeAction(parts: RecoveryParts, interrupted: Recorded
 }
 
 /**
- * The first release logged no hash of a token's secret. This records the one in the row, so that it cannot be replaced
- * from now on.
+ * The first release logged no hash of a token's secret. This logs the hash that is in each such token's row ("adopts"
+ * the token), so that nobody can replace the hash from now on.
  * @param moved the rows that have just come from the data folder. The database's copies of them may have been edited.
  * @throws as `ActionLog.record`
  */

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { can, isRole, localPrincipal, type Permission, permissions, permissionsOf, type Role, roles } from "./roles.ts";
 
-/** Every role and every permission, written out: y may, n may not. The columns are in the order of `roles`. */
+/** Which role has which permission: "y" is allowed, "n" is refused. The columns are in the order of `roles`. */
 const expected: Readonly<Record<Permission, string>> = {
   //                 reader, creator, custodian, administrator, auditor, registrar, device
   "object:read": "ynynnnn",

@@ -80,7 +80,7 @@ export interface Principal {
   readonly roles: ReadonlySet<Role>;
 }
 
-/** Whether one of the principal's roles allows it. */
+/** Whether any of the principal's roles has the permission. */
 export function can(principal: Pick<Principal, "roles">, permission: Permission): boolean {
   return [...principal.roles].some((role) => allowed[role].has(permission));
 }

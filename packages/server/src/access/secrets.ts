@@ -17,7 +17,7 @@ export function matcherOf(secret: string): (given: string) => boolean {
   return (given) => timingSafeEqual(hash("sha256", given, "buffer"), expected);
 }
 
-/** Derives another secret for a purpose; the first cannot be computed from it. */
+/** Derives a second secret for one purpose. The original secret cannot be computed from the result. */
 export function deriveSecret(secret: string, purpose: string): string {
   return createHmac("sha256", secret).update(purpose).digest("base64url");
 }

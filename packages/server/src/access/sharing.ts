@@ -24,7 +24,8 @@ export function followHistory(
   let history: History | undefined;
   let size = -1;
   return async () => {
-    // Reading the head can cost a write to the standby, so it is read only if it has an action that is new here.
+    // Refreshing the log's head can cost a write to the standby, so do it only if the store has an action that lies
+    // beyond the head that this notary knows.
     if ((await store.newestActionEntry()) >= notary.status.head.size) await notary.state.refresh();
     if (history !== undefined && size === notary.status.head.size) return history;
     return lock.run(async () => {

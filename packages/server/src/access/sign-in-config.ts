@@ -64,7 +64,7 @@ const schema: TSchema = Type.Object(
 
 /** Ids that would collide with other addresses. */
 const reserved = new Set(["local", "logout"]);
-/** Parameters of the protocol itself: configuring them could weaken it. */
+/** Parameters that the protocol itself sets. They cannot be configured, since that could weaken the sign-in. */
 const fixedParameters =
   /^(client_id|response_type|response_mode|redirect_uri|scope|state|nonce|code_challenge.*|request.*)$/;
 

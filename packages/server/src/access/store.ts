@@ -68,7 +68,7 @@ export interface AccessStore {
    * @throws CONFLICT_EXISTS for a token that ever existed, and for a name or certificate in use
    */
   addCredential(credential: Credential): Promise<void>;
-  /** By its lookup key, including revoked and expired ones; the newest. */
+  /** Returns the newest credential with that lookup key, even if it is revoked or expired. */
   findCredential(kind: Credential["kind"], key: string): Promise<Credential | undefined>;
   /** All, in the order they were added. */
   listCredentials(): Promise<Credential[]>;
@@ -87,7 +87,7 @@ export interface AccessStore {
   /** Removes the sessions that were last used, or started, before these times. */
   removeOldSessions(seenBefore: number, startedBefore: number): Promise<void>;
 
-  /** Durable when it resolves; removes those that expired before `now`. */
+  /** Stores the invitation durably, and removes the invitations that expired before `now`. */
   addInvitation(invitation: Invitation, now: number): Promise<void>;
   findInvitation(key: string): Promise<Invitation | undefined>;
   /** All, including expired ones that are not removed yet. */

@@ -6,7 +6,7 @@ type Fact = "date-of-birth" | "place-of-birth" | "sex" | "mother" | "father" | "
 
 export interface BirthWords {
   readonly title: string;
-  /** The issuing office, where the notary names no agency. */
+  /** The name of the issuing office, used if the notary's settings name no agency. */
   readonly register: string;
   readonly number: (record: string) => string;
   readonly certifies: string;

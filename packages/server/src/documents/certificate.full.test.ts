@@ -179,7 +179,7 @@ test("a certificate lists witnesses, ledgers and authorities with their times, a
   ]);
 });
 
-/** With an anchor and a time stamp of its checkpoint. */
+/** Returns the proof with an anchor and a time stamp of its checkpoint added. */
 async function withEvidence(proof: Uint8Array): Promise<Uint8Array> {
   const { receipts, ...parts } = parseProofFile(proof);
   const [receipt] = receipts;

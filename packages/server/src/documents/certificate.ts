@@ -119,7 +119,7 @@ function recordRows({ statement }: CertificateFacts, { words: { record } }: Text
   ];
 }
 
-/** Descriptions of the algorithms' names. */
+/** The text that a certificate prints for each signature algorithm. */
 const algorithms = {
   ES256: "ES256: ECDSA, P-256, SHA-256",
   ES384: "ES384: ECDSA, P-384, SHA-384",
@@ -189,7 +189,7 @@ function anchorRows({ anchors, timeStamps }: CertificateFacts, { words: { anchor
   ];
 }
 
-/** An issuer's name may be longer than a page. */
+/** Cuts the middle out of a long name, since an issuer's name may be longer than a page. */
 function shortened(name: string): string {
   return name.length <= 512 ? name : `${name.slice(0, 384)}…${name.slice(-127)}`;
 }

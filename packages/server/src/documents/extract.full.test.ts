@@ -14,7 +14,7 @@ const noAddOn = addOn === undefined && "the fonts are not installed: attestry in
 
 const poppler = (program: string, pdf: Uint8Array, ...args: string[]): string =>
   spawnSync(program, args, { input: pdf, encoding: "utf8" }).stdout;
-/** poppler marks the direction of each stretch. */
+/** The PDF's text, without the direction marks that poppler inserts. */
 const textOf = (pdf: Uint8Array): string => poppler("pdftotext", pdf, "-", "-").replaceAll(/\p{Bidi_Control}/gu, "");
 
 test("Latin with all its marks, Greek and Cyrillic can be copied, under the agency's name and seal", {

@@ -8,7 +8,7 @@ import type { Letterhead, Opening } from "./opening.ts";
 import { createSheet, type Row, type Sheet } from "./sheet.ts";
 import { type CertificateLanguage, spellDate, spellTime } from "./words.ts";
 
-/** `provisional`: such as a birth that is only declared, or an order that is stayed. */
+/** The legal force of a record. It is `provisional` for a birth that is only declared, or an order that is stayed. */
 export type Force = "full" | "provisional" | "none";
 
 export interface ExtractOptions {

@@ -86,8 +86,8 @@ export interface TimeStampFact {
 
 /**
  * Reads a proof file that the log itself created.
- * @param trust in the log and its witnesses
- * @throws FATAL_CORRUPT when the proof is not valid, or not of a trusted log's entry: then nothing may be certified
+ * @param trust the keys of the log and its witnesses
+ * @throws FATAL_CORRUPT when the proof is not valid, or its log is not trusted: then nothing may be certified
  */
 export async function gatherFacts(bytes: Uint8Array, trust: Trust, registeredAt: number): Promise<CertificateFacts> {
   const proof = parseProofFile(bytes);

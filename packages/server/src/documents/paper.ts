@@ -54,7 +54,7 @@ export interface Writer {
   add(parent: Element, tag: string, draw: () => void, more?: { readonly alt?: string; readonly scope?: string }): void;
   /** Opens a tag that accepts further tags until it is ended. */
   group(parent: Element, tag: string): Element;
-  /** Starts a new page when this one has fewer points left. */
+  /** Starts a new page if less than `height` points are left on this one. */
   room(height: number): void;
 }
 
@@ -105,7 +105,9 @@ export async function openDocument({ title, language, subject, author, at }: Pap
 /** Members of pdfkit 0.20 that are missing from its type declarations. */
 type DocumentWithMetadata = Document & { appendXML(xml: string): void; _addInfo(): void };
 
-/** pdfkit copies title, author and subject into the XMP as they are, where "Births & Deaths" is not well formed. */
+/**
+ * Escapes title, author and subject in the XMP metadata. pdfkit does not, so "Births & Deaths" would be invalid XML.
+ */
 function escapeMetadata(doc: DocumentWithMetadata): void {
   const addInfo = doc._addInfo.bind(doc);
   const asXml = (text = ""): string => text.replaceAll(/[&<>]/g, (one) => `&#${one.charCodeAt(0)};`);

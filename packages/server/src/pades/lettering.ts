@@ -33,7 +33,7 @@ export function outlineOf(text: string): { operators: string; length: number } {
   return { operators: `q ${unit} 0 0 ${unit} 0 0 cm\n${letters.join("\n")}\nQ`, length };
 }
 
-/** In the font's units. Empty for a space. */
+/** The PDF operators that fill a glyph's outline, in the font's units. Empty for a space. */
 function fill({ path }: Glyph): string {
   let pen: readonly number[] = [];
   const steps = path.commands.map(({ command, args }) => {
@@ -44,7 +44,7 @@ function fill({ path }: Glyph): string {
   return steps.length === 0 ? "" : `${steps.join("\n")} f`;
 }
 
-/** PDF has only cubic curves. */
+/** Converts a quadratic curve to a cubic one, the only kind that PDF has. */
 function asCubic([x0 = 0, y0 = 0, cx = 0, cy = 0, x = 0, y = 0]: readonly number[]): number[] {
   return [(x0 + 2 * cx) / 3, (y0 + 2 * cy) / 3, (x + 2 * cx) / 3, (y + 2 * cy) / 3, x, y];
 }

@@ -39,7 +39,10 @@ export function encodeStatusRequest(certificate: Certificate, issuer: Certificat
   return derSequence(derSequence(derSequence(derSequence(derSequence(sha1, ...identify(certificate, issuer))))));
 }
 
-/** The fields of CertID after its algorithm. SHA-1 only names the issuer here, and many responders know no other. */
+/**
+ * The fields of CertID after its algorithm. SHA-1 only identifies the issuer here, and many responders support no other
+ * hash.
+ */
 function identify(certificate: Certificate, issuer: Certificate): Uint8Array[] {
   const key = new DerReader(issuer.subjectKey.spki).inside();
   key.element(tag.sequence);
@@ -85,7 +88,7 @@ export async function checkStatusResponse(
 }
 
 /**
- * §4.2.2.2: the issuer signs, or a responder that it has certified for this.
+ * Checks that the response was signed by the issuer, or by a responder that the issuer has certified (§4.2.2.2).
  * @param rest a reader positioned after the signed part
  */
 async function checkResponder(signed: Uint8Array, rest: DerReader, issuer: Certificate, at: number): Promise<void> {

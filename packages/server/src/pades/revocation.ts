@@ -101,12 +101,16 @@ async function checkList(
   return { kind: "/CRLs", der, isRevoked: list.revoked.has(certificate.serialNumber), validUntil: list.nextUpdate };
 }
 
-/** Whether a partial list is the one for this certificate, for all reasons (RFC 5280 §5.2.5, §6.3.3 b 2). */
+/**
+ * Whether a revocation list with a limited scope covers this certificate, for every reason of revocation (RFC 5280
+ * §5.2.5, §6.3.3 b 2).
+ */
 function covers(scope: Uint8Array, certificate: Certificate): boolean {
   const reader = new DerReader(scope).inside();
   const own = Buffer.from(findExtension(certificate.raw.signed, distributionPoints)?.value ?? []);
   const names = reader.peek() === 0xa0 ? elementsOf(reader.inside(0xa0).inside(0xa0)) : undefined;
-  reader.optional(certificate.isCa ? 0x82 : 0x81); // only for authorities, or only for users
+  // Skips the flag onlyContainsCACerts or onlyContainsUserCerts, if it fits this certificate.
+  reader.optional(certificate.isCa ? 0x82 : 0x81);
   return reader.atEnd && (names?.some(({ whole }) => own.includes(Buffer.from(whole))) ?? true);
 }
 

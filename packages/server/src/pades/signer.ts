@@ -131,8 +131,8 @@ function chainOfStamp(token: Uint8Array, roots: readonly Uint8Array[]): Certific
 }
 
 /**
- * Verifies each signature of the key, so that a faulty card or service cannot produce a document that only looks
- * signed.
+ * Wraps the key so that each signature is verified after signing. Otherwise a faulty card or service could produce a
+ * document that only looks signed.
  */
 function checked(key: Signer): Signer {
   return {

@@ -1,6 +1,6 @@
 /**
- * Changes of objects: holds, record classes, erasure. Each is recorded first, and the new state follows from the
- * record.
+ * Changes the state of objects: holds, record classes and erasure. Each change is first recorded as a custody event,
+ * and the new state is derived from that event.
  */
 import { AttestryError, type CustodyAct, checkCustodyText } from "@attestry/core";
 import type { Logger } from "pino";
@@ -76,7 +76,7 @@ export function createActs(parts: ActParts): Pick<Vault, "hold" | "release" | "e
         checkErasable(before, now());
         return { action: "erased", order };
       });
-      // If the storage retains the ciphertext, that is unreadable anyway, since its key is destroyed.
+      // The storage may retain the ciphertext, but nobody can read it, since its key is destroyed.
       const isGone = await discard(objects, (await lookUp.latest(object.id)).storageId);
       // The erasure has happened, and the label's key is destroyed with it. If removing the label fails, erasing again
       // removes it.

@@ -11,8 +11,8 @@ import type { HashAnswer, HashRequest } from "./hash-thread.ts";
 /** Errors: FATAL_INTERNAL when the thread died; a new hash gets a new thread. */
 export interface ContentHash {
   /**
-   * Memory for the next chunk of content: `segmentLength` bytes, or the remaining length. Different memory after each
-   * `update`.
+   * The buffer to fill with the next chunk of content: `segmentLength` bytes, or the remaining length. It is a
+   * different buffer after each `update`.
    */
   readonly memory: Uint8Array;
   /** Hashes the first `length` bytes of that memory. Waits when the thread is behind. */
@@ -84,7 +84,7 @@ export function createContentHash(size: number = segmentLength): ContentHash {
   };
 }
 
-/** Freed at once: the garbage collector underestimates how much memory these few objects hold. */
+/** Frees the buffer at once, because the garbage collector underestimates how much memory these few objects hold. */
 function free({ buffer }: Memory): void {
   buffer.transfer(0);
 }

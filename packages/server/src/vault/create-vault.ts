@@ -55,7 +55,7 @@ export async function createVault(options: VaultOptions): Promise<Vault> {
   return {
     recordClasses,
     setRecordClass(name, retention): Promise<void> {
-      // Each change reads what the previous one wrote.
+      // Changes run one at a time, since each reads what the previous one wrote.
       return classChanges.run(async () => {
         await saveRecordClass(name, retention);
         ownClasses.set(name, retention);

@@ -109,8 +109,8 @@ test("a vault that is killed at any step loses nothing acknowledged, and continu
     counts.set(step, (counts.get(step) ?? 0) + 1);
     return `${step}:${counts.get(step)}`;
   });
-  // Kills after each change, since the state is the same until the next one; of each kind of change, the first and the
-  // last occurrence.
+  // Only steps that change data are tested, since the state stays the same in between. Of each kind of change, the
+  // first and the last occurrence are tested.
   const changes = killPoints.filter(
     (point) => /^after /.test(point) && !/\.(read|list|stat|find|count|sign)/.test(point),
   );

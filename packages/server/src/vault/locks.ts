@@ -18,8 +18,8 @@ import type { ProvedUpload, UploadReader } from "./state/uploads.ts";
  */
 const lockTimes = { alone: 60_000, shared: 15_000 };
 /**
- * How often to try, 20 ms apart: a request for the upload's offset takes the lock briefly, and must not make a writer
- * fail.
+ * How often taking a lock is retried, 20 ms apart. A request for the upload's offset holds the lock briefly, and must
+ * not make a writer fail.
  */
 const tries = 10;
 /** The most idle uploads whose state is kept in memory, some 1 MiB each. */
@@ -60,7 +60,7 @@ export function createLocks(parts: LockParts): Locks {
   const lockTime = parts.isShared ? lockTimes.shared : lockTimes.alone;
   const renewAfter = lockTime / 4;
   const sessions = createSessions(parts);
-  /** Locks that this process could not release, to be taken again. */
+  /** The holder's name of each lock that this process could not release, by upload. The next attempt reuses it. */
   const left = new Map<string, string>();
   /** The writers that are trying to take a lock. */
   const waiting = new Set<{ readonly id: string }>();

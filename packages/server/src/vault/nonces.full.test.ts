@@ -67,8 +67,8 @@ interface Process {
 }
 
 /**
- * The run of one process. It crashes at the storage call with that number; that call and those in progress may or may
- * not take effect.
+ * One run of a process. It crashes at the storage call whose number is `calls`; that call and any others in progress
+ * may or may not take effect.
  */
 interface Life {
   readonly calls: number;

@@ -157,7 +157,7 @@ function openLater(config: KeysConfig, location: KeysLocation, logger: Logger): 
 }
 
 /**
- * A key that cannot unwrap what it has just wrapped would lose everything stored with it.
+ * Checks that the key can unwrap what it has just wrapped. Otherwise everything stored under it would be lost.
  * @param isNeeded whether stored records need its key store: then it is still used for unwrapping
  * @throws UNAVAILABLE_KEYS
  */
@@ -186,7 +186,7 @@ async function removeKeyring({ vaultKeyring, vaultPassphrase }: DataFolder): Pro
 /**
  * The keyring of a data folder, created if it does not exist. A generated passphrase beside it takes precedence over
  * any other.
- * @throws as `openKeyring`; USAGE_PASSPHRASE when none is given for a keyring with a passphrase from elsewhere
+ * @throws as `openKeyring`; USAGE_PASSPHRASE when the keyring needs the operator's passphrase and none is given
  */
 export async function openLocalKeyring(folder: DataFolder, passphrase: string | undefined): Promise<Keyring> {
   const { createKeyring, openKeyring } = await import("./keys/local-keyring.ts");

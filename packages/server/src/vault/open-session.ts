@@ -1,6 +1,6 @@
 /**
- * Continues an upload from storage: reads and hashes what is stored, and copies it under a new header if it is uncertain
- * whether everything that was encrypted is stored.
+ * Resumes an upload from storage by reading and hashing what is stored. If an earlier writer may have encrypted
+ * segments that were not stored, the content is copied under a new header, so that no nonce is used twice.
  */
 import { isAttestryError } from "@attestry/core";
 import type { LockedUpload, Tail, UploadRow } from "./catalogue/catalogue.ts";
@@ -53,7 +53,7 @@ interface Stored extends Pick<SessionState, "index" | "size" | "hash" | "tail"> 
   readonly isTailWhole: boolean;
 }
 
-/** Reads and hashes what is stored, and yields each full segment's content. */
+/** Reads and hashes what is stored, and passes each full segment's plaintext to `take`. */
 async function readStored(
   { row, objects, dataKey, stream }: Begin,
   { renewLock }: Opening,

@@ -1,7 +1,8 @@
 /**
  * Records custody events in three steps: the catalogue stores the event with its signed statement; the statement is
- * registered in the log; the catalogue stores the entry and the object's new state. An event between two steps, after a
- * crash or from another process, is continued: registering the same statement again returns the same entry.
+ * registered in the log; the catalogue stores the entry and the object's new state. If a crash or another process has
+ * left an event half done, the remaining steps are run. That is safe, because registering the same statement again
+ * returns the same entry.
  */
 import { randomBytes } from "node:crypto";
 import {
@@ -41,7 +42,7 @@ export interface Recorder {
     actor: Actor,
     actAt: (time: number) => CustodyAct,
   ): Promise<ProvedObject>;
-  /** Continues events that a crash left between two steps. Returns the objects' new states. */
+  /** Completes the events that a crash left half done. Returns the objects' new states. */
   recover(): Promise<ProvedObject[]>;
 }
 
@@ -79,7 +80,10 @@ export function createRecorder({ catalogue, reader, issuer, now, logger }: Recor
     return existing(objectId);
   }
 
-  /** Stores the event and settles it. Undefined when another event has the same sequence, which is then settled. */
+  /**
+   * Stores the event and settles it. If another event already has its sequence number, settles that event instead and
+   * returns undefined.
+   */
   async function add(event: CustodyEvent, ciphertext?: Ciphertext): Promise<ProvedObject | undefined> {
     const { objectId, sequence, subject } = event;
     const bytes = encodeCustodyEvent(event);

@@ -146,7 +146,7 @@ async function repairObjects(
   }
 }
 
-/** Undefined if no source has the object's data key or its storage id. */
+/** Rebuilds an object's row. Undefined if none of the sources has the object's data key or its storage id. */
 async function rowOf(
   { issuer, keys }: Repair,
   history: ObjectHistory,

@@ -3,9 +3,9 @@
  * It stays in memory between requests. If it is missing, or somebody else has continued the upload, it is rebuilt from
  * storage.
  *
- * A nonce must never be used twice. Sessions under the same header continue one after the other, each only when
- * everything that the previous one encrypted is stored. If that is uncertain, the stored content is copied under a new
- * header, and the session continues with that.
+ * A nonce must never be used twice. So a session continues under the same header only if everything that the previous
+ * session encrypted is stored. If that is uncertain, the stored content is copied under a new header, and the session
+ * continues with the copy.
  */
 import { AttestryError } from "@attestry/core";
 import type { Content, Tail, UploadRow } from "./catalogue/catalogue.ts";
@@ -120,7 +120,8 @@ export function createSession(state: SessionState): Session {
       checkGood(); // if the session was wiped meanwhile, the memory holds zeros
       return objects.writeSegment(storageId, index, stream.sealSegment(index, plaintext, isLast, memory));
     });
-    await hash.update(filled); // on another thread, while this one encrypts the next and the store writes
+    // Hashes on another thread, while this thread encrypts the next segment and the store writes.
+    await hash.update(filled);
     index += 1;
     size += filled;
     isEnded = isLast;
@@ -129,7 +130,8 @@ export function createSession(state: SessionState): Session {
 
   async function addSealing(chunk: Uint8Array): Promise<void> {
     for (let at = 0; at < chunk.length; ) {
-      // A full segment waits for the next byte: the last one is encrypted differently.
+      // A full segment is encrypted only when another byte arrives, because an object's last segment has a different
+      // nonce.
       if (filled === segmentCapacity(index)) await seal(false);
       checkGood();
       const part = chunk.subarray(at, at + segmentCapacity(index) - filled);

@@ -243,7 +243,10 @@ async function commit(
   }
 }
 
-/** The statement's entry, if it is about that content. @throws VERIFY_DIGEST; the log's refusals */
+/**
+ * Registers the statement, or looks up its entry, and checks that it is about that content.
+ * @throws VERIFY_DIGEST; the log's refusals
+ */
 async function bind(
   { notary }: UploadParts,
   statement: Uint8Array | { readonly entryIndex: number },

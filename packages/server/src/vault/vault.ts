@@ -1,6 +1,7 @@
 /**
- * The vault: content off-chain, encrypted, bound to the log by its hash. Every action on an object is a custody event
- * that is in the log before the action is carried out; the object's state in the catalogue follows from those events.
+ * The vault stores content outside the log, encrypted, and bound to the log by its hash. Every action on an object is a
+ * custody event that is in the log before the action is carried out; the object's state in the catalogue follows from
+ * those events.
  */
 
 import type { Logger } from "pino";
@@ -99,8 +100,8 @@ export interface SweepSummary {
  * several objects have: CONFLICT_EXISTS, with `data.ids`.
  *
  * Errors of every method: NOT_FOUND, MALFORMED_REQUEST, POLICY_ERASED, UNAVAILABLE_STORAGE, UNAVAILABLE_KEYS,
- * UNAVAILABLE_MISMATCH, FATAL_CORRUPT; and of those that record an event also PUSHBACK and UNAVAILABLE_* of the log. None of them contains
- * content or a key.
+ * UNAVAILABLE_MISMATCH, FATAL_CORRUPT. Methods that record an event also throw the log's PUSHBACK and UNAVAILABLE_*. No
+ * error contains content or a key.
  */
 export interface Vault extends Labels {
   recordClasses(): RecordClasses;

@@ -11,8 +11,8 @@ export interface SegmentMemory {
 }
 
 /**
- * Milliseconds without any upload after which the memory is freed: a new page from the system costs more than copying
- * to an existing one.
+ * Milliseconds without any upload after which the buffers are freed. Until then they are reused, since allocating fresh
+ * memory costs more than copying a segment.
  */
 const restTime = 2000;
 

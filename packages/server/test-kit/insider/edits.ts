@@ -97,7 +97,7 @@ function otherJson(value: unknown, random: number): unknown {
   return { ...value, [name]: otherJson(member, random >>> 3) };
 }
 
-/** @returns the way that was taken; undefined if the constraints allow none */
+/** Makes the edit. @returns the alternative that was applied; undefined if the constraints allow none */
 export async function makeEdit(table: Table, { ways }: Edit): Promise<Change | undefined> {
   for (const way of ways) if (await table.replace(way.removed, way.added)) return way;
   return undefined;

@@ -90,7 +90,7 @@ function withoutBookkeeping(name: string, value: unknown): unknown {
     : value;
 }
 
-/** "Not found" counts as an answer, not as a refusal. */
+/** Whether the notary answered wrongly instead of refusing. "Not found" counts as an answer, not as a refusal. */
 export function isFalse({ kind }: Question, right: Answer, { status, body }: Answer): boolean {
   if (status >= 500 || status === 401) return false;
   if (kind === "exact") return !isDeepStrictEqual({ status, body }, right);

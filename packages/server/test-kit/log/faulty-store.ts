@@ -1,4 +1,4 @@
-/** A store that fails on command: before the wrapped store was asked, or after it has done what it was asked. */
+/** A store that fails on command, either before it calls the wrapped store or after that call has succeeded. */
 import { AttestryError } from "@attestry/core";
 import type { LogStore } from "../../src/log/store/log-store.ts";
 

@@ -35,12 +35,12 @@ export interface Request {
   readonly change?: readonly Change[];
   /** Fields to set. */
   readonly set?: Readonly<Record<string, string>>;
-  /** Whether the office numbers a record that is called `new`. */
+  /** Whether the register assigns the record's number. The step must then name the record `new`. */
   readonly assign?: boolean;
 }
 
 export interface County {
-  /** With every role. */
+  /** A client with every role. */
   readonly admin: RegisterClient;
   readonly anybody: RegisterClient;
   /** The first person applies without a pass; all sign in turn. */

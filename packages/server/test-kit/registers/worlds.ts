@@ -1,4 +1,4 @@
-/** Two notaries that start with the same data, and then differ only in secrets. */
+/** Two notaries that start with the same data, and then differ only in confidential data. */
 import assert from "node:assert/strict";
 import { EventEmitter, once } from "node:events";
 import { cpSync } from "node:fs";

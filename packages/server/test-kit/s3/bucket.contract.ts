@@ -22,7 +22,7 @@ export async function checkLockedVault(options: BucketOptions): Promise<string> 
   const segments = [first, randomSegment(9)];
   await storeObject(writer, id, segments);
 
-  // A lock allows both: a new version, and a delete marker.
+  // Object Lock still allows anybody with write access to add a new version or a delete marker.
   await bucket.put(`${id}/00000000`, randomSegment(50));
   await bucket.remove(`${id}/00000001`);
   await bucket.remove(`${id}/whole.2`);

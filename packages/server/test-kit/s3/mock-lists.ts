@@ -26,7 +26,7 @@ function itemsOf(files: Files, query: URLSearchParams): Item[] {
   return keys.flatMap((key) => (files.get(key) ?? []).map((version) => ({ key, version })));
 }
 
-/** "The response might contain fewer keys but will never contain more." */
+/** One page of a listing. S3 may return fewer keys than `max-keys`, so `size` can shorten the page further. */
 function page(root: string, items: Item[], query: URLSearchParams, size: number, next: (last: Item) => string): string {
   const sent = items.slice(0, Math.min(size, Number(query.get("max-keys") ?? 1000)));
   const last = sent.length < items.length ? sent.at(-1) : undefined;

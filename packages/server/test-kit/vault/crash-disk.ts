@@ -50,7 +50,7 @@ export function tapDisk(attic: string): CrashDisk {
   const isTapped = (path: string) =>
     run.root !== "" && (resolve(path).startsWith(run.root) || resolve(path) === dirname(run.root));
 
-  /** Resolves when the step may run; with false if only half of the write may be made. */
+  /** Counts a step. Resolves to true if it may run, to false if only half of its write may, and never after the cut. */
   async function reach(armed: typeof run, canHalve = false): Promise<boolean> {
     if (armed.isDown) return never;
     armed.steps += 1;

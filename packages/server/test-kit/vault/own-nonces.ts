@@ -1,8 +1,8 @@
 /**
- * The package pkcs11js over a module that makes its own nonces for AES-GCM, as AWS CloudHSM does ("Supported PKCS #11
- * mechanisms" in its guide): whatever nonce the caller gives, it uses another and writes that into the caller's buffer.
- * ATTESTRY_TEST_NONCES=refuses: it takes a buffer of zeros and no other, as newer versions do; with "loses", it does
- * not return the nonce.
+ * Wraps the package pkcs11js to imitate a module that makes its own nonces for AES-GCM, as AWS CloudHSM does
+ * ("Supported PKCS #11 mechanisms" in its guide). It ignores the caller's nonce, and writes its own into the caller's
+ * buffer. With ATTESTRY_TEST_NONCES=refuses it accepts only a buffer of zeros, as newer versions do; with "loses" it
+ * does not return the nonce.
  */
 import { randomBytes } from "node:crypto";
 import { createRequire } from "node:module";

@@ -1,4 +1,6 @@
-/** Audits administrative actions: `access.db` must have exactly those whose hashes are in the log, unchanged. */
+/**
+ * Audits administrative actions: `access.db` must hold every action whose hash is in the log, unchanged, and no other.
+ */
 import { AttestryError, encodeHex, equalBytes, sha256 } from "@attestry/core";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { AuditedLog } from "../../log/audit/read-log.ts";
@@ -11,7 +13,7 @@ import type { AccessStore, Action } from "../store.ts";
 export interface Acts {
   /** The valid actions, oldest first. */
   readonly list: readonly RecordedAction[];
-  /** Whether no action is missing. If so, any change without an action was unauthorized. */
+  /** True if no action is missing. In that case, any change that has no action was unauthorized. */
   readonly isWhole: boolean;
   /** The number of actions that an earlier version may have left in the data folder of another notary. */
   readonly elsewhere: number;
@@ -27,7 +29,7 @@ const cure = "Run attestry repair; a lost action comes back only from a backup."
  * @param own The names of the notary's own keys, including earlier ones.
  * @param where Where the actions are stored: in the file of a single notary, in the file of one of several notaries, or
  * in their shared database.
- * @param marked The heads that the folder's `notary.mark` counts.
+ * @param marked The range of heads that this notary has signed, according to its `notary.mark`.
  */
 export async function checkActs(
   store: Pick<AccessStore, "listActions" | "listPendingActions">,

@@ -12,7 +12,7 @@ export interface IssuerAuditParts {
   readonly mark: NotaryMark | undefined;
   /** Ids of the keys in the notary's own folder, which it enrolls itself. */
   readonly ownIds: ReadonlySet<string>;
-  /** The issuer name of the local user's key, unless that is its thumbprint. */
+  /** The issuer name of the local user's key. That key may also be enrolled under its thumbprint. */
   readonly ownName: string;
   /**
    * Whether the actions and `notary.mark` cover every legitimate enrollment and revocation; not when notaries share a
@@ -58,8 +58,8 @@ export function checkIssuers(parts: IssuerAuditParts, found: Finding[]): string[
 }
 
 /**
- * What the issuer should be according to the actions; failing that, according to `notary.mark` or the notary's own
- * keys.
+ * Returns the issuer's expected state. It comes from the logged actions or, if no action names the issuer, from
+ * `notary.mark` or the notary's own keys.
  */
 function expectedOf(
   id: string,

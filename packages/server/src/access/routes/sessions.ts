@@ -109,8 +109,8 @@ async function signOut(request: FastifyRequest, reply: FastifyReply, access: Acc
 }
 
 async function describeSession(request: FastifyRequest, access: Access): Promise<SessionJson> {
-  // On an open route, credentials that could not be checked count as none. Here that would make users sign in again for
-  // no reason.
+  // An open route normally treats credentials that could not be checked as absent. This route reports the error
+  // instead, or the portal would ask users to sign in again for no reason.
   const principal =
     request.principal ??
     (await access.identify(request).catch((error: unknown) => {

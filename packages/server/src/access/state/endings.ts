@@ -1,7 +1,8 @@
 /**
- * The facts that record a revocation or the end of a session or enrollment code (docs/format/administration.md). If
- * such a fact is absent from the map, every notary of the log knows that the thing has not ended, even if rows are
- * missing. The facts' names are random or public, so they need no secret.
+ * An "ending" is a fact in the log that records a revocation, or the end of a session or enrollment code
+ * (docs/format/administration.md). If the map has no such fact, every notary of the log knows that the token, issuer,
+ * session or code has not ended, even if rows are missing. The facts' names are random or public, so they need not be
+ * blinded with a secret.
  */
 import { encodeHex, encodeUtf8, equalBytes, sha256 } from "@attestry/core";
 import type { StatedFact } from "@attestry/core/map";

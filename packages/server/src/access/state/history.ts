@@ -18,8 +18,9 @@ export interface History {
   /** The entries whose events are missing from the store. */
   readonly lost: readonly number[];
   /**
-   * The index of the newest missing action that states no facts, as actions of the first releases do; -1 if there is
-   * none. That action may have revoked anything that was added before it, also if it may still be in another folder.
+   * The index of the newest missing action that states no facts (the first releases stated none); -1 if there is none.
+   * Its content is unknown, so it may have revoked anything that was added before it. An action counts as missing here
+   * even if it may still be in another notary's folder.
    */
   readonly unknownAt: number;
   /** Adds an action that this process has registered. */
@@ -33,12 +34,12 @@ export interface History {
 export type ActionRows = Pick<AccessStore, "listActions" | "listPendingActions">;
 
 const pageSize = 500;
-/** How many rows of later actions may come before the wanted ones. */
+/** Extra rows that `catchUp` reads, since other notaries may have stored newer actions meanwhile. */
 const overtaking = 20;
 
 /**
  * @param isShared whether actions of earlier versions may still be in the data folders of other notaries
- * @param marked the heads that this folder's `notary.mark` counts
+ * @param marked the range of heads that this notary has signed, according to its `notary.mark`
  * @throws as `LogState.read`
  */
 export async function readHistory(
@@ -92,9 +93,10 @@ export async function readHistory(
 }
 
 /**
- * Whether the action of that entry was stored in the same data folder as one of these actions, or as the mark. A notary
- * signs the head of each of its own actions, and its actions and its mark say which heads it has signed. If such an
- * action is missing, it was deleted: it cannot be waiting in the folder of another notary.
+ * Whether the action at that entry was recorded by a notary whose data we have: the notary of one of `actions`, or the
+ * one whose `notary.mark` gave `marked`. A notary signs the head that contains each of its own actions, and both
+ * sources list the heads that it has signed. If such an action is missing, it was deleted: it cannot be waiting in the
+ * folder of another notary.
  */
 export function wasStoredWith(actions: readonly RecordedAction[], marked: HeadRun | undefined, entry: number): boolean {
   const covers = (run: HeadRun | undefined): boolean => run !== undefined && run.from <= entry && entry < run.size;

@@ -23,12 +23,12 @@ export interface AccessReader {
    * @throws UNAVAILABLE_MISMATCH when its row was edited
    */
   credential(kind: Credential["kind"], key: string): Promise<Proved<Credential> | undefined>;
-  /** All, as the log has them, in the order they were added. */
+  /** All credentials as the log describes them, in the order they were added. */
   credentials(): Promise<Proved<Credential>[]>;
-  /** Undefined also when the notary did not write the row, or an administrator has ended it. */
+  /** Undefined if there is no such session, the notary did not write its row, or the session was ended. */
   session(key: string): Promise<Proved<Session> | undefined>;
   sessions(): Promise<Proved<Session>[]>;
-  /** Undefined also when the notary did not write the row, or the code was used. */
+  /** Undefined if there is no such invitation, the notary did not write its row, or its code was used. */
   invitation(key: string): Promise<Proved<Invitation> | undefined>;
 }
 

@@ -1,6 +1,7 @@
 /**
- * A pdfkit document that prints any script. pdfkit knows one font at a time and one direction, and has no hook for more,
- * so this replaces three methods of version 0.20: the entry of all texts, the measuring of a word, and the drawing of a line.
+ * A pdfkit document that prints any script. pdfkit handles only one font and one direction at a time, and has no hook
+ * for more. So this replaces three methods of version 0.20: the one that all text passes through, the one that measures
+ * a word, and the one that draws a line.
  */
 import PDFDocument from "pdfkit";
 import type { FontsAddOn } from "./add-on.ts";

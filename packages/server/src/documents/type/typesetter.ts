@@ -75,7 +75,7 @@ export function createTypesetter(open: (path: string) => Font, addOn: FontsAddOn
     const font = fontFor(text);
     if (font !== undefined) return [{ font, text, level }];
     const parts = split(text).length > 1 ? split(text) : [...text];
-    // Half a character is measured while pdfkit looks for the place to break a long word.
+    // pdfkit may measure half a surrogate pair while it looks for where to break a long word. That counts as a space.
     if (parts.length === 1) return [{ font: undefined, text: " ", level }];
     return joinRuns(parts.flatMap((part) => runsOf(part, level)));
   }
@@ -100,7 +100,7 @@ export function createTypesetter(open: (path: string) => Font, addOn: FontsAddOn
   };
 }
 
-/** NFC, except for Han: it would replace the compatibility ideographs, which tell Japanese names apart. */
+/** Normalizes to NFC, except for Han: NFC would replace the compatibility ideographs that tell Japanese names apart. */
 function composed(text: string): string {
   return text.replaceAll(/\P{sc=Han}+/gu, (part) => part.normalize("NFC"));
 }

@@ -53,7 +53,8 @@ export function parseCrossReference(bytes: Buffer, allowance: Allowance): CrossR
     return section;
   };
   const last = read(offset);
-  // Each revision has one section, or two in a hybrid file (§7.5.8.4), whose table calls compressed objects free.
+  // Each revision has one section. A hybrid file (§7.5.8.4) has two: a table, which lists compressed objects as free,
+  // and a stream, which locates them.
   const revisions: (readonly Run[])[] = [];
   for (let section: Section | undefined = last; section !== undefined; ) {
     const hybrid = section.trailer.get("/XRefStm");

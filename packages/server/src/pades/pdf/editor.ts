@@ -30,7 +30,7 @@ export interface PdfEditor {
   save(): Buffer;
 }
 
-/** ISO 32000-1 annex C. */
+/** The most indirect objects that a PDF may have (ISO 32000-1 annex C). */
 const mostObjects = 8_388_607;
 
 /** @throws USAGE_FILE when the file is damaged or encrypted */

@@ -8,7 +8,7 @@ export interface Page extends Node {
   inherited(key: string): Value | undefined;
 }
 
-/** Ends the search in a tree that has a cycle. */
+/** The most nodes of the page tree that are visited, so that a cycle cannot make the search endless. */
 const mostNodes = 1000;
 
 /** @throws USAGE_FILE */

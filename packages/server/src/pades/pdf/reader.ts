@@ -1,4 +1,4 @@
-/** Reads single objects of a PDF (ISO 32000-1 §7.3.10, §7.5.7), so that its size hardly matters. */
+/** Reads a PDF's objects on demand (ISO 32000-1 §7.3.10, §7.5.7), so that the file's size hardly affects the cost. */
 import { type CrossReference, parseCrossReference } from "./cross-reference.ts";
 import { damaged, encrypted } from "./refusal.ts";
 import { decodeStream } from "./stream.ts";

@@ -18,7 +18,7 @@ export interface VaultAuditOptions {
   readonly log: AuditedLog;
   /** Names of the notary's own keys, including earlier ones: custody statements by other keys do not count. */
   readonly issuers: readonly string[];
-  /** The replaced keys, with the entry that replaced them: their later signatures do not count either. */
+  /** Each replaced key, with the index of the entry that replaced it. Its signatures after that entry do not count. */
   readonly replaced?: ReadonlyMap<string, number> | undefined;
   /** Called now and then with the number of objects done. */
   readonly onProgress?: (done: number) => void;

@@ -68,7 +68,7 @@ async function readTogether({ catalogue }: VaultAudit, id: string): Promise<RowA
   }
 }
 
-/** The object after each of its events, until one is missing or does not follow. */
+/** Replays the object's events and returns its state after each. Stops at a missing or inconsistent event. */
 async function replay(
   audit: VaultAudit,
   id: string,
@@ -109,7 +109,7 @@ function missingAtEnd({ missing }: VaultAudit, events: RowAndEvents["events"], r
   return Math.max(0, Math.min(beyond, missing.get(row?.subject ?? "") ?? 0));
 }
 
-/** Reports whether a differing row is an older version, and otherwise which fields were edited. */
+/** Compares the row with the object's state. If they differ, reports an outdated row or the edited fields. */
 function compare(audit: VaultAudit, row: StoredObject, facts: ObjectFacts, states: readonly ObjectFacts[]): void {
   const differing = differences(row, facts);
   const older = states.find((state) => state.events === row.events && differences(row, state).length === 0);
@@ -135,7 +135,7 @@ function checkWrapper(audit: VaultAudit, { wrappedKey, wrapperId }: StoredObject
   }
 }
 
-/** A field of the row that does not follow from the events. */
+/** Reports a field of the row that does not match the events. */
 export function nameField(audit: VaultAudit, facts: ObjectFacts, field: string, expected: string, found: string): void {
   const message = `The row of object ${facts.id} (${facts.subject}) was edited: ${field} is ${found}, not ${expected}.`;
   audit.found.push({ record: "row", problem: "changed", at: { ...nameOf(facts), field }, expected, found, message });

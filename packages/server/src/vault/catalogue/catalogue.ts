@@ -101,7 +101,10 @@ export interface LockedUpload extends UploadRow {
   readonly leftBy: string | undefined;
 }
 
-/** A custody event and its entry. `sequence` counts from 0 for each object, without gaps. */
+/**
+ * A custody event and its log entry. `sequence` counts from 0 for each object, without gaps. An event is "pending"
+ * until its entry is stored, and "settled" from then on.
+ */
 export interface CustodyRow {
   readonly objectId: string;
   readonly sequence: number;
@@ -210,7 +213,7 @@ export interface Catalogue {
   /** Keys of objects and uploads that are wrapped with another key-encryption key than this one, ordered by id. */
   listKeys(otherThan: string, after: string | undefined, limit: number): Promise<WrappedKey[]>;
   countKeys(otherThan: string): Promise<number>;
-  /** The key-encryption keys of all stored keys. */
+  /** The ids of the key-encryption keys that wrap any stored data key. */
   listWrappers(): Promise<string[]>;
   /** Replaces a wrapped key if it has not changed. Returns whether it did. */
   replaceKey(before: WrappedKey, wrappedKey: Uint8Array, wrapperId: string): Promise<boolean>;

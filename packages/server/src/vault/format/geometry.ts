@@ -15,7 +15,7 @@ export const tagLength = 16;
 export const firstPlaintextLength: number = segmentLength - headerLength - tagLength;
 /** Plaintext bytes in every other full segment. */
 export const plaintextLength: number = segmentLength - tagLength;
-/** The index is 32 bits of the nonce. */
+/** A segment's index must fit into 32 bits of its nonce. */
 export const maxSegments: number = 2 ** 32;
 /** Plaintext bytes of the largest object: 4 PiB minus the header and the tags. */
 export const maxObjectSize: number = firstPlaintextLength + (maxSegments - 1) * plaintextLength;

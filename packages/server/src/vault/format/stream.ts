@@ -28,7 +28,7 @@ export interface SegmentStream {
    */
   sealSegment(index: number, plaintext: Uint8Array, isLast: boolean, into?: Uint8Array): Uint8Array;
   /**
-   * Decrypts a stored segment, if it was encrypted for this object, at this index, and as the last one or not.
+   * Decrypts a stored segment. It must have been encrypted for this object, with the same `index` and `isLast`.
    * @throws FATAL_CORRUPT otherwise
    */
   openSegment(index: number, segment: Uint8Array, isLast: boolean): Uint8Array;

@@ -1,7 +1,7 @@
 /**
- * The `KeyWrapper` whose key-encryption keys are in a file, encrypted with a passphrase. The newest key wraps and all
- * unwrap, so a rotation is: `addKey`, re-wrap every data key, `retire`. AES-256-GCM with random nonces (NIST SP 800-38D
- * §8.2.2), for up to 2^32 wrappings with one key (§8.3).
+ * The `KeyWrapper` whose key-encryption keys are in a file, encrypted with a passphrase. Only the newest key wraps, but
+ * every key can unwrap, so a rotation is: `addKey`, re-wrap every data key, `retire`. Wrapping uses AES-256-GCM with
+ * random nonces (NIST SP 800-38D §8.2.2), which is safe for up to 2^32 wrappings with one key (§8.3).
  */
 
 import { createCipheriv, createDecipheriv, createSecretKey, type KeyObject, randomBytes } from "node:crypto";

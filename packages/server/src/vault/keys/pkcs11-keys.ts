@@ -101,12 +101,12 @@ export function keyOperations({ cryptoki, constants: ck }: Pkcs11Library, label:
   }
 
   /**
-   * Starts an encryption and returns the buffer that contains its nonce afterwards. Modules that generate the nonce
-   * write it there: some ignore ours (AWS CloudHSM), some refuse every buffer that is not zero (the same, from its
-   * PKCS#11 library 1.1.1 on).
+   * Starts an encryption and returns the buffer that contains its nonce afterwards. Modules that generate their own
+   * nonce write it there. AWS CloudHSM, for example, ignores our nonce; from version 1.1.1 of its PKCS#11 library on,
+   * it refuses a buffer that is not all zeros.
    */
   function beginSeal(session: Pkcs11Session, key: Handle, context: string): Buffer {
-    const nonce = Buffer.alloc(nonceLength); // separate memory, which the module uses until the end
+    const nonce = Buffer.alloc(nonceLength); // a buffer of its own, since the module uses it until the encryption ends
     if (!makesNonces) {
       try {
         cryptoki.C_EncryptInit(session.handle, gcm(randomFillSync(nonce), context), key);

@@ -1,7 +1,7 @@
 /**
  * The `KeyWrapper` whose key-encryption keys never leave a hardware module: AES-256 keys behind PKCS#11 (OASIS, v2.40)
- * that wrap by CKM_AES_GCM, with our nonce or the module's. They are the secret keys of a token with one label
- * (CKA_LABEL); the one with the greatest CKA_ID, read as a number, is the current one, and all unwrap.
+ * that wrap by CKM_AES_GCM, with our nonce or the module's. They are the token's secret keys that share one label
+ * (CKA_LABEL). The key with the greatest CKA_ID, read as a number, is the current one; every key can unwrap.
  */
 import { isAttestryError } from "@attestry/core";
 import { dataKeyLength } from "../format/stream.ts";

@@ -37,7 +37,6 @@ export function newAlignedMemory(): Uint8Array {
 /**
  * Opens drafts of objects for writers. Concurrent writers of one object share its open files and their syncs. Files are
  * closed when nobody writes.
- * @param admit is called before the files are opened, and throws if the object may not be written
  */
 export function createDrafts(): {
   /** @param admit is called before the files are opened, and throws if the object may not be written */
@@ -58,7 +57,8 @@ export function createDrafts(): {
         shared.users -= 1;
         if (shared.users === 0) {
           inUse.delete(paths.part);
-          await shared.opened.then((draft) => draft.close()).catch(() => {}); // the failed opening was reported already
+          // A failure to open the files was reported already.
+          await shared.opened.then((draft) => draft.close()).catch(() => {});
         }
       }
     },
@@ -147,7 +147,7 @@ export async function readDraft(paths: DraftPaths, index: number): Promise<Uint8
 }
 
 interface Settler {
-  /** Makes the folder's file names durable: once per process for each name, and again when the name is new. */
+  /** Syncs the folder so that the name in it is durable. Skipped if this process did so before, unless `isNew`. */
   (name: string, folder: string, isNew: boolean): Promise<void>;
   forget(name: string): void;
 }

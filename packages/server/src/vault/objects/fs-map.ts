@@ -58,7 +58,7 @@ export async function openMap(path: string, flags: number): Promise<DraftMap> {
         await map.truncate(grown.length);
         known = grown;
       }
-      // Entries in between are written again unchanged: one write, however many there are.
+      // The entries between the changed ones are written too, so that a single write is enough.
       const run = known.slice(start, end);
       for (const { index, length } of entries) viewOf(run).setUint32(index * entryLength - start, length, true);
       await writeAll(map, run, start);

@@ -30,7 +30,7 @@ export interface Piece {
 
 /** The most segments that go to the disk in one write. */
 const runLength = 4;
-/** Concurrent writes: the next is prepared while one is running. */
+/** The number of concurrent writes. With two, the next write is prepared while one is running. */
 const lanes = 2;
 
 /** Consecutive segments that wait for earlier writes are written together. */

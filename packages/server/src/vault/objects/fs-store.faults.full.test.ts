@@ -30,7 +30,7 @@ import { newObjectId, type ObjectStore, segmentLength } from "./object-store.ts"
 
 const child = await bundled("vault/fs-child.ts");
 
-/** A full segment, alternately in memory for direct I/O and in ordinary memory. */
+/** A full segment. Calls alternate between aligned memory, for direct I/O, and ordinary memory. */
 const full = (): Uint8Array => {
   const bytes = randomSegment(segmentLength);
   if ((bytes[0] ?? 0) % 2 === 0) return bytes;

@@ -122,7 +122,7 @@ async function makeWhole(id: string, paths: ObjectPaths, segments: number): Prom
   });
 }
 
-/** A last segment that replaced a longer one leaves surplus bytes after it. */
+/** Truncates the file. If the last segment replaced a longer one, surplus bytes were left after it. */
 async function cutTo(path: string, size: number): Promise<void> {
   await using file = await open(path, "r+");
   if ((await file.stat()).size === size) return;

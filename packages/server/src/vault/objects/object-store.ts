@@ -25,8 +25,8 @@ export interface ObjectState {
  */
 export interface ObjectStore {
   /**
-   * How many segments should be written at once, over all objects: as many as share a sync, or as there are
-   * connections.
+   * How many segments should be written concurrently, across all objects. For a disk it is the number of writes that
+   * share one sync; for a server, the number of connections.
    */
   readonly writesAtOnce: number;
   /** Allocates a buffer of `segmentLength` bytes of the kind that this driver writes fastest. Any other buffer works too. */

@@ -18,7 +18,7 @@ import {
 } from "./object-store.ts";
 
 const atOnce = 8;
-/** A read lists this many segments' versions, so that the reads after it need no list. */
+/** A read lists the versions of this many segments, so that the following reads need no request for a list. */
 const readAhead = 100;
 
 const segmentName = (id: string, index: number): string => `${id}/${index.toString(16).padStart(8, "0")}`;
@@ -50,7 +50,8 @@ export async function openS3Store(bucket: Bucket): Promise<ObjectStore> {
     writesAtOnce: atOnce,
     writeSegment: guard(async (id: string, index: number, segment: Uint8Array) => {
       checkSegment(id, index, segment);
-      // The marker sorts after all segments, so one short list shows it and this segment's earlier versions.
+      // The marker (the file `whole.N`) sorts after all segments. So one short listing shows both the marker and this
+      // segment's earlier versions.
       const { markers, segments } = await readObject(files, id, index);
       if (stateOf(markers, segments)?.sealed !== undefined) throw wholeObject(id);
       await files.write(segmentName(id, index), segment, segments.get(index));

@@ -100,7 +100,7 @@ async function seal({ db, dialect }: Sql<ObjectTables>, id: string, segments: nu
 const removedAtOnce = 512;
 
 /**
- * The object is marked as incomplete first, so that an interrupted removal leaves a remnant and not a damaged object.
+ * Marks the object as incomplete first, so that an interrupted removal leaves an unfinished object, not a damaged one.
  */
 async function remove({ db, dialect, transaction }: Tables<ObjectTables>, id: string): Promise<void> {
   await db.updateTable("object").set({ sealed: null }).where("id", "=", id).where("sealed", "is not", null).execute();

@@ -9,7 +9,7 @@ import type { ObjectFacts } from "../catalogue/catalogue.ts";
  * The object after an event.
  * @param before undefined for the first event
  * @param entryIndex the event's index in the log
- * @throws FATAL_CORRUPT when the event does not follow
+ * @throws FATAL_CORRUPT when the event is inconsistent with the object's state
  */
 export function factsAfter(before: ObjectFacts | undefined, event: CustodyEvent, entryIndex: number): ObjectFacts {
   if (event.action === "stored") {

@@ -82,7 +82,7 @@ export function createHistories({ catalogue, issuer }: HistoryParts): Histories 
     return undefined;
   }
 
-  /** False when the event's bytes are lost, or it does not follow from the earlier ones. */
+  /** Applies the event at that index. False if its bytes are lost, or it is inconsistent with the earlier events. */
   async function add({ objects }: Folded, index: number, known: Uint8Array | undefined): Promise<boolean> {
     const { digest, facts: stated } = (await issuer.state.log.entry(index)).statement;
     const bytes = known !== undefined && equalBytes(sha256(known), digest) ? known : await findEvent(index, digest);
@@ -100,7 +100,7 @@ export function createHistories({ catalogue, issuer }: HistoryParts): Histories 
     }
   }
 
-  /** A result with lost events is not cached, since those events may be restored. */
+  /** Applies all events of a record number. A result with lost events is not cached, since they may be restored. */
   async function fold(subject: string, known?: Uint8Array) {
     const { mismatches, entry } = issuer.state.log;
     const what = `the custody events of ${JSON.stringify(subject)}`;

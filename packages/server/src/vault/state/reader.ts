@@ -1,6 +1,6 @@
 /**
- * The only way from the catalogue's rows to the rest of the vault. An object is returned only if its row matches its
- * events in the log; otherwise that object alone is refused with UNAVAILABLE_MISMATCH.
+ * The rest of the vault reads the catalogue's rows only through this module. An object is returned only if its row
+ * matches its events in the log; otherwise that object alone is refused with UNAVAILABLE_MISMATCH.
  */
 import { type AttestryError, equalBytes, isAttestryError, parseCustodyEvent, sha256 } from "@attestry/core";
 import type { OwnState, Proved } from "../../log/map/own-state.ts";
@@ -52,7 +52,7 @@ export function createReader(parts: ReaderParts): Reader {
   const mismatch: Reader["mismatch"] = (id, part) => issuer.state.log.mismatches.report("vault", nameOf(id, part));
   const subjectAt = async (index: number): Promise<string> => (await issuer.state.log.entry(index)).statement.subject;
 
-  /** Undefined when the row is not the current one. */
+  /** Checks the row against the log. Undefined if it does not match the object's current state. */
   async function prove(row: StoredObject): Promise<ProvedObject | undefined> {
     const history = await histories.ofObject(row.subject, row.id);
     if (history === undefined || !isCurrent(issuer.state, row, history)) return undefined;
@@ -67,7 +67,10 @@ export function createReader(parts: ReaderParts): Reader {
     return subject === undefined ? undefined : histories.ofObject(subject, id);
   }
 
-  /** Distinguishes an edit from a running or interrupted write: only an edit gives the same result twice. */
+  /**
+   * Reads an object again after its row did not match the log. The cause may be a write that is running or was
+   * interrupted, so a mismatch is reported only if two attempts in a row find the same state.
+   */
   async function examine(id: string): Promise<ProvedObject | undefined> {
     for (let seen = ""; ; ) {
       const row = await catalogue.readObject(id).catch((error: unknown) => unlessDamaged(error) ?? "damaged");

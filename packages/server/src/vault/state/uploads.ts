@@ -14,7 +14,7 @@ import type { Reader } from "./reader.ts";
 
 export type ProvedUpload = Proved<UploadRow>;
 
-/** An upload of the first releases has no seal, and counts as gone: its client begins again. */
+/** An upload of the first releases has no seal, and is treated as missing, so its client starts it again. */
 export interface UploadReader {
   /** @throws UNAVAILABLE_MISMATCH */
   find(id: string): Promise<ProvedUpload | undefined>;
