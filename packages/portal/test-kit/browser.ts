@@ -1,18 +1,21 @@
 /**
- * The fixture of the portal's tests: the built portal, served by a real notary, opened in a real Chromium. One browser
- * for each test file; a context of its own (storage, service worker, language) for each page that a test opens.
+ * The fixture of the portal's tests: the built portal, served by a real notary, opened in a real Chromium. Each page
+ * that a test opens has a context to itself, with no cookies or stored data of any other page.
  */
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { after, type TestContext } from "node:test";
-import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
+import type { TestContext } from "node:test";
+import type { BrowserContextOptions, Page } from "playwright-core";
 import type { ServerOptions } from "../../server/src/app/server.ts";
 import { startTestServer, type TestServer } from "../../server/test-kit/notary.ts";
 import { buildIfNeeded, distFolder } from "../build.ts";
-import { cheapestChromiumPath } from "./chromium.ts";
 import { observe } from "./conformance.ts";
+import { emptyContext, newContext } from "./contexts.ts";
+import { openBrowser, patience } from "./launch.ts";
+
+export { openBrowser, plainHost } from "./launch.ts";
 
 const screenshots = join(import.meta.dirname, "../../../.tmp/screenshots");
 const axeSource: string = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
@@ -20,59 +23,23 @@ const axeSource: string = readFileSync(createRequire(import.meta.url).resolve("a
 /** The viewport sizes in which pages are tested. */
 export const widths = { phone: { width: 360, height: 740 }, desktop: { width: 1280, height: 900 } } as const;
 
+/** The cookies and the local storage with which a page is opened. */
+export type StorageState = Extract<BrowserContextOptions["storageState"], object>;
+
 export interface OpenOptions extends BrowserContextOptions {
   readonly width?: keyof typeof widths;
   /** Lets the portal's service worker run; by default all requests go to the network. */
   readonly serviceWorker?: boolean;
   /** A link that signs in. It is followed first, without loading the page that it leads to. */
   readonly signInLink?: string;
+  readonly storageState?: StorageState;
+  /** Gives the page a renderer that no earlier test has used, to measure its memory or time. */
+  readonly isMeasured?: boolean;
 }
-
-/** The time-out of waits in milliseconds, long enough for a busy machine. */
-const patience = 60_000;
-
-/** A host name for this machine under which pages are not secure contexts, unlike `localhost`. */
-export const plainHost = "notary.test";
-
-const scriptOptions = [
-  "--expose-gc", // lets a test trigger garbage collection, which otherwise runs at unpredictable times
-  // A page lives for seconds, on busy cores: only very hot code is optimized, and without helper threads.
-  "--no-maglev",
-  "--invocation-count-for-turbofan=50000",
-  "--single-threaded-gc",
-];
 
 let built: Promise<void> | undefined;
-let browser: Promise<Browser> | undefined;
 
-function closeBrowserAfterFile(): void {
-  browser = undefined;
-  after(async () => (await browser)?.close());
-}
-closeBrowserAfterFile();
-process.on("nextTestFile", closeBrowserAfterFile); // the runner gives one process several files
-
-/** The file's browser, started at its first use; undefined, and the test skipped, where there is no Chromium. */
-export async function openBrowser(t: TestContext): Promise<Browser | undefined> {
-  const executablePath = cheapestChromiumPath();
-  if (executablePath === undefined) {
-    t.skip("needs Chromium: install Debian's package `chromium`, or name a browser in CHROMIUM_PATH");
-    return undefined;
-  }
-  if (browser === undefined) {
-    // Debian's Chromium cannot start its sandbox as root, and tests in containers run as root.
-    const sandbox = process.getuid?.() === 0 ? ["--no-sandbox"] : [];
-    const args = [
-      ...sandbox,
-      `--js-flags=${scriptOptions.join(" ")}`,
-      `--host-resolver-rules=MAP ${plainHost} 127.0.0.1`,
-    ];
-    browser = chromium.launch({ executablePath, args, timeout: patience });
-  }
-  return browser;
-}
-
-/** The folder of the built portal. The build is checked for being up to date once per test file. */
+/** The folder of the built portal. The build is checked for being up to date once per process. */
 export async function builtPortal(): Promise<string> {
   built ??= buildIfNeeded();
   await built;
@@ -85,32 +52,48 @@ export async function startPortal(t: TestContext, options: Partial<ServerOptions
 }
 
 /**
- * Opens an address of the portal in a new browser context. The test fails at its end if the page had a script error,
+ * Opens an address of the portal in an empty browser context. The test fails at its end if the page had a script error,
  * violated the Content-Security-Policy, or sent a request to another origin.
  */
 export async function openPage(t: TestContext, url: string, options: OpenOptions = {}): Promise<Page | undefined> {
   const running = await openBrowser(t);
   if (running === undefined) return undefined;
-  const { width = "desktop", serviceWorker = false, signInLink, ...rest } = options;
-  const context = await running.newContext({
-    viewport: widths[width],
-    serviceWorkers: serviceWorker ? "allow" : "block",
-    reducedMotion: "reduce",
-    timezoneId: "UTC",
-    ...rest,
-  });
+  const { width = "desktop", viewport, serviceWorker, signInLink, storageState, isMeasured, ...rest } = options;
+  const [size, { origin }] = [viewport ?? widths[width], new URL(url)];
+  const { page, end } = await (serviceWorker || isMeasured || Object.keys(rest).length > 0
+    ? newContext(running, { viewport: size, serviceWorkers: serviceWorker ? "allow" : "block", ...rest })
+    : emptyContext(running, origin, size));
+  const context = page.context();
   context.setDefaultTimeout(patience);
-  const page = await context.newPage();
-  const faults = watchFaults(page, new URL(url).origin);
+  const faults = watchFaults(page, origin);
   t.after(async () => {
-    await context.close();
+    await end();
     assert.deepEqual(faults, []);
   });
+  await drawLess(page);
+  if (storageState !== undefined) await context.addCookies(storageState.cookies);
   if (signInLink !== undefined)
     assert.equal((await context.request.get(signInLink, { maxRedirects: 0 })).status(), 303);
+  const items = storageState?.origins.find((one) => one.origin === origin)?.localStorage;
+  const filling = items && (await page.addInitScript(fillLocalStorage, items));
   await page.goto(url);
+  await filling?.dispose(); // a reload must find what the page has stored since
   await page.locator("h1").waitFor();
   return page;
+}
+
+/** Runs in the page. */
+function fillLocalStorage(items: readonly { readonly name: string; readonly value: string }[]): void {
+  for (const { name, value } of items) localStorage.setItem(name, value);
+}
+
+/**
+ * Shrinks the window that shows the page, so that few pixels are computed for each frame. The page keeps its viewport:
+ * it is laid out, takes clicks and appears in screenshots as before.
+ */
+async function drawLess(page: Page): Promise<void> {
+  const debug = await page.context().newCDPSession(page);
+  await debug.send("Emulation.setVisibleSize", { width: 16, height: 16 });
 }
 
 /** Collects errors that must never occur on a page. An unreachable notary does not count as one. */
@@ -131,8 +114,7 @@ function watchFaults(page: Page, origin: string): string[] {
 
 /** Checks that axe-core finds no violation of WCAG 2.2 A and AA, or of its best practices. */
 export async function checkAccessibility(page: Page): Promise<void> {
-  // Injected through the debugger, since the page's Content-Security-Policy allows no foreign script.
-  if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(axeSource);
+  if (!(await page.evaluate(() => "axe" in globalThis))) await loadAxe(page);
   const { violations, ...criteria } = await page.evaluate(async () => {
     type Results = Record<"violations" | "passes" | "incomplete", AxeResult[]>;
     const { axe } = globalThis as unknown as { axe: { run(options: object): Promise<Results> } };
@@ -150,6 +132,17 @@ export async function checkAccessibility(page: Page): Promise<void> {
   });
   assert.deepEqual(violations, []);
   observe({ by: "axe-core", ...criteria });
+}
+
+/**
+ * Goes through the debugger, since the page's Content-Security-Policy allows no foreign script. Unlike with
+ * `page.evaluate`, the renderer compiles the script only once for all of its pages.
+ */
+async function loadAxe(page: Page): Promise<void> {
+  const debug = await page.context().newCDPSession(page);
+  const { exceptionDetails } = await debug.send("Runtime.evaluate", { expression: axeSource });
+  assert.equal(exceptionDetails, undefined);
+  // The session stays open: closing one would remove the page's virtual authenticator.
 }
 
 interface AxeResult {

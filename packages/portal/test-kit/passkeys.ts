@@ -85,7 +85,7 @@ export function openOwnPhone(
   { party, passkey }: PasskeyHolder,
   { storageState, ...options }: OpenOptions = {},
 ): Promise<Page> {
-  const { cookies = [] } = typeof storageState === "object" ? storageState : {};
+  const cookies = storageState?.cookies ?? [];
   const localStorage = [{ name: "attestry.passkeys", value: JSON.stringify([{ party, name: "Own" }]) }];
   const kept = { cookies, origins: [{ origin: new URL(url).origin, localStorage }] };
   return openPhone(t, url, { ...options, passkey, storageState: kept });

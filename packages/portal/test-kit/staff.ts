@@ -1,7 +1,6 @@
 /** People with a session at a test's notary, as if they had signed in with the agency's account. */
 
 import { randomBytes } from "node:crypto";
-import type { BrowserContextOptions } from "playwright-core";
 import { openNotaryIssuer } from "../../server/src/access/notary-issuer.ts";
 import type { Role } from "../../server/src/access/roles.ts";
 import { hashSecret } from "../../server/src/access/secrets.ts";
@@ -10,13 +9,14 @@ import { sessionContent } from "../../server/src/access/state/sealed.ts";
 import { openStorage } from "../../server/src/db/storage.ts";
 import { dataFolder } from "../../server/src/folder/data-folder.ts";
 import type { TestServer } from "../../server/test-kit/notary.ts";
+import type { OpenOptions } from "./browser.ts";
 
 /** The session cookie of a user with exactly these roles. */
 export async function sessionOf(
   server: TestServer,
   name: string,
   ...roles: readonly Role[]
-): Promise<Pick<BrowserContextOptions, "storageState">> {
+): Promise<Pick<OpenOptions, "storageState">> {
   const id = randomBytes(32).toString("base64url");
   const at = Math.floor(Date.now() / 1000);
   const storage = await openStorage(dataFolder(server.data), server.database);

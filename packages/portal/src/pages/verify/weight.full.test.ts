@@ -17,7 +17,7 @@ const budget = 120_000;
 test("the first load of the verify page is at most 120 kB of script and style, the verifier included", async (t) => {
   const server = await startPortal(t);
   const wire = await startWire(t, server.url);
-  const page = await openPage(t, wire.url);
+  const page = await openPage(t, wire.url, { isMeasured: true });
   if (page === undefined) return;
   const ready = await page.evaluate(() => Math.round(performance.now()));
   const painted = await page.evaluate(() => performance.getEntriesByName("first-contentful-paint")[0]?.startTime);
@@ -71,7 +71,7 @@ const collectEvery = (milliseconds: number): unknown =>
 
 test("a large file is hashed with accessible progress and constant memory", async (t) => {
   const server = await startPortal(t);
-  const page = await openPage(t, server.url);
+  const page = await openPage(t, server.url, { isMeasured: true });
   if (page === undefined) return;
   const length = 4096 * mebibyte + 7;
   // The hash from `sha256sum`, so that the test need not hash four gigabytes a second time.
