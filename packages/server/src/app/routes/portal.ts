@@ -3,8 +3,8 @@
  * Level 3, Trusted Types). Every page's address returns the same document, which then shows that page.
  */
 import { createHash } from "node:crypto";
-import { existsSync, globSync, readdirSync, readFileSync } from "node:fs";
-import { join, posix, relative, sep } from "node:path";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { join, posix, sep } from "node:path";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Agency } from "../agency.ts";
 
@@ -75,7 +75,8 @@ const types: Readonly<Record<string, string>> = {
 /** One encoding of a file, and its entity tag (RFC 9110 §8.8.3). */
 interface Variant {
   readonly bytes: Buffer;
-  readonly tag: string;
+  /** Computed at the first request: a browser asks for few of the files, and for each in one encoding. */
+  tag?: string;
 }
 
 interface Asset {
@@ -103,7 +104,7 @@ export function addPortal(app: FastifyInstance, folder: string, agency: Agency |
   let files: ReadonlyMap<string, Asset> | undefined;
   const serve = (address: string, otherwise?: Asset): void => {
     app.get<{ Params: { "*"?: string } }>(address, { config, schema }, (request, reply) => {
-      files ??= readAssets(folder);
+      files ??= new Map(readAssets(folder));
       const asset = files.get(address.replace("*", () => request.params["*"] ?? "")) ?? otherwise;
       if (asset === undefined) reply.callNotFound();
       else send(request, reply, asset);
@@ -137,11 +138,12 @@ function withAgency(document: string, agency: Agency | undefined): string {
 }
 
 function assetOf(type: string, bytes: Buffer): Asset {
-  return { type, immutable: false, variants: new Map([["identity", variantOf(bytes)]]) };
+  return { type, immutable: false, variants: new Map([["identity", { bytes }]]) };
 }
 
-function variantOf(bytes: Buffer): Variant {
-  return { bytes, tag: `"${createHash("sha256").update(bytes).digest("base64url").slice(0, 22)}"` };
+function tagOf(variant: Variant): string {
+  variant.tag ??= `"${createHash("sha256").update(variant.bytes).digest("base64url").slice(0, 22)}"`;
+  return variant.tag;
 }
 
 /** Hidden files are not served, and compressed ones only as variants. */
@@ -154,12 +156,15 @@ function fileAddresses(folder: string): string[] {
     .map((entry) => (entry.isDirectory() ? `/${entry.name}/*` : `/${entry.name}`));
 }
 
-/** Every file of the folder that is served, by its address. */
-function readAssets(folder: string): Map<string, Asset> {
-  const names = globSync("**/*", { cwd: folder, withFileTypes: true })
-    .filter((entry) => entry.isFile() && isServed(entry.name))
-    .map((entry) => relative(folder, join(entry.parentPath, entry.name)));
-  return new Map(names.map((name) => [`/${name.split(sep).join("/")}`, readAsset(join(folder, name))]));
+/** Every file of the folder and its subfolders that is served, by its address. */
+function readAssets(folder: string, address = ""): [string, Asset][] {
+  return readdirSync(folder, { withFileTypes: true })
+    .filter(({ name }) => isServed(name))
+    .flatMap((entry): [string, Asset][] => {
+      const [path, own] = [join(folder, entry.name), `${address}/${entry.name}`];
+      if (entry.isDirectory()) return readAssets(path, own);
+      return entry.isFile() ? [[own, readAsset(path)]] : [];
+    });
 }
 
 function readAsset(path: string): Asset {
@@ -170,16 +175,16 @@ function readAsset(path: string): Asset {
   ];
   const variants = codings
     .filter(({ file }) => existsSync(file))
-    .map(({ coding, file }): [string, Variant] => [coding, variantOf(readFileSync(file))]);
+    .map(({ coding, file }): [string, Variant] => [coding, { bytes: readFileSync(file) }]);
   const type = types[posix.extname(path)] ?? "application/octet-stream";
   return { type, immutable: path.includes(`${sep}assets${sep}`), variants: new Map(variants) };
 }
 
 function send(request: FastifyRequest, reply: FastifyReply, { type, immutable, variants }: Asset): FastifyReply {
   const [coding, variant] = chooseVariant(variants, request.headers["accept-encoding"] ?? "");
-  reply.headers(headers).header("etag", variant.tag);
+  reply.headers(headers).header("etag", tagOf(variant));
   reply.header("cache-control", immutable ? "public, max-age=31536000, immutable" : "no-cache");
-  if (request.headers["if-none-match"]?.includes(variant.tag)) return reply.code(304).send();
+  if (request.headers["if-none-match"]?.includes(tagOf(variant))) return reply.code(304).send();
   if (coding !== "identity") reply.header("content-encoding", coding);
   return reply.type(type).send(variant.bytes);
 }
