@@ -79,3 +79,22 @@ test("a snapshot keeps its values and paths while the map changes", () => {
   const after = map.snapshot();
   assert.deepEqual(checkMapPath(after.root, keyOf(63), after.prove(keyOf(63))), sha256(hashed("changed 63")));
 });
+
+test("hashing ahead in many calls looks at each bucket only a few times", () => {
+  const [buckets, hashes] = [new Map<number, Uint8Array>(), new Map<number, Uint8Array>()];
+  let looks = 0;
+  const map = createStateMap({
+    has: (bucket) => buckets.has(bucket),
+    read: (bucket) => buckets.get(bucket) ?? new Uint8Array(),
+    write: (bucket, bytes) => void buckets.set(bucket, bytes),
+    readHash(bucket) {
+      looks += 1;
+      return hashes.get(bucket);
+    },
+    writeHash: (bucket, hash) => void hashes.set(bucket, hash),
+  });
+  for (let n = 0; n < 200; n++) map.set(keyOf(n), hashed("value"));
+  while (!map.hashAhead(1));
+  assert.equal(hashes.size, buckets.size);
+  assert.ok(looks <= 4 * buckets.size, `${looks} looks at ${buckets.size} buckets`);
+});

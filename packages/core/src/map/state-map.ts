@@ -55,6 +55,7 @@ export function createStateMap(store: BucketStore = createMemoryBuckets()): Stat
 
   let top: Top | undefined; // built when a root is first requested
   const changed = new Set<number>();
+  let cursor = 0; // where `hashAhead` continues, so that it does not pass the hashed buckets again in each call
 
   function currentTop(): Top {
     const buckets =
@@ -82,10 +83,10 @@ export function createStateMap(store: BucketStore = createMemoryBuckets()): Stat
       changed.add(number);
     },
     hashAhead(limit) {
-      for (let bucket = 0, left = limit; bucket < bucketCount; bucket++) {
-        if (!store.has(bucket) || store.readHash(bucket) !== undefined) continue;
+      for (let looked = 0, left = limit; looked < bucketCount; looked++, cursor = (cursor + 1) % bucketCount) {
+        if (!store.has(cursor) || store.readHash(cursor) !== undefined) continue;
         if (left-- === 0) return false;
-        hashOf(bucket);
+        hashOf(cursor);
       }
       return true;
     },
