@@ -26,11 +26,11 @@ export function withValue(bucket: Uint8Array, key: Uint8Array, value: Uint8Array
   const { offset, end } = locate(bucket, key);
   const length = value === undefined ? 0 : headLength + value.length;
   const next = new Uint8Array(bucket.length - (end - offset) + length);
-  next.set(bucket.subarray(0, offset));
-  next.set(bucket.subarray(end), offset + length);
+  if (offset > 0) next.set(bucket.subarray(0, offset));
+  if (end < bucket.length) next.set(bucket.subarray(end), offset + length);
   if (value === undefined) return next;
   next.set(key, offset);
-  new DataView(next.buffer).setUint32(offset + keyLength, value.length);
+  for (let at = 0; at < 4; at++) next[offset + keyLength + at] = value.length >>> (24 - 8 * at);
   next.set(value, offset + headLength);
   return next;
 }

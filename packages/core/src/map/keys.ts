@@ -38,8 +38,9 @@ export function issuerId(issuer: string): Uint8Array {
 
 /** Reused: allocating the input of a key would take as long as hashing it. */
 const input = new Uint8Array(1024);
+const noBytes = new Uint8Array();
 
-function keyOf(kind: number, first: Uint8Array, second: Uint8Array = new Uint8Array()): Uint8Array {
+function keyOf(kind: number, first: Uint8Array, second: Uint8Array = noBytes): Uint8Array {
   const length = 1 + first.length + second.length;
   const bytes = length > input.length ? new Uint8Array(length) : input.subarray(0, length);
   bytes[0] = kind;
@@ -60,7 +61,7 @@ const idLength = 32;
  */
 export function withEntry(list: Uint8Array | undefined, index: number, toBeSigned: Uint8Array): Uint8Array | undefined {
   const tag = sha256(toBeSigned).slice(0, tagLength);
-  const before = list ?? new Uint8Array();
+  const before = list ?? noBytes;
   for (let at = indexLength; at < before.length; at += listedLength)
     if (before[at] === tag[0] && equalBytes(before.subarray(at, at + tagLength), tag)) return undefined;
   return concatBytes(before, encodeIndex(index), tag);

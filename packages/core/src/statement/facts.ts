@@ -23,10 +23,10 @@ export function encodeFacts(facts: readonly StatedFact[]): Uint8Array {
  */
 export function parseFacts(bytes: CborValue | undefined): StatedFact[] | undefined {
   if (!(bytes instanceof Uint8Array) || bytes.length % factLength !== 0) return undefined;
-  return Array.from({ length: bytes.length / factLength }, (_, at) => ({
-    name: bytes.subarray(at * factLength, at * factLength + partLength),
-    value: bytes.subarray(at * factLength + partLength, (at + 1) * factLength),
-  }));
+  const facts: StatedFact[] = [];
+  for (let at = 0; at < bytes.length; at += factLength)
+    facts.push({ name: bytes.subarray(at, at + partLength), value: bytes.subarray(at + partLength, at + factLength) });
+  return facts;
 }
 
 /** Undefined for anything but a list of texts. Like `parseFacts`, it does not throw. */

@@ -141,26 +141,26 @@ export function statementFromSign1(sign1: Sign1): Statement {
   const issuedAt = parseIssuedAt(cwt.get(claim.iat));
   if (issuedAt === undefined && (relation ?? extract ?? recording) !== undefined)
     throw new AttestryError(code, "A replacement, revocation, extract or recording needs a time (iat).");
-  const claims: ParsedClaims = {
+  // Assigned one by one: spreading objects here took a third of the time of parsing.
+  const claims: { -readonly [Name in keyof ParsedClaims]: ParsedClaims[Name] } = {
     issuer: asText(cwt.get(claim.iss), "The issuer (iss)", code),
     subject: asText(cwt.get(claim.sub), "The subject (sub)", code),
     issuedAt,
     digest,
-    ...(contentType === undefined ? {} : { contentType }),
-    ...(relation === undefined ? {} : { relation: parseRelation(relation) }),
-    ...(extract === undefined ? {} : { extract: parseExtract(extract) }),
-    ...(after === undefined ? {} : { after: quotedFromCbor(after, code) }),
-    ...(recording === undefined ? {} : { recording: recordingHeadFromCbor(recording, code) }),
-    ...(frames === undefined ? {} : { frames: recordingHeadFromCbor(frames, code) }),
-    ...(redaction === undefined ? {} : { redaction: redactionFromCbor(redaction) }),
-    ...(facts === undefined ? {} : { facts }),
-    ...(also === undefined ? {} : { also }),
-    ...(mapRoot === undefined ? {} : { mapRoot }),
   };
+  if (contentType !== undefined) claims.contentType = contentType;
+  if (relation !== undefined) claims.relation = parseRelation(relation);
+  if (extract !== undefined) claims.extract = parseExtract(extract);
+  if (after !== undefined) claims.after = quotedFromCbor(after, code);
+  if (recording !== undefined) claims.recording = recordingHeadFromCbor(recording, code);
+  if (frames !== undefined) claims.frames = recordingHeadFromCbor(frames, code);
+  if (redaction !== undefined) claims.redaction = redactionFromCbor(redaction);
+  if (facts !== undefined) claims.facts = facts;
+  if (also !== undefined) claims.also = also;
+  if (mapRoot !== undefined) claims.mapRoot = mapRoot;
   checkClaims(claims);
   const signedChain = parseSignedChain(header);
-  return {
-    ...claims,
+  return Object.assign(claims, {
     entry,
     algorithm: algorithmFromCose(header.get(label.alg)),
     key: parseKeyName(header, signedChain?.[0]),
@@ -168,5 +168,5 @@ export function statementFromSign1(sign1: Sign1): Statement {
     toBeSigned: sigStructure(protectedBytes, digest),
     signature,
     unprotected,
-  };
+  });
 }

@@ -29,6 +29,7 @@ export interface MapFile extends BucketStore {
 /** A bucket on the disk differs from the bucket that this process wrote. */
 export class DamagedMapError extends Error {}
 
+const noBytes = new Uint8Array();
 const hashLength = 32;
 /** The length of a bucket's slot: its checksum, then its hash in the tree. Zeros mean "none". */
 const slotLength = 2 * hashLength;
@@ -129,7 +130,7 @@ function createMapFile(
       return unsavedSize > unsavedBytes;
     },
     has: (bucket) => states[bucket] !== empty,
-    read: (bucket) => (states[bucket] === empty ? new Uint8Array() : (cache.get(bucket) ?? load(bucket))),
+    read: (bucket) => (states[bucket] === empty ? noBytes : (cache.get(bucket) ?? load(bucket))),
     write(bucket, leaves) {
       unsavedSize += leaves.length - (unsaved.get(bucket) ?? 0);
       unsaved.set(bucket, leaves.length);

@@ -61,14 +61,14 @@ export function createEvaluator(
   let newest: number | undefined;
 
   async function load(numbers: readonly string[]): Promise<void> {
-    const wanted = [...new Set(numbers)].filter((number) => !records.has(number));
+    const wanted = unread(numbers, records);
     if (wanted.length === 0) return;
     const found = new Map((await reader.readRecords(register, wanted)).map((record) => [record.number, record]));
     for (const number of wanted) if (!records.has(number)) records.set(number, found.get(number));
   }
 
   async function loadTitles(parcels: readonly string[]): Promise<void> {
-    const wanted = [...new Set(parcels)].filter((parcel) => !titles.has(parcel));
+    const wanted = unread(parcels, titles);
     if (wanted.length === 0) return;
     const found = await reader.listTitles(register, wanted);
     await load(found);
@@ -81,7 +81,7 @@ export function createEvaluator(
   }
 
   async function loadWaiting(numbers: readonly string[]): Promise<void> {
-    const wanted = [...new Set(numbers)].filter((number) => !waiting.has(number));
+    const wanted = unread(numbers, waiting);
     if (wanted.length === 0) return;
     const found = await reader.listWaiting(register, wanted);
     for (const number of wanted) waiting.set(number, []);
@@ -100,6 +100,7 @@ export function createEvaluator(
   async function earlierThan(step: Step): Promise<Step[]> {
     const touched = recordsOf(step);
     await loadWaiting(touched);
+    if (touched.every((number) => waiting.get(number)?.length === 0)) return [];
     const found = new Set(touched.flatMap((number) => waiting.get(number) ?? []));
     const earlier = [...found].filter(({ number }) => number < step.at.number);
     await load(earlier.flatMap((one) => recordsOf(one.step)));
@@ -156,7 +157,7 @@ export function createEvaluator(
 
   return {
     async read(number) {
-      await load([number]);
+      if (!records.has(number)) await load([number]);
       return records.get(number);
     },
     async expect(numbers, parcels = []) {
@@ -175,6 +176,12 @@ export function createEvaluator(
       return decision;
     },
   };
+}
+
+/** The keys that the cache lacks, each once. In an import there are none, so that case is quick. */
+function unread(keys: readonly string[], cache: ReadonlyMap<string, unknown>): readonly string[] {
+  const lacking = keys.filter((key) => !cache.has(key));
+  return lacking.length < 2 ? lacking : [...new Set(lacking)];
 }
 
 /** Whether the step is refused only because no required approver has signed yet. */

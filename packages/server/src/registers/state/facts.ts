@@ -72,21 +72,43 @@ export function fits({ value = nothing }: Pick<Fact, "value">, stored: ItemValue
 
 /** Canonical JSON: members are sorted, undefined ones are omitted, and bytes are written as `x` followed by hex. */
 function canonical(value: unknown): string {
-  if (typeof value === "string") return quoted(value.toWellFormed()); // as a database stores it
+  if (typeof value === "string") return quoted(value);
   if (typeof value !== "object" || value === null) return JSON.stringify(value) ?? "null";
   if (value instanceof Uint8Array) return `x${encodeHex(value)}`;
-  if (Array.isArray(value)) return `[${value.map(canonical).join()}]`;
-  let members = "";
-  for (const name of Object.keys(value).sort()) {
-    const member = (value as Record<string, unknown>)[name];
-    if (member !== undefined) members += `${members && ","}${quoted(name)}:${canonical(member)}`;
+  let text = "";
+  if (Array.isArray(value)) {
+    for (const item of value) text += text === "" ? canonical(item) : `,${canonical(item)}`;
+    return `[${text}]`;
   }
-  return `{${members}}`;
+  for (const { name, label } of membersOf(Object.keys(value))) {
+    const member = (value as Record<string, unknown>)[name];
+    if (member !== undefined) text += (text === "" ? label : `,${label}`) + canonical(member);
+  }
+  return `{${text}}`;
 }
 
-/** Does what `JSON.stringify` does, in less time for text that needs no escapes. */
+interface Member {
+  readonly name: string;
+  /** The quoted name and its colon. */
+  readonly label: string;
+}
+
+/** Items have few shapes, and sorting and quoting their names took longer than hashing them. */
+const shapes: { readonly names: readonly string[]; readonly members: readonly Member[] }[] = [];
+const mostShapes = 64;
+
+function membersOf(names: readonly string[]): readonly Member[] {
+  for (const shape of shapes)
+    if (shape.names.length === names.length && shape.names.every((name, at) => name === names[at]))
+      return shape.members;
+  const members = names.toSorted().map((name) => ({ name, label: `${JSON.stringify(name)}:` }));
+  if (shapes.push({ names, members }) > mostShapes) shapes.shift();
+  return members;
+}
+
+/** The text as a database stores it, in JSON. Text that needs no escapes takes less time than `JSON.stringify`. */
 function quoted(text: string): string {
-  return /[^ !#-[\]-~]/.test(text) ? JSON.stringify(text) : `"${text}"`;
+  return /[^ !#-[\]-~]/.test(text) ? JSON.stringify(text.toWellFormed()) : `"${text}"`;
 }
 
 /** A register's counters, which are stored as a fact. */
