@@ -1,4 +1,4 @@
-/** Runs the steps of an import's planning to their end, as a caller does that sends nothing. */
+/** Runs all planning steps of an import at once, without sending anything. */
 import { type Plan, planImport } from "../src/register/plan.ts";
 import { type Gathered, startGathering } from "../src/register/records.ts";
 

@@ -20,7 +20,10 @@ export interface CodePage {
   readonly declared?: string | undefined;
 }
 
-/** Rows keep their numbers when earlier ones are deleted; `count` includes those. @throws USAGE, USAGE_FILE */
+/**
+ * Reads the table. Deleted rows are skipped, but still count in the row numbers and in `count`.
+ * @throws USAGE, USAGE_FILE
+ */
 export function readDbase(bytes: Uint8Array, codePage: CodePage): Table & { readonly count: number } {
   if (bytes.length < 33) throw damaged(".dbf file");
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);

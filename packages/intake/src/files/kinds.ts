@@ -8,7 +8,7 @@ const saveMap = "Save the layer as a GeoPackage, a zipped shapefile or GeoJSON; 
 const unpack = "Unpack it, and import the table that is in it.";
 const askForTable = "Ask for the table that it was made from.";
 
-/** The first bytes, each as one character. */
+/** Unsupported file types: a pattern for their first bytes (one character per byte), a name, and advice. */
 const others: readonly (readonly [begins: RegExp, what: string, cure: string])[] = [
   [/^\0\0\x27\x0a/, "one part of a shapefile", "Put its .shp, .dbf, .prj and .cpg files into one ZIP archive."],
   [/^\xd0\xcf\x11\xe0/, "an older Office file (.xls, .doc), or a workbook with a password", saveTable],

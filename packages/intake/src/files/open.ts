@@ -28,7 +28,8 @@ export async function openTable(bytes: Uint8Array, options: OpenOptions, isUnpac
 }
 
 /**
- * The extensions to look for in an archive, in order of preference: text files beside a map usually only describe it.
+ * The extensions to look for in an archive, in order of preference. Text files come last, because next to a map they
+ * usually only describe it.
  */
 const endings = [/\.(shp|gpkg|geojson)$/i, /\.(xlsx|csv|tsv|dbf)$/i, /\.(json|txt)$/i];
 

@@ -61,8 +61,8 @@ function textOf(value: unknown, isExact: boolean): string {
 }
 
 /**
- * Turns into text the cells that the library would read differently from how they look: errors such as #N/A, which it
- * takes for empty, and numbers whose format adds zeros or dashes, as in 02-022-003.
+ * Rewrites as text the cells that the library would read differently from how they look: errors such as #N/A, which it
+ * reads as empty, and numbers whose format adds zeros or dashes, as in 02-022-003.
  */
 function prepare(parts: Record<string, Uint8Array>): Record<string, Uint8Array> {
   const patterns = digitPatterns(strFromU8(parts["xl/styles.xml"] ?? new Uint8Array()));

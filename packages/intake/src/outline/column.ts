@@ -14,14 +14,15 @@ const degrees = /(CRS:?84|EPSG[:/\d.]*[:/]4326)$/i;
 
 export interface OutlineColumn {
   readonly column: number;
-  /** The user's choice, which overrides the file's. */
+  /** The coordinate system that the user chose. It overrides the one that the file names. */
   readonly crs?: string | undefined;
   /** The number of the row's record. */
   numberOf(cells: readonly string[]): string;
 }
 
 /**
- * Returns the table with `converted`. Whatever refuses the whole file is found here, before any record is sent.
+ * Returns the table with a `converted` function. Errors that reject the whole file are thrown here, before any record
+ * is sent.
  * @throws USAGE
  */
 export async function convertOutlines(table: Table, options: OutlineColumn): Promise<Table> {
@@ -85,7 +86,7 @@ async function loadConversions(
   return conversions;
 }
 
-/** A title of several parcels has one outline of several polygons. */
+/** Merges the outlines of a title's parcels into one outline of several polygons. */
 export function joinOutlines(cells: readonly string[]): string {
   if (cells.length === 1) return cells[0] as string;
   const shapes = cells.map(readShape);

@@ -1,10 +1,10 @@
-/** Converts a survey's coordinates to longitude and latitude on WGS 84, which GeoJSON has (RFC 7946 §4). */
+/** Converts a survey's coordinates to longitude and latitude on WGS 84, as GeoJSON requires (RFC 7946 §4). */
 import { AttestryError } from "@attestry/core";
 import proj4 from "proj4";
 import type { Point } from "./polygons.ts";
 
 export interface Conversion {
-  /** To eight decimals, about a millimeter. Not finite for a point outside the system. */
+  /** Returns degrees with eight decimals (about a millimeter), which are not finite for a point outside the system. */
   convert(point: Point): Point;
   /** Whether the coordinate system uses an older ellipsoid, and its definition gives no datum shift to WGS 84. */
   readonly lacksShift: boolean;

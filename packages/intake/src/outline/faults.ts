@@ -6,14 +6,14 @@ import { isInDegrees, type Point, type Polygon } from "./polygons.ts";
 const tolerance = { crossed: 0.01, overlap: 0.25 };
 const metersPerDegree = 111_320;
 
-/** Outlines by their position in the list. */
+/** A faulty outline. Outlines are identified by their position in the input. */
 export interface Fault {
   readonly code: "crossed" | "overlap";
   readonly at: number;
   readonly other?: number;
 }
 
-/** A polygon's rings, each as x and y of one point after another. That takes a fifth of the memory of `Polygon`. */
+/** A polygon's rings, each as a flat list [x0, y0, x1, y1, …]. That takes a fifth of the memory of `Polygon`. */
 type Rings = readonly (readonly number[])[];
 type Edge = readonly [from: Point, to: Point];
 type Box = [west: number, south: number, east: number, north: number];
@@ -131,7 +131,7 @@ function isWithin(x: number, y: number, edges: readonly Edge[]): boolean {
   return isInside && edges.every((edge) => squaredDistance(x, y, edge) > tolerance.overlap ** 2);
 }
 
-/** Where a line from west to east meets the edge; NaN if it does not. */
+/** The x at which the horizontal line at `y` meets the edge; NaN if it does not. */
 function crossingAt(y: number, edge: Edge): number {
   const [from, to] = [edge[0], edge[1]];
   return from[1] > y === to[1] > y ? Number.NaN : from[0] + ((y - from[1]) / (to[1] - from[1])) * (to[0] - from[0]);

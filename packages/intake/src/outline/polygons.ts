@@ -57,7 +57,7 @@ function polygonsOf(geometry: unknown): unknown[] {
   return type === "MultiPolygon" ? [...(coordinates as unknown[])] : geometries.flatMap(polygonsOf);
 }
 
-/** Leaves out heights. @throws for anything but closed rings */
+/** Validates a polygon and drops its heights. @throws unless every ring is closed */
 function checkPolygon(polygon: unknown): Polygon {
   const rings = (polygon as Point[][]).map((ring) => ring.map((point): Point => [point[0], point[1]]));
   const isRing = (ring: readonly Point[]): boolean =>

@@ -19,7 +19,7 @@ const parts = {
   after: "postdir|sufdir|fdsuf",
 } as const;
 
-/** A join puts "parcels: " before a name that both files have. */
+/** The column's plain name, without the prefix "parcels: " that a join adds to a name that both files have. */
 const nameOf = (column: string): string => plainName(column.replace(/^parcels: /, ""));
 
 /** The columns whose texts together are the land's address; none if the table seems to have no such address. */
@@ -35,8 +35,8 @@ export function addressColumns(table: Table, columns: readonly string[]): string
 }
 
 /**
- * Whether the column is part of a mailing address, as it is beside a column for a post office box, a country or "care
- * of".
+ * Whether the column is part of a mailing address. A nearby column for a post office box, a country or "care of"
+ * suggests that.
  */
 function isForMail({ columns, rows }: Table, column: string): boolean {
   const at = columns.indexOf(column);

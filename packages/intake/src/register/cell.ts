@@ -1,4 +1,4 @@
-/** Cells of tables as text, which no spreadsheet runs as a formula. */
+/** Escapes and unescapes table cells, so that a spreadsheet never runs their text as a formula. */
 
 /** Spreadsheets run cells that begin like this as formulas; an apostrophe marks them as text. */
 const formula = /^'*[=+\-@\t\r]/;

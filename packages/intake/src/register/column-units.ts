@@ -22,7 +22,7 @@ export function isLandAreaHead(head: string): boolean {
     /^(land|lot|parcel|deed|deeded|gis|calc|calculated|total|legal|area|size|in|acres|acreage|hectares|hektar|ha|ac|sq|ft|ft2|sqft|sf|m2|sqm|(gis|calc|deed|lot|land)acres?)$/;
   return (
     areaUnitOf(head) !== undefined &&
-    !/^(total )?sq ?(ft|m)$/.test(wordsOf(head)) && // as often the size of the house
+    !/^(total )?sq ?(ft|m)$/.test(wordsOf(head)) && // such a header is just as likely to mean the size of the house
     wordsOf(head)
       .split(" ")
       .every((word) => about.test(word))

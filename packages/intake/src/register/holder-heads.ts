@@ -13,7 +13,7 @@ export interface HolderColumns {
 
 export const holderWord =
   "owner|ownr|holder|proprietor|eigentuemer(?:in)?|eigentum|inhaber|proprietaire|titulaire|propietario|proprietario|titular|eigenaar|eigandi|agare";
-/** Short words that also occur inside other words. They mean the holder only as a whole header, or as its only noun. */
+/** Short words that also occur inside other words. They count only as the whole header, or as its only noun. */
 const shortWord = "own|ow|eigen|party";
 const current = "current|curr|cur|registered|legal|record|land|property|parcel|lagfaren";
 const nameWord = "(?:full)?(?:names?|nme|nam|nm|na)";

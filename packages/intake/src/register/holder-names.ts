@@ -30,7 +30,7 @@ const placeholder =
   /^(\(?(name |owner )?(unknown|unk|not (known|available|stated|on file)|withheld|redacted|confidential|suppressed|tbd|unbekannt|inconnu|desconocido)( owners?)?\)?|(current|property|no) (owner|resident)|owner( of record)?|occupant|x{3,}|yes|no|true|false)$/i;
 const ditto = /^((the )?same( as .*)?|as above|see .*above|ditto|do\.|dito|idem|desgl\.|dto\.|["〃]+)$/i;
 
-/** Why a text cannot be anybody's name, as the end of a sentence; undefined if it can. */
+/** Why the text cannot be a name, worded as the end of an error message; undefined if it can be one. */
 export function whyNoName(text: string): string | undefined {
   if (ditto.test(text)) return "refers to another row; write the name out";
   return /\p{L}/u.test(text) ? undefined : "is not a name; correct the cell";

@@ -6,7 +6,7 @@ import type { Row } from "../table/csv.ts";
 import { isSameName, type Table } from "../table/table.ts";
 
 export interface Joined {
-  /** Rows keep the numbers of the table of owners. One whose parcel is missing is among the `faults`. */
+  /** The joined table. Its rows keep their numbers from the owners' table; `faults` lists those without a parcel. */
   readonly table: Table;
   /** Parcels that no row names. */
   readonly unowned: readonly { readonly row: number; readonly number: string }[];

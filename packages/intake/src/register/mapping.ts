@@ -4,12 +4,12 @@ import { isSameName, type Table } from "../table/table.ts";
 import { decodeCell } from "./cell.ts";
 import { areDays, type DayOrder, dayOrderOf, dayOrders, isZeroDay, parseDay } from "./dates.ts";
 
-/** Columns, whose texts are joined by a space; one text for all rows; or a column of dates in any format. */
+/** Where a value comes from: columns, whose texts are joined by a space; a constant text; or a column of dates. */
 export type Source = readonly string[] | { readonly text: string } | DaySource;
 
 interface DaySource {
   readonly date: string;
-  /** For dates with slashes, if the column does not show which number is the month. */
+  /** The order of day and month in dates with slashes. Needed only if it cannot be inferred from the column. */
   readonly order?: DayOrder | undefined;
 }
 
@@ -52,7 +52,7 @@ export interface Mapping {
   readonly entry?: Source;
   readonly entryHolder?: Source;
   readonly entryKey?: Source;
-  /** An ordinary amount with its currency, or without one an integer in minor units. */
+  /** An entry's amount. With a currency it is read as people write it; a bare integer is in minor units (cents). */
   readonly amount?: Source;
   /** ISO 4217: "EUR". */
   readonly currency?: Source;

@@ -20,7 +20,7 @@ export interface ReadRow {
 class Contradiction extends Error {}
 
 /**
- * One record, or why its rows do not make one.
+ * Merges the rows into one record, or returns why they cannot be merged.
  * @param isOwn whether Attestry's own `export` wrote the table; such a table has no repeated values
  */
 export function mergeRows(rows: readonly ReadRow[], isOwn: boolean, hasHolders: boolean): OldRecord | string {
@@ -76,7 +76,7 @@ function fieldsOf(rows: readonly ReadRow[]): Readonly<Record<string, string>> {
 
 const namesOf = ({ holders }: ReadRow): string => holders.map(({ name, key }) => `${name} ${key}`).join();
 
-/** Tables repeat a title's mortgage on the row of each holder and parcel. */
+/** The title's distinct entries. Tables repeat a title's mortgage on the row of each holder and parcel. */
 function entriesOf(rows: readonly ReadRow[]): OldEntry[] {
   const everybody = new Set(rows.map(namesOf));
   const charged = rows.filter(({ entry }) => entry !== undefined);

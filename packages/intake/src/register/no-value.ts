@@ -1,7 +1,10 @@
 /** Recognizes the placeholders that databases, spreadsheets and people write into a cell that has no value. */
 import { type Read, type TextOf, Unreadable } from "./mapping.ts";
 
-/** "Na" and "Nan" are people's names, so NA and NaN count only in the letter case that programs use. */
+/**
+ * Whether the text is a placeholder. "Na" and "Nan" are people's names, so NA and NaN count only in the letter case
+ * that programs use.
+ */
 export const isNoValue = (text: string): boolean =>
   /^(NA|NaN|nan|\\N)$/.test(text) || /^(null|<null>|\(null\)|none|#?n\/a|n\.a\.|#nv|[-–—]+)$/i.test(text);
 

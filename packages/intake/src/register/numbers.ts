@@ -6,7 +6,7 @@
 /** The mark before the decimals. */
 export type DecimalMark = "." | ",";
 
-/** Assessors write .72 for 0.72. */
+/** Adds a missing leading zero: tax assessors write .72 for 0.72. */
 const withZero = (text: string): string => text.trim().replace(/^(?=[.,]\d)/, "0");
 
 /** The column's decimal mark; undefined if every number is ambiguous. @param texts its cells */
@@ -27,7 +27,8 @@ export function decimalMarkOf(texts: Iterable<string>): DecimalMark | undefined 
 
 /** Undefined when it is not a number. */
 export function parseNumber(text: string, mark: DecimalMark): number | undefined {
-  // A mark that groups digits is followed by three, or in India by two and then three. Otherwise 12,5 would be 125.
+  // A thousands separator must be followed by three digits, or in India by two and another separator. Without this
+  // check, 12,5 would be read as 125.
   if ((mark === "." ? /,(?!\d{3}(?!\d)|\d\d,)|\..*,/ : /\.(?!\d{3}(?!\d))|,.*\./).test(text)) return undefined;
   const grouping = mark === "." ? /[,'’\s]/g : /[.'’\s]/g;
   const plain = withZero(text).replace(grouping, "").replace(",", ".");
@@ -37,7 +38,7 @@ export function parseNumber(text: string, mark: DecimalMark): number | undefined
 /** Square meters per unit, by the names that offices use. */
 const units: readonly (readonly [name: RegExp, squareMetres: number])[] = [
   [/^(m2|m²|qm|sqm|sq\.? ?m|square met(re|er)s?)?$/i, 1],
-  [/^(a|[Aa]r|[Aa]res?|ARES?|AR)$/, 100], // assessors write "A" for acres
+  [/^(a|[Aa]r|[Aa]res?|ARES?|AR)$/, 100], // not "A", which assessors write for acres
   [/^(ha|hectares?|hektar)$/i, 10_000],
   [/^(ac|acres?)$/i, 4046.8564224],
   [/^(ft2|ft²|sq\.? ?ft|sf|square feet)$/i, 0.09290304],

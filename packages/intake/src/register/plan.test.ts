@@ -20,7 +20,7 @@ async function plan(
   return wholePlan(read, chooseMapping(read.table, options.mapping, true).mapping, { ...options, hasHolders: true });
 }
 
-/** Each ring's corners, to about ten centimeters, whichever way it runs. */
+/** Each ring's corners, rounded to about ten centimeters, in a form that does not depend on the ring's direction. */
 function cornersOf(outline = ""): string[][] {
   const shape = readShape(outline);
   assert.equal(shape.kind, "area", outline);

@@ -1,4 +1,4 @@
-/** From an office's files to the records that an import would make. Nothing here asks the notary. */
+/** Plans an import: turns an office's files into the records to send. Nothing here contacts the notary. */
 import type { Rules } from "@attestry/core/register";
 import { type OpenOptions, openTable } from "../files/open.ts";
 import { convertOutlines } from "../outline/column.ts";
@@ -29,7 +29,7 @@ export async function readFiles(bytes: Uint8Array, { mapping, parcels, on, ...op
   return joinParcels(table, await openTable(parcels, { ...options, wanted: keys.slice(-1) }), on);
 }
 
-/** A proposed mapping is a guess, which a person must see before it is used. */
+/** Returns the mapping to use, and whether it is only proposed. A person must review a proposed mapping. */
 export function chooseMapping(
   table: Table,
   named: Mapping | undefined,
@@ -125,7 +125,7 @@ export async function planImport(read: Joined, mapping: Mapping, options: PlanOp
 const bareAmounts =
   'Amounts without a currency are taken as cents: 80000 is 800.00. Otherwise add one to the mapping: "currency": {"text": "USD"}.';
 
-/** SQL Server and Excel turn an empty date into this day, on which somebody may also have been born. */
+/** Warns of births dated 1900-01-01. SQL Server and Excel turn an empty date into that day, but it may be real. */
 function firstOfCentury(records: readonly GatheredRecord[]): string[] {
   const rows = records
     .filter(({ record }) => record.fields?.["date-of-birth"] === "1900-01-01")

@@ -1,4 +1,4 @@
-/** Mappings for tables that come without one: from the usual names, or proposed for review. */
+/** Makes a mapping for a table that has none: from the usual column names, or else as a proposal for review. */
 import { isWellKnownText } from "../outline/polygons.ts";
 import { isSameName, type Table } from "../table/table.ts";
 import { addressColumns } from "./address-columns.ts";
@@ -94,7 +94,7 @@ function findNumber(table: Table): string | undefined {
   );
 }
 
-/** Names, counts and coordinates are not record numbers. */
+/** Whether the cells look like record numbers, and not like names, counts or coordinates. */
 function areCodes(cells: readonly string[]): boolean {
   return (
     cells.length > 0 &&

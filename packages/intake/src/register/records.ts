@@ -25,7 +25,7 @@ interface Remarks {
 export interface Gathering {
   /** How many record numbers the table has, including those of records that will be refused. */
   readonly total: number;
-  /** Each step reads one row, and yields the records that are complete with it, in the order of their first rows. */
+  /** Each step reads one row, and yields the records that this row completes, in the order of their first rows. */
   readonly steps: Generator<GatheredRecord[], Gathered & Remarks>;
 }
 
@@ -39,7 +39,7 @@ export function startGathering(table: Table, mapping: Mapping, options: GatherOp
   const doubtful: { row: number; number: string }[] = [];
   const unfinished = new Map<string, ReadRow[]>();
   const numbers: string[] = []; // in the order of their first readable rows
-  const broken = new Map<string, number>(); // the first row of a record that cannot be imported
+  const broken = new Map<string, number>(); // by record number: its first row that cannot be imported
 
   function add(result: ReadRow | RefusedRow): void {
     if ("why" in result) {

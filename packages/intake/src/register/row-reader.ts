@@ -52,7 +52,7 @@ const footer =
   /^(\(?\d+ (rows?|records?)(\(s\))?( affected| selected)?\)?\.?|(page|seite|página) \d+ (of|von|de) \d+|(sub|grand )?total \d{4}|(source|quelle|fuente): .*)$/i;
 
 interface RowReader {
-  /** Call it in the order of the rows, in which joint holdings are numbered. */
+  /** Reads one row. Call it for the rows in order, since groups of joint holders are numbered as they are read. */
   read(row: Row): ReadRow | RefusedRow;
   readonly numberOf: Read;
   readonly notes: readonly string[];

@@ -87,7 +87,7 @@ test("a record is not sent before its last row is read, however far down that is
   assert.deepEqual([first?.holders.map(({ name }) => name), second?.number], [["Ana Ruiz", "Ben Cole"], "T0"]);
 });
 
-test("an outline that refuses the whole file is found before the first record is complete", async () => {
+test("an outline error that rejects the whole file is thrown before the first record is complete", async () => {
   const lines = titles(3).map((line) => `${line};POLYGON((0 0,1 0,1 1,0 0))`);
   const ending = (outline: string) =>
     planningOf([...lines, `Z;Ana Ruiz;1;"${outline}"`], "number;holder;share;outline");

@@ -8,7 +8,7 @@ import type { RefusedRow } from "./row-reader.ts";
 /** The most records in one request, and the most characters that they may have together. */
 const batchLength = 4000;
 const batchSize = 4_000_000;
-/** Steps of planning between two looks at the running request: some milliseconds of work. */
+/** How many planning steps run before yielding to the event loop: a few milliseconds of work. */
 const stepsAtOnce = 200;
 
 export interface Outcome {
@@ -89,7 +89,10 @@ export function acceptedOf({ records }: Gathered, { refused }: Outcome): Gathere
   return records.filter(({ rows }) => !rows.some((row) => refusedRows.has(row)));
 }
 
-/** A sample for a person to check. It has up to three records of each kind: from one row or several, with one holder or several, with or without entries. */
+/**
+ * A sample for a person to check. It has up to three records of each kind: from one row or several, with one holder or
+ * several, with or without entries.
+ */
 export function sampleOf(records: readonly GatheredRecord[]): GatheredRecord[] {
   const kinds = Map.groupBy(
     records,
@@ -101,7 +104,7 @@ export function sampleOf(records: readonly GatheredRecord[]): GatheredRecord[] {
 interface Batches {
   add(record: GatheredRecord): void;
   hasFull(): boolean;
-  /** Removes the oldest batch. Unless `hasFull`, it has the remaining records, which may be none. */
+  /** Removes and returns the oldest batch. If no batch is full, returns the remaining records, which may be none. */
   take(): readonly GatheredRecord[];
 }
 

@@ -19,8 +19,8 @@ export interface Table {
   /** Columns that the file stores as numbers, whose decimal mark is therefore a point. */
   readonly numeric?: readonly string[];
   /**
-   * A row's cells with its outline converted. That is slow, so it is done only when the row is needed. It may add the
-   * row to `faults`.
+   * Returns a row's cells with its outline converted to degrees. Converting is slow, so it is done only when the row is
+   * needed. It may add the row to `faults`.
    */
   readonly converted?: (row: Row) => readonly string[];
   /** Why rows cannot be imported, by their numbers. */
@@ -55,7 +55,8 @@ export function readTable(bytes: Uint8Array, options: ReadOptions): Table {
   const { encoding, text } = decode(bytes, options.encoding);
   if (isGeoJson(text)) return { ...readFeatures(text), encoding };
   const named = /^sep=(.)\r?\n/.exec(text); // Excel's line that names the separator
-  const body = named === null ? text : `\n${text.slice(named[0].length)}`; // rows keep their numbers
+  // An empty line replaces it, so that rows keep their numbers.
+  const body = named === null ? text : `\n${text.slice(named[0].length)}`;
   const separator = options.separator ?? named?.[1];
   const found =
     separator === undefined ? guess(body, options.wanted) : { separator, lines: readLines(body, separator) };
@@ -80,7 +81,7 @@ function decode(bytes: Uint8Array, encoding: string | undefined): { encoding: st
     return { encoding: "Unicode", text: decodeSavedText(bytes) };
   } catch (error) {
     if (!isAttestryError(error)) throw error;
-    // The most common encoding besides Unicode; only a person can confirm it.
+    // Suggests windows-1252, the most common encoding besides Unicode. Only a person can tell whether it is right.
     const line = new TextDecoder("windows-1252").decode(bytes.subarray(...lineWithout(bytes)));
     const message = `${error.message} Or specify its encoding: with --encoding windows-1252 the line reads "${line.trim().slice(0, 120)}".`;
     throw new AttestryError("USAGE_FILE", message, { cause: error });

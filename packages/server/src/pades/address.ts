@@ -12,7 +12,10 @@ import { dictionaryOf } from "./pdf/syntax.ts";
 
 type Box = readonly [left: number, bottom: number, right: number, top: number];
 
-/** In points. A module has more than three pixels at 150 dpi, and the margin is beyond what printers leave blank. */
+/**
+ * Sizes in points. A module (one square of the QR code) covers more than three pixels at 150 dpi, and the margin is
+ * wider than the edge that printers leave blank.
+ */
 const [moduleSide, margin, textSize] = [1.6, 14, 9];
 
 /** Appends a revision. @param address ASCII @throws USAGE_FILE */
@@ -24,7 +27,7 @@ export function printAddress(pdf: PdfEditor, address: string): void {
   const rightAngles = (Math.round(Number(page.inherited("/Rotate")) / 90) || 0) & 3;
   const qr = encode(address, { ecc: "M", border: 0 }).data;
   const width = rightAngles % 2 === 0 ? right - left : top - bottom;
-  // A scan often has one point for each pixel, and is printed much smaller.
+  // The page of a scan is often huge (one point for each pixel) and is shrunk in print, so the strip grows with it.
   const scale = Math.max(1, Math.min(right - left, top - bottom) / 612);
   const height = (qr.length * moduleSide + 2 * margin) * scale;
   const { box, matrix } = addStrip(shown, rightAngles, height);
@@ -32,7 +35,7 @@ export function printAddress(pdf: PdfEditor, address: string): void {
     `/Artifact BMC q ${numbers(matrix)} cm 1 g ${numbers([0, 0, width, height])} re f`,
     `${numbers([scale, 0, 0, scale, 0, 0])} cm 0 g`,
     drawStrip(qr, address, width / scale),
-    // The page's own content comes afterwards, and must not show what lay beyond its edge.
+    // Clips the page's own content, which is drawn next, to its original box, so that it cannot spill into the strip.
     `Q EMC ${numbers([left, bottom, right - left, top - bottom])} re W n\n`,
   ];
   const entries = dictionaryOf({

@@ -173,8 +173,8 @@ export async function openRegisters({
   notary.nameRegisters(() => rules.refresh().then(named));
   notary.askLedgers({
     ofEntry: (statement) => doubtOfEntry(context, statement),
-    // The ledger is asked only for registers whose record numbers appear in the log. In other registers, an answer that
-    // raises a doubt would reveal that the record exists.
+    // The ledger is asked only about registers whose record numbers appear in the log. In other registers, a warning
+    // that the ledger differs would reveal that the record exists.
     ofRecord: async (name) => (named().includes(name.register) ? doubtOfRecord(context, name) : undefined),
   });
   const opened = opening.move();
@@ -204,13 +204,13 @@ export async function openRegisters({
   };
 }
 
-/** Browsers allow passkeys only on pages served over TLS, or from "localhost". */
+/** The public address's origin, if passkeys work there. Browsers allow them only over TLS, or on "localhost". */
 function passkeyPage(publicUrl: string | undefined): string | undefined {
   const { protocol, hostname, origin } = URL.parse(publicUrl ?? "") ?? {};
   return protocol === "https:" || hostname === "localhost" ? origin : undefined;
 }
 
-/** Passkeys are bound to host names, not IP addresses: on this machine that is "localhost". */
+/** The origin for passkeys at the notary's own address. They need a host name, so loopback becomes "localhost". */
 function ownPage(url: string): string | undefined {
   const { hostname, protocol, port } = new URL(url);
   if (!isLoopback(hostname.replace(/^\[|\]$/g, ""))) return undefined;

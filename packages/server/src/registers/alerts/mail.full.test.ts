@@ -40,8 +40,8 @@ test("alerts by mail", async (t) => {
     await client.followByMail("land", `${name}@example.org`, language, record);
     return tokenIn(smtp.received.findLast(({ to }) => to.includes(`${name}@example.org`)) as Mail);
   };
-  /** Waits until the queue is empty, then returns the first sentence of each new mail, by recipient. */
   let seen = 0;
+  /** Waits until the queue is empty, then returns the first sentence of each new mail, by recipient. */
   const news = async (): Promise<Record<string, string[]>> => {
     await eventually(
       async () => sql("SELECT id FROM deliveries WHERE sent_at = 0"),

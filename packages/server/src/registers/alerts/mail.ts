@@ -33,7 +33,8 @@ export interface MailAlerts {
   /**
    * Mails a link that confirms the address.
    * @param network the IP address that asks
-   * @throws NOT_FOUND, also without mail; MALFORMED_REQUEST, POLICY_UNAUTHORISED, POLICY_FORBIDDEN, POLICY_RATE, UNAVAILABLE_SERVER
+   * @throws NOT_FOUND, also if mail is not configured; MALFORMED_REQUEST, POLICY_UNAUTHORISED, POLICY_FORBIDDEN,
+   *   POLICY_RATE, UNAVAILABLE_SERVER
    */
   request(register: string, request: MailRequest, viewer: Viewer, network?: string): Promise<void>;
   /**

@@ -46,7 +46,7 @@ export function isPublicAddress(address: string): boolean {
 /** Private networks that are allowed anyway: IP addresses or CIDR ranges. */
 export type OwnNetworks = readonly string[];
 
-/** Plain HTTP is allowed only to those private networks. */
+/** Whether a request may go to this address. Plain HTTP is allowed only to the private networks in `own`. */
 function isAllowed(address: string, own: OwnNetworks, isEncrypted: boolean): boolean {
   if (isEncrypted && isPublicAddress(address)) return true;
   const version = isIP(address) === 6 ? "ipv6" : "ipv4";
@@ -74,7 +74,7 @@ export interface PostOptions {
 const longestAnswer = 4096;
 
 /**
- * Follows no redirect.
+ * Sends a POST request to an untrusted URL, without following redirects.
  * @throws POLICY_FORBIDDEN for an address that is not public, UNAVAILABLE_SERVER when it does not answer
  */
 export async function postToStranger(url: string, { headers, body, own, signal }: PostOptions): Promise<Posted> {

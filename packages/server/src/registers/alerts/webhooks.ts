@@ -58,7 +58,7 @@ export interface AlertsContext {
 /** Seconds between attempts. No pause is longer than an hour, so an edited row cannot delay an alert for longer. */
 const pauses = [10, 60, 300, 1800];
 const longestPause = 3600;
-/** A subscription ends when an alert has failed that often, and its event is that many seconds old. */
+/** A subscription is ended once an alert has failed `leastAttempts` times and is `retriedFor` seconds old. */
 const [leastAttempts, retriedFor] = [10, 3 * 24 * 3600];
 const timeout = 10_000;
 /** Timeout of one delivery, in seconds. */

@@ -64,8 +64,8 @@ export async function reconsiderAfter(tx: Transaction, step: Step): Promise<void
 }
 
 /**
- * Whether the step is on a ledger and locks all registers, as when it opens a title. Applications about other records
- * may then have been waiting for it, because they claim the same land.
+ * Whether the step goes to a ledger and locks all registers, as a step that opens a title does. Applications on other
+ * records may have been waiting for such a step, because they claim the same land.
  */
 const opensLand = (step: Step): boolean => step.ledger !== undefined && lockKeysOf(step) === undefined;
 
@@ -100,8 +100,8 @@ export async function advanceAlone(tx: Transaction, application: Application): P
   }
   const { approvals, decision, entered } = await decide(tx, rules, application);
   if (decision.decision !== "register") {
-    // A damaged record hides its parties and could cause a wrong refusal. Reading it throws instead, so the application
-    // keeps its priority.
+    // A damaged record hides its parties, which could cause a wrong refusal. So the records are read before refusing:
+    // if one is damaged this throws, and the application keeps its priority.
     if (isPending(application) && decision.decision === "refuse")
       await tx.reader.readRecords(register, recordsOf(step));
     const heldBack = await holdBack(tx, application, statusOf(decision), decision);

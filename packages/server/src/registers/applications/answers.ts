@@ -62,8 +62,8 @@ export function object(
     const strangers = await listStrangersObjections(tx, application, party);
     const open = strangers?.filter(({ settled }) => settled === undefined) ?? [];
     if (open.some((one) => one.party === party)) return advance(tx, application);
-    // An objection over the limit is refused only while another one is open. That one still blocks the application, and
-    // at this limit only a registrar can end it.
+    // An objection over the limit is refused only if another objection is open. The open one still blocks the
+    // application, and at this limit only a registrar can end it.
     if (strangers !== undefined && !hasRoom(tx, application, strangers, answer) && open.length > 0)
       throw new AttestryError(
         "POLICY_TOO_LARGE",
@@ -166,8 +166,8 @@ function isCrowded({ allowance: { limits } }: ReadContext, strangers: readonly O
 }
 
 /**
- * Once strangers' objections are so many that they may shut others out, their authors must not unblock the application
- * by withdrawing.
+ * Refuses a stranger's withdrawal of an objection once a limit on objections is reached. Otherwise an attacker could
+ * use up the limit so that the owner cannot object, and then withdraw to unblock the application.
  */
 async function checkMayWithdraw(
   context: ReadContext,
@@ -222,8 +222,9 @@ async function checkAnswer(
 }
 
 /**
- * Anybody with a right in the record may object, and everybody during a notice period. If a holder is known only by
- * name, no key can prove to be that holder, so in a public register everybody may object.
+ * Checks that the party may object. Anybody with a right in the record may, and everybody during a notice period. In a
+ * public register everybody may also object if a holder is known only by name, since that holder has no key with which
+ * to prove who they are.
  */
 async function checkMayObject(context: ReadContext, { register, step }: Application, party: Party): Promise<void> {
   const { rules } = context.rules.current(register);

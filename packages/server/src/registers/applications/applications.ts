@@ -53,7 +53,7 @@ const longestWait = 3000;
  * @param draft a step from `encodeStep`; its arrival is filled in here
  * @param values the values behind its hashes; stored encrypted
  * @param address the IP address that it came from
- * @param assign whether the office numbers the records that the draft calls `new`; otherwise that is their number
+ * @param assign whether to assign a number to each record that the draft calls `new`; if not, `new` is taken literally
  * @throws MALFORMED_STEP, NOT_FOUND for an unknown register, or an unknown record in a court order
  */
 export async function lodge(
@@ -126,7 +126,7 @@ async function receive(
   });
 }
 
-/** Only values whose hashes are in the step are stored: the step is what everybody signs. */
+/** Encrypts the values whose hashes are in the step. Other values are dropped, since nobody signs them. */
 async function sealValues(context: ReadContext, step: Step, values: readonly RegisterValue[]): Promise<Secret[]> {
   if (values.length === 0) return [];
   const secrets = await context.secrets();

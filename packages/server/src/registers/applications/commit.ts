@@ -11,9 +11,10 @@ export interface Committed {
 }
 
 /**
- * A sender who may not see the record gets a commitment to the state that they know: that the record is new, or that a
- * hospital has reported it. If that is wrong, the application is refused once an official signs it. So the answer does
- * not help to guess the number of a report.
+ * Adds to the step its commitment to the record's state, which a ledger checks. If the sender may not see the record,
+ * the commitment assumes the state that the sender claims: that the record is new, or that a hospital has reported the
+ * birth. A wrong claim is refused only once an official signs. So the response does not reveal which record numbers
+ * have a hospital's report.
  */
 export async function commit(
   context: ReadContext,

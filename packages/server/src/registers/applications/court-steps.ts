@@ -70,7 +70,7 @@ export async function checkFreezable({ reader, rules: book }: ReadContext, step:
   }
 }
 
-/** The transaction must lock all registers (`lockKeysOf`). */
+/** Applies a court's step to the records that its order names. The transaction must lock all registers. */
 export async function followCourt(tx: Transaction, court: CourtStep): Promise<Followed[]> {
   const { step } = court.application;
   const followed: Followed[] = [];

@@ -82,8 +82,8 @@ export function createDescriber(context: ReadContext, rules: Rules): Describe {
 }
 
 /**
- * A clerk's one signature can accept a declaration, with no chance to be warned before. So the declaration keeps its
- * warning of a duplicate until the next step on the record.
+ * Warns of a possible duplicate on a birth declaration that is already registered. A single signature by a clerk can
+ * register a declaration, before anybody could see a warning. So the warning stays until the record's next step.
  */
 async function warnOfDeclared(
   { reader, rules, secrets }: ReadContext,

@@ -129,7 +129,8 @@ export function createEvaluator(
     return wasAllowed ? asked : { ...asked, earlier: await earlierThan(step), objections: await objectorsTo(step) };
   };
   /**
-   * A step being sent to the ledger that opens a title for the same land. Only the ledger knows whether it is accepted.
+   * Finds another application that is being sent to the ledger and opens a title for the same land. Until the ledger
+   * answers, it is unknown whether that application takes the land.
    */
   async function findRival({ change, at }: Step): Promise<number | undefined> {
     const parcels = parcelsOpenedBy({ change });
@@ -208,8 +209,8 @@ function waitingForOthers(asked: Question): Decision | undefined {
 }
 
 /**
- * Whether the applicant has signed a step that follows a death. Only officials approve it, but an heir or an executor
- * applies, and the step may know the heirs only by name. The limits for strangers still apply to it.
+ * Whether the step reports a death and its applicant has signed it. Such a step needs only officials' approvals, but
+ * the applicant is an heir or executor, whom the step may identify only by name. The limits for strangers still apply.
  */
 function isReportedDeath({ rules, step, approvals }: Question): boolean {
   return rules.steps[step.name]?.ground === "death" && approvals.includes(step.applicant);

@@ -31,7 +31,7 @@ export async function knownParties(context: ReadContext, step: Step): Promise<Se
   return knownPartiesOf(rules, await readRights(context, rules, step));
 }
 
-/** The first of these parties that is no stranger to the register. */
+/** Returns the first of these parties that holds an office in the register, or a right in one of its records. */
 export async function findKnown(
   { rules, reader }: ReadContext,
   register: string,
@@ -127,7 +127,7 @@ export async function drop(tx: Transaction, application: Application, last: Stat
   return transition(application, last);
 }
 
-/** Deletes some unlisted applications, if all of them together are too large. Call it outside a transaction. */
+/** Deletes some unlisted applications if their total size exceeds the limit. Call it outside a transaction. */
 export async function makeRoom(context: RegisterContext): Promise<void> {
   const excess = Map.groupBy(context.allowance.takeExcess(), ({ register }) => register);
   for (const [register, applications] of excess) {

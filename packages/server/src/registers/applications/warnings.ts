@@ -121,8 +121,8 @@ async function likenessWarnings(asked: Warned): Promise<ApplicationWarning[]> {
 }
 
 /**
- * The warning that a record may exist already. Brothers and sisters share both parents, so a name or a date of birth
- * must be among the values in common.
+ * Warns if a record of the same person may exist already. Siblings share both parents, so the matching values must
+ * include the name or the date of birth.
  * @param record the step's record, if it exists
  */
 export async function findDuplicates(

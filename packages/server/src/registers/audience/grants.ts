@@ -107,8 +107,8 @@ export function isExaminer(rules: Rules, viewer: Pick<Viewer, "parties">, { name
 }
 
 /**
- * Whether the step may be compared with its records on this viewer's behalf. The outcome reveals their state, so in a
- * register that is not public the viewer must be allowed to see it, or be needed by the step.
+ * Whether the step may be checked against its records on this viewer's behalf. The outcome reveals the records' state.
+ * So in a register that is not public, the viewer must be allowed to see that state, or be a required approver.
  */
 export function mayExamine(rules: Rules, viewer: Viewer, step: Step, records: readonly RecordState[]): boolean {
   if (isPublicRegister(rules) || holdsOffice(rules, viewer, "keeper")) return true;

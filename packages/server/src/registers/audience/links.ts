@@ -1,4 +1,4 @@
-/** A link names another record, and so would reveal a record that the viewer may not know of. */
+/** Decides whether a viewer may see a link, which reveals that the linked record exists. */
 import { isGranted, isPublicRegister } from "@attestry/core/register";
 import type { ReadContext } from "../state/context.ts";
 import { skipMismatch } from "../state/mismatch.ts";

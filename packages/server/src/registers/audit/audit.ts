@@ -108,7 +108,8 @@ async function* auditReplay(
 }
 
 /**
- * Reports a keyring that lacks the registers' key. A missing keyring is no finding: an auditor's copy may have none.
+ * Reports a keyring that lacks the registers' key. A missing keyring is not reported, since an auditor's copy may have
+ * none.
  */
 async function* auditKey(store: RegisterStore, data: string): AsyncGenerator<Finding> {
   const wrapped = await store.readKey();

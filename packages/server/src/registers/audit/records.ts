@@ -21,7 +21,7 @@ export interface CheckedRange {
   readonly findings: readonly Finding[];
 }
 
-/** Records that a thread is given at a time, and reads at once. */
+/** How many records a thread gets in one request, and reads at once. */
 export const rangeLength = 20;
 export const cure = "Stop the notary, and run attestry repair.";
 

@@ -145,8 +145,8 @@ async function adoptRecords(
     if (!stored.has(hash)) firsts.push({ name: valueName(hash), value: encodeValueMark("withheld") });
   await logWriter.write(outdated);
   await stateFirst(parts, register, firsts);
-  // A record that was opened by a split, and has no step of its own, is not named in the log. Without this entry the
-  // log would prove that it does not exist.
+  // A record that was opened by a split, and has no step of its own, is not the subject of any entry. So entries that
+  // name these records are added; otherwise the log would prove that they do not exist.
   const unnamed = records.filter(({ isNamed }) => !isNamed).map(({ number }) => recordSubject(register, number));
   const entries = Array.from({ length: Math.ceil(unnamed.length / namedAtOnce) }, (_, at) => {
     const entry = stateEntry(register, { changes: [], facts: [] });
@@ -155,7 +155,7 @@ async function adoptRecords(
   await logWriter.write(entries);
 }
 
-/** How many records one entry names: a subject has up to 2 kB, and an entry up to 64 kB. */
+/** The most records that one entry names, since a subject can take 2 kB and an entry is limited to 64 kB. */
 const namedAtOnce = 25;
 
 function firstOf(change: ItemChange): First {

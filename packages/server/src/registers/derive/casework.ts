@@ -1,6 +1,6 @@
 /**
- * The casework that an earlier version stored: applications, objections, orders and proposed rules. The log never had it,
- * so it is checked as far as it can be: by its signatures, and against the steps that the log does have.
+ * Checks the casework that an earlier version stored: applications, objections, orders and proposed rules. That version
+ * did not log casework, so it can be checked only by its signatures, and against the steps that are in the log.
  */
 import { encodeBase64, encodeHex, isAttestryError, sha256 } from "@attestry/core";
 import {

@@ -1,6 +1,7 @@
 /**
- * Takes over the subscriptions of earlier versions, which were not in the log. The first versions stored plain rows, and
- * later ones sealed them. Plain rows are sealed once; sealed rows then get their facts, and lose the seal.
+ * Migrates the subscriptions of earlier versions, which were not in the log. The first versions stored plain rows, and
+ * later ones sealed them. Plain rows are sealed once; then each sealed row gets a fact in the log, and its seal is
+ * removed.
  */
 import { encodeUtf8 } from "@attestry/core";
 import { alsoKind } from "@attestry/core/map";

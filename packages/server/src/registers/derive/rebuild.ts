@@ -26,7 +26,10 @@ interface RulesInForce {
   readonly begins: readonly number[];
 }
 
-/** No other notary may write meanwhile. @throws VERIFY_REGISTER, VERIFY_SIGNATURE, MALFORMED_* when the steps do not follow from each other */
+/**
+ * Derives the missing records. No other notary may write meanwhile.
+ * @throws VERIFY_REGISTER, VERIFY_SIGNATURE, MALFORMED_* when the steps do not follow from each other
+ */
 export async function deriveRecords(store: RegisterStore, logger: Logger): Promise<void> {
   const newest = await store.newestStep();
   if (newest === undefined || (await isDerived(store, newest))) return;

@@ -152,7 +152,7 @@ async function* findIn<T extends TableName>(on: Examiner, table: T): AsyncGenera
   }
 }
 
-/** A row that makes its check fail, by a wrong type or by bytes that cannot be parsed, is not accounted for. */
+/** Makes a rule from a check of one row. A row with a wrong type or unparsable bytes counts as stray. */
 function each<Row>(check: (on: Examiner, row: Row) => Promise<boolean>): Rule<Row> {
   return async (on, rows) => {
     const accounted: boolean[] = [];

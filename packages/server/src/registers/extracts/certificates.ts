@@ -33,8 +33,8 @@ export interface Certification {
   readonly record: RecordState;
   readonly step: HistoryStep;
   /**
-   * The people who signed the step as a party of the record, or in an office that it needs. Anybody can be its
-   * applicant.
+   * The step's signers who are parties of the record, or hold an office that the step needs. Being the applicant is not
+   * enough, since anybody can apply.
    */
   readonly signers: readonly Party[];
   readonly certifier: Certifier;

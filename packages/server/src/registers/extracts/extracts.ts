@@ -116,7 +116,7 @@ export async function findExtract(
 }
 
 /**
- * The entry of this notary's newest extract of that version of the record, if the log has one.
+ * Returns the log entry of this notary's newest extract of that version of the record, if there is one.
  * @param paper only the extract whose QR code has signed facts with this SHA-256
  */
 export async function findExtractOfVersion(
@@ -182,9 +182,9 @@ function forceOf({ held, revoked, states, steps }: Rules, state: string): Force 
 }
 
 /**
- * An extract has two log entries. One is for its pages, and that proof is embedded in the PDF. The other is for the
- * sealed file, for programs that hash the whole file and read a separate proof file. A later step supersedes both.
- * Both name the facts in the QR code by their hash.
+ * Registers an extract, which takes two log entries. The first is for the unsealed PDF, and its proof is embedded in
+ * the PDF. The second is for the sealed file, for programs that hash the whole file and read a separate proof file.
+ * Both entries carry the hash of the facts in the QR code, and a later step supersedes both.
  */
 async function registerPages(
   tx: Transaction,
@@ -285,7 +285,7 @@ async function gatherKeys(
   return (await Promise.all(keys)).flat();
 }
 
-/** Every value that the steps have a hash of, as far as it is still known. */
+/** The values behind the steps' hashes, except those that were erased or never supplied. */
 async function openingsOf(secrets: Secrets, steps: readonly Step[]): Promise<History["values"]> {
   const hashes = hashesIn(steps.flatMap(({ change }) => change));
   const opened = await secrets.open(hashes);

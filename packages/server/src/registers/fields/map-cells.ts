@@ -15,7 +15,9 @@ export interface Box {
   readonly inDegrees: boolean;
 }
 
-/** Sides in meters, from 32 m to 262 km. Stored keys depend on them, so they never change. */
+/**
+ * The squares' side lengths in meters, from 32 m to 262 km. Stored search keys depend on them, so never change them.
+ */
 const sides = Array.from({ length: 14 }, (_, level) => 32 * 2 ** level);
 const metersPerDegree = 111_320;
 /** If a box needs more squares of one size than this, that size is skipped: such lots are too small to draw. */
@@ -28,7 +30,7 @@ export function parseOutline(text: string | undefined): object | undefined {
     const geometry: unknown = JSON.parse(text);
     return typeof geometry === "object" && geometry !== null && "coordinates" in geometry ? geometry : undefined;
   } catch {
-    return undefined; // other registers store it as text
+    return undefined; // an imported outline may be a description in words
   }
 }
 
@@ -52,7 +54,7 @@ const unitOf = ({ inDegrees }: Box): number => (inDegrees ? 1 / metersPerDegree 
 const nameOf = (box: Box, side: number, x: number, y: number): string =>
   `${box.inDegrees ? "degrees" : "grid"}:${side}:${x}:${y}`;
 
-/** Undefined for text that is no outline, or one larger than the largest square. */
+/** The square under which an outline is indexed. Undefined if the text is no outline, or exceeds the largest square. */
 export function cellOf(text: string): string | undefined {
   const box = boxOf(parseOutline(text));
   if (box === undefined) return undefined;

@@ -2,7 +2,7 @@
 import { nameFieldOf, type RecordState } from "@attestry/core/register";
 import { measureJson } from "../../system/json-shape.ts";
 
-/** Levels of objects and lists; a collection of multipolygons has seven. */
+/** The deepest nesting allowed in an outline's JSON. A collection of multipolygons has seven levels. */
 export const maxOutlineDepth = 8;
 
 /** Whether a field's value is a location. */

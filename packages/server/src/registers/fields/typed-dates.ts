@@ -18,7 +18,7 @@ const months = [
 const [day, month, year] = ["(?<day>\\d{1,2})(?:st|nd|rd|th)?", "(?<month>[a-z]{3,10})", "(?<year>\\d{4})"];
 const gap = "(?:[\\s,./-]+(?:(?:de|of)\\s+)?)";
 
-/** The first form that gives a real date counts. `either` is a day and a month in any order. */
+/** Patterns of dates; the first that gives a valid date is used. `either` matches a day and a month in any order. */
 const forms = [
   `${year}[-./](?<month>\\d{1,2})[-./]${day}`,
   `(?<either>\\d{1,2}[-./]\\d{1,2})[-./](?<year>\\d{4}|\\d{2})`,

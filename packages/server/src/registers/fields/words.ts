@@ -40,7 +40,7 @@ export function wordsOf(value: string): string[] {
 const abbreviations =
   "street st,saint st,road rd,lane ln,avenue ave,drive dr,court ct,place pl,boulevard blvd,highway hwy,square sq,mount mt,apartment apt";
 
-/** Each abbreviation's words, and each word's abbreviation unless the word begins with it. */
+/** Maps an abbreviation to its full words, and a word to its abbreviation, unless a prefix search finds it anyway. */
 const otherForms = new Map<string, string[]>();
 for (const [word = "", short = ""] of abbreviations.split(",").map(wordsOf)) {
   otherForms.set(short, [...(otherForms.get(short) ?? []), word]);

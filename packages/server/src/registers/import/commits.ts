@@ -1,6 +1,6 @@
 /**
- * Registers the records of an import while later ones are still being decided. So the threads that sign and store have
- * work at the same time as the main thread.
+ * Registers the records of an import while later ones are still being decided, so that the threads that sign and store
+ * run in parallel with the main thread.
  */
 import { encodeHex, sha256 } from "@attestry/core";
 import { encodeRegisteredStep, signApproval } from "@attestry/core/register";
@@ -8,14 +8,16 @@ import type { NewStep } from "../state/changes.ts";
 import type { Transaction } from "../state/context.ts";
 import type { Opened } from "./opener.ts";
 
-/** Called before each commit with the number of its records. If it rejects, neither these nor later ones are opened. */
+/**
+ * Called before each commit with the number of its records. If it rejects, that commit and all later ones are dropped.
+ */
 export type Announce = (count: number) => Promise<void>;
 
 type Writing = Pick<Transaction, "issuer" | "now" | "registerSteps">;
 
-/** Records that go into the log together. A commit rewrites whole pages of the indexes, so larger ones cost less. */
+/** How many records go into the log together. Large commits are cheaper, since each rewrites whole index pages. */
 const commitLength = 1000;
-/** One commit can be signed while the second is stored as pending and the third enters the log. */
+/** The most commits in progress: one is being signed, one is being stored as pending, and one is entering the log. */
 const mostUnfinished = 3;
 
 /**

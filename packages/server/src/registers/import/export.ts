@@ -11,7 +11,9 @@ const pageLength = 500;
 export interface ExportOptions {
   /** The number of the last record of the previous page. */
   readonly after?: string | undefined;
-  /** Lists damaged records instead of refusing the page. A client that does not ask for that would overlook the list. */
+  /**
+   * Lists damaged records instead of refusing the page. It is opt-in, since a client could otherwise overlook the list.
+   */
   readonly skipDamaged?: boolean | undefined;
 }
 

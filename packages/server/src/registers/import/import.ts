@@ -43,7 +43,7 @@ export interface RefusedRecord extends Refusal {
 const atOnce = 50;
 /** Records that are read and encrypted together. */
 const pieceLength = 500;
-/** For fewer records, starting the thread that encrypts takes longer than it saves. */
+/** Smaller imports encrypt on the main thread, since starting another thread would take longer than it saves. */
 const fewestSealedAhead = 1000;
 
 /**

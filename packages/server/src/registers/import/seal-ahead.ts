@@ -9,8 +9,8 @@ import type { Secrets } from "../secrets/secrets.ts";
 export type SealValue = (field: string, given: string) => Sealed;
 
 /**
- * Returns a `SealValue` for each record, with the values of these records ready. It hands each out once, so equal
- * values still get different hashes, and it encrypts any other value itself.
+ * Encrypts the values of these records in advance, and returns a `SealValue` for each record. A `SealValue` returns
+ * each prepared result only once, so equal values still get different hashes. It encrypts any other value on the spot.
  */
 export async function sealAhead(
   secrets: Secrets,

@@ -160,7 +160,7 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
       const { asked: question, after, found, approvals } = looked;
       const { rules } = question;
       if (found?.state === "final") {
-        // Another step came first. Once that is registered, this one is decided again.
+        // The ledger accepted another step for this version. Once that step is registered, ours is decided again.
         const message =
           "The ledger has another version of the record than this notary. Its operator runs attestry doctor.";
         overtaken.add(`${register} ${application}`);

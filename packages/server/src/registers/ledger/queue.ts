@@ -54,7 +54,7 @@ interface Waiting extends QueuedStep {
   misses: number;
 }
 
-/** Seconds after which a sent step can no longer be accepted; a ledger's clock may differ by as much again. */
+/** Seconds after which the ledger can no longer accept a sent step. The limit is doubled to allow for clock skew. */
 const openFor = 2 * admissionSeconds;
 
 /**
@@ -62,7 +62,10 @@ const openFor = 2 * admissionSeconds;
  */
 const waits = { poll: 200, early: 1000, failure: 5000 } as const;
 
-/** The contract accepts no step before the time at which it was lodged, and its clock may be some seconds behind. */
+/**
+ * How often a step is sent while it may be too early. The contract refuses a step before the time at which it was
+ * lodged, and the ledger's clock may be some seconds behind ours.
+ */
 const mostMisses = 10;
 
 const nameOf = (register: string, application: number): string => `${register} ${application}`;

@@ -1,6 +1,6 @@
 /**
  * Accepts court orders. An order lists changes to records and is signed by the court alone. The notary applies for the
- * changes immediately, and the order replaces the approval of those who lose by them until the court ends it.
+ * changes immediately. Until the court ends the order, it stands in for the approval of the parties who lose rights.
  */
 
 import { AttestryError, encodeHex, sha256 } from "@attestry/core";
@@ -82,7 +82,7 @@ export function takeOrder(
   });
 }
 
-/** Earlier applications under this order that were not refused: an order is carried out once. */
+/** Finds an earlier application under this order that was not refused, so that an order is carried out only once. */
 async function findApplication(
   context: ReadContext,
   { register, applications }: StoredOrder,

@@ -1,4 +1,4 @@
-/** A record for people, built from the parts that are granted. Values that are not granted are not decrypted. */
+/** Describes a record for display, from the parts that the viewer is granted. Other values are not decrypted. */
 import type { RegisterRecord, RegisterStep } from "@attestry/core/client";
 import {
   current,
@@ -179,7 +179,7 @@ export async function openNames(
 const named = (name: string | undefined): { name?: string } => (name === undefined ? {} : { name });
 const valued = (value: string | undefined): { value?: string } => (value === undefined ? {} : { value });
 
-/** Each step makes one version of every record that it touches. */
+/** Describes one step in a record's history. Each step makes one version of every record that it touches. */
 function describeStep(
   context: ReadContext,
   { number, registered, parsed, entry }: HistoryStep,

@@ -71,7 +71,7 @@ async function findDigests(
   const lost = await secrets.lost(all, await reader.readRecords(register, [number]), imported);
   const hashes = all.filter((hash) => !lost.has(hash));
   const opened = await secrets.open(hashes);
-  // An erased name cannot be compared, so it matches any name.
+  // A missing name cannot be compared with the requested names, so it counts as a match.
   const found = [...lost].filter((hash) => {
     const field = valuesIn(changes).find(({ digest }) => digest === hash)?.name;
     return isAll || (field === undefined || isNameField(field) ? wanted.size > 0 : fields?.includes(field));

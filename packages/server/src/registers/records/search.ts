@@ -30,7 +30,7 @@ export async function searchRecords(
 
 /**
  * The records with a holder of that name, by number.
- * @param mostValues how many stored copies of the name are followed up; by default all
+ * @param mostValues the most stored copies of the name whose records are looked up; default: all
  */
 export function findByHolder(
   context: ReadContext,
@@ -61,8 +61,8 @@ interface Reach {
 }
 
 /**
- * The records in which one of `hashesOf` stands for one of the texts, by number. The indexes only suggest candidates.
- * Those are checked and decrypted in order, and only until there are enough.
+ * Finds the records in which a hash from `hashesOf` stands for one of the texts, sorted by number. The indexes only
+ * suggest candidates, which are checked and decrypted in order until there are enough.
  */
 async function findByValue(
   context: ReadContext,

@@ -108,8 +108,8 @@ export async function repairRegisters(parts: RepairRegistersParts): Promise<Regi
       }
     };
     const restoring = { mender, on, derived, issuer, blinding, logWriter: state.logWriter };
-    // Items come first, since they determine which other rows are stray. The second round restores the rows that stray
-    // ones displaced.
+    // Items are restored first, since they determine which other rows are stray. The second round restores the rows
+    // that could not be inserted while a stray row had their key.
     for (const round of ["items", "indexes"]) {
       for await (const lack of lacking()) await restore(restoring, lack);
       if (round === "items") for await (const stray of findStrayRows(on)) await mender.removeStray(on, stray);

@@ -5,7 +5,7 @@ import { encodeHex, sha256 } from "@attestry/core";
 import { startTestServer, type TestServer, temporaryFolder } from "../../../test-kit/notary.ts";
 import { person, startRegister } from "../../../test-kit/register.ts";
 
-test("a notary that lacks entries says so in every answer, and calls no extract current", async (t) => {
+test("a notary that lacks entries says so in every answer, and reports no extract as current", async (t) => {
   const publicUrl = "https://titles.example.gov";
   const { server, registrar, ownTitle } = await startRegister(t, { publicUrl });
   await ownTitle("4711", person());

@@ -1,6 +1,6 @@
 /**
- * A notary that may lack entries of its log, or steps of a register's ledger, says so in each answer about registers
- * that depends on them, and calls no extract current.
+ * Marks answers that may be out of date. If the notary may lack entries of its log, or steps of a register's ledger,
+ * each affected answer says so, and no extract is reported as current.
  */
 import { AttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest } from "fastify";

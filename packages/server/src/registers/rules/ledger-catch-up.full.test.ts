@@ -31,7 +31,7 @@ async function registerDocuments({ notary, data }: TestServer, record: string): 
   return Promise.all(kinds.map(async (kind) => (await issuer.register(new Uint8Array(1), { ...kind, subject })).index));
 }
 
-test("a successor never calls the former owner current", { timeout: 900_000 }, async (t) => {
+test("a successor log never reports a former owner as the current one", { timeout: 900_000 }, async (t) => {
   const [data, location, chain] = [temporaryFolder(t), temporaryFolder(t), temporaryFolder(t)];
   const onChain = () => ({ publicUrl, anchoring: [localLedger({ folder: chain })], ledgerRegisters: ["land"] });
   async function start(own: TestContext, folder: string, options: object = onChain()) {

@@ -1,4 +1,4 @@
-/** Puts registers on a ledger: a contract for each, which its rule file names from then on. */
+/** Puts registers on a ledger. Each register gets a contract, which its rule file names from then on. */
 
 import { AttestryError } from "@attestry/core";
 import { isSameAddress, type LedgerAddress, type Party, parseRules } from "@attestry/core/register";

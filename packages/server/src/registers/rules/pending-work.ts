@@ -1,6 +1,7 @@
 /**
- * Signatures are made for a register's terms, which include its passkey origin and its ledger. Verifiers accept a step
- * only under the terms that it names, so a start that changes either would end all pending work.
+ * Keeps a change of settings from ending pending applications by accident. Approvals are signed for a register's terms
+ * (`Rules.terms`), which include its passkey origin and its ledger. Verifiers accept a step only under the terms that
+ * it names, so starting with another origin or ledger would invalidate all pending work.
  */
 import { AttestryError } from "@attestry/core";
 import type { ReadContext } from "../state/context.ts";
@@ -13,7 +14,7 @@ export interface StartSettings {
   readonly ledgerRegisters: readonly string[];
 }
 
-/** Applications named in a message. */
+/** The most applications that a message lists. */
 const maxNamed = 20;
 const ending = "--end-pending-applications";
 

@@ -60,8 +60,8 @@ export function proposeRules(
 }
 
 /**
- * A ledger identifies steps and offices by position. A signature made for some rules is valid whenever they are in
- * force, so rule files with the same terms must list their steps and offices in the same order.
+ * Checks that rule files with the same terms (`Rules.terms`) list their steps and offices in the same order. A
+ * signature stays valid under all files with those terms, and a ledger identifies steps and offices by position.
  * @throws MALFORMED_RULES
  */
 function checkOrder(files: readonly RuleFile[], next: Rules): void {

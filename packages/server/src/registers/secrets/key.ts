@@ -19,7 +19,7 @@ export interface SecretsKey {
   /** Opens the key on first use, or creates it. @throws USAGE_FILE, USAGE_PASSPHRASE, UNAVAILABLE_KEYS */
   secrets(): Promise<Secrets>;
   /**
-   * Data encrypted with a key that was replaced meanwhile could never be read again.
+   * Checks that the key is still the stored one. Data encrypted with a replaced key could never be read again.
    * @throws UNAVAILABLE_KEYS if the key was replaced; `secrets` then throws too
    */
   checkCurrent(): Promise<void>;
@@ -58,8 +58,8 @@ export function createSecretsKey(location: RegistersLocation, store: RegisterSto
 }
 
 /**
- * Encrypts everything again under a new key. Until the one transaction has ended, the keyring has the old and the new
- * wrapping key; so after an interruption the stored key opens, whichever it is.
+ * Encrypts everything again under a new key, in one transaction. Until that has ended, the keyring holds both the old
+ * and the new wrapping key, so the stored key can be unwrapped after an interruption at any point.
  * @returns the number of secrets
  * @throws as `SecretsKey.secrets` and the store
  */
@@ -84,7 +84,7 @@ export async function replaceSecretsKey(location: RegistersLocation, store: Regi
   return count;
 }
 
-/** A separate keyring, because the vault's keyring drops keys that its records no longer need. */
+/** Opens the key. It has its own keyring, because the vault's keyring drops keys that the vault no longer needs. */
 async function open({ folder, passphrase }: RegistersLocation, store: RegisterStore): Promise<Opened> {
   const path = folder.registersKeyring;
   const hasValues = await hasSecrets(store); // read first, since another notary may store a key and values meanwhile

@@ -1,4 +1,4 @@
-/** The thread of `Secrets.sealMany`. Its data is the registers' key. */
+/** The worker thread of `Secrets.sealMany`. It gets the registers' key as `workerData`. */
 import { parentPort, workerData } from "node:worker_threads";
 import { pack } from "../../system/packed.ts";
 import { createSealer, type NewValue } from "./sealer.ts";

@@ -48,7 +48,10 @@ export interface KeyedSecrets extends Secrets {
   sealFollowSecret(id: string, secret: Uint8Array): Secret;
 }
 
-/** Shorter than a hash, so that no step can refer to it and thereby reveal the secret as a value. */
+/**
+ * The digest under which a follower's secret is stored. It is shorter than a hash, so that no step can refer to it and
+ * thereby reveal the secret as a value.
+ */
 const followDigest = (id: string): Uint8Array => sha256(encodeUtf8(`follow ${id}`)).subarray(0, 20);
 
 const noSalt = new Uint8Array();

@@ -129,7 +129,7 @@ export function createAllowance(now: () => number, limits: StrangerLimits = stra
   const [documents, documentsOfNetwork] = [daily(limits.documentBytes), daily(limits.documentBytesOfNetwork)];
   const objectors = new Set<string>();
   let total = 0;
-  /** Bytes that the networks' reserved space protected from the last deletion. */
+  /** The total after the last deletion. It may be above the limit, since reserved quotas are never deleted. */
   let protectedBytes = 0;
 
   function forget(application: Unlisted): void {
@@ -184,7 +184,7 @@ export function createAllowance(now: () => number, limits: StrangerLimits = stra
       charge(siteOf(address), limits.changeBytes) && tryTake(ofSubscriptions, register, limits.changeBytes),
     admitMail: (address = "") => isLoopback(address) || tryTake(mails, siteOf(address), 1),
     admitDocument(bytes, address = "") {
-      const cost = Math.max(bytes, MiB); // each one also adds entries to the log
+      const cost = Math.max(bytes, MiB); // a document costs at least 1 MiB, since it also adds entries to the log
       return (
         (isLoopback(address) || tryTake(documentsOfNetwork, siteOf(address), cost)) && tryTake(documents, "", cost)
       );

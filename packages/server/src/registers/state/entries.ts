@@ -19,9 +19,9 @@ export interface NewEntry extends Omit<NewPending, "statement">, Pick<Drafted, "
   readonly isPlain?: boolean;
 }
 
-/** Facts come in multiples of this, so that an entry's size does not reveal the kind of change. */
+/** An entry's facts are padded to a multiple of this, so that its size does not reveal the kind of change. */
 const padding = 16;
-/** An entry has at most 65,535 bytes, and a fact 64. */
+/** The most facts in one entry. An entry has at most 65,535 bytes, and each fact takes 64. */
 const maxFacts = 800;
 
 /** An entry that only states facts. Its subject and body do not reveal what has changed. */

@@ -22,7 +22,7 @@ const clientOf = ({ url, token }: TestServer): RegisterClient => createRegisterC
 const auditOf = async (data: string): Promise<string[]> =>
   (await Array.fromAsync(auditData({ data }))).map(({ record, problem }) => `${record} ${problem}`);
 
-/** The interruption comes either before the log is asked, or after it has answered and the answer was lost. */
+/** `heard`: the log accepts the entries but its answer is lost. Otherwise the request never reaches the log. */
 for (const heard of [false, true]) {
   test(`an import that was cut off ${heard ? "after" : "before"} the log took it is finished by the next start`, async (t) => {
     const data = temporaryFolder(t);

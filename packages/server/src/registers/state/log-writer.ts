@@ -109,7 +109,8 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
   }
 
   /**
-   * An item whose rows cannot be written at all is abandoned, and then fails its checks. It must not block the others.
+   * Writes the logged items' rows. An item whose rows cannot be written at all is abandoned, so that it does not block
+   * the others; it then shows as a mismatch.
    */
   async function apply(taken: readonly Pending[], indexes: readonly number[]): Promise<void> {
     try {
@@ -163,7 +164,10 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
     return false;
   }
 
-  /** New entries signed with an earlier key do not count, nor do entries whose facts another entry has stated since. */
+  /**
+   * Whether a pending statement is in the log or can still take effect. It cannot if an earlier key signed it, or if
+   * another entry has stated its facts since.
+   */
   async function canCount(statement: Statement): Promise<boolean> {
     if ((await issuer.state.findEvent(statement)) !== undefined) return true;
     return statement.issuer === issuer.name && (await issuer.state.hasStated(statement.facts ?? [])) !== "others";

@@ -1,7 +1,7 @@
 /**
- * The only place where rows of registers become state: an item is returned only if it matches its fact in the log. A
- * row is written after its entry, so a difference counts as a mismatch only if it remains after the running writes have
- * finished.
+ * Checks the registers' rows against the log; no row is used without passing through here. An item is returned only if
+ * it matches its fact in the log. A row is written after its entry, so a difference counts as a mismatch only if it
+ * remains after the running writes have finished.
  */
 import type { AttestryError } from "@attestry/core";
 import type { Fact, OwnState, Proved } from "../../log/map/own-state.ts";
@@ -86,8 +86,8 @@ export function createProver({ store, state, blinding, settled }: ProverParts, s
   }
 
   /**
-   * The row is read after the fact's previous version was written and before the fact is read again, so a remaining
-   * difference means that the row was edited.
+   * Checks an item again whose row did not match. It waits for running writes, and reads the row and then the fact. If
+   * they still differ although the fact has no new version, the row was edited.
    */
   async function checkAgain<K extends ItemKind>(item: ItemId<K>, first: Fact): Promise<ProvedItem<K> | AttestryError> {
     for (let before = first; ; ) {

@@ -35,12 +35,12 @@ export interface RegisterReader extends Pick<RegisterStore, Searches>, Subscript
   readRecords(register: string, records: readonly string[]): Promise<Proved<RecordState>[]>;
   /** Reads candidates from an index, and leaves out the records that do not exist or are damaged. */
   readIntact(register: string, records: readonly string[]): Promise<Proved<RecordState>[]>;
-  /** Records whose number, or whose parcel's number, has this prefix; the former first. */
+  /** Records whose number has this prefix, followed by records with a parcel whose number has it. */
   searchRecords(register: string, begins: string, limit: number): Promise<Proved<RecordState>[]>;
   /**
    * What the indexes list under these search keys. It is not checked: the caller must read the records and the values.
-   * @param mostValues how many hashes are followed up; by default all
-   * @param mostHeld how many records may be suggested because such a hash is their holder, and not their field
+   * @param mostValues the most matching hashes whose records are looked up; default: all
+   * @param mostHeld the most records that are suggested because a matching hash is one of their holders
    */
   suggest(
     register: string,

@@ -1,6 +1,7 @@
 /**
- * An application that no concerned party has signed is not in the log, since anybody can make one. Its number still
- * gives it priority, so the notary seals its row. The seal is valid for as long as such an application is stored.
+ * Seals the rows of applications that no concerned party has signed. These are not in the log, since anybody can make
+ * one. Their numbers still decide their later priority, so the rows must not be forgeable. A seal is valid for as long
+ * as such an application is stored.
  */
 import { concatBytes, encodeUtf8, type PublicKey, type Signer, verifySignature } from "@attestry/core";
 import type { Application } from "../store.ts";

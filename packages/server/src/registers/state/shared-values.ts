@@ -1,6 +1,6 @@
 /**
- * A list reads the names and values of many records, and a search reads them twice: to check a candidate, and to show
- * it. Here the reads of one request share their work.
+ * Batches and caches the reads of names and values within one request. A list reads the values of many records, and a
+ * search reads them twice: to check a candidate, and to show it.
  */
 import type { Hash, RecordState } from "@attestry/core/register";
 import type { Opening, Openings, Secrets } from "../secrets/secrets.ts";
@@ -23,13 +23,15 @@ interface Batch {
   readonly opened: Promise<Openings | undefined>;
 }
 
-/** Reads that start in the same turn of the event loop become one, and a value that passed its checks is kept. */
+/**
+ * Merges the reads that start in the same turn of the event loop into one, and caches values that pass their checks.
+ */
 export function shareReads(open: Secrets["open"]): Secrets["open"] {
   const known = new Map<Hash, Opening>();
   let waiting: Batch | undefined;
 
   async function openTogether(reads: Batch["reads"]): Batch["opened"] {
-    await new Promise((resolve) => process.nextTick(resolve)); // after the reads that other promises are about to start
+    await new Promise((resolve) => process.nextTick(resolve)); // lets other pending promises add their reads first
     waiting = undefined;
     const [hashes, records] = [reads.flatMap((one) => one.hashes), reads.flatMap((one) => one.records)];
     return open(hashes, undefined, records).catch(skipMismatch(undefined));

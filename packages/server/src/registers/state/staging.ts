@@ -1,6 +1,6 @@
 /**
- * The first half of a write: signs entries and stores them as pending. While one batch is being signed, the next one
- * gathers, so that concurrent steps share a sync here and a signed head in the log.
+ * The first half of a write: signs entries and stores them as pending. While one batch is being signed, new writes
+ * collect in the next, so that concurrent steps share one sync to disk and one signed head in the log.
  */
 import type { StatedFact } from "@attestry/core/map";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";

@@ -23,8 +23,8 @@ export interface WordIndex {
   /** As `catchUp`, but waits however many steps there are. */
   complete(register: string): Promise<void>;
   /**
-   * The numbers of the records that may have all these terms. Words beyond the depth are never compared, so that the
-   * time of an answer does not depend on a name that its reader may not see.
+   * The numbers of the records that may have all these terms. Words that `depth` excludes are never compared, so that
+   * the response time does not depend on a name that the user may not see.
    */
   find(register: string, terms: readonly Term[], depth: Depth): Iterable<string>;
   /** The numbers of the births that were declared, and not yet registered, when they were last indexed. */

@@ -31,7 +31,10 @@ function keysOf(codes: readonly number[]): number[] {
   return keys;
 }
 
-/** A letter from a to z has one code, a letter of another alphabet two, and a sign of a larger script three. */
+/**
+ * Encodes a term as five-bit codes: one for a letter from a to z, two for a letter of another alphabet, and three for a
+ * character of a larger script.
+ */
 function codesOf({ text, isBeginning = false }: Term): number[] {
   if (!/^\p{L}+$/u.test(text)) {
     const hash = hashOf(text);
@@ -70,7 +73,7 @@ export function patternOf(term: Term): Pattern {
 
 /**
  * The positions of the words that fit the pattern.
- * @param keys from `start` to `end`, words in the order of their first keys
+ * @param keys the encoded words; those from `start` to `end` are searched, and must be sorted by their first keys
  */
 export function findWords(keys: Int32Array, start: number, end: number, { masks, bits }: Pattern): number[] {
   const [mask, first] = [masks[0] as number, bits[0] as number];

@@ -1,6 +1,6 @@
 /**
- * Which records have which words: an inverted index in memory. It is packed in blocks of a thousand records, each with
- * its words in order, so a search takes a binary search in each block, and adding a record never sorts more than one.
+ * An inverted index in memory, from words to records. It is packed in blocks of a thousand records, each with its words
+ * sorted. So a search is one binary search per block, and adding a record sorts at most one block.
  */
 import { findWords, keysOfWord, type Pattern, patternOf, type Term } from "./word-keys.ts";
 
@@ -59,7 +59,7 @@ export function createWordTable(): WordTable {
       open = openBlock();
     },
     *find(terms, depth) {
-      // The longest word is likely to be the rarest, and a block that lacks it is left at once.
+      // The longest word is tried first: it is likely to be the rarest, and a block that lacks it is skipped at once.
       const patterns = terms.toSorted((a, b) => b.text.length - a.text.length).map(patternOf);
       if (patterns.length === 0) return;
       const matched = new Uint32Array(blockLength);

@@ -49,7 +49,7 @@ export async function findRecords(
     .slice(0, limit);
 }
 
-/** Records whose number, or whose parcel's number, has this prefix; the former first. */
+/** Records whose number has this prefix, followed by records with a parcel whose number has it. */
 export async function searchRecords(
   { db, dialect }: RegisterSql,
   register: string,
@@ -104,7 +104,10 @@ export async function keysOf({ db }: RegisterSql, register: string, record: stri
   return (await query.execute()).map(({ key }) => key);
 }
 
-/** Records by the digest of a place, an outline or a holder's name (`filedFieldsOf`); also those that had the value in the past. */
+/**
+ * Finds records by the digest of a place, an outline or a holder's name (`filedFieldsOf`), including records that had
+ * the value in the past.
+ */
 export async function findPlaces(
   { db, dialect }: RegisterSql,
   register: string,

@@ -34,7 +34,7 @@ export async function readSecrets(
 
 /**
  * The hashes that stand for a name, by any of its forms (`Secrets.lookUpsOf`).
- * @param most if there are more, which of them are returned is not defined
+ * @param most the most hashes to return; if more match, an arbitrary subset is returned
  */
 export async function findSecrets(
   { db, dialect }: RegisterSql,
@@ -48,7 +48,7 @@ export async function findSecrets(
   return (await Promise.all(pages)).flatMap((page) => page.map(({ digest }) => digest)).slice(0, most);
 }
 
-/** The key that secrets are encrypted with, encrypted itself. */
+/** Reads the key that encrypts the secrets, in its wrapped form. */
 export async function readKey({ db }: RegisterSql): Promise<Uint8Array | undefined> {
   return (await db.selectFrom("secrets_key").select("wrapped").executeTakeFirst())?.wrapped;
 }
@@ -109,7 +109,7 @@ async function resealApplied(on: RegisterSql, { reseal }: NewKey): Promise<numbe
   return count;
 }
 
-/** Every secret that was made to hide the registers' facts; the log says which one counts. */
+/** All stored blinding secrets (see `state/blinding.ts`). The log says which one is in use. */
 export async function listBlindings({ db }: RegisterSql): Promise<Uint8Array[]> {
   const rows = await db.selectFrom("blinding").select("secret").execute();
   return rows.map(({ secret }) => secret).filter((secret) => secret instanceof Uint8Array);

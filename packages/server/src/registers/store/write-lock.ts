@@ -1,8 +1,8 @@
 /**
- * The write lock, which says which notary changes the registers now. As for the log, it is a session lock: granted in
- * the order of requests, and released when the process ends. The holder briefly extends its lease for further changes
- * that arrive. A lost connection releases the lock without its notary knowing, so every transaction also checks a fence
- * that the next holder has moved.
+ * The write lock lets one notary at a time change the registers. Like the log's lock, it is a session lock of the
+ * database: granted in the order of requests, and released when the process ends. Each period of holding it is a
+ * "lease", which is briefly extended for further changes that arrive. A lost connection releases the lock without its
+ * notary knowing. So each new holder increments a counter (the "fence"), and every transaction checks that counter.
  */
 import { randomUUID } from "node:crypto";
 import { AttestryError } from "@attestry/core";

@@ -74,9 +74,10 @@ export async function showNames(
   const examines = isExaminer(rules, viewer, step) && isBackedBy(rules, others, step, records);
   const showsAll = ({ holders }: RecordState): boolean =>
     examines || holders.some(({ party }) => signers.includes(party) || viewer.parties.includes(party));
-  // A ground, such as a checked identity or a death, replaces the owner's approval once an examiner has accepted it.
+  // Some steps have a `ground` in their rule, such as a checked identity or a death. Once an examiner has accepted that
+  // ground, it replaces the owner's approval.
   const hasGround = rules.steps[step.name]?.ground !== undefined;
-  // The first examiner needs the names in order to accept it, and gets them once the application is in the log.
+  // The first examiner needs the names to judge the ground, and so gets them once the application is in the log.
   const acceptors = isPending(application) ? [...signers, ...viewer.parties] : signers;
   const isGrounded = hasGround && isExaminer(rules, { parties: acceptors }, step);
   const named = isGrounded ? partiesIn(step.change) : [];
@@ -96,8 +97,9 @@ export async function showNames(
 }
 
 /**
- * What a birth's certificate would say, for an official who decides a pending step on it. Another official or a party of
- * the record must have signed the step, so that no official can read births alone by lodging applications.
+ * The facts that a birth's certificate would show, for an official who decides a pending step on it. Another official
+ * or a party of the record must have signed the step. Otherwise one official could read any birth by applying for a
+ * step.
  */
 async function showBirthFacts(
   context: ReadContext,

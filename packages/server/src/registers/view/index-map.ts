@@ -1,6 +1,6 @@
 /**
- * The land around a record. The index only names candidates: each outline comes from a proved record through the view,
- * so the map may lack a neighbour, but shows none that is false or hidden.
+ * Finds a record's neighbours for its map. The spatial index only suggests candidates: each outline comes from a proved
+ * record through the view. So the map may lack a neighbour, but never shows a false or hidden one.
  */
 import type { MappedRecord } from "@attestry/core/client";
 import type { RecordState } from "@attestry/core/register";

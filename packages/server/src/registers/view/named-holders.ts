@@ -1,6 +1,6 @@
 /**
- * Tells an official who acts for people without a key which of a title's owners has signed the paper in front of them.
- * It confirms a name that they type, and shows none.
+ * Finds which of a title's owners has a given name. An official who acts for people without a key needs this to match a
+ * signature on paper to an owner. It only confirms a name that the official types, and reveals no other name.
  */
 import { AttestryError } from "@attestry/core";
 import { isGranted, type Party, representingOffices } from "@attestry/core/register";
@@ -11,8 +11,8 @@ import { noRecord, type ReadContext } from "../state/context.ts";
 import type { View } from "./view.ts";
 
 /**
- * The holders whose names have these words. They must be whole words, and two unless the name has only one, so that a
- * name cannot be guessed piece by piece.
+ * Returns the holders whose names contain the typed words. Whole words must match, at least two of them unless the name
+ * has only one, so that a name cannot be guessed piece by piece.
  * @throws POLICY_FORBIDDEN, NOT_FOUND
  */
 export async function findNamedHolders(

@@ -1,7 +1,7 @@
 /**
- * The one function that turns a register's state into what an audience may see. Routes, feeds and webhooks can send
- * only what has the type `Shown`, and only this file makes such values. A request for hidden data gets exactly the same
- * answer as one for data that does not exist.
+ * Turns a register's state into what a viewer may see. Routes, feeds and webhooks can send only values of the type
+ * `Shown`, and only this file makes such values. A request for hidden data gets exactly the same answer as a request
+ * for data that does not exist.
  */
 
 import { AttestryError } from "@attestry/core";
