@@ -1,6 +1,6 @@
 // `npm test` and `npm run test:full`: runs the test files, and prints each one's result and processor
 // time as soon as it ends. CONTRIBUTING.md explains the tiers.
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
@@ -54,11 +54,9 @@ const waiting = toBatches(files.filter((file) => !done.some((result) => result.f
 const patterns = (["test-name-pattern", "test-skip-pattern"] as const).flatMap((name) =>
   options[name].map((pattern) => `--${name}=${pattern}`),
 );
-const bundles = join(process.cwd(), ".tmp", `test-programs-${process.pid}`);
-process.once("exit", () => rmSync(bundles, { recursive: true, force: true }));
 const env = {
   ...testEnvironment(options.full ? "full" : "quick"),
-  ...((named.length === 0 || options.bundle) && (await bundlePrograms(bundles))),
+  ...((named.length === 0 || options.bundle) && (await bundlePrograms())),
 };
 const showsCases = named.length === 1;
 const results: FileResult[] = [];

@@ -12,6 +12,8 @@ import type { Plugin } from "rolldown";
 const { bundleNameOf } = createRequire(import.meta.url)("./programs.cjs") as { bundleNameOf(source: string): string };
 
 const root = join(import.meta.dirname, "../..");
+/** The paths are the same in every run, so that Node's compile cache stays valid and does not grow. */
+const folder = join(root, ".tmp/test-programs");
 const commands = ["packages/cli/src/main.ts", "packages/cli/test-kit/command-host.ts"];
 const programBeside = /new URL\("(\.[^"]*\.ts)", import\.meta\.url\)/g;
 
@@ -35,14 +37,14 @@ const inPlace: Plugin = {
   },
 };
 
-/** Returns the variables that make a process use the bundles. @param folder must be inside the repository */
-export async function bundlePrograms(folder: string): Promise<NodeJS.ProcessEnv> {
+/** Returns the variables that make a process use the bundles. */
+export async function bundlePrograms(): Promise<NodeJS.ProcessEnv> {
   const { build } = await import("rolldown");
   await build({
     platform: "node",
     logLevel: "silent",
     plugins: [inPlace],
-    output: { dir: folder, chunkFileNames: "[name]-[hash].mjs", comments: false },
+    output: { dir: folder, cleanDir: true, chunkFileNames: "[name].mjs", comments: false },
   });
   const preload = `--require ${JSON.stringify(join(import.meta.dirname, "programs.cjs"))}`;
   return { TEST_PROGRAMS: folder, NODE_OPTIONS: `${process.env["NODE_OPTIONS"] ?? ""} ${preload}`.trim() };
