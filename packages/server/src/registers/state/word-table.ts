@@ -98,23 +98,27 @@ function pack({ numbers, words }: OpenBlock): Block {
  */
 function findIn(block: Block, patterns: readonly Pattern[], depth: Depth, matched: Uint32Array): number[] {
   const { keys, depthEnds, records, recordEnds } = block;
-  let found: number[] = [];
+  const found: number[] = [];
   for (const [earlier, pattern] of patterns.entries()) {
-    found = [];
+    const isLast = earlier === patterns.length - 1;
+    let isAnyLeft = false;
     for (let own = 0; own <= depth; own++)
       for (const word of findWords(
         keys,
         own === 0 ? 0 : (depthEnds[own - 1] as number),
         depthEnds[own] as number,
         pattern,
-      ))
-        for (let at = word === 0 ? 0 : (recordEnds[word - 1] as number); at < (recordEnds[word] as number); at++) {
+      )) {
+        const end = recordEnds[word] as number;
+        for (let at = word === 0 ? 0 : (recordEnds[word - 1] as number); at < end; at++) {
           const position = records[at] as number;
           if (matched[position] !== earlier) continue;
           matched[position] = earlier + 1;
-          found.push(position);
+          isAnyLeft = true;
+          if (isLast) found.push(position);
         }
-    if (found.length === 0) break;
+      }
+    if (!isAnyLeft) break;
   }
   matched.fill(0);
   return found.sort((a, b) => a - b);
