@@ -1,7 +1,7 @@
 /** Finds the land's address in a table of titles. That field is public, so it must not be an owner's postal address. */
 import type { Table } from "../table/table.ts";
 import { columnsOf, type Mapping } from "./mapping.ts";
-import { plainName } from "./named-columns.ts";
+import { cellsOf, findNamed, plainName } from "./named-columns.ts";
 
 const land = "(property|prop|site|situs|physical|phys|parcel|location|loc)";
 /** A shapefile truncates column names to ten characters: SITUS_ADDR, SitusAddre. */
@@ -31,7 +31,23 @@ export function addressColumns(table: Table, columns: readonly string[]): string
   if (find(parts.street).length > 0) return Object.values(parts).flatMap(find);
   // The last match is taken, since a join puts the columns of the parcel file last.
   const likely = columns.findLast((column) => ofAnybody.test(nameOf(column)) && !isForMail(table, column));
-  return likely === undefined ? [] : [likely];
+  return likely === undefined ? [] : [...beforeStreet(table, columns, likely), likely];
+}
+
+/** The columns of the house number and the direction, if the column of the address has only streets. */
+function beforeStreet(table: Table, columns: readonly string[], street: string): string[] {
+  const cells = cellsOf(table, street);
+  const house = findNamed(columns, [
+    "house",
+    "housenumber",
+    "houseno",
+    "housenum",
+    "streetnumber",
+    "streetno",
+    "stnum",
+  ]);
+  if (house === undefined || cells.filter((cell) => /^\d+\w? /.test(cell)).length * 2 >= cells.length) return [];
+  return [house, ...[findNamed(columns, ["dir", "predir", "direction"]) ?? []].flat()];
 }
 
 /**

@@ -2,7 +2,7 @@
 import type { OldHolder } from "@attestry/core/client";
 import { isSameName, type Table } from "../table/table.ts";
 import { isPercentHead, withOwnUnit } from "./column-units.ts";
-import { findDoubt, isAddition, whyNoName, withoutCareOf, withoutLink } from "./holder-names.ts";
+import { findDoubt, isAddition, linkBetweenPeople, whyNoName, withoutCareOf, withoutLink } from "./holder-names.ts";
 import { headOf, type Mapping, type Read, type Source, type TextOf, Unreadable } from "./mapping.ts";
 import { parseShare, type Share } from "./share.ts";
 
@@ -163,6 +163,7 @@ function split({ name, share }: Named, position: number, separator: string): Nam
 
 function cureOf(names: readonly string[]): string {
   const [separator] = /[;|\n]/.exec(names.join()) ?? [];
+  const link = names.length === 1 ? linkBetweenPeople(names[0] ?? "") : undefined;
   const asOne = '"doubtfulNames": "one holder"';
   const line =
     separator !== undefined
@@ -170,5 +171,7 @@ function cureOf(names: readonly string[]): string {
       : names.length === 1
         ? `${asOne} to keep the text as one name`
         : `${asOne} to join the cells, or "doubtfulNames": "a holder in each cell"`;
-  return `give each holder a row, or add to the mapping ${line}`;
+  const apart =
+    separator === undefined && link !== undefined ? `, or "holderSeparator": "${link}" to split every name there` : "";
+  return `give each holder a row, or add to the mapping ${line}${apart}`;
 }

@@ -13,10 +13,10 @@ const organisation = anyOf(
   `${forms}|${trusts}|of|bank|savings|sons|söhne|brothers|bros|partners(hip)?|associates|assoc(iation)?|assn|holdings?|group|properties|realty|enterprises|services|farms|university|college|school|hospital|clinic|society|foundation|fund|club|council|authority|commission|board|department|dept|district|utilities|energy|electric|gas|water|railroad|railway|community|cent(er|re)|ctr|baptist|methodist|catholic|lutheran|presbyterian|stadt|gemeinde`,
 );
 const capacity = anyOf(
-  "(co-?)?(trustees?|ttees?|trs)|executors?|executrix|administrat(or|rix)|guardian|custodian|estate|(life|lf) (est|tenant|use)|l/e|deceased|dec'?d|f/?b/?o|d/?b/?a|a/k/a|aka|f/k/a|jtwros|j/t|tenants?|director|manager|mgr|mgmt|management|secretary|treasurer|president|pastor|chancellor|agent|attorney|office",
+  "(co-?)?(trustees?|ttees?|trs)|executors?|executrix|administrat(or|rix)|guardian|custodian|estate|(life|lf) (est|tenant|use)|(?<=\\()life(?=\\))|l/e|deceased|dec'?d|f/?b/?o|d/?b/?a|a/k/a|aka|f/k/a|jtwros|j/t|tenants?|director|manager|mgr|mgmt|management|secretary|treasurer|president|pastor|chancellor|agent|attorney|office",
 );
 const unnamed = anyOf(
-  "et\\.? ?(als?|ux|vir|uxor)|(and|&) (others?|wife|husband|spouse|wf)|h/w|w/h|heirs|u\\. ?a\\.|und andere|erben(gemeinschaft)?|eheleute|y otros|et autres|consorts|mr\\.? (and|&) mrs",
+  "et\\.? ?(als?|ux|vir|uxor)|(and|&) (others?|wife|husband|hus|spouse|wf)|h/w|w/h|heirs|u\\. ?a\\.|und andere|erben(gemeinschaft)?|eheleute|y otros|et autres|consorts|mr\\.? (and|&) mrs",
 );
 /**
  * Separators between two names. " y " and " e " are left out: they are just as often an initial, or part of one
@@ -28,6 +28,7 @@ const postal =
   /^(p\.? ?o\.? )?box \d|^(suite|ste|apt|unit) #?\d+$|^\d+\w? .*\b(st|street|rd|road|ave|avenue|ln|lane|dr|drive|way|blvd|ct|court|hwy)\.?$|\b[A-Z]{2},? \d{5}(-\d{4})?$/i;
 const placeholder =
   /^(\(?(name |owner )?(unknown|unk|not (known|available|stated|on file)|withheld|redacted|confidential|suppressed|tbd|unbekannt|inconnu|desconocido)( owners?)?\)?|(current|property|no) (owner|resident)|owner( of record)?|occupant|x{3,}|yes|no|true|false)$/i;
+const lifeTenant = anyOf("(life|lf) (est|estate|tenant|use)|l/e|(?<=\\()life(?=\\))");
 const ditto = /^((the )?same( as .*)?|as above|see .*above|ditto|do\.|dito|idem|desgl\.|dto\.|["〃]+)$/i;
 
 /** Why the text cannot be a name, worded as the end of an error message; undefined if it can be one. */
@@ -82,6 +83,7 @@ function doubtOfName(name: string): string | undefined {
   if (/\d\s*%|(^|\s)\d+\/\d+(\s|$)/.test(name) && !legalForm.test(name)) return `"${name}" seems to include a share`;
   if (postal.test(name)) return `"${name}" seems to be an address`;
   if (isAddition(name)) return `"${name}" is not a whole name`;
+  if (lifeTenant.test(name)) return `"${name}" holds only for life, and the row does not say who holds afterwards`;
   return namesSeveral(name) ? `"${name.replaceAll("\n", " / ")}" seems to name several holders` : undefined;
 }
 
@@ -109,12 +111,34 @@ function namesSeveral(name: string): boolean {
 /** Whether the text lists several people, like "Al Ash, Bo Birch" or "Al Ash y Bo Birch". */
 function listsPeople(name: string, isFamilyFirst: boolean): boolean {
   if (name.includes(" y ") && name.split(" y ").every(isWholePerson)) return true;
+  if (twoCompanies.test(name)) return true;
   if (!name.includes(",")) return false;
+  if (isFamilyFirst && runsTogether(name)) return true;
   const people = name.split(",").filter((part) => isWholePerson(part) && !partOfFamilyName.test(part));
   return people.length > (isFamilyFirst ? 2 : 1);
 }
 
+/** "Ash LLC Birch Realty, LLC", but not "Ash Co Ltd" or "Ash Inc of Kent". */
+const twoCompanies = /\S[ ,]+(llc|inc|ltd)\.? (?!(and|of|d\/?b\/?a|t\/a)\b)[\p{L}\p{N}].*[ ,](llc|inc|ltd)\.?$/iu;
+
+/**
+ * Whether names with the family name first follow each other without a separator, as the lines of a tax roll do when
+ * they are joined: "ASH, AL BIRCH, BO". One person's name has a second comma only for a suffix or a role.
+ */
+function runsTogether(name: string): boolean {
+  const parts = name.split(",").filter((part) => !isAddition(part) && !afterName.test(part));
+  return parts.length > 2 && parts.slice(1, -1).some(hasWords);
+}
+
+const afterName = /^\s*(esq|m\.?d|ph\.?d|d\.?d\.?s|iv|p\.?a|p\.?c|n\.?a|the)\.?\s*$/i;
+
 const partOfFamilyName = /^(van|von|de|del|di|da|la|le|st\.?|o|mac|mc) | (jr|sr|ii|iii|iv)\.?$/i;
+
+/** The word between two whole names, as in "Al Ash and Bo Birch". In "Al and Bo Ash" the first name is not whole. */
+export function linkBetweenPeople(name: string): string | undefined {
+  const [link] = / (and|&) /i.exec(name) ?? [];
+  return link !== undefined && name.split(link).every(isWholePerson) ? link : undefined;
+}
 
 const isWholePerson = (text: string): boolean => hasWords(text) && isPerson(text);
 

@@ -11,6 +11,8 @@ interface DaySource {
   readonly date: string;
   /** The order of day and month in dates with slashes. Needed only if it cannot be inferred from the column. */
   readonly order?: DayOrder | undefined;
+  /** The field that keeps a cell as it is written if it is not a date, such as "?? Mar 1789". Only for a field's source. */
+  readonly otherwise?: string;
 }
 
 /** A further holder in the same row. One without a share holds the first holder's share jointly. */
@@ -26,6 +28,8 @@ export const unanswered = "?";
 
 export interface Mapping {
   readonly number: Source;
+  /** For a table without numbers: a record's number is this text and its row's number. In a file, `"number": {"row": "B-"}`. */
+  readonly rowPrefix?: string;
   /** The record's status. Only records that are in force are imported. */
   readonly state?: Source;
   /** The texts of `state` that mean "in force". Default: the name that the rules have for that state. */
@@ -103,8 +107,11 @@ export function parseMapping(text: string, path: string): Mapping {
     if (isObject(value) && typeof value["text"] === "string" && Object.keys(value).length === 1)
       return { text: value["text"] };
     if (isObject(value) && typeof value["date"] === "string") {
-      const { date, order } = value;
-      if (order === undefined || dayOrders.includes(order as DayOrder)) return { date, order: order as DayOrder };
+      const { date, order, otherwise } = value;
+      if (otherwise !== undefined && (typeof otherwise !== "string" || otherwise === ""))
+        return refuse(`"otherwise" must be the name of a field, such as "${name} as written".`);
+      if (order === undefined || dayOrders.includes(order as DayOrder))
+        return { date, order: order as DayOrder, ...(otherwise !== undefined && { otherwise }) };
       refuse(`"${name}" has the order "${String(order)}". The orders are ${dayOrders.join(" and ")}.`);
     }
     return refuse(
@@ -138,8 +145,16 @@ export function parseMapping(text: string, path: string): Mapping {
   if (!isObject(fields)) return refuse(`"fields" must be an object.`);
   const sources = (from: Readonly<Record<string, unknown>>): Record<string, Source> =>
     Object.fromEntries(Object.entries(from).map(([name, value]) => [name, readSource(value, name)]));
+  const { number, ...others } = given;
+  const rowPrefix = isObject(number) ? number["row"] : undefined;
+  if (rowPrefix !== undefined && typeof rowPrefix !== "string")
+    return refuse(`"row" must be the text before each row's number, as in "number": {"row": "B-"}.`);
+  const kept = Object.values(sources(fields)).flatMap((source) => ("date" in source && source.otherwise) || []);
+  const twice = kept.find((name, at) => name in fields || kept.indexOf(name) < at);
+  if (twice !== undefined) refuse(`"otherwise" must name a field of its own, but "${twice}" is in use.`);
   return {
-    ...(sources(given) as { number: Source }),
+    ...(rowPrefix === undefined ? { number: readSource(number, "number") } : { number: [], rowPrefix }),
+    ...sources(others),
     ...(furtherHolders && { furtherHolders: furtherHolders.map((one) => sources(one) as { holder: Source }) }),
     ...(holderSeparator !== undefined && { holderSeparator }),
     ...(way && { doubtfulNames: way }),
@@ -216,6 +231,9 @@ function columnIndex({ columns, rows }: Table, name: string): number {
   throw new AttestryError("USAGE", `The table has no column "${name}". It has ${columns.join(", ")}.`);
 }
 
+/** Thrown for a cell that should be a date. */
+export class NotADay extends Unreadable {}
+
 function dayReader(table: Table, { date, order }: DaySource): (cells: readonly string[]) => string {
   const position = columnIndex(table, date);
   const texts = table.rows.map(({ cells }) => cells[position]?.trim() ?? "");
@@ -231,13 +249,21 @@ function dayReader(table: Table, { date, order }: DaySource): (cells: readonly s
     // the mapping says so.
     const day = text === "" ? "" : parseDay(text.replace(/^(1[6-9]\d\d|2[01]\d\d)(\d\d)(\d\d)$/, "$1-$2-$3"), known);
     if (day === undefined)
-      throw new Unreadable(`its ${date} "${text}" is not a date; write it like 2008-11-10 or 10.11.2008`);
+      throw new NotADay(`its ${date} "${text}" is not a date; write it like 2008-11-10 or 10.11.2008`);
     return isZeroDay(day) ? "" : day;
   };
 }
 
 /** The form in a mapping file: a single column is just its name. */
-export function mappingJson({ fields, furtherHolders, inForce, ignore, isOwn: _, ...rest }: Mapping): object {
+export function mappingJson({
+  fields,
+  furtherHolders,
+  inForce,
+  ignore,
+  rowPrefix,
+  isOwn: _,
+  ...rest
+}: Mapping): object {
   const write = (sources: object): object =>
     Object.fromEntries(
       Object.entries(sources).map(([name, source]) => [
@@ -247,6 +273,7 @@ export function mappingJson({ fields, furtherHolders, inForce, ignore, isOwn: _,
     );
   return {
     ...write(rest),
+    ...(rowPrefix !== undefined && { number: { row: rowPrefix } }),
     ...(furtherHolders && { furtherHolders: furtherHolders.map(write) }),
     ...(inForce && { inForce }),
     ...(ignore && { ignore }),

@@ -1,8 +1,24 @@
 /** Columns that mean the same in every table of titles, and so need no mapping. */
+import type { Table } from "../table/table.ts";
 
 export function plainName(text: string): string {
   const german = text.toLowerCase().replace(/ä/g, "ae").replace(/ö/g, "oe").replace(/ü/g, "ue").replace(/ß/g, "ss");
   return german.normalize("NFKD").replace(/[^a-z0-9]/g, "");
+}
+
+/** Returns the column that matches a name in `wanted`; earlier names take precedence. */
+export function findNamed(columns: readonly string[], wanted: readonly string[]): string | undefined {
+  return wanted.flatMap((name) => columns.filter((column) => plainName(column) === name))[0];
+}
+
+export function cellsOf({ columns, rows }: Table, column: string): string[] {
+  const at = columns.indexOf(column);
+  return rows.map(({ cells }) => cells[at]?.trim() ?? "");
+}
+
+/** A header without its instructions to the typist: "Born" for "Born (yyyy-mm-dd)" or "Born yyyy-mm-dd / age". */
+export function withoutRemarks(column: string): string {
+  return column.replace(/\s*[([].*|\s+\/\s.*/, "").replace(/\s+([dmyajt]{2,4}[-./]){2}[dmyajt]{2,4}$/i, "");
 }
 
 type Named = Readonly<Record<string, readonly string[] | { readonly text: string }>>;

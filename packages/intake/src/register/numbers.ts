@@ -41,7 +41,7 @@ const units: readonly (readonly [name: RegExp, squareMetres: number])[] = [
   [/^(a|[Aa]r|[Aa]res?|ARES?|AR)$/, 100], // not "A", which assessors write for acres
   [/^(ha|hectares?|hektar)$/i, 10_000],
   [/^(ac|acres?)$/i, 4046.8564224],
-  [/^(ft2|ft²|sq\.? ?ft|sf|square feet)$/i, 0.09290304],
+  [/^(ft2|ft²|sq\.? ?ft\.?|s\.?f\.?|square feet)$/i, 0.09290304],
   [/^(yd2|yd²|sq\.? ?yds?|square yards)$/i, 0.83612736],
   [/^(km2|km²)$/i, 1_000_000],
 ];

@@ -79,11 +79,11 @@ function askOfState(column: string): Question | undefined {
 }
 
 const otherRole =
-  /former|previous|prior|seller|life (tenant|estate)|^tenant$|lessee|mortgagee|lien|usufr|agent|care of|c\/o|remainder|nie(ß|ss)brauch/i;
+  /former|previous|prior|seller|life (tenant|estate)|^tenant$|lessee|mortgagee|lien|usufr|agent|care of|c\/o|remainder|^mail|^contract|nie(ß|ss)brauch/i;
 
 /** Asks about a role column, since tables of parties also list sellers, tenants and others who are not owners. */
 function askOfRole(column: string): Question | undefined {
-  if (!/\b(role|capacity|relation(ship)?|droit)\b|^(owner|party|interest) type$/.test(wordsOf(column)))
+  if (!/\b(role|capacity|relation(ship)?|droit)\b|^(owner|party|interest|name) type ?\d?$/.test(wordsOf(column)))
     return undefined;
   const cure = `remove the row, or if the person is a holder, add to the mapping ${ignoring(column)}`;
   return (cell) => (otherRole.test(cell) ? `its "${column}" is "${cell}", which may be no holder; ${cure}` : undefined);

@@ -6,6 +6,7 @@ import { findFaults } from "../outline/faults.ts";
 import { type Polygon, readShape } from "../outline/polygons.ts";
 import { isSameName, type Table } from "../table/table.ts";
 import { addressNotes } from "./address-columns.ts";
+import { childNotes } from "./field-columns.ts";
 import { type Joined, joinParcels } from "./join.ts";
 import { columnsOf, headOf, type Mapping, readerOf, usual } from "./mapping.ts";
 import type { DecimalMark } from "./numbers.ts";
@@ -113,6 +114,7 @@ export async function planImport(read: Joined, mapping: Mapping, options: PlanOp
         ...notes,
         ...firstOfCentury(gathered.records),
         ...(options.hasHolders ? addressNotes(table, mapping) : []),
+        ...(options.expected?.includes("date-of-birth") && !mapping.isOwn ? childNotes(mapping) : []),
         ...(hasBareAmounts(gathered) && !mapping.isOwn ? [bareAmounts] : []),
       ],
       leftOut: table.columns.filter((name) => name !== "" && !taken.some((one) => isSameName(one, name))),

@@ -7,7 +7,8 @@ import { areaUnitOf, isBareNumber, isLandAreaHead, isPercentHead, wordsOf } from
 import { areMostlyDays } from "./dates.ts";
 import { holderColumnsOf, splitNameOf } from "./holder-heads.ts";
 import { columnsOf, type Mapping, type Source, unanswered, usual } from "./mapping.ts";
-import { namedColumns, plainName } from "./named-columns.ts";
+import { cellsOf, findNamed, namedColumns, plainName, withoutRemarks } from "./named-columns.ts";
+import { numberColumns } from "./number-columns.ts";
 import { findOpenColumns } from "./open-columns.ts";
 
 /**
@@ -22,7 +23,7 @@ export function usualMapping(table: Table, hasHolders: boolean): Mapping | undef
     const drawn = ["geometry", "WKT"].find(has);
     const outline = drawn !== undefined && { outline: [drawn] };
     const fields = { ...own("address", "place", "outline"), ...outline };
-    const named = { ...own("parcel", "area"), ...namedColumns(table.columns) };
+    const named = { ...own("parcel", "area"), ...proposeEntry(table.columns, table) };
     return { ...usual, ...named, ...(Object.keys(fields).length > 0 && { fields }) };
   }
   if (!has("number")) return undefined;
@@ -31,21 +32,9 @@ export function usualMapping(table: Table, hasHolders: boolean): Mapping | undef
 
 /** The usual names of these columns in some countries' registers, without accents. */
 const names = {
-  number: [
-    "number", "registrationnumber", "registrationno", "regnr", "regno", "registernummer", "casenumber", "caseno", "aktenzeichen",
-    "ordernumber", "certificatenumber", "certificateno", "statefilenumber", "entrynumber", "entryno", "titlenumber", "titleno",
-    "recordnumber", "titelnummer", "nummer", "numero", "parcelnumber", "parcelno", "parcelnum", "parcelid", "mapparid", "parid",
-    "apn", "pin", "pinnum", "gpin", "pid", "parno", "printkey", "sbl", "maplot", "taxlot", "tlid", "tmk", "bbl", "folio", "landnr",
-    "grundstuecknummer", "grundstuecknr", "grundbuchblatt", "blatt", "flurstueck", "flurstuecknr", "egrid", "egrid1", "matricula",
-    "finca", "fastighet", "fastighetsbeteckning", "parnum", "plotnumber", "plotno", "nr", "no",
-  ],
   share: ["share", "share1", "shares", "ownershare", "ownershipshare", "fraction", "part", "anteil", "eigentumsanteil", "quote", "quotepart", "cuota", "participacion", "andel", "hlutfall"],
   parcel: ["parcel", "parcelle", "parcela", "parzelle", "flurstueck", "spatialunit", "parcelnumber", "plotnumber", "egrid"],
 }; // biome-ignore format: lists of words
-
-/** Matches columns of numbers that are not record numbers: house, telephone and owner numbers, and row ids. */
-const otherNumber =
-  /haus|house|street|addr|phone|owner|company|unit|book|page|numberof|^(object|o|f|g|row|global|uu)id|^(shape|geom|centroid)/;
 
 /**
  * Proposes a mapping from the columns' names and cells; the user adds what is missing. A column that raises a question
@@ -53,8 +42,7 @@ const otherNumber =
  * @param hasHolders whether the register's records have holders
  */
 export function proposeMapping(table: Table, hasHolders = true): Mapping {
-  const number = findNumber(table);
-  let mapping: Mapping = { number: number === undefined ? [] : [number] };
+  let mapping: Mapping = { number: numberColumns(table, hasHolders) };
   for (const propose of hasHolders ? [proposeHolders, proposeArea, proposeParcel, proposeEntry] : [])
     mapping = { ...mapping, ...propose(freeColumns(table, mapping), table) };
   return withFields(table, mapping, hasHolders);
@@ -69,38 +57,6 @@ function withFields(table: Table, mapping: Mapping, hasHolders: boolean): Mappin
   const open = findOpenColumns(table, mapping, hasHolders).map(({ column }) => column);
   const rest = freeColumns(table, mapping).filter((column) => !open.includes(column));
   return { ...mapping, ...(rest.length > 0 && { fields: fieldsOf(table, rest, hasHolders) }) };
-}
-
-/** Returns the column that matches a name in `wanted`; earlier names take precedence. */
-function findNamed(columns: readonly string[], wanted: readonly string[]): string | undefined {
-  return wanted.flatMap((name) => columns.filter((column) => plainName(column) === name))[0];
-}
-
-function cellsOf({ columns, rows }: Table, column: string): string[] {
-  const at = columns.indexOf(column);
-  return rows.map(({ cells }) => cells[at]?.trim() ?? "");
-}
-
-function findNumber(table: Table): string | undefined {
-  const columns = table.columns.filter((column) => column !== "" && !otherNumber.test(plainName(column)));
-  // The longest match wins: "Flurstücksnummer (alt)" has "flurstueck" as well as "nummer".
-  const long = names.number.filter(({ length }) => length > 4).toSorted((a, b) => b.length - a.length);
-  const [like] = long.flatMap((name) => columns.filter((column) => plainName(column).includes(name)));
-  const [first = ""] = table.columns;
-  return (
-    findNamed(columns, names.number) ??
-    like ??
-    (columns.includes(first) && areCodes(cellsOf(table, first)) ? first : undefined)
-  );
-}
-
-/** Whether the cells look like record numbers, and not like names, counts or coordinates. */
-function areCodes(cells: readonly string[]): boolean {
-  return (
-    cells.length > 0 &&
-    cells.every((cell) => /\d/.test(cell) && !/,|\.\d{4}/.test(cell)) &&
-    new Set(cells).size === cells.length
-  );
 }
 
 function proposeHolders(columns: readonly string[]): Partial<Mapping> {
@@ -138,7 +94,7 @@ function proposeArea(columns: readonly string[], table: Table): Partial<Mapping>
   const known = likely.find((column) => areaUnitOf(column) !== undefined) ?? columns.find(isLandAreaHead);
   if (known !== undefined) return { area: [known] };
   // An assessor's AREA may also be the name of a district.
-  const column = likely.find((one) => cellsOf(table, one).some((cell) => /^[.,]?\d/.test(cell)));
+  const column = likely.find((one) => areSizes(cellsOf(table, one)));
   if (column === undefined) return {};
   const unit = findUnitColumn(table, []);
   if (unit !== undefined) return { area: [column], areaUnit: [unit] };
@@ -147,6 +103,12 @@ function proposeArea(columns: readonly string[], table: Table): Partial<Mapping>
   const bare = cellsOf(table, column).filter(isBareNumber);
   const isClear = bare.length === 0 || (metricArea.test(wordsOf(column)) && !bare.some((cell) => /[.,]/.test(cell)));
   return { area: [column], ...(!isClear && { areaUnit: { text: unanswered } }) };
+}
+
+/** A lot's size is often its frontage and depth, such as 25X100, which does not give the area of an irregular lot. */
+function areSizes(cells: readonly string[]): boolean {
+  const numbers = cells.filter((cell) => /^[.,]?\d/.test(cell));
+  return numbers.filter((cell) => /\d ?[x×] ?\d/i.test(cell)).length * 2 < numbers.length;
 }
 
 function proposeParcel(columns: readonly string[]): Partial<Mapping> {
@@ -208,13 +170,13 @@ const people = {
 
 /** The field's name in the rules of births, so that their steps can correct it later. */
 function birthField(column: string): string | undefined {
-  const plain = plainName(column);
+  const plain = plainName(withoutRemarks(column));
   return Object.entries(birthFields).find(([, names]) => names.includes(plain))?.[0];
 }
 
 const birthFields: Readonly<Record<string, readonly string[]>> = {
-  name: ["name", "childsname", "childname", "nameofchild", "fullname", "nom", "nombre", "kind"],
-  "date-of-birth": ["dateofbirth", "birthdate", "dob", "born", "dateborn", "childsdateofbirth", "childdob", "geburtsdatum", "geburtstag", "datedenaissance", "fechadenacimiento"],
+  name: ["name", "childsname", "childname", "nameofchild", "fullname", "nom", "nombre", "kind", "child", "enfant", "nombredelbautizado", "nombredelnino"],
+  "date-of-birth": ["dateofbirth", "birthdate", "dob", "born", "dateborn", "childsdateofbirth", "childdob", "geburtsdatum", "geburtstag", "datedenaissance", "fechadenacimiento", "fechanacimiento"],
   "place-of-birth": ["placeofbirth", "birthplace", "geburtsort", "lieudenaissance", "lugardenacimiento"],
   sex: ["sex", "gender", "geschlecht", "sexe", "sexo"],
   mother: ["mother", "mothersname", "mothername", "nameofmother", "mutter", "mere", "madre"],

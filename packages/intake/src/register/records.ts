@@ -33,7 +33,7 @@ export interface Gathering {
 export function startGathering(table: Table, mapping: Mapping, options: GatherOptions = {}): Gathering {
   const { read, numberOf, notes } = rowReader(table, mapping, options);
   const lastRows = new Map<string, number>();
-  for (const [at, { cells }] of table.rows.entries()) lastRows.set(numberOf(cells), at);
+  for (const [at, row] of table.rows.entries()) lastRows.set(numberOf(row), at);
   const records: GatheredRecord[] = [];
   const [refusedRows, refusedRecords]: [RefusedRow[], RefusedRow[]] = [[], []];
   const doubtful: { row: number; number: string }[] = [];

@@ -5,6 +5,7 @@ import { parseMoney } from "@attestry/core/register";
 import type { Row } from "../table/csv.ts";
 import { surplusOf, type Table } from "../table/table.ts";
 import { parcelReader } from "./areas.ts";
+import { fieldsReader } from "./field-columns.ts";
 import { holdersReader } from "./holder-columns.ts";
 import { isPlaceholder, whyNoName } from "./holder-names.ts";
 import {
@@ -40,9 +41,8 @@ export interface GatherOptions {
   readonly decimal?: DecimalMark | undefined;
 }
 
-const noNumber = 'no column is mapped to the number; map one: "number": "COLUMN"';
-
-const namesOfPeople = new Set(["name", "mother", "father", "parent"]);
+const noNumber =
+  'no column is mapped to the number; map one: "number": "COLUMN", or several: ["BOOK", "PAGE"], or number the records by their rows: {"row": "OLD-"}';
 
 const total =
   /^((sub|grand) ?)?(totals?|sum|summe|zwischensumme|gesamt(summe)?|insgesamt|suma|totaux|(row |record )?count|anzahl)\b[^\d]*(:.*)?$|^\D+ (sub)?totals?:?$/i;
@@ -54,7 +54,7 @@ const footer =
 interface RowReader {
   /** Reads one row. Call it for the rows in order, since groups of joint holders are numbered as they are read. */
   read(row: Row): ReadRow | RefusedRow;
-  readonly numberOf: Read;
+  numberOf(row: Row): string;
   readonly notes: readonly string[];
 }
 
@@ -64,7 +64,9 @@ export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, d
     const read = readerOf(table, source);
     return read === undefined ? () => "" : (cells) => tidyText(withoutControls(read(cells)));
   };
+  const { rowPrefix } = mapping;
   const number = text(mapping.number);
+  const numberOf = ({ row, cells }: Row): string => (rowPrefix === undefined ? number(cells) : `${rowPrefix}${row}`);
   const hasNumber = !Array.isArray(mapping.number) || mapping.number.length > 0;
   const state = stateReader(text, mapping);
   const said = mapping.isOwn ? text : withoutMarkers(text);
@@ -72,22 +74,22 @@ export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, d
   const parcel = parcelReader(table, text, mapping, decimal);
   const open = findOpenColumns(table, mapping, hasHolders);
   const entry = entryReader(said, { ...mapping, ...(mapping.until && { until: asDays(table, mapping.until) }) });
-  const fields = Object.entries(mapping.fields ?? {}).map(([name, source]): [string, Read] => [
-    name,
-    (namesOfPeople.has(name) ? said : text)(name === "date-of-birth" ? asDays(table, source, true) : source),
-  ]);
+  const fields = fieldsReader(table, text, said, mapping);
   const surplus = surplusOf(table);
   const isHeading = (cells: readonly string[]): boolean =>
     table.columns.length > 1 && table.columns.every((column, at) => cells[at]?.trim() === column);
   const read = (given: Row): ReadRow | RefusedRow => {
     const [row, cells] = [given.row, table.converted?.(given) ?? given.cells];
-    const named = number(cells);
+    const named = numberOf({ row, cells });
+    // Without a column of numbers, only a row's first text shows that it is not a record.
+    const first = rowPrefix === undefined ? named : (cells.find((cell) => cell.trim() !== "")?.trim() ?? "");
     if (named === "") return { row, why: hasNumber ? "it has no number" : noNumber };
     if (!/[\p{L}\p{N}]/u.test(named) && !mapping.isOwn) return { row, why: `"${named}" is not the number of a record` };
-    if (total.test(named) && !mapping.isOwn) return { row, why: `it is a row of totals ("${named}"), not a record` };
-    if (footer.test(named) && !mapping.isOwn) return { row, why: `it is a footer ("${named}"), not a record` };
-    if (table.columns.length > 1 && /\p{L} \p{L}|^\d+ \p{L}{3}/u.test(named) && !hasHolders && isAlone(cells))
-      return { row, why: `it has only the text "${named}", as a heading or a footer does` };
+    if (total.test(first) && !mapping.isOwn) return { row, why: `it is a row of totals ("${first}"), not a record` };
+    if (footer.test(first) && !mapping.isOwn) return { row, why: `it is a footer ("${first}"), not a record` };
+    const mayBeHeading = rowPrefix !== undefined || (!hasHolders && /\p{L} \p{L}|^\d+ \p{L}{3}/u.test(named));
+    if (table.columns.length > 1 && mayBeHeading && isAlone(cells))
+      return { row, why: `it has only the text "${first}", as a heading or a footer does` };
     if (isHeading(cells)) return { row, why: "it repeats the heads of the columns" };
     if (/^\d([.,]\d+)?E\+\d+$/.test(named))
       return {
@@ -100,7 +102,7 @@ export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, d
       if (fault !== undefined) throw new Unreadable(fault);
       const question = open.map(({ ask }) => ask(cells)).find((one) => one !== undefined);
       if (question !== undefined) throw new Unreadable(question);
-      const values = fields.map(([name, get]) => [name, get(cells)] as const);
+      const values = fields(cells);
       const sum = values.find(([name, value]) => name === "name" && /^(sub|grand )?totals?:?$/i.test(value));
       if (sum !== undefined && !mapping.isOwn)
         throw new Unreadable(`it is a row of totals ("${sum[1]}"), not a record`);
@@ -120,7 +122,7 @@ export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, d
       throw error;
     }
   };
-  return { read, numberOf: number, notes: parcel.notes };
+  return { read, numberOf, notes: parcel.notes };
 }
 
 function isAlone(cells: readonly string[]): boolean {
@@ -177,10 +179,10 @@ function whyNoEntryHolder(name: string): string | undefined {
 
 /**
  * Tables that Attestry wrote have amounts in minor units, such as cents; other tables have amounts as people write
- * them.
+ * them. A mapping without a currency also means minor units; only a person can write such a mapping.
  */
-function readSum(sum: string, currency: string, { isOwn }: Mapping): { amount: number; currency?: string } {
-  if (/^\d{1,15}$/.test(sum) && (isOwn || currency === ""))
+function readSum(sum: string, currency: string, mapping: Mapping): { amount: number; currency?: string } {
+  if (/^\d{1,15}$/.test(sum) && (mapping.isOwn || mapping.currency === undefined))
     return { amount: Number(sum), ...(currency !== "" && { currency }) };
   const money = parseMoney(sum, currency === unanswered ? "" : currency);
   if (typeof money === "object") return money;

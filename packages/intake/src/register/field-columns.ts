@@ -1,0 +1,53 @@
+/** Reads the cells of a row that become a record's fields. */
+import type { Table } from "../table/table.ts";
+import { asDays, type Mapping, NotADay, type Source, type TextOf, Unreadable } from "./mapping.ts";
+import { isNoValue } from "./no-value.ts";
+
+type Field = readonly [name: string, value: string];
+type ReadField = (cells: readonly string[]) => Field;
+
+const namesOfPeople = new Set(["name", "mother", "father", "parent"]);
+
+/**
+ * Returns a function that reads a row's fields, or throws `Unreadable`.
+ * @param said reads as `text` does, but takes markers such as NULL as empty
+ */
+export function fieldsReader(
+  table: Table,
+  text: TextOf,
+  said: TextOf,
+  { fields = {} }: Mapping,
+): (cells: readonly string[]) => Field[] {
+  const readers = Object.entries(fields).map(([name, given]): ReadField => {
+    const source = name === "date-of-birth" ? asDays(table, given, true) : given;
+    if ("date" in source) return dayFieldReader(name, source, text);
+    const read = (namesOfPeople.has(name) ? said : text)(source);
+    return (cells) => [name, read(cells)];
+  });
+  return (cells) => readers.map((read) => read(cells));
+}
+
+/** Old registers have partial dates and ages among their dates. Those are never guessed, but can be kept as text. */
+function dayFieldReader(name: string, source: Extract<Source, { date: string }>, text: TextOf): ReadField {
+  const [day, written] = [text(source), text([source.date])];
+  const answer = JSON.stringify({ ...source, otherwise: `${name} as written` });
+  return (cells) => {
+    try {
+      return [name, day(cells)];
+    } catch (error) {
+      if (!(error instanceof NotADay)) throw error;
+      if (isNoValue(written(cells))) return [name, ""];
+      if (source.otherwise !== undefined) return [source.otherwise, written(cells)];
+      throw new Unreadable(`${error.message}, or keep such cells as text by the mapping "${name}": ${answer}`);
+    }
+  };
+}
+
+/** A warning for a register of births in which no search would find a child. */
+export function childNotes({ fields = {} }: Mapping): string[] {
+  return "name" in fields
+    ? []
+    : [
+        `No column is mapped to the field "name", so a search will not find these children, nor a certificate name them.`,
+      ];
+}

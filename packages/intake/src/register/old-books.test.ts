@@ -1,0 +1,141 @@
+// Tests the habits of tax rolls and of transcribed parish books. The samples are made up.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { wholePlan } from "../../test-kit/whole.ts";
+import { readTable } from "../table/table.ts";
+import { type Mapping, mappingJson, parseMapping } from "./mapping.ts";
+import { chooseMapping, type Plan } from "./plan.ts";
+
+const tableOf = (text: string) => readTable(new TextEncoder().encode(text), { wanted: [] });
+const proposed = (text: string, hasHolders: boolean): Mapping =>
+  chooseMapping(tableOf(text), undefined, hasHolders).mapping;
+
+/** Plans an import with the dry run's mapping, in which `changes` replace some members. */
+function plan(text: string, hasHolders: boolean, changes?: object): Promise<Plan> {
+  const own = proposed(text, hasHolders);
+  const mapping = changes ? parseMapping(JSON.stringify({ ...mappingJson(own), ...changes }), "saved") : own;
+  const expected = hasHolders ? [] : ["date-of-birth"];
+  return wholePlan({ table: tableOf(text), unowned: [] }, mapping, { hasHolders, expected });
+}
+
+/** Why a title with this holder is refused, in a table that writes the family name first. */
+async function refusalOf(holder: string): Promise<string> {
+  const { refused } = await plan(`APN,OWNER\n1,"${holder}"\n2,"ELM, EVA"`, true);
+  return refused[0]?.why ?? "imported";
+}
+
+test("names that run together in one cell are not taken as one holder", async () => {
+  for (const name of [
+    "ASH, AL ASH, BO",
+    "ASH,JR., AL BIRCH, BO C.",
+    "ASH LLC BIRCH REALTY, LLC",
+    "ASH, AL BIRCH HOMES, BO",
+  ])
+    assert.match(await refusalOf(name), /seems to name several holders/, name);
+  for (const name of [
+    "ASH, AL B, JR.",
+    "ASH, JR., AL B",
+    "ASH, AL B, TRUSTEE",
+    "ASH, AL B, M.D.",
+    "ASH, BIRCH, ELM, LLC",
+    "ASH CO LTD",
+  ])
+    assert.equal(await refusalOf(name), "imported", name);
+});
+
+test("a life tenant does not become the sole owner unasked", async () => {
+  for (const name of ["ASH, AL (LIFE)", "ASH, AL LIFE ESTATE"]) assert.match(await refusalOf(name), /only for life/);
+  assert.equal(await refusalOf("NEW LIFE CHURCH"), "imported");
+});
+
+test("a name that is listed only for the mail or as a buyer on contract does not become a holder unasked", async () => {
+  const rows = [
+    "1-1,7,Deed,Al Ash,Deed,Bo Ash",
+    "1-2,8,Deed,Al Ash,Mail To,Cy Elm",
+    "1-3,9,Contract,Di Oak,Deed,Al Ash",
+  ];
+  const heads = "Parcel,Item Number,Name Type 1,Name 1,Name Type 2,Name 2";
+  const { records, refused } = await plan([heads, ...rows].join("\n"), true);
+  assert.deepEqual(
+    records.map(({ record }) => record.number),
+    ["1-1"],
+  );
+  assert.deepEqual(
+    refused.map(({ why }) => /which may be no holder/.test(why)),
+    [true, true],
+  );
+});
+
+test("a separator is suggested only between two whole names", async () => {
+  assert.match(await refusalOf("AL ASH AND BO BIRCH"), /"holderSeparator": " AND "/);
+  assert.doesNotMatch(await refusalOf("AL AND BO ASH"), /holderSeparator/);
+});
+
+test("a city's roll is numbered by block and lot, its address has the house number, and 20X100 is no area", async () => {
+  const roll =
+    "Block,Lot,Address,Dir,House,Lot Size,Owner\n0101,007,ELM ST,S,12,20X100,Al Ash\n0101,008,ELM ST,,14,19-3X90,Bo Ash";
+  const { records, refused } = await plan(roll, true);
+  assert.deepEqual(
+    [records[0]?.record.number, records[0]?.record.fields, refused],
+    ["0101 007", { address: "12 S ELM ST", "Lot Size": "20X100" }, []],
+  );
+  const sized = await plan("APN,OWNER,Lot Size\n1,Al Ash,1000 S.F.", true);
+  assert.equal(sized.records[0]?.record.parcels?.[0]?.area, 93);
+  assert.deepEqual(proposed("Case number,Parcel Number,Owner\nC-1,1-1,Al Ash", true).number, ["Parcel Number"]);
+});
+
+test("a date or a page of the book is never proposed as a birth's number", () => {
+  const heads = "Orden,Folio inicial,Nombre del bautizado (a),Fecha Nacimiento aaaa-mm-dd / número de días";
+  const rows = Array.from({ length: 20 }, (_, at) => `${at === 7 ? "" : at + 1},3r,Ana,1801-02-${10 + (at % 18)}`);
+  const { number, fields = {} } = proposed([heads, ...rows].join("\n"), false);
+  assert.deepEqual([number, Object.keys(fields)], [["Orden"], ["Folio inicial", "name", "date-of-birth"]]);
+  assert.deepEqual(proposed("born,child\n1801-02-10,Al\n1801-02-11,Bo", false).number, []);
+});
+
+test("a book without numbers is numbered by its rows, and its headings are not records", async () => {
+  const book = "child,born\nAl Ash,1 May 1801\n1802,\nBo Ash,2 May 1802\nTotal,2";
+  assert.match((await plan(book, false)).refused[0]?.why ?? "", /\{"row": "OLD-"\}/);
+  const { records, refused } = await plan(book, false, { number: { row: "B-" } });
+  assert.deepEqual(
+    records.map(({ record }) => `${record.number} ${record.fields?.["name"]}`),
+    ["B-2 Al Ash", "B-4 Bo Ash"],
+  );
+  assert.deepEqual(
+    refused.map(({ row }) => row),
+    [3, 5],
+  );
+  const saved = { number: { row: "B-" }, fields: {} };
+  assert.deepEqual(mappingJson(parseMapping(JSON.stringify(saved), "saved")), saved);
+});
+
+test("a partial date is refused with the line that keeps it as text, and N/A is no date", async () => {
+  const book = "number,name,born\n1,Al,20 May 1801\n2,Bo,?? May 1801\n3,Cy,n/a";
+  const { refused } = await plan(book, false);
+  assert.deepEqual(
+    refused.map(({ row }) => row),
+    [3],
+  );
+  const fields = JSON.parse(`{${refused[0]?.why.replace(/.* by the mapping /, "")}}`);
+  const { records, warnings, notes } = await plan(book, false, { fields });
+  assert.deepEqual(
+    records.map(({ record }) => record.fields),
+    [{ "date-of-birth": "1801-05-20" }, { "date-of-birth as written": "?? May 1801" }, undefined],
+  );
+  assert.deepEqual(
+    warnings.map(({ code, row }) => `${code} ${row}`),
+    ["no-value 3", "no-value 4"],
+  );
+  assert.match(notes.join(), /No column is mapped to the field "name"/);
+  const clash = { number: "N", fields: { name: "A", born: { date: "B", otherwise: "name" } } };
+  assert.throws(() => parseMapping(JSON.stringify(clash), "saved"), /a field of its own/);
+});
+
+test("a whole amount is taken as cents only by a person's mapping that has no currency", async () => {
+  const loans = "number,holder,share,mortgagee,amount\n1,Al,1,Kent Bank,80000";
+  const asked = /does not say which currency/;
+  assert.match((await plan(loans, true)).refused[0]?.why ?? "imported", asked);
+  const blank = "number,holder,share,mortgagee,amount,currency\n1,Al,1,Kent Bank,80000,USD\n2,Bo,1,Kent Bank,80000,";
+  assert.match((await plan(blank, true)).refused[0]?.why ?? "imported", asked);
+  const { records, notes } = await plan(loans, true, { currency: undefined });
+  assert.deepEqual([records[0]?.record.entries?.[0]?.amount, /taken as cents/.test(notes.join())], [80_000, true]);
+});
