@@ -1,0 +1,37 @@
+// Tests an import that is large enough for several requests, each with several commits under way at once.
+import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { createRegisterClient } from "@attestry/core/client";
+import { pause } from "@attestry/core/retry";
+import { type RunningNotary, run, runJson, startNotary, temporaryHome } from "../../test-kit/program.ts";
+
+const count = 4200;
+
+test("after the notary was killed during an import, the same command adds exactly the missing records", async (t) => {
+  const home = temporaryHome(t);
+  const rows = Array.from({ length: count }, (_, at) => `T${at},Holder ${at},1,P-${at},${at} Mill Lane`);
+  writeFileSync(join(home, "titles.csv"), ["number,holder,share,parcel,address", ...rows].join("\n"));
+  const importTo = ({ url, data }: RunningNotary) =>
+    runJson(["register", "import", "land", "titles.csv", "--server", url, "--data", data], { home });
+
+  const first = await startNotary(t, home, ["--no-ledger"]);
+  let hasEnded = false;
+  const interrupted = importTo(first).finally(() => {
+    hasEnded = true;
+  });
+  const stranger = createRegisterClient({ url: first.url });
+  while (!hasEnded && (await stranger.record("land", "T0").catch(() => undefined)) === undefined) await pause(100);
+  await first.kill();
+  assert.notEqual((await interrupted).code, 0);
+
+  const second = await startNotary(t, home, ["--no-ledger"]);
+  const { values, code, stderr } = await importTo(second);
+  const { imported, unchanged, refused } = values.at(-1);
+  assert.deepEqual([code, imported + unchanged, refused], [0, count, []], stderr);
+  assert.ok(unchanged >= 1000 && imported > 0, `${unchanged} were there, and ${imported} were added`);
+  await second.stop();
+  const audit = await run(["audit", "--data", second.data], { home });
+  assert.equal(audit.code, 0, audit.stdout + audit.stderr);
+});
