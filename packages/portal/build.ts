@@ -9,6 +9,7 @@ import { basename, join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, constants, gzip } from "node:zlib";
 import type { InlineConfig } from "vite";
+import { chunkGroups } from "./chunks.ts";
 import { updateManual } from "./manual.ts";
 
 const root: string = join(import.meta.dirname, "../..");
@@ -103,15 +104,10 @@ function fileNameOf({ moduleIds }: { readonly moduleIds: readonly string[] }): s
   return `assets/${moduleIds.some((id) => importModules.test(id)) ? "import-" : ""}[name]-[hash].js`;
 }
 
-/**
- * Modules that load together go into one file. Shared modules would otherwise become twenty small files, which compress
- * badly.
- */
 async function bundle(outDir: string): Promise<void> {
   const { build: viteBuild } = await import("vite");
   const { styleSheets } = await import("./style-sheets.ts");
   const { ownCopies } = await import("./own-copies.ts");
-  const frontPage = { name: "front-page", test: /pages[\\/]verify[\\/]index\.tsx$/ };
   await viteBuild({
     ...viteConfig,
     build: {
@@ -120,8 +116,9 @@ async function bundle(outDir: string): Promise<void> {
       assetsInlineLimit: 0,
       modulePreload: { polyfill: false },
       rolldownOptions: {
-        checks: { pluginTimings: false },
-        output: { codeSplitting: { groups: [{ name: "frame", tags: ["$initial"] }, frontPage] } },
+        // Core's client loads some register code on demand, which the registers' pages have loaded already.
+        checks: { pluginTimings: false, ineffectiveDynamicImport: false },
+        output: { codeSplitting: { groups: chunkGroups } },
       },
     },
     worker: {
