@@ -1,6 +1,7 @@
 /** The signed-in user, according to the notary. */
 import { AttestryError } from "@attestry/core";
 import type { NotaryStatus } from "@attestry/core/client";
+import { askOnce } from "./ask-once.ts";
 import { serverFailure } from "./server-failure.ts";
 
 export interface Session {
@@ -14,12 +15,12 @@ export interface Session {
 
 /** @throws UNAVAILABLE_SERVER */
 export async function fetchSession(): Promise<Session> {
-  return (await exchange("/v1/session")) as Session;
+  return (await askOnce("session", () => exchange("/v1/session"))) as Session;
 }
 
 /** The notary's status as the signed-in user may see it. @throws UNAVAILABLE_SERVER */
 export async function fetchStatus(): Promise<NotaryStatus> {
-  return (await exchange("/v1/status")) as NotaryStatus;
+  return (await askOnce("status", () => exchange("/v1/status"))) as NotaryStatus;
 }
 
 /** Sends a change with the user's session. @throws UNAVAILABLE_SERVER, POLICY_FORBIDDEN, MALFORMED_REQUEST */

@@ -80,3 +80,17 @@ test("every page names the signed-in user, and one key press signs them out, at 
   assert.equal(await page.locator(".site-header__person").count(), 0);
   assert.equal((await page.context().cookies()).length, 0);
 });
+
+test("a page needs few scripts, and asks once who is signed in", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  const server = await startPortal(t);
+  const page = await openPage(t, `${server.url}/registers`, await sessionOf(server, "R. Diaz", "registrar"));
+  assert.ok(page);
+  await page.getByText("R. Diaz").waitFor();
+  const asked: string[] = [];
+  page.on("request", (request) => asked.push(new URL(request.url()).pathname));
+  await page.reload();
+  await page.getByText("R. Diaz").waitFor();
+  assert.equal(asked.filter((path) => path === "/v1/session").length, 1);
+  assert.ok(asked.filter((path) => path.endsWith(".js")).length <= 15, asked.join(" "));
+});

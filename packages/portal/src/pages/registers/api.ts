@@ -19,6 +19,7 @@ import {
   type Step,
 } from "@attestry/core/register";
 import { pause } from "@attestry/core/retry";
+import { askOnce } from "../../ask-once.ts";
 import { fetchAs, type Session } from "../../session.ts";
 import { currentPass } from "./pass.ts";
 
@@ -34,8 +35,8 @@ export function registersAs(session?: Session): RegisterClient {
 export const registers: RegisterClient = registersAs();
 
 /** The rule file in force, parsed strictly. @throws MALFORMED_RULES, NOT_FOUND, UNAVAILABLE_SERVER */
-export async function fetchRules(register: string): Promise<Rules> {
-  return parseRules((await registers.rules(register)).text);
+export function fetchRules(register: string): Promise<Rules> {
+  return askOnce(`rules of ${register}`, async () => parseRules((await registers.rules(register)).text));
 }
 
 /** Undefined when there is no record with that number. @throws UNAVAILABLE_SERVER */
