@@ -6,12 +6,12 @@ import { isAttestryError } from "@attestry/core";
 import { type ApplicationState, createRegisterClient, type RegisterClient } from "@attestry/core/client";
 import { shippedRules } from "@attestry/core/register";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
-import { localLedger } from "../../../server/src/anchoring/evm/local.ts";
 import { type MailServer, startMailServer } from "../../../server/test-kit/mail.ts";
 import { type TestServer, temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { hashOf, tokenWith } from "../../../server/test-kit/register.ts";
 import { startPortal } from "../browser.ts";
 import { type PasskeyHolder, passkeyHolder } from "../passkeys.ts";
+import { startChain } from "./chain.ts";
 
 const officials = ["officer", "senior", "deputy", "surveyor", "clerk", "hospital", "judge", "server"] as const;
 const citizens = ["owner", "buyer", "bank", "lender", "heir", "mother"] as const;
@@ -47,13 +47,13 @@ export async function openOffice(t: TestContext, { database, isOnLedger }: Offic
   const [data, home, smtp] = [temporaryFolder(t), temporaryFolder(t), await startMailServer(t)];
   smtp.configure(data, { alerts: true });
   let ahead = 0;
-  const ledgerRegisters = isOnLedger ? [...shippedRules.keys()] : [];
+  const chain = isOnLedger ? await startChain(t) : undefined;
   const server = await startPortal(t, {
     data,
     agency: { name: "Kent County Recorder" },
     clock: () => Date.now() + ahead * 1000,
     ...(database !== undefined && { database }),
-    ...(isOnLedger && { anchoring: [localLedger({ folder: join(data, "ledger") })], ledgerRegisters }),
+    ...(chain && { anchoring: [chain.ledger], ledgerRegisters: [...shippedRules.keys()] }),
   });
   const { url } = server;
   const token = await tokenWith(server, "registrar");
@@ -96,11 +96,7 @@ export async function openOffice(t: TestContext, { database, isOnLedger }: Offic
     ...{ anybody, registrar, administrator, settled },
     async passNotices() {
       const seconds = 50 * 86_400;
-      for (const { about } of server.notary.status.anchoring.places)
-        for (const [method, ...params] of [["evm_increaseTime", seconds], ["evm_mine"]]) {
-          const body = JSON.stringify({ jsonrpc: "2.0", id: 1, method, params });
-          await fetch(String(about["url"]), { method: "POST", headers: { "content-type": "application/json" }, body });
-        }
+      await chain?.passTime(seconds);
       ahead += seconds;
     },
     async reconsider(register, application, { sign }) {
