@@ -129,6 +129,10 @@ function checkRequired({ fields }: Rules, rule: StepRule, record: RecordState): 
   }
 }
 
+/** Who must do what next while an objection is open. */
+export const objectionMessage =
+  "Somebody objects. They must withdraw that, a registrar dismiss it, or a court overrule it.";
+
 function answer(question: Question): Decision {
   const { rules, step, now, earlier = [], objections = [] } = question;
   const signing = examine(question);
@@ -161,11 +165,7 @@ function answer(question: Question): Decision {
     const message = "Somebody has reserved the next turn on this record. They must apply, or the reservation expire.";
     return wait("RESERVED", message, reservation.until);
   }
-  if (isOpposed)
-    return wait(
-      "OBJECTION",
-      "Somebody objects. They must withdraw that, a registrar dismiss it, or a court overrule it.",
-    );
+  if (isOpposed) return wait("OBJECTION", objectionMessage);
   if (stops.length > 0) return wait("RESTRICTED", stops.map((stop) => describeStop(rules, stop)).join(" "));
   if (missing.length > 0) {
     const vacancies = describeVacancies(findVacancies(rules, rule.needs, step.applicant));

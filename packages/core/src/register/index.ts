@@ -43,7 +43,7 @@ export { current, versionStatus, versionStatus as standing } from "./current.ts"
 export { deadline } from "./days.ts";
 export { describeVacancies, findVacancies, locksItself, stepsToEnd } from "./dead-ends.ts";
 export { isDeclared } from "./declared.ts";
-export { type Decision, decide, type Preview, preview, type Question } from "./engine.ts";
+export { type Decision, decide, objectionMessage, type Preview, preview, type Question } from "./engine.ts";
 export { type Erasure, encodeErasure, erasureContentType, parseErasure } from "./erasure.ts";
 export { fieldDigest } from "./field.ts";
 export { describeFieldProblem, type FieldProblem, type FieldRule, findFieldProblem, isDay } from "./field-rules.ts";

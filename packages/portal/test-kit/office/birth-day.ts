@@ -59,6 +59,9 @@ export async function declareBirth(day: Day, language: "en" | "es"): Promise<voi
   const mother = await phone.created();
   const { record } = await day.registrar.application("births", applicationOn(page));
   assert.equal(record, reported ?? record);
+  await phone.open(mother, `/registers/mine?lang=${language}`);
+  await press(page, words.terms.identify.go);
+  await heading(page, words.mine.applied);
 
   await approveAwaiting(day, people.clerk, "Declaration of a birth", "Accepted");
   await follow(page, `Record ${record}`);

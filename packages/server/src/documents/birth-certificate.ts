@@ -5,6 +5,7 @@ import type { ExtractOptions } from "./extract.ts";
 import { extractLink } from "./extract-code.ts";
 import { drawLetterhead, drawOpening, rosette } from "./opening.ts";
 import { collect, colour, createWriter, type Document, openDocument, page, type Writer, width } from "./paper.ts";
+import { ownCharacters } from "./type/typesetter.ts";
 import { spellDate } from "./words.ts";
 
 export interface BirthCertificateOptions
@@ -41,7 +42,9 @@ export async function createBirthCertificate(options: BirthCertificateOptions): 
   const write = createWriter(doc);
   drawFrame(write);
   const line = (tag: string, text: string, size: number, tone: string = colour.ink, gap = 4): void => {
-    write.room(doc.font(tag === "P" ? "regular" : "bold").fontSize(size).heightOfString(text, { width })); // biome-ignore format: one line
+    // The fonts for other characters have no bold form, and a name must not be half bold.
+    const isBold = tag !== "P" && ownCharacters.test(text);
+    write.room(doc.font(isBold ? "bold" : "regular").fontSize(size).heightOfString(text, { width })); // biome-ignore format: one line
     write.add(root, tag, () => doc.fillColor(tone).text(text, page.left, doc.y, { width, align: "center" }));
     doc.y += gap;
   };

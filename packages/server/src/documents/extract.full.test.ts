@@ -4,6 +4,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { test } from "node:test";
 import { builtInNames, extractOf, furtherNames } from "../../test-kit/names.ts";
+import { createBirthCertificate } from "./birth-certificate.ts";
 import { createExtract } from "./extract.ts";
 import { openFontsAddOn } from "./type/add-on.ts";
 import { createDocument } from "./type/document.ts";
@@ -42,6 +43,14 @@ test("a birth is shown by its labeled fields, without the sections of a title", 
   const text = textOf(await createExtract(extractOf([], { register: "births", fields })));
   assert.match(text, /The birth.*Name.*Date of birth.*Mother.*own.*History/s);
   assert.doesNotMatch(text, /Holders|Charges/);
+});
+
+test("a child's name on a certificate is never half bold", { skip }, async () => {
+  const fields = [{ name: "name", digest: "", value: "Nguyễn Thị Hoa" }];
+  const certifier = { office: "clerk", party: "1".repeat(64), name: undefined, at: 0 };
+  const pdf = await createBirthCertificate({ ...extractOf([], { fields }), certifier, registeredAt: undefined });
+  const xml = poppler("pdftohtml", pdf, "-xml", "-i", "-stdout", "-", "unused");
+  assert.deepEqual([/<b>Birth Certificate/.test(xml), /Hoa/.test(xml), /<b>[^<]*Hoa/.test(xml)], [true, true, false]);
 });
 
 test("a long title ends above the record's number", { skip }, async () => {

@@ -105,6 +105,10 @@ export const words = {
       text: "Your device asks for your finger, face or PIN, and signs exactly this change.",
     },
     done: { heading: "You have approved", text: "There is nothing more for you to do." },
+    unchecked: {
+      heading: "You have approved",
+      text: "The office must check who you are. Unless it has done so, go there with your identity document and this device.",
+    },
     barred: {
       heading: "You have approved as the applicant. Another officer is needed",
       text: "Whoever applies cannot also approve as an officer. If nobody else holds your office, a party has to apply instead, such as the heir or the parent.",
@@ -270,6 +274,8 @@ export const words = {
     raise: "Move up",
     documents: "Supporting document",
     optionalDocuments: "Documents, if there are any",
+    dropIdentity: "Drop a photo of your identity document here or",
+    dropWill: "Drop the death certificate, and the will if there is one, here or",
     drop: "Drop the deed, contract or order here or",
     choose: "choose it",
     dropHint: "The register gets its digital fingerprint, which everybody signs.",
@@ -296,6 +302,8 @@ export const words = {
     hide: "Hide my titles",
     none: "Your passkey has no right in any record. If you own land, hold a mortgage, or need the certificate of a birth that you did not declare here, go to the register’s office once with an identity document, and it adds your passkey.",
     more: (count: number): string => `Show more (${count} left)`,
+    lost: "Lost your phone? Create a new passkey, and take this device and an identity document to the register’s office.",
+    applied: "What you have applied for",
     declare: "Declare a birth",
     declared: "A registrar must now register the birth. You have nothing to do until then.",
     order: "Order a birth certificate",

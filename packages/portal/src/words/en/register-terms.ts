@@ -310,7 +310,7 @@ export const terms = {
           "The hospital reports that a child was born. The clerk then completes the declaration with the parents.",
         declare:
           "Tell the office about your child’s birth. A clerk checks it, a registrar registers it, and then you can order certificates.",
-        register: "The registrar confirms a declared birth.",
+        register: "The registrar confirms a declared birth. Fill in only what is missing or wrong.",
         certify: "Order a certificate. Once the office approves, you download it here.",
         entitle: "The office records who may order certificates.",
         "ask-correction": "Ask the office to correct a mistake in the record.",
@@ -391,7 +391,7 @@ export const terms = {
   warnings: {
     DUPLICATE: "A similar person is already in the register. Make sure that it is not the same child.",
     REPEATED: "An earlier application for the same change is still pending. Refuse this one if it was sent twice.",
-    CHARGE: "A mortgage stays on the record: whoever buys takes it over.",
+    CHARGE: "A mortgage stays on the record: the new owner takes it over.",
     LATE: "This was reported late. Check whether it needs a late registration.",
     IDENTITY: "Check the person’s identity.",
     REPRESENTED:

@@ -108,6 +108,10 @@ export const words: typeof en = {
       text: "Su dispositivo le pide el dedo, la cara o el PIN, y firma exactamente este cambio.",
     },
     done: { heading: "Usted lo ha aprobado", text: "No tiene que hacer nada más." },
+    unchecked: {
+      heading: "Usted lo ha aprobado",
+      text: "La oficina debe comprobar quién es usted. Si aún no lo ha hecho, acuda con su documento de identidad y este dispositivo.",
+    },
     barred: {
       heading: "Usted lo ha aprobado como solicitante. Hace falta otro funcionario",
       text: "Quien solicita no puede aprobar además como funcionario. Si nadie más ocupa su cargo, debe solicitarlo una parte, como el heredero o el progenitor.",
@@ -276,6 +280,8 @@ export const words: typeof en = {
     raise: "Subir",
     documents: "El documento en que se basa",
     optionalDocuments: "Documentos, si los hay",
+    dropIdentity: "Suelte aquí una foto de su documento de identidad o",
+    dropWill: "Suelte aquí el certificado de defunción y, si lo hay, el testamento o",
     drop: "Suelte aquí la escritura, el contrato o la orden o",
     choose: "elija el archivo",
     dropHint: "El registro recibe su huella digital, que firman todos.",
@@ -302,6 +308,8 @@ export const words: typeof en = {
     hide: "Ocultar mis títulos",
     none: "Su llave de acceso no tiene derechos en ninguna inscripción. Si tiene una finca o una hipoteca a su favor, o necesita el certificado de un nacimiento que no declaró aquí, vaya una vez a la oficina con un documento de identidad, y allí añadirán su llave.",
     more: (count) => `Mostrar más (quedan ${count})`,
+    lost: "¿Ha perdido el teléfono? Cree una llave de acceso nueva y acuda a la oficina del registro con este dispositivo y un documento de identidad.",
+    applied: "Lo que ha solicitado",
     declare: "Declarar un nacimiento",
     declared: "Ahora un registrador debe inscribir el nacimiento. Hasta entonces usted no tiene que hacer nada.",
     order: "Pedir un certificado de nacimiento",

@@ -307,7 +307,7 @@ export const terms: typeof en = {
         notify: "El hospital comunica un nacimiento. Después, la oficina completa la declaración con los progenitores.",
         declare:
           "Comunique a la oficina el nacimiento de su hijo o hija. Un funcionario lo comprueba, un registrador lo inscribe y después usted puede pedir certificados.",
-        register: "El registrador confirma un nacimiento declarado.",
+        register: "El registrador confirma un nacimiento declarado. Rellene solo lo que falte o esté mal.",
         certify: "Pida un certificado. Cuando la oficina lo apruebe, lo descarga aquí.",
         entitle: "La oficina anota quién puede pedir certificados.",
         "ask-correction": "Pida a la oficina que corrija un error de la inscripción.",
@@ -389,7 +389,7 @@ export const terms: typeof en = {
   warnings: {
     DUPLICATE: "En el registro ya consta alguien parecido. Asegúrese de que no es la misma criatura.",
     REPEATED: "Una solicitud anterior pide lo mismo y sigue pendiente. Rechace esta si se envió dos veces.",
-    CHARGE: "Una hipoteca sigue en la inscripción: pasa a quien compra.",
+    CHARGE: "Una hipoteca sigue en la inscripción: pasa al nuevo titular.",
     LATE: "Se comunicó con retraso. Compruebe si necesita una inscripción fuera de plazo.",
     IDENTITY: "Compruebe la identidad de la persona.",
     REPRESENTED:

@@ -7,6 +7,7 @@ import {
   decideUnexamined,
   isPublicRegister,
   listMissing,
+  objectionMessage,
   type Party,
   partiesOf as partiesOn,
   preview,
@@ -195,7 +196,7 @@ export function isUnsigned(decision: Decision): boolean {
  * if the applicant's own approval does not count, as when an owner asks for a correction.
  */
 function waitingForOthers(asked: Question): Decision | undefined {
-  const { rules, record, step, approvals, now } = asked;
+  const { rules, record, step, approvals, now, objections = [] } = asked;
   const rule = rules.steps[step.name];
   const concerned = new Set([...Object.values(rules.officials).flat(), ...(record ? partiesOn(record) : [])]);
   const isHeard = approvals.some((one) => concerned.has(one)) || isReportedDeath(asked);
@@ -204,8 +205,11 @@ function waitingForOthers(asked: Question): Decision | undefined {
   const until = deadline(step.at.time, Math.max(rule.days, rule.notice), rules.holidays);
   if (now > until)
     return { decision: "refuse", reason: "LAPSED", message: "Nobody has approved it in time. Make it again." };
-  const message = `Still to approve: ${listMissing(outlook.missing, rule)}.`;
-  return { decision: "wait", reason: "APPROVALS", message, missing: outlook.missing, until };
+  const { missing } = outlook;
+  if (objections.length > 0)
+    return { decision: "wait", reason: "OBJECTION", message: objectionMessage, missing, until };
+  const message = `Still to approve: ${listMissing(missing, rule)}.`;
+  return { decision: "wait", reason: "APPROVALS", message, missing, until };
 }
 
 /**

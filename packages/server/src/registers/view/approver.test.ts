@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Change } from "@attestry/core/register";
 import { startTestServer } from "../../../test-kit/notary.ts";
-import { clientOf, type Person, person } from "../../../test-kit/register.ts";
+import { answer, clientOf, hashOf, type Person, person } from "../../../test-kit/register.ts";
 import { countyAt, createPeople, opening, populate } from "../../../test-kit/registers/county.ts";
 import { strangerLimits } from "../state/allowance.ts";
 
@@ -29,6 +29,9 @@ test("officials without an account", async (t) => {
     assert.deepEqual((await read(officer, "land", first)).names, [{ party: owner.party, name: "A. Moreau" }]);
     assert.equal((await read(stranger, "land", first)).names, undefined);
     assert.equal((await read(officer, "land", beyondLimit)).names, undefined, "it has left no trace in the log");
+    const objection = await answer(owner, "objection", hashOf(first), "I am alive");
+    await anybody.object("land", first.application, objection);
+    assert.match((await read(officer, "land", first)).message, /^Somebody objects\. They must/);
   });
 
   await t.test("an application that no required approver has signed says who must", async () => {
@@ -75,6 +78,10 @@ test("officials without an account", async (t) => {
     assert.deepEqual((await read(clerk, "births", order)).facts, [{ name: "name", value: "Child 1" }]);
     assert.equal((await read(people.senior, "births", order)).facts, undefined, "she does not decide it");
     assert.equal((await read(clerk, "births", byStranger)).facts, undefined);
+    const entries = [{ kind: "entitled", key: owner.party, name: "A. Moreau" }];
+    await admin.importRecords("births", { records: [{ number: "B6", holders: [], entries }] });
+    const { names } = await read(clerk, "births", await apply({ about: ["births", "B6", "certify"] }, owner));
+    assert.deepEqual(names, [{ party: owner.party, name: "A. Moreau" }], "to compare with the identity document");
     const own = await apply({ about: ["births", "B2", "certify"] }, clerk);
     assert.equal((await read(clerk, "births", own)).facts, undefined, "no official reads a birth alone");
   });

@@ -62,8 +62,8 @@ export async function showNames(
   const seesAll = isGranted(grants, "names");
   if (isDecided(application) || !(isParty || seesAll)) return {};
   const mayKnow = isParty && coversDecisions(grants) && isGranted(rules.visibility.applicationParties, "names");
-  const facts = mayKnow ? await showBirthFacts(context, rules, application, viewer) : undefined;
-  if (facts !== undefined) return { facts, nameAccess: "all" };
+  const birth = mayKnow ? await showBirth(context, rules, application, viewer) : undefined;
+  if (birth !== undefined) return { ...birth, nameAccess: "all" };
   if (!mayKnow || rules.held.length === 0) return { nameAccess: seesAll || step.version === 0 ? "all" : "none" };
   const closed = step.change.flatMap((one) => (one.verb === "close" && one.record) || []);
   const records = (await readRights(context, rules, step)).filter(({ number }) =>
@@ -97,23 +97,25 @@ export async function showNames(
 }
 
 /**
- * The facts that a birth's certificate would show, for an official who decides a pending step on it. Another official
- * or a party of the record must have signed the step. Otherwise one official could read any birth by applying for a
- * step.
+ * The facts that a birth's certificate would show, and who is entitled to it, for an official who decides a pending step
+ * on it. Another official or a party of the record must have signed the step. Otherwise one official could read any
+ * birth by applying for a step.
  */
-async function showBirthFacts(
+async function showBirth(
   context: ReadContext,
   rules: Rules,
   application: Application,
   viewer: Viewer,
-): Promise<ApplicationState["facts"]> {
+): Promise<Pick<ApplicationState, "facts" | "names"> | undefined> {
   const { step, approvals } = application;
   if (step.register !== "births" || !isPending(application) || !isExaminer(rules, viewer, step)) return undefined;
   const record = await context.reader.readRecord(step.register, step.record);
   const others = signersOf(approvals).filter((party) => !viewer.parties.includes(party));
   if (record === undefined || !isBackedBy(rules, others, step, [record])) return undefined;
   const { fields } = await describeRecord(context, record, certifiedFields);
-  return fields.flatMap(({ name, value }) => (value === undefined ? [] : { name, value }));
+  const facts = fields.flatMap(({ name, value }) => (value === undefined ? [] : { name, value }));
+  const names = Array.from(await openGivenNames(context, record, []), ([party, name]) => ({ party, name }));
+  return { facts, ...(names.length > 0 && { names }) };
 }
 
 /** Adds what a title's parties know anyway: their own names, and for an owner those of the lenders. */

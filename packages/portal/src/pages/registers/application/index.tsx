@@ -178,6 +178,7 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
   // If this browser knows no passkey, the visitor is assumed to be a required approver.
   const whoSigns =
     own.length === 0 || isYours(missing) ? "yours" : isBarred ? "barred" : isYours(needed) ? "done" : "others";
+  const awaitsCheck = rules.steps[step.name]?.replaces && people.isYou(step.applicant) && missing.length > 0;
   // The page can show the parties' names only with a pass, so the user is offered one before approving.
   const offersPass = isOpen && currentPass() === undefined && session !== undefined && !may(session, "register:read");
   const identify = (
@@ -223,7 +224,15 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
       {offersPass && identify}
       <Documents words={words.documents} shown={shown} session={session} onRead={setReading} onAdded={onChanged} />
       {rules.steps[step.name]?.replaces && <Together words={words} shown={shown} onSigned={onChanged} />}
-      {isOpen && <Sign words={words} shown={shown} concerned={concerned} whoSigns={whoSigns} onSigned={onChanged} />}
+      {isOpen && (
+        <Sign
+          words={words}
+          shown={shown}
+          concerned={concerned}
+          whoSigns={whoSigns === "done" && awaitsCheck ? "unchecked" : whoSigns}
+          onSigned={onChanged}
+        />
+      )}
       {isOpen && (
         <SayingNo
           words={words}

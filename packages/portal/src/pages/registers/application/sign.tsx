@@ -16,9 +16,10 @@ export interface SignProps {
   readonly concerned: ReadonlySet<Party>;
   /**
    * How the person at this device is involved. `yours`: must approve. `barred`: may not approve, being the applicant.
-   * `done`: has approved. `others`: is not involved.
+   * `done`: has approved. `unchecked`: has approved, and the office must still check who they are.
+   * `others`: is not involved.
    */
-  readonly whoSigns: "yours" | "barred" | "done" | "others";
+  readonly whoSigns: "yours" | "barred" | "done" | "unchecked" | "others";
   onSigned(): Promise<void>;
 }
 

@@ -18,7 +18,9 @@ export function Unnamed({ words, shown, people }: UnnamedProps): VNode | null {
     ...entries,
   ]);
   const parties: Party[] = [...rights.flatMap(({ party }) => party ?? []), ...partiesIn(step.change)];
-  const lacksName = parties.some((party) => !people.isYou(party) && people.nameOf(party) === undefined);
+  // A new passkey takes its holder's name, and is shown by its code.
+  const isKnown = (party: Party): boolean => people.isYou(party) || people.partOf(party)?.as === "newKey";
+  const lacksName = parties.some((party) => !isKnown(party) && people.nameOf(party) === undefined);
   const { nameAccess } = application;
   if (!lacksName && nameAccess !== "none") return null;
   return <p class="unnamed">{words[nameAccess ?? "stranger"]}</p>;

@@ -22,10 +22,11 @@ export function DocumentsPart({ words, form, draft, change }: PartProps): VNode 
       setTold(apply.unreadable);
     }
   };
+  const label = form.rule.replaces ? apply.dropIdentity : form.rule.ground === "death" ? apply.dropWill : apply.drop;
   return (
     <section aria-labelledby="documents">
       <h2 id="documents">{form.rule.instrument ? apply.documents : apply.optionalDocuments}</h2>
-      <FileDrop label={apply.drop} action={apply.choose} hint={apply.dropHint} multiple compact onFiles={take} />
+      <FileDrop label={label} action={apply.choose} hint={apply.dropHint} multiple compact onFiles={take} />
       <p role="status">{told}</p>
       <ul class="files">
         {draft.documents.map(({ file: { name }, hash }) => (

@@ -18,6 +18,7 @@ import { declareHref, passkeyHref } from "../hrefs.ts";
 import { NewPasskey } from "../own-passkey.tsx";
 import { currentPass, forgetPass, signPass } from "../pass.ts";
 import { canSignAt, ownPasskeys } from "../passkeys.ts";
+import { Applied, findDeclarations } from "./applied.tsx";
 import { OwnRecords } from "./own-records.tsx";
 import "../../../style/registers.scss";
 
@@ -39,7 +40,10 @@ export function Page({ words }: PageProps<ApplicationWords>): VNode {
       <p class="intro">{mine.intro}</p>
       {problem && <Problem error={problem} />}
       {signing && passkeys.length === 0 && (
-        <NewPasskey terms={terms} page={signing.page} onPasskey={() => setPasskeys(ownPasskeys())} />
+        <>
+          <NewPasskey terms={terms} page={signing.page} onPasskey={() => setPasskeys(ownPasskeys())} />
+          <p>{mine.lost}</p>
+        </>
       )}
       {passkeys.length > 0 && pass !== undefined && (
         <>
@@ -91,13 +95,17 @@ function Recognized({ words }: { readonly words: ApplicationWords }): VNode {
     "own",
     isPartial ? 5000 : undefined,
   );
+  const declared = useRemote(async () => (await findDeclarations()) ?? false, "declarations");
+  const hasNothing = declared.value === false && all?.every(({ records }) => records.length === 0);
   return (
     <>
       {problem && <Problem error={problem} />}
+      {declared.problem && !problem && <Problem error={declared.problem} />}
       <p role="status">
         {!all && !problem && words.loading}
-        {isPartial ? words.mine.partial : all?.every(({ records }) => records.length === 0) && words.mine.none}
+        {isPartial ? words.mine.partial : hasNothing && words.mine.none}
       </p>
+      {declared.value && <Applied words={words} {...declared.value} />}
       {all?.map((own) => own.records.length > 0 && <OwnRecords key={own.register.name} words={words} {...own} />)}
     </>
   );
