@@ -76,6 +76,6 @@ test("somebody who may not see the holders' names is told how to name one", () =
   assert.throws(() => read({ party: "a".repeat(64), share: "1/1" }), /It has only one, so leave out --from/);
   assert.throws(
     () => read({ party: "a".repeat(64), share: "1/3", name: "Hal Old" }, { party: "b".repeat(64), share: "2/3" }),
-    /not shown to you.*Hal Old \(1\/3\), b{64} \(2\/3\)\. A registrar can tell you/,
+    /not shown to you.*Hal Old \(1\/3\), b{64} \(2\/3\)\. A clerk or registrar can tell you/,
   );
 });

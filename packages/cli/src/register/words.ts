@@ -138,7 +138,7 @@ const nameLimits: Readonly<Record<NonNullable<ApplicationState["nameAccess"]>, s
   "after-owner":
     "The record's other names are shown once an owner has approved, so that nobody learns them by applying.",
   "after-official":
-    "The record's other names are shown once an owner, or another official who decides this, has approved. To see them now, add --token-file with a registrar's token.",
+    "The record's other names are shown once another official who decides this, or an owner, has approved. To see them now, add --token-file with a registrar's token.",
   none: "The rules do not show you the names and values that the record has. To see them, add --token-file with a registrar's token, or ask a registrar to compare them.",
 };
 

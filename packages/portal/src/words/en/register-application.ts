@@ -37,7 +37,7 @@ export const words = {
     "after-owner":
       "The other names are shown once an owner has approved, so that nobody can learn them just by applying. If an owner must approve, you can wait for that.",
     "after-official":
-      "The other names are shown once an owner, or an official who decides this other than you, has approved. That way nobody can learn them just by applying. You can wait for that. A registrar who signs in sees them now.",
+      "The other names are shown once an official who decides this, other than you, has approved, or once an owner has. That way nobody can learn them just by applying. You can wait for that. A registrar who signs in sees them now.",
     affected: "You see only the names of those whose rights change.",
     none: "The register’s rules do not show you the names and details that this record already has. A registrar who signs in sees them, and can compare them for you.",
     all: "For some people the register has no name to show you. Ask the applicant who they are before you approve.",
