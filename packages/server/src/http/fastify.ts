@@ -3,7 +3,7 @@
  * errors as problem documents, one log line without bodies or secrets, and refusal while stopping.
  */
 import { X509Certificate } from "node:crypto";
-import type { IncomingMessage } from "node:http";
+import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import { AttestryError, type ErrorCode, errorCatalogue } from "@attestry/core";
 import fastify, {
@@ -60,7 +60,8 @@ export function createHttp(options: HttpOptions, hooks: HttpHooks): Http {
   const reading = hooks.reading && createRateLimiter(hooks.reading);
   const slow = createTimeLimit(options.requestTimeout ?? 30_000);
   app.addHook("onClose", async () => slow.close());
-  app.addHook("onRequest", (request, _reply, done) => {
+  app.addHook("onRequest", (request, reply, done) => {
+    reply.raw.on("timeout", disconnectUnlessWaiting);
     if (stopping) throw new AttestryError("UNAVAILABLE_STOPPING");
     const { config } = request.routeOptions;
     if (config.unlimited !== true) reading?.take(request.ip, 1);
@@ -80,6 +81,11 @@ export function createHttp(options: HttpOptions, hooks: HttpHooks): Http {
     sendProblem(new AttestryError("NOT_FOUND", "There is no such route."), request, reply),
   );
   return { app, isStopping: () => stopping };
+}
+
+/** A client that has sent its whole request and waits for the answer is not idle, however long the work takes. */
+function disconnectUnlessWaiting(this: ServerResponse, socket: Socket): void {
+  if (!this.req.complete || this.headersSent) socket.destroy();
 }
 
 function createFastify({ logger, trustProxy, tls, headersTimeout, requestTimeout }: HttpOptions): FastifyInstance {

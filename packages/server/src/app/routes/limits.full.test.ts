@@ -54,6 +54,26 @@ test("time limits do not apply to the response", async (t) => {
   assert.equal(await response.text(), "answered");
 });
 
+test("a client that waits for its answer is not idle, but one that stops sending or reading is", async (t) => {
+  const { app } = createHttp({}, { reading: undefined });
+  app.server.setTimeout(300);
+  app.post("/slow", { config: { longBody: true } }, async () => await setTimeout(900, "answered"));
+  const closed = Promise.withResolvers<void>();
+  app.get("/large", async (_request, reply) => {
+    reply.raw.once("close", closed.resolve);
+    return await setTimeout(900, Buffer.alloc(50_000_000));
+  });
+  const url = await listen(app, "127.0.0.1", 0);
+  t.after(() => app.close());
+  const [sender, reader] = [await openConnection(url), await openConnection(url)];
+  sender.socket.write("POST /slow HTTP/1.1\r\nhost: x\r\ncontent-type: text/plain\r\ncontent-length: 9\r\n\r\nx");
+  reader.socket.pause().write("GET /large HTTP/1.1\r\nhost: x\r\n\r\n");
+  t.after(() => reader.socket.destroy());
+  assert.equal(await (await fetch(`${url}/slow`, { method: "POST", body: "taken" })).text(), "answered");
+  assert.equal(await sender.answer, "");
+  await closed.promise;
+});
+
 test("invalid HTTP and oversized headers get an answer and a closed connection", async (t) => {
   const server = await startTestServer(t);
   const expected = [
