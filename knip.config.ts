@@ -29,8 +29,7 @@ const config: KnipConfig = {
         "scripts/{kill-recorder,restore-drill,upgrade-drill}.ts", // run by hand, as CONTRIBUTING.md says
         "scripts/enclave/recorder.ts", // bundled into the enclave
         "scripts/test/host.ts", // started by the runner
-        "scripts/test/libraries.cjs", // loaded by --require
-        "scripts/test/untracked.cjs", // loaded by --require
+        "scripts/test/{libraries,programs,untracked}.cjs", // loaded by --require
         "scripts/pack/{consumer,core-manifest}.ts", // copied into a test's project; run by npm pack
       ],
       ignoreDependencies: [
@@ -47,7 +46,14 @@ const config: KnipConfig = {
       ignoreDependencies: [/^@azure\//, "tedious"], // an add-on, locked in sdk/
     },
     "packages/cli": {
-      entry: [tests, "src/main.ts", "src/library/index.ts", "bin/imports.cjs", "installed/start.js", "test-kit/command-host.ts"],
+      entry: [
+        tests,
+        "src/main.ts",
+        "src/library/index.ts",
+        "bin/imports.cjs",
+        "installed/start.js",
+        "test-kit/command-host.ts",
+      ],
       ignoreUnresolved: ["./main.js"], // the bundle, beside installed/start.js once it is packed
     },
     "packages/demo": {

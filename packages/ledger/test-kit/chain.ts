@@ -64,17 +64,17 @@ export function rootOf(size: number): Uint8Array {
   return sha256(new TextEncoder().encode(`tree of ${size}`));
 }
 
-/** Polls until the condition holds. @throws when it never does, with the last value */
+/** Polls, ever less often, until the condition holds. @throws when it never does, with the last value */
 export async function eventually<T>(
   look: () => Promise<T> | T,
   holds: (value: T) => boolean,
   time = 60_000,
 ): Promise<T> {
   const deadline = Date.now() + time;
-  for (;;) {
+  for (let pause = 10; ; pause = Math.min(pause * 1.2, 100)) {
     const value = await look();
     if (holds(value)) return value;
     if (Date.now() > deadline) throw new Error(`It never came to be. At last: ${inspect(value)}`);
-    await sleep(10);
+    await sleep(pause);
   }
 }
