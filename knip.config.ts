@@ -87,4 +87,5 @@ const config: KnipConfig = {
   },
 };
 
+// biome-ignore lint/style/noDefaultExport: knip reads the default export
 export default config;
