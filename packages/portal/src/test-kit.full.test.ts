@@ -1,9 +1,12 @@
 // The browser tests take turns at a few contexts. No test may find what an earlier one has left there.
 import assert from "node:assert/strict";
+import fs from "node:fs";
 import { test } from "node:test";
 import type { BrowserContext, Page } from "playwright-core";
 import { openBrowser, openPage, startPortal, widths } from "../test-kit/browser.ts";
 import { sessionOf } from "../test-kit/staff.ts";
+
+const ownFunctions = Object.values(fs);
 
 const stateOf = (page: Page): Promise<unknown> =>
   page.evaluate(async () => ({
@@ -40,4 +43,9 @@ test("a page finds nothing of the test that used its context before", async (t) 
     assert.ok(page);
     assert.deepEqual(await stateOf(page), empty);
   });
+});
+
+test("the browser leaves Node's functions as they are, so that the next file can use this process", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  assert.deepEqual(Object.values(fs), ownFunctions);
 });

@@ -1,9 +1,10 @@
 /** One Chromium for all test files of a process, started with the options that cost the least processor time. */
 import type { ChildProcess } from "node:child_process";
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
+import fs from "node:fs";
 import type { Socket } from "node:net";
 import { after, type TestContext } from "node:test";
-import { type Browser, chromium } from "playwright-core";
+import type { Browser, BrowserType } from "playwright-core";
 import { cheapestChromiumPath } from "./chromium.ts";
 
 /** The time-out of waits in milliseconds, long enough for a busy machine. */
@@ -57,7 +58,19 @@ export async function openBrowser(t: TestContext): Promise<Browser | undefined> 
   return browser;
 }
 
+/**
+ * Playwright replaces two of Node's functions, to try again when a process has too many open files. They are put back,
+ * since the runner gives the next file a new process, and so a new browser, after such a change.
+ */
+async function loadPlaywright(): Promise<BrowserType> {
+  const { close, closeSync } = fs;
+  const { chromium } = await import("playwright-core");
+  Object.assign(fs, { close, closeSync });
+  return chromium;
+}
+
 async function launch(executablePath: string): Promise<Browser> {
+  const chromium = await loadPlaywright();
   const args = [
     // Debian's Chromium cannot start its sandbox as root, and tests in containers run as root.
     ...(process.getuid?.() === 0 ? ["--no-sandbox"] : []),
