@@ -4,19 +4,20 @@ import { createHash, randomBytes } from "node:crypto";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
 import { openPage, plainHost, startPortal } from "../test-kit/browser.ts";
+import { onDisk } from "../test-kit/on-disk.ts";
 import { flipByte, register, type TestFile, testFile } from "../test-kit/records.ts";
 import { startWire } from "../test-kit/wire.ts";
 
 const longestAtOnce = 16 * 1024 * 1024;
 const fallbacks = /\/(noble|hash-blob)-/;
 
-async function drop(page: Page, ...files: TestFile[]): Promise<void> {
+async function drop(page: Page, ...files: TestFile[] | string[]): Promise<void> {
   const again = page.getByRole("button", { name: "Start over" });
   if (await again.isVisible()) await again.click();
   await page.locator(".verify > .file-drop input").setInputFiles(files as never);
 }
 
-async function outcomeOf(page: Page, ...files: TestFile[]): Promise<string | null> {
+async function outcomeOf(page: Page, ...files: TestFile[] | string[]): Promise<string | null> {
   await drop(page, ...files);
   return page.locator(".verdict").getAttribute("data-outcome");
 }
@@ -46,7 +47,7 @@ test("files get the same hash just below and above the size limit for Web Crypto
   if (page === undefined) return;
   for (const length of [1, longestAtOnce, longestAtOnce + 1]) {
     const content = randomBytes(length);
-    await outcomeOf(page, testFile("scan.tif", content));
+    await outcomeOf(page, ...onDisk(t, testFile("scan.tif", content)));
     const hash = createHash("sha256").update(content).digest("hex");
     assert.equal(await page.locator(".compared .hash").textContent(), hash, `${length} bytes`);
   }

@@ -20,6 +20,7 @@ import {
 } from "../../../test-kit/browser.ts";
 import { deedPdf } from "../../../test-kit/documents.ts";
 import { dropPaths } from "../../../test-kit/drag.ts";
+import { onDisk } from "../../../test-kit/on-disk.ts";
 import { type TestFile, testFile } from "../../../test-kit/records.ts";
 
 interface Workplace {
@@ -44,7 +45,7 @@ async function enrol(page: Page): Promise<void> {
   await page.locator(".file-drop").waitFor();
 }
 
-async function drop(page: Page, ...files: TestFile[]): Promise<void> {
+async function drop(page: Page, ...files: TestFile[] | string[]): Promise<void> {
   await page.locator(".file-drop input").setInputFiles(files);
 }
 
@@ -63,7 +64,7 @@ test("a clerk's first day: the key is created and enrolled, files are dropped, a
     testFile("Deed 2026-2.pdf", randomBytes(10)),
     testFile("Deed 2026-2.pdf", randomBytes(11)),
   ];
-  await drop(page, ...files);
+  await drop(page, ...onDisk(t, ...files));
   await page.getByText("3 of 3 registered").waitFor();
   await checkAccessibility(page);
   await checkNoSideways(page);

@@ -15,6 +15,7 @@ import {
   openPage,
   screenshot,
 } from "../../../test-kit/browser.ts";
+import { onDisk } from "../../../test-kit/on-disk.ts";
 import { type TestFile, testFile } from "../../../test-kit/records.ts";
 import { sessionOf } from "../../../test-kit/staff.ts";
 
@@ -45,7 +46,7 @@ async function chooseVault(page: Page): Promise<void> {
   await page.getByLabel("Also store the files in the vault").check();
 }
 
-async function drop(page: Page, ...files: TestFile[]): Promise<void> {
+async function drop(page: Page, ...files: TestFile[] | string[]): Promise<void> {
   await page.locator(".file-drop input").setInputFiles(files);
 }
 
@@ -74,7 +75,7 @@ test("files go into the vault as they are notarized, with their record number an
   await checkAccessibility(page);
   const large = testFile("Deed 1.pdf", randomBytes(9_000_000));
   const empty = testFile("Deed 2.pdf", Buffer.of());
-  await drop(page, large, empty);
+  await drop(page, ...onDisk(t, large, empty));
   await kept(page, "Deed 1.pdf").waitFor();
   await kept(page, "Deed 2.pdf").waitFor();
   assert.equal(await page.locator(".items__kept a").count(), 0, "the clerk may store, and not read");
@@ -97,6 +98,7 @@ test("after a tab was closed during an upload, the same file resumes it", async 
   if (signedIn === undefined) return;
   const { server, page } = signedIn;
   const file = testFile("Bodycam 7.mp4", randomBytes(9_000_000));
+  const paths = onDisk(t, file);
   const offsets: number[] = [];
   let isCut = true;
   await page.route("**/v1/uploads/*", async (route) => {
@@ -105,7 +107,7 @@ test("after a tab was closed during an upload, the same file resumes it", async 
     if (isCut && Number(offset) > 0) await route.abort();
     else await route.continue();
   });
-  await drop(page, file);
+  await drop(page, ...paths);
   await line(page, "Bodycam 7.mp4").getByText("The vault cannot be reached.").waitFor();
   await checkAccessibility(page);
   await page.goto("about:blank");
@@ -116,7 +118,7 @@ test("after a tab was closed during an upload, the same file resumes it", async 
   const { size } = server.notary.status.head;
   isCut = false;
   offsets.length = 0;
-  await drop(page, file);
+  await drop(page, ...paths);
   await kept(page, "Bodycam 7.mp4").waitFor();
   assert.deepEqual(offsets, [4 * 1024 * 1024, 8 * 1024 * 1024], "what was acknowledged is not sent again");
   assert.equal(await page.locator(".items__one").count(), 1, "it is the entry of before");
@@ -212,7 +214,7 @@ test("work continues while other pages of the portal are open, which link to it"
     await held.promise;
     await route.continue();
   });
-  await drop(page, testFile("one.txt", Buffer.from("1")), testFile("two.bin", randomBytes(5_000_000)));
+  await drop(page, ...onDisk(t, testFile("one.txt", Buffer.from("1")), testFile("two.bin", randomBytes(5_000_000))));
   await page.locator(".items__one[data-state=reading]").waitFor();
   await page.getByRole("link", { name: "Search" }).click();
   const note = page.getByRole("link", { name: "2 files are still being notarized" });
