@@ -147,7 +147,7 @@ test("an owner splits a title and merges it with another, and each record links 
   await outsider.getByRole("button", { name: "Apply" }).click();
   await outsider.getByRole("button", { name: "Approve with your passkey" }).click();
   await outsider.getByRole("heading", { name: "You have approved" }).waitFor();
-  await outsider.getByText("It counts once an official or a holder approves it too.").waitFor();
+  await outsider.getByText("Approvals can be given until").waitFor(); // a signed inheritance is pending at once
   await outsider.getByText("Still to approve: The registrar; A second registrar.").waitFor();
   assert.equal(await outsider.getByText("Your approval is needed").count(), 0);
 });
