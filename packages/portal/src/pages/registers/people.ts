@@ -21,7 +21,7 @@ export interface People {
 }
 
 export interface Part {
-  readonly as: "owner" | "lender" | "entitled" | "newOwner" | "newLender" | "newKey" | "applicant";
+  readonly as: "owner" | "lender" | "entitled" | "newOwner" | "newLender" | "newKey" | "formerOwner" | "applicant";
   /** Numbers the parties from 1 if several have the same role; undefined otherwise. */
   readonly number: number | undefined;
 }
@@ -87,6 +87,8 @@ function partOf(party: Party, records: readonly RegisterRecord[], { step, rules 
     [rules?.steps[name]?.replaces ? "newKey" : "newOwner", takers],
     ["newLender", added.filter(({ kind }) => rules?.entries[kind]?.ranked)],
     ["entitled", [...entries, ...added]],
+    // Once the step is registered, those who gave their whole share are no longer in the record.
+    ["formerOwner", change.flatMap((one) => (one.verb === "move" ? one.from : []))],
     ["applicant", [{ party: applicant }]],
   ];
   const seen = new Set<Party>();

@@ -15,6 +15,7 @@ export const terms = {
     owner: "Present owner",
     lender: "Present lender",
     entitled: "Entitled person",
+    formerOwner: "Former holder",
     newOwner: "New owner",
     newLender: "New lender",
     newKey: "New passkey",

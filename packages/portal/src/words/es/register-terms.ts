@@ -14,6 +14,7 @@ export const terms: typeof en = {
     owner: "Titular actual",
     lender: "Prestamista actual",
     entitled: "Persona con derecho",
+    formerOwner: "Titular anterior",
     newOwner: "Nuevo titular",
     newLender: "Nuevo prestamista",
     newKey: "Nueva llave de acceso",
