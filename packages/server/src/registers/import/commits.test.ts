@@ -26,7 +26,7 @@ function heldTransaction() {
 async function* decided(pieces: number, error?: Error): AsyncGenerator<Opened[]> {
   const opened = (number: number): Opened => ({ step: new Uint8Array(1), number, after: [], secrets: [] });
   for (let piece = 0; piece < pieces; piece++)
-    yield Array.from({ length: 250 }, (_, at) => opened(250 * piece + at + 1));
+    yield Array.from({ length: 500 }, (_, at) => opened(500 * piece + at + 1));
   if (error !== undefined) throw error;
 }
 
@@ -35,22 +35,22 @@ const hasEnded = (work: Promise<void>): Promise<boolean> =>
 
 test("after a commit has failed no other starts, and the import ends only when the running ones have", async () => {
   const { tx, commits, started } = heldTransaction();
-  const importing = registerOpened(tx, "land", decided(20));
+  const importing = registerOpened(tx, "land", decided(12));
   assert.equal(await hasEnded(importing), false);
-  assert.deepEqual(started(), ["1-500", "501-1000", "1001-1500", "1501-2000", "2001-2500", "2501-3000"]);
+  assert.deepEqual(started(), ["1-1000", "1001-2000", "2001-3000"]);
   commits[0]?.reject(new Error("the disk is full"));
-  for (const { resolve } of commits.slice(1, -1)) resolve();
+  commits[1]?.resolve();
   assert.equal(await hasEnded(importing), false);
-  commits.at(-1)?.resolve();
+  commits[2]?.resolve();
   await assert.rejects(importing, /the disk is full/);
-  assert.equal(commits.length, 6);
+  assert.equal(commits.length, 3);
 });
 
 test("a commit starts before later records are decided, and is awaited when deciding them fails", async () => {
   const { tx, commits, started } = heldTransaction();
   const importing = registerOpened(tx, "land", decided(3, new Error("the thread has ended")));
   assert.equal(await hasEnded(importing), false);
-  assert.deepEqual(started(), ["1-500"]);
+  assert.deepEqual(started(), ["1-1000"]);
   commits[0]?.resolve();
   await assert.rejects(importing, /the thread has ended/);
 });
@@ -64,5 +64,5 @@ test("no record is registered unless its commit was announced", async () => {
   assert.equal(await hasEnded(importing), false);
   commits[0]?.resolve();
   await assert.rejects(importing, /the log takes no entries/);
-  assert.deepEqual([announced, started()], [[500, 500], ["1-500"]]);
+  assert.deepEqual([announced, started()], [[1000, 1000], ["1-1000"]]);
 });

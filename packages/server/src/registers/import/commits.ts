@@ -15,13 +15,10 @@ export type Announce = (count: number) => Promise<void>;
 
 type Writing = Pick<Transaction, "issuer" | "now" | "registerSteps">;
 
-/**
- * How many records a commit has. Small commits give the thread that stores work early, and leave it little at the end.
- * When it falls behind, the writer joins the waiting commits, which then rewrite fewer index pages.
- */
-const commitLength = 500;
-/** The most commits in progress: being signed, being stored as pending, or entering the log. */
-const mostUnfinished = 6;
+/** How many records go into the log together. Large commits are cheaper, since each rewrites whole index pages. */
+const commitLength = 1000;
+/** The most commits in progress: one is being signed, one is being stored as pending, and one is entering the log. */
+const mostUnfinished = 3;
 
 /**
  * Commits start in the order of the records, and none starts after one has failed. Even after an error, this ends only
