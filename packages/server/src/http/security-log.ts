@@ -15,6 +15,7 @@ export interface SecurityEvent {
     | "signed-in"
     | "signed-out"
     | "authenticated"
+    | "name-tried"
     | "refused"
     | "more-refused"
     | "tls-replaced";

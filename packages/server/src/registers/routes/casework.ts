@@ -4,6 +4,7 @@ import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
 import { resource } from "../../http/resource.ts";
 import { failures } from "../../http/schemas.ts";
+import { logSecurity } from "../../http/security-hook.ts";
 import type { Case, Casework } from "../casework.ts";
 import type { Registers } from "../registers.ts";
 import { accountOf, security, tags, viewerOf } from "./access.ts";
@@ -122,7 +123,10 @@ export async function addRegisterCasework(
     },
     async handler(request) {
       const [{ register, number }, viewer] = [request.params, await viewerOf(registers, request)];
-      return { parties: await casework.holdersNamed(register, number, request.query.name, viewer) };
+      const parties = await casework.holdersNamed(register, number, request.query.name, viewer);
+      // Each answer confirms or denies a guess, so the office must be able to see who guesses.
+      logSecurity(request, { event: "name-tried", keys: viewer.parties, register, record: number });
+      return { parties };
     },
   });
 

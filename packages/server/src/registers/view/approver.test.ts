@@ -1,5 +1,7 @@
 // What officials without an account see of the cases that they decide.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 import type { Change } from "@attestry/core/register";
 import { startTestServer } from "../../../test-kit/notary.ts";
@@ -51,6 +53,13 @@ test("officials without an account", async (t) => {
     assert.deepEqual(await Promise.all(["diaz, ben", "Diaz", "Cle Diaz"].map(find)), [[ben], [], []]);
     for (const client of [anybody, clientOf(server, owner), clientOf(server, people.judge)])
       await assert.rejects(client.holdersNamed("land", "2", "Ben Diaz"), { code: "POLICY_FORBIDDEN" });
+    const log = readFileSync(join(server.data, "security.log"), "utf8");
+    const tries = log.split("\n").flatMap((line) => (line.includes('"name-tried"') ? JSON.parse(line) : []));
+    assert.deepEqual(
+      tries.map(({ keys, register, record }) => [keys, register, record]),
+      Array(3).fill([[landClerk.party], "land", "2"]),
+    );
+    assert.doesNotMatch(log, /diaz/i);
   });
 
   await t.test(
