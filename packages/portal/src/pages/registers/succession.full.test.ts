@@ -4,6 +4,7 @@ import { generateKeyPairSync } from "node:crypto";
 import { test } from "node:test";
 import { partyOf } from "@attestry/core/register";
 import type { Page } from "playwright-core";
+import { strangerLimits } from "../../../../server/src/registers/state/allowance.ts";
 import { signerOf } from "../../../../server/test-kit/notary.ts";
 import { type Person, person, startRegister } from "../../../../server/test-kit/register.ts";
 import {
@@ -45,7 +46,10 @@ const deed = testFile("deed.txt", new TextEncoder().encode("Ana sells a part of 
 
 test("an owner splits a title and merges it with another, and each record links to the others", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
-  const { server, registrar, approve, officer, surveyor } = await startRegister(t, { portal: await builtPortal() });
+  const { server, registrar, approve, officer, surveyor } = await startRegister(t, {
+    portal: await builtPortal(),
+    strangerLimits: { ...strangerLimits, waitingOnRecord: 1 },
+  });
   const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   const owner = { name: "Ana Moreau", key: partyOf(signerOf(privateKey).publicKey), share: [1, 1] } as const;
   const [buyer, bank] = [person(), person()];
@@ -141,13 +145,16 @@ test("an owner splits a title and merges it with another, and each record links 
   await look(desk, "record-merged-es");
 
   // Somebody who is neither a holder, an official nor the heir applies for an inheritance, and learns who acts next.
-  const outsider = await openOwnPhone(t, `${site}/registers/land/apply?record=KT3&step=inherit`, passkeyHolder());
-  await outsider.locator("#to-code").fill(buyer.party);
-  await outsider.locator("input[type=file]").last().setInputFiles(deed);
-  await outsider.getByRole("button", { name: "Apply" }).click();
-  await outsider.getByRole("button", { name: "Approve with your passkey" }).click();
-  await outsider.getByRole("heading", { name: "You have approved" }).waitFor();
-  await outsider.getByText("Approvals can be given until").waitFor(); // a signed inheritance is pending at once
-  await outsider.getByText("Still to approve: The registrar; A second registrar.").waitFor();
-  assert.equal(await outsider.getByText("Your approval is needed").count(), 0);
+  // The first application is pending at once. The second is past the limit for strangers, and stays unlisted.
+  for (const progress of ["Approvals can be given until", "It counts once an official or a holder approves it too."]) {
+    const outsider = await openOwnPhone(t, `${site}/registers/land/apply?record=KT3&step=inherit`, passkeyHolder());
+    await outsider.locator("#to-code").fill(buyer.party);
+    await outsider.locator("input[type=file]").last().setInputFiles(deed);
+    await outsider.getByRole("button", { name: "Apply" }).click();
+    await outsider.getByRole("button", { name: "Approve with your passkey" }).click();
+    await outsider.getByRole("heading", { name: "You have approved" }).waitFor();
+    await outsider.getByText(progress).waitFor();
+    await outsider.getByText("Still to approve: The registrar; A second registrar.").waitFor();
+    assert.equal(await outsider.getByText("Your approval is needed").count(), 0);
+  }
 });
