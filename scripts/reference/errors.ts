@@ -1,4 +1,4 @@
-/** The reference of errors, from their catalogue. */
+/** Generates the reference page of error codes from `errorCatalogue`. */
 import { errorCatalogue } from "@attestry/core";
 
 const rows = Object.entries(errorCatalogue).map(

@@ -35,7 +35,7 @@ export interface Signer {
   readonly signature: Uint8Array;
 }
 
-/** §5.1. The version should follow from the content, but some authorities write 1 instead of 3, so any is accepted. */
+/** §5.1. The version should follow from the content, but some authorities write 1 instead of 3, so any defined version is accepted. */
 const versions = new Set([1, 3, 4, 5]);
 const mostCertificates = 16;
 /** Extra nesting depth, because names in signed attributes are nested deeper than any part of a certificate. */
@@ -141,7 +141,7 @@ function parseAttributes(reader: DerReader): Map<string, DerElement[]> {
   return attributes;
 }
 
-/** The one value of a signed attribute; `undefined` if there is no such attribute. @throws MALFORMED_TIME_STAMP if it has more */
+/** The one value of a signed attribute; `undefined` if there is no such attribute. @throws MALFORMED_TIME_STAMP if the attribute has no value, or several */
 export function attributeValue({ attributes }: Signer, type: string): DerElement | undefined {
   const values = attributes.get(type);
   if (values !== undefined && values.length !== 1)

@@ -132,7 +132,7 @@ test("a trusted witness that saw the tree earlier makes the bound earlier; one t
   assert.deepEqual([await since(), await since(late), await since(late, early)], [time, time, time - 30]);
 });
 
-test("a quoted checkpoint that is of another tree, badly signed, unsigned or malformed is refused with its own error code", async () => {
+test("a quoted checkpoint that is of another tree, badly signed, unsigned or malformed is refused", async () => {
   const { bare, note, quoted, trust } = await quoting();
   const lines = new TextDecoder().decode(note).split("\n");
   const witness = testWitness("w1.example", time);
@@ -155,7 +155,7 @@ test("a quoted checkpoint that is of another tree, badly signed, unsigned or mal
 });
 
 /**
- * A statement that quotes a tree dated by a clock that was `ahead`. The log that registers the statement, which may be
+ * Verifies a statement that quotes a checkpoint from a log whose clock was `ahead` seconds fast. The log that registers the statement, which may be
  * the same log, has the right time.
  */
 async function quotingAhead(ahead: number, origin: string, witnesses: readonly NoteSigner[] = []): Promise<Report> {
@@ -181,7 +181,7 @@ test("clocks that differ by a few minutes are not a contradiction", async () => 
   assert.equal(report.notBefore?.time, time); // the lower bound is never later than the upper bound
 });
 
-test("a quoted checkpoint dated after an independent time casts doubt on its log's clock, not on the statement", async () => {
+test("a quoted checkpoint dated after a witness saw the statement gives no lower bound; the proof still verifies", async () => {
   for (const origin of ["log.example.gov/1", "log.example.gov/2"]) {
     const report = await quotingAhead(3600, origin, [testWitness("w1.example", time + 5)]);
     assert.deepEqual(outcome(report), ["verified", "unknown", undefined], report.summary);

@@ -1,4 +1,4 @@
-/** Brings the folders of this machine's nodes up to date: with the cards, their keys, and the installed programs. */
+/** Updates the folders of this machine's nodes from the members' cards, the nodes' keys and the installed programs. */
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
@@ -18,7 +18,7 @@ export interface LocalNode {
   readonly card?: NodeCard;
 }
 
-/** The nodes whose keys are in the folder, the notary's included. */
+/** The nodes whose keys are in the network's folder, including Corda's notary node. */
 export async function localNodes(network: NetworkFolder): Promise<LocalNode[]> {
   const { path, plan } = network;
   const all = hasCards(network)

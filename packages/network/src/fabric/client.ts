@@ -42,8 +42,8 @@ export interface Client {
 }
 
 /**
- * The member's own nodes that are reachable from here. `rpc` is a peer's address; its orderer's ports are at the usual
- * offsets.
+ * Clients for the member's nodes that have local ports or an `rpc` address. `rpc` is the peer's address; the orderer's
+ * ports are shifted from their defaults by as much as the peer's.
  */
 export async function findClients(network: FabricNetwork): Promise<Client[]> {
   const reached = ownNodes(network).filter(({ ports, rpc }) => ports !== undefined || rpc !== undefined);
@@ -64,7 +64,7 @@ export async function findClients(network: FabricNetwork): Promise<Client[]> {
   );
 }
 
-/** @throws USAGE if none of the member's nodes is reachable */
+/** @throws USAGE if none of the member's nodes has local ports or an `rpc` address */
 export async function openClients(network: FabricNetwork): Promise<Client[]> {
   const clients = await findClients(network);
   if (clients.length > 0) return clients;

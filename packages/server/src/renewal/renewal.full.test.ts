@@ -1,4 +1,4 @@
-/** Renewals as `verify` follows them, and those of a whole log. Times are hours after `start`. */
+/** Tests how `verify` checks renewed proofs, and how `renewLog` renews a whole log. Times are hours after `start`. */
 import assert from "node:assert/strict";
 import { generateKeyPairSync } from "node:crypto";
 import { DatabaseSync } from "node:sqlite";
@@ -185,7 +185,7 @@ test("a trust file's rule is read strictly", () => {
     assert.throws(() => read(wrong), refusal("MALFORMED_TRUST_FILE"), JSON.stringify(wrong));
 });
 
-test("a log's renewal continues after a failure, is served at once, nests, and is audited", async (t) => {
+test("renewing a log resumes after a failure and can be repeated; the result is served at once, and audited", async (t) => {
   const { url, data, notary, batch, issuer } = await startTestServer(t);
   await batch(await Promise.all(Array.from({ length: 66 }, () => issuer.statement({ digest }))));
   const client = createNotaryClient({ url });

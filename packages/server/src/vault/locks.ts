@@ -22,13 +22,13 @@ const lockTimes = { alone: 60_000, shared: 15_000 };
  * not make a writer fail.
  */
 const tries = 10;
-/** The most idle uploads whose state is kept in memory, some 1 MiB each. */
+/** How many uploads have their state in memory, about 1 MiB each, before idle ones are evicted. */
 const maxSessions = 32;
 
 export interface Writing {
   readonly row: ProvedUpload;
   readonly session: Session;
-  /** The lock's name, for data written under it. */
+  /** The id of the lock's holder. Writes that need the lock pass it on. */
   readonly holder: string;
   /** Renews the lock if its renewal is due. @throws CONFLICT_LOCKED when it was lost */
   renewLock(): Promise<unknown> | undefined;
@@ -38,7 +38,7 @@ export interface Writing {
 export interface Locks {
   /** Keeps a new upload's state for its first part. The session then owns the data key. */
   begin(row: UploadRow, dataKey: Uint8Array): void;
-  /** Runs with the lock of the upload, for operations that encrypt nothing. The row is not checked. */
+  /** Runs with the lock of the upload, for operations that encrypt nothing. Unlike `write`, it does not prove the row. */
   lock<T>(id: string, run: (row: UploadRow) => Promise<T>): Promise<T>;
   /** As `lock`, with the upload's session. @throws CONFLICT_UPLOAD when it is complete */
   write<T>(id: string, run: (writing: Writing) => Promise<T>): Promise<T>;

@@ -68,7 +68,7 @@ export interface Composition {
 type IsWanted = (span: Span) => boolean;
 
 /**
- * The file's content, with all parts in time order, so that a player finds simultaneous tracks together.
+ * Yields the redacted file, with its parts in time order, so that a player can read all tracks in one pass.
  * @throws VERIFY_DIGEST when the recording was changed in a part that the copy presents as original, USAGE_FILE
  */
 export async function* composeRedacted(composition: Composition): AsyncGenerator<Uint8Array> {

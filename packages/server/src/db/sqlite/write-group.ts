@@ -9,7 +9,7 @@ export interface Transactions {
   begin(): void;
   commit(): void;
   rollBack(cause: unknown): void;
-  /** Syncs what has been committed; not within a transaction. */
+  /** Syncs what has been committed. If a transaction is open, the sync waits until it ends. */
   flush(): void;
   /**
    * Resolves once `act` has resolved and all writes so far are synced.

@@ -16,7 +16,7 @@ export interface CrossReference {
   readonly trailer: Dictionary;
   readonly offset: number;
   readonly isStream: boolean;
-  /** The first object number that no section uses. */
+  /** One more than the highest object number in any section, or the trailer's /Size if that is larger. */
   readonly size: number;
   find(number: number): Place;
 }

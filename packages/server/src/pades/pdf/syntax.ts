@@ -1,4 +1,4 @@
-/** Reads and writes the objects of a PDF (ISO 32000-1 §7.3). Text has one character for each byte. */
+/** Reads and writes the objects of a PDF (ISO 32000-1 §7.3). Tokens are Latin-1 strings. */
 import { damaged } from "./refusal.ts";
 
 /** An indirect reference (§7.3.10). */
@@ -10,7 +10,7 @@ export interface Reference {
 /** Keys begin with their slash. */
 export type Dictionary = Map<string, Value>;
 
-/** Names, numbers, strings, booleans and null stay as they are written, so that writing them again changes nothing. */
+/** Names, numbers, strings, booleans and null stay source text, for writing them back. Names are partly decoded. */
 export type Value = string | Reference | Value[] | Dictionary;
 
 export interface Cursor {
@@ -81,7 +81,7 @@ export function readToken(cursor: Cursor): string {
   if (end <= from || end - from > longestObject) throw damaged("an object is cut short");
   cursor.at = end;
   const token = bytes.toString("latin1", from, end);
-  // §7.3.5: /Ann#6fts is /Annots. Other escapes stay, since the name is written again.
+  // §7.3.5: /Ann#6fts is /Annots. Only letters, digits and `_` are decoded, so that the name can be written back.
   return first === "/" ? token.replaceAll(/#([0-9a-f]{2})/gi, unescapeLetter) : token;
 }
 
