@@ -1,4 +1,3 @@
-// These tests need a process of their own, because they measure its memory.
 import assert from "node:assert/strict";
 import { connect, type Socket } from "node:net";
 import { test } from "node:test";
@@ -204,21 +203,22 @@ test("a token bucket refills up to its burst", () => {
   assert.equal(taken(50), true);
 });
 
-test("an IPv6 /64 network counts as one client, and memory for clients is limited", () => {
-  let time = 0;
-  const limiter = createRateLimiter({ perSecond: 1, burst: 1 }, () => time);
+test("an IPv6 /64 network counts as one client", () => {
+  const limiter = createRateLimiter({ perSecond: 1, burst: 1 }, () => 0);
   limiter.take("2001:db8:0:1::1", 1);
   assert.throws(() => limiter.take("2001:db8:0:1:ffff::2", 1));
   assert.throws(() => limiter.take("2001:db8::1:0:0:0:9", 1));
   assert.doesNotThrow(() => limiter.take("2001:db8:0:2::1", 1));
   limiter.take("::ffff:192.0.2.1", 1);
   assert.doesNotThrow(() => limiter.take("::ffff:192.0.2.2", 1));
-  const before = process.memoryUsage().heapUsed;
-  for (let i = 0; i < 200_000; i++) {
-    time += 0.001;
-    limiter.take(`10.${i >> 16}.${(i >> 8) & 255}.${i & 255}`, 1);
-  }
-  assert.ok(process.memoryUsage().heapUsed - before < 50_000_000);
+});
+
+test("the rate limiter remembers the last 5,000 clients, and at most 10,000", () => {
+  const limiter = createRateLimiter({ perSecond: 1, burst: 1 }, () => 0);
+  const addressOf = (at: number): string => `10.0.${at >> 8}.${at & 255}`;
+  for (let at = 0; at <= 10_000; at++) limiter.take(addressOf(at), 1);
+  assert.throws(() => limiter.take(addressOf(5001), 1), { code: "POLICY_RATE" });
+  assert.doesNotThrow(() => limiter.take(addressOf(0), 1));
 });
 
 test("the intake counts bytes in memory and refuses what exceeds the limit", () => {
