@@ -27,7 +27,8 @@ const move = (from: string, to: Person): Change[] => [
 test("search accepts informal input, and finds names only for those who may see them", async (t) => {
   const { server, registrar, anybody } = await startRegister(t);
   const records = [title("1", "Ana Moreau", "12 Mill Lane, Kent"), title("3", "José Müller", "7 Millbrook Road")];
-  await registrar.importRecords("land", { records: [...records, title("4", "Gil O'Brien", "9 High St")] });
+  records.push(title("4", "Gil O'Brien", "9 High St"), title("5", "Siv W Ødegård", "210 N Main Ave NE"));
+  await registrar.importRecords("land", { records });
   for (const [text, forAnybody, forRegistrar = forAnybody] of [
     ["12 Mill Lane", "1"],
     ["lane mill", "1"],
@@ -44,6 +45,11 @@ test("search accepts informal input, and finds names only for those who may see 
     ["Millbrook Rd.", "3"],
     ["9 High Street", "4"],
     ["Brien", "", "4"],
+    ["north main avenue", "5"],
+    ["Main Ave Northeast", "5"],
+    ["South Main", ""],
+    ["Oedegaard", "", "5"],
+    ["West", "", ""],
     ["- -", ""],
   ] as const)
     assert.deepEqual(

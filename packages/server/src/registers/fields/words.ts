@@ -24,10 +24,10 @@ export function withPlainLetters(lowerCase: string): string {
   return lowerCase.replace(/[ßæœþðđłøıħŧ]/g, (letter) => plainLetters[letter] ?? letter);
 }
 
-/** Removes case, accents and apostrophes: "Müller" and "Mueller" both become "muller". */
+/** Removes case, accents and apostrophes: "Müller" and "Mueller" both become "muller", "Gård" and "Gaard" "gard". */
 function fold(text: string): string {
   const plain = text.normalize("NFKD").toLowerCase().replace(/[\p{M}'’]/gu, ""); // biome-ignore format: one line
-  return withPlainLetters(plain).replace(/([aou])e/g, "$1");
+  return withPlainLetters(plain).replace(/([aou])e|(a)a/g, "$1$2");
 }
 
 /** Splits a value into words. A date gives two words: the whole date, and its year. */
@@ -37,14 +37,21 @@ export function wordsOf(value: string): string[] {
 }
 
 /** Words of addresses, each with its usual abbreviation. */
-const abbreviations =
-  "street st,saint st,road rd,lane ln,avenue ave,drive dr,court ct,place pl,boulevard blvd,highway hwy,square sq,mount mt,apartment apt";
+const addressForms = otherFormsOf(
+  "street st,saint st,road rd,lane ln,avenue ave,drive dr,court ct,place pl,boulevard blvd,highway hwy,square sq,mount mt,apartment apt," +
+    "circle cir,parkway pkwy,terrace ter,trail trl,route rte,suite ste,fort ft",
+);
+/** These count only in a value with a number or a word of an address, since in a name "W" is an initial. */
+const compassForms = otherFormsOf("north n,south s,east e,west w,northeast ne,northwest nw,southeast se,southwest sw");
 
 /** Maps an abbreviation to its full words, and a word to its abbreviation, unless a prefix search finds it anyway. */
-const otherForms = new Map<string, string[]>();
-for (const [word = "", short = ""] of abbreviations.split(",").map(wordsOf)) {
-  otherForms.set(short, [...(otherForms.get(short) ?? []), word]);
-  if (!word.startsWith(short)) otherForms.set(word, [short]);
+function otherFormsOf(pairs: string): ReadonlyMap<string, readonly string[]> {
+  const forms = new Map<string, string[]>();
+  for (const [word = "", short = ""] of pairs.split(",").map(wordsOf)) {
+    forms.set(short, [...(forms.get(short) ?? []), word]);
+    forms.set(word, word.startsWith(short) ? [] : [short]);
+  }
+  return forms;
 }
 
 /**
@@ -55,7 +62,9 @@ export function searchableWordsOf(value: string): string[] {
   const words = wordsOf(value);
   if (isDay(value)) return [...words, value.slice(0, 7)];
   const afterApostrophes = value.match(/(?<=['’])\p{L}{3,}/gu)?.flatMap(wordsOf) ?? [];
-  return [...words, ...words.flatMap((word) => otherForms.get(word) ?? []), ...afterApostrophes];
+  const isAddress = words.some((word) => !isLetters(word) || addressForms.has(word));
+  const others = words.flatMap((word) => addressForms.get(word) ?? ((isAddress && compassForms.get(word)) || []));
+  return [...words, ...others, ...afterApostrophes];
 }
 
 /** A record's or parcel's number without its separators: "02-022-003" is "02022003". */
