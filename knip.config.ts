@@ -15,7 +15,7 @@ function programsIn(folder: string): string[] {
 const tests = "src/**/*.test.ts";
 
 const config: KnipConfig = {
-  // Programs of the operating system, such as openssl and ffmpeg, are no packages. Tests skip themselves without them.
+  // Programs of the operating system, such as openssl and ffmpeg, are not packages. Tests skip themselves without them.
   exclude: ["binaries"],
   // With isolatedDeclarations, a type in an exported signature is part of the module's contract.
   ignoreExportsUsedInFile: { interface: true, type: true },

@@ -69,7 +69,7 @@ async function rateOf(
   return registerBatches(notary, await makeStatements(signer, count));
 }
 
-/** Waits for the log's newest anchor, then verifies a proof that contains it, with the block's hash pinned. */
+/** Waits until an anchor is final, then times verifying the anchored proof of entry 0, with the block's hash pinned. */
 async function anchoredProof(url: string): Promise<{ gas: number; milliseconds: number }> {
   const client = createNotaryClient({ url });
   const anchor = await awaitAnchor(client);

@@ -87,8 +87,8 @@ async function readOnly({ source, passwordFile }: Source, name: string, scratch:
 }
 
 /**
- * Also scans a tenth of the rows or, in the long run of the benchmarks, ten times as many, to show how a scan scales.
- * The long run needs 15 GB of disk.
+ * Scans a million rows. To show how a scan scales, it also scans a tenth as many (with `--quick`) or ten times as many
+ * (without it, which needs 15 GB of disk).
  */
 export const benchGuard: Bench = async ({ folder, quick }) => {
   const data = join(folder, "guard");

@@ -1,6 +1,6 @@
 /**
- * Hashing. One large file is compared with openssl. Folders of files are compared with hashing alone, and with the
- * minimum work of any notary: for each file a hash, a signature, its check and one written file.
+ * Times hashing. For one large file, the baseline is openssl. For folders of files, the baselines are hashing alone,
+ * and the minimum work of any notary: for each file a hash, a signature, its check and one written file.
  */
 import { execFileSync } from "node:child_process";
 import { createHash, generateKeyPairSync, type KeyObject, randomFillSync, sign, verify } from "node:crypto";

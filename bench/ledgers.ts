@@ -114,8 +114,8 @@ async function timeVerifying(kind: string, anchored: Anchored): Promise<Figure[]
 }
 
 /**
- * Two notaries are measured alternately. One anchors every ten seconds, far more often than by default, so that anchors
- * fall into the rounds.
+ * Measures two notaries alternately, one with anchoring and one without. The first anchors every ten seconds, far more
+ * often than by default, so that it anchors while it is being measured.
  */
 async function compareRates(kind: string, data: string, anchoring: readonly string[], quick: boolean): Promise<Figure> {
   const plain = await startNotary(`${data}-off`, ["--no-ledger"]);

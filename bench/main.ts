@@ -8,8 +8,8 @@ import { join } from "node:path";
 import { type Bench, type Figure, format } from "./figure.ts";
 
 /**
- * Each part is loaded when it runs: this process shares the processors with the program that it measures, and uses more
- * processor time with a larger heap.
+ * Each part is loaded only when it runs, to keep the heap small. A larger heap costs this process more processor time,
+ * which it takes from the program that it measures.
  */
 const parts: Readonly<Record<string, () => Promise<Bench>>> = {
   registration: async () => (await import("./registration.ts")).benchRegistration,

@@ -86,7 +86,10 @@ async function listing(folder: string, size: number): Promise<Figure[]> {
   ];
 }
 
-/** Entries that the audit checks per second. All have the same time of issue, which scatters their rows the most. */
+/**
+ * Entries that the audit checks per second of processor time. All entries have the same time of issue, which scatters
+ * their rows the most.
+ */
 async function auditRate(folder: string, size: number): Promise<number> {
   const writing = openSqliteStore({ folder, origin });
   const sequencer = await openSequencer(writing);

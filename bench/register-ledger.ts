@@ -1,4 +1,4 @@
-/** Registers on the local chain: sales with four approvals each, accepted by the register's contract. */
+/** Times a land register on the local chain: its contract accepts sales with four approvals each. */
 import { readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import type { Signer } from "@attestry/core";

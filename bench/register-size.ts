@@ -14,7 +14,7 @@ import { peakMegabytes, startNotary } from "./notary.ts";
 import { type Birth, birthOf, largeOwner, rareSurname, type Title, titleOf } from "./register-records.ts";
 
 const batchLength = 2000;
-/** How often each query is run, for a different record each time. */
+/** How many times each query is run, for a different record each time. */
 const asked = 100;
 
 export const benchRegisterSize: Bench = ({ folder, quick }) => {
@@ -153,7 +153,7 @@ async function buildIndex(client: RegisterClient, register: string): Promise<Fig
   ];
 }
 
-/** Returns a function that times a query. That function's `isAnswered` runs the query once and checks the result. */
+/** Returns a function that times a query. Its argument `isAnswered` runs the query once and checks the result. */
 function questionsAbout<R extends OldRecord>(count: number, recordOf: (at: number) => R) {
   return async (name: string, isAnswered: (record: R) => Promise<boolean>): Promise<Figure[]> => {
     const times: number[] = [];

@@ -32,7 +32,7 @@ import { type Bench, type Figure, spent } from "./figure.ts";
 import { p256VerifyRate, signatureRate } from "./limits.ts";
 
 const batchLength = 2000;
-/** Titles that are sold at the same time. */
+/** How many titles are sold at the same time. */
 const titles = 256;
 
 export const benchRegisters: Bench = async ({ folder, quick }) => [
@@ -191,7 +191,7 @@ function sellBits(owners: readonly Signer[], buyer: Signer): Change[] {
   return owners.map(({ publicKey }) => ({ verb: "move", from: { party: partyOf(publicKey) }, to, share }));
 }
 
-/** The rules engine alone, without a notary, on one thread. Every ledger's contract is compared with this engine. */
+/** Times the rules engine alone, without a notary, on one thread. It is the baseline for the ledgers' contracts. */
 async function benchEngine(
   registers: Registers,
   path: string,

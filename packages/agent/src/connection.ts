@@ -62,7 +62,10 @@ export async function openConnection(options: ConnectionOptions): Promise<Record
     return notary;
   };
   let [clockError, lastClockCheck] = [0, Number.NEGATIVE_INFINITY];
-  /** @param isFresh whether the log has just signed: only then does an old checkpoint show that our clock is ahead */
+  /**
+   * @param isFresh whether the log has just signed a checkpoint. Only then does an old checkpoint time mean that this
+   * machine's clock is ahead.
+   */
   const compareClocks = ({ checkpointTime }: NotaryStatus, isFresh: boolean): void => {
     if (checkpointTime === undefined) return;
     const ahead = (Date.now() - Date.parse(checkpointTime)) / 1000;

@@ -28,14 +28,14 @@ export interface Piece {
   /** Whether this is a header that a player needs first. It becomes a segment of its own, with no duration. */
   readonly isHeader?: boolean | undefined;
   /**
-   * The track, from 1, if tracks are signed separately. A segment holds one track; all tracks have segments for the
-   * same time span.
+   * The track's number, from 1, if tracks are signed separately. Each segment then holds one track, and the segments of
+   * all tracks cover the same time spans.
    */
   readonly channel?: number | undefined;
 }
 
 export interface Cutter {
-  /** Bytes of all segments that have ended. */
+  /** The total length in bytes of the segments that have ended. */
   readonly offset: number;
   /** The time at which the next segment begins, in milliseconds. */
   readonly from: number;

@@ -103,7 +103,7 @@ test("on a full disk, space is freed if possible; otherwise a gap is signed and 
   };
   const lengths: (readonly [signed: number, kept: number])[] = [];
   const step = (what: string): void => {
-    if (what !== "written") return; // after "written", check what a power cut would leave on the disk
+    if (what !== "written") return; // at the step "written", check what a power cut would leave on the disk
     const [name = ""] = readdirSync(folder).filter((one) => one.endsWith(".proof"));
     const last = parseProofFile(readFileSync(join(folder, name))).recording?.marks.at(-1)?.mark;
     lengths.push([last?.kind === "end" ? last.offset : 0, statSync(join(folder, name.slice(0, -6))).size]);
@@ -219,7 +219,7 @@ test("a file that its camera rewrites on finishing gets the newer proof and keep
     await made.device.record({ pieces: piecesOf(content, 1000), segment, path: file }, running);
   };
   const recordingOf = (file: string): ProofFile => parseProofFile(readFileSync(`${file}.proof`));
-  made.link.isCut = true; // so that the newest is registered first
+  made.link.isCut = true; // offline, so that the newest recording is registered first later
   await record(path, noise(5000, 1));
   const { previous: before } = startOf(recordingOf(path).recording as Recording);
   const changed = noise(5000, 2);

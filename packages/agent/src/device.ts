@@ -1,6 +1,6 @@
 /**
  * A device that records under one name into one folder. It starts and ends recordings, registers them when online, and
- * writes their proofs. It first resumes what an earlier run left open.
+ * writes their proofs. It also ends the recordings that an earlier run left open.
  */
 import { existsSync } from "node:fs";
 import { open } from "node:fs/promises";
@@ -30,7 +30,7 @@ export interface DeviceOptions {
   /** Prefix of its recordings' names; letters, digits, dots and dashes. */
   readonly name: string;
   readonly folder: string;
-  /** The signer. Called each time, since a device may learn its name late. */
+  /** The signer. Called at every use, since the signer's name may be known only after the first contact. */
   identity(): Identity;
   readonly attester: Attester;
   readonly connection: NotaryConnection;
@@ -77,7 +77,7 @@ export interface Source {
 }
 
 export interface Device {
-  /** Paths of the content that an interrupted run left open. */
+  /** The content paths of the recordings that an interrupted run left open. */
   interrupted(): readonly string[];
   /**
    * Ends the interrupted recordings and returns their paths. This reads their content; new content can be recorded
@@ -206,7 +206,8 @@ export function openDevice(options: DeviceOptions): Device {
    */
   let latest: { readonly subject: string; readonly before: Uint8Array | undefined } | undefined;
 
-  // An existing file of which nothing was signed starts over: resuming would sign only its bytes, not its frames.
+  // If an interrupted run had signed nothing of an existing file, the file is recorded from scratch. Resuming would
+  // sign only its bytes, not its frames.
   for (const { id, subject, statement } of spool.list())
     if (statement === undefined && parseFileSubject(subject) !== undefined) forget(id);
   const left: readonly Spooled[] = spool.list(); // recordings that earlier runs left open

@@ -1,4 +1,4 @@
-/** The name that the recorder's key was enrolled under when the notary was last asked, for starts while offline. */
+/** Caches the name that the recorder's key is enrolled under, so that the recorder can start while offline. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { writeAtomicallySync } from "@attestry/files";

@@ -78,18 +78,21 @@ export interface ResumeState {
   readonly running: Hash;
 }
 
-/** If no content arrives for this many milliseconds, the pause is signed as a gap. */
+/**
+ * The shortest pause in the input, in milliseconds, that is signed as a gap. Long pieces or segments raise this
+ * threshold.
+ */
 const silence = 3000;
 /** A recording is full when fewer marks than this are left: enough for one more piece, gaps, and the end mark. */
 const fullAt = 32;
 /** Bytes of a proof file: the room reserved for everything except the marks, and the maximum for each mark. */
 const [evidenceRoom, markRoom] = [768 * 1024, 64];
-/** The longest pause between two signatures, in milliseconds. */
+/** The longest that `signAll` sleeps after a signature, in milliseconds. */
 const longestRest = 100;
 /** Milliseconds until a write to a full disk is retried. */
 const retryFull = 1000;
 
-/** @param resumeFrom a start mark that is not in the spool yet, or the state from the spool */
+/** @param resumeFrom the start mark of a new recording, or the state of an interrupted one from the spool */
 export async function openRecorder(options: RecorderOptions, resumeFrom: StartMark | ResumeState): Promise<Recorder> {
   const isNew = "kind" in resumeFrom;
   const { marks, running } = isNew ? { marks: [], running: createHash("sha256") } : resumeFrom;
@@ -185,7 +188,7 @@ export async function openRecorder(options: RecorderOptions, resumeFrom: StartMa
     lastCame = start + duration;
   }
 
-  /** False when the disk is full. */
+  /** Appends the bytes to the content file. Returns false when the disk is full. */
   async function writePiece(bytes: Uint8Array): Promise<boolean> {
     if (content === undefined) return true;
     if (clock.elapsed() < nextTry) return false;

@@ -1,6 +1,7 @@
 /**
  * Registers recordings when online. One entry covers all earlier segments, so only each recording's newest state is
- * sent. The newest recording goes first, because a delay weakens its proof of time.
+ * sent. The newest recording is sent first: the later a recording is registered, the less its receipt proves about when
+ * it was made.
  */
 
 import { AttestryError, isAttestryError, parseStatement } from "@attestry/core";
@@ -25,7 +26,7 @@ export interface RegistrarEvents {
   onRegistered(head: Head, proof: Uint8Array): void;
   /** Awaited before and after a recording's last statement is registered. Must not fail. */
   onLast(head: Head, stage: "registering" | "registered"): Promise<void>;
-  /** Called once for each new kind of error. */
+  /** Called when an attempt fails, unless the attempt before it failed with the same error code. */
   onTrouble(error: AttestryError): void;
 }
 
@@ -40,7 +41,7 @@ export interface Registrar {
 }
 
 export interface Backlog {
-  /** Marks: segments, gaps, starts and ends. */
+  /** The number of unregistered marks: segments, gaps, starts and ends. */
   readonly marks: number;
   /** Monotonic time of the oldest mark; undefined when there is none. */
   readonly since: number | undefined;
@@ -49,8 +50,8 @@ export interface Backlog {
 }
 
 /**
- * Milliseconds between log entries. Segments that end more often share an entry, so that the entries' size stays below
- * a thousandth of the content's.
+ * The shortest time between two log entries, in milliseconds. Segments that end more often share an entry, so that the
+ * entries' size stays below a thousandth of the content's.
  */
 const pace = 800;
 const [firstWait, longestWait] = [250, 30_000];

@@ -46,8 +46,8 @@ export async function resume(spooled: Spooled, options: Options): Promise<void> 
   recorder.gap("interrupted", Math.max(from, clock.now() - start.time));
   for await (const bytes of createReadStream(path, { start: offset, highWaterMark: 1024 * 1024 }))
     await recorder.write({ bytes: bytes as Uint8Array });
-  // The frames are signed only if they were read from the same bytes as the segments.
-  // A growing transport stream is signed in bytes.
+  // The frames are signed only if they were read from the same bytes as the segments. A transport stream counts as a
+  // video even if its segments are measured in bytes, as they are for a growing file.
   const isVideo = start.unit === "seconds" || contentType === "video/mp2t";
   const file = isVideo ? await readVideoFile(path).catch(() => undefined) : undefined;
   const isSame = file && "running" in resumeFrom && equalBytes(file.segment.digest, resumeFrom.running.copy().digest());
@@ -67,7 +67,7 @@ async function unsigned(path: string, { clock, folder }: Options): Promise<Start
   return { kind: "start", time: Math.max(0, Math.round(clock.now())), unit: "bytes", evidence: "none" };
 }
 
-/** Where the signed part ends; undefined when the content is not what was signed. */
+/** The state at the end of the signed part, from which to resume. Undefined if the content is not what was signed. */
 async function signed(
   marks: readonly Uint8Array[],
   path: string,

@@ -52,7 +52,7 @@ export interface Spool {
   frames(id: number): Uint8Array[];
   /** The oldest first. */
   list(): readonly Spooled[];
-  /** Removes a proven recording, except for the root hash that the next recording names and its pending upload. */
+  /** Removes a recording, and queues `upload` if it is given. The root hash that `previous` returns is not affected. */
   remove(id: number, upload?: Upload): void;
   /** Pending uploads, oldest first. */
   uploads(): readonly Upload[];

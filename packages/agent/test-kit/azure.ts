@@ -6,7 +6,7 @@ import { issue, pem } from "../../core/test-kit/certificates.ts";
 import { type Answer, type Scope, type Service, serve } from "./platforms.ts";
 
 export interface AttestationService extends Service {
-  /** DER. */
+  /** The certificate of the key that signs the tokens, in DER. */
   readonly certificate: Uint8Array;
   /** The lifetime of the next tokens in seconds; undefined simulates an outage. */
   lifetime: number | undefined;
@@ -72,7 +72,7 @@ interface Request {
   readonly runtimeData?: { readonly data: string; readonly dataType: string };
 }
 
-/** learn.microsoft.com/azure/attestation/claim-sets */
+/** The token's claims for a request, as in learn.microsoft.com/azure/attestation/claim-sets. */
 function claimsFor(operation: string, { quote = "", report = "", runtimeData }: Request): object {
   const [claims, reportData] = operation === "SevSnpVm" ? snpClaims(report) : intelClaims(operation, quote);
   if (runtimeData === undefined) return claims;

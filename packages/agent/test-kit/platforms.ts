@@ -161,8 +161,9 @@ export interface AmdService extends Service {
 }
 
 /**
- * AMD's Key Distribution Service for one chip (AMD's publication 57230). The files for a VLEK are under /vlek, as the
- * ASVK's certificate says, and a VLEK's own certificate is not served. The real wait after a 429 is ten seconds.
+ * Simulates AMD's Key Distribution Service for one chip (AMD's publication 57230). The files for a cloud provider's key
+ * (VLEK) are under /vlek, as its issuer's certificate (ASVK) says, and a VLEK's own certificate is not served. After a
+ * 429 this service asks for no wait; the real one asks for ten seconds.
  */
 export async function amdService(t: Scope, platform: AmdPlatform): Promise<AmdService> {
   const [leaf = new Uint8Array(), ...authorities] = platform.chain;

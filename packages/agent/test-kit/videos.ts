@@ -26,7 +26,7 @@ export interface Camera {
   readonly sound: "none" | "aac" | "other";
 }
 
-/** Runs ffmpeg, and returns its output. Any error in decoding fails. */
+/** Runs ffmpeg, and returns its output. Throws on any decoding error. */
 export function ffmpeg(...args: readonly string[]): string {
   return execFileSync("ffmpeg", ["-loglevel", "error", "-nostdin", "-xerror", "-y", ...args], { encoding: "utf8" });
 }

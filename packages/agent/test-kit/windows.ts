@@ -27,7 +27,7 @@ export function installWindows(root: string): { readonly SystemRoot: string; rea
   // names' hashes stay the same.
   const bytes = readFileSync(library, "latin1").replace(/\?aYAH(\w+)A9\0/g, "@@YAH$1@Z\0");
   writeFileSync(library, bytes, "latin1");
-  linkSync(library, join(client, "azure-attest-manager.dll")); // one file, so that both share the keys' handles
+  linkSync(library, join(client, "azure-attest-manager.dll")); // one file, so that both DLLs share key handles
   for (const name of ["vbs", "attestry-aik"]) writeFileSync(join(root, name), "");
   return { SystemRoot: root, PATH: `${client}${delimiter}${process.env["PATH"]}` };
 }

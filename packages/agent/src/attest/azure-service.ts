@@ -2,11 +2,11 @@
 import { encodePemCertificates, encodeUtf8 } from "@attestry/core";
 import { type Parts, unavailable } from "./reading.ts";
 
-/** The oldest stable version of the API that has each operation, since not every cloud has the newest. */
+/** For each operation, the oldest stable API version that has it, since not every Azure cloud has the newest. */
 const versions = { SgxEnclave: "2022-08-01", SevSnpVm: "2022-08-01", Tpm: "2022-08-01", TdxVm: "2025-06-01" } as const;
 export type Operation = keyof typeof versions;
 
-/** Milliseconds. */
+/** The time limit of one request, in milliseconds. */
 const timeout = 15_000;
 
 /**

@@ -10,7 +10,7 @@ import { asUnavailable, type Parts, type StoredParts, unavailable } from "./read
 export interface AttesterOptions extends DriverOptions {
   /** Caches to use instead of the manufacturers' services: one address, or `intel=URL,amd=URL,azure=URL`. */
   readonly collateral?: string | undefined;
-  /** Caches collateral for offline use. */
+  /** The folder in which collateral is cached for offline use. */
   readonly folder: string;
   /** Called when a recording begins, or is registered, with missing or incomplete evidence. */
   readonly onTrouble: (error: AttestryError) => void;

@@ -7,9 +7,12 @@ import { promisify } from "node:util";
 import { type Parts, unavailable } from "./reading.ts";
 
 const execute = promisify(execFile);
-/** Milliseconds; a TPM takes up to a few seconds for a signature. */
+/** The time limit of one tool, in milliseconds. A TPM takes up to a few seconds for a signature. */
 const timeout = 30_000;
-/** Firmware, boot loader, kernel and what the system measures (TCG PC Client Platform Firmware Profile, 3.3.4). */
+/**
+ * The PCRs to quote. They cover the firmware, the boot loader, the kernel and what the system measures (TCG PC Client
+ * Platform Firmware Profile, 3.3.4).
+ */
 const pcrs = "sha256:0,1,2,3,4,5,6,7,8,9,10,11,12,13,14,15";
 
 /**

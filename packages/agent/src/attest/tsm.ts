@@ -9,7 +9,7 @@ import { type Driver, type Parts, storedPart, unavailable } from "./reading.ts";
 const providers = { tdx: "tdx_guest", "sev-snp": "sev_guest" } as const;
 type TsmKind = keyof typeof providers;
 
-/** How often a report is requested if another process is using the same configfs entry. */
+/** How many times a report is requested if another process is using the same configfs entry. */
 const tries = 5;
 
 export function tsmDriver(kind: TsmKind, folder = "/sys/kernel/config/tsm/report"): Driver {

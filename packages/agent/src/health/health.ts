@@ -27,7 +27,7 @@ export interface SourceHealth {
   /** Segments that are signed but not registered yet, and the age of the oldest in seconds. */
   readonly waiting: number;
   readonly waitedFor: number;
-  /** Seconds from a segment's end to its receipt: the 99th percentile of the last 1,800. */
+  /** Seconds from a segment's end to its receipt: the 99th percentile of the last 1,800 receipts. */
   readonly receiptAfter?: number | undefined;
   /** How many of a feed's responses were error pages, which are not recorded. Absent if there were none. */
   readonly errorPages?: number | undefined;

@@ -29,7 +29,7 @@ function strideOf(head: Uint8Array): number | undefined {
 
 /**
  * Whether files of this format are only appended to, so that they can be signed while they grow. Other formats write
- * their index or length at the end.
+ * their index or length only when the file is finished.
  */
 export function isAppendOnly(head: Uint8Array): boolean {
   const container = containerOf(head);

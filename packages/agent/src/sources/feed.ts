@@ -14,7 +14,7 @@ export interface Feed {
   readonly headers?: Readonly<Record<string, string>> | undefined;
 }
 
-/** The largest feeds of whole countries have a few megabytes. */
+/** The largest response that is accepted. Even the feeds of whole countries have only a few megabytes. */
 const maxBytes = 64 * 1024 * 1024;
 
 /** Extensions that show that a URL should return data. Any other URL may be a web page that is recorded on purpose. */
@@ -25,8 +25,8 @@ class ErrorPage extends Error {}
 
 /**
  * Ends when `stop` aborts.
- * @param onTrouble called with the reason for a failed request, and with undefined on recovery. A gap records the
- * outage
+ * @param onTrouble called with the reason for a failed request, and with undefined on recovery. The outage is signed as
+ * a gap
  * @param onErrorPage called for each answer that is an error page
  */
 export async function* fetchFeed(

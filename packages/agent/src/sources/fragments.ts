@@ -5,7 +5,10 @@
 import { boxAt, boxesIn, boxHeader, readHeader } from "@attestry/core/camera";
 import type { Piece } from "../cutter.ts";
 
-/** A stream's header has a few kilobytes; content with a larger one is not a stream. */
+/**
+ * The largest header that is accepted. A stream's header has a few kilobytes, so content with a larger header is not
+ * treated as a stream.
+ */
 const maxHeaderLength = 1024 * 1024;
 const fragmentBoxes = new Set(["moof", "styp", "sidx", "emsg", "prft"]);
 

@@ -6,10 +6,10 @@ import type { PacketFormat } from "./packet-format.ts";
 
 const key = Buffer.from("060e2b34020b01010e01030101000000", "hex");
 const timeItem = 2;
-/** Bytes; a packet that claims more is damaged. */
+/** The longest value of a packet, in bytes. A packet that declares more is damaged. */
 const longest = 65_536;
 
-/** A length and the offset of its value; undefined when more bytes are needed. */
+/** Reads a BER length. Returns it with the offset at which the value begins, or undefined if more bytes are needed. */
 function readLength(bytes: Uint8Array, at: number): { readonly length: number; readonly start: number } | undefined {
   const first = bytes[at];
   if (first === undefined) return undefined;

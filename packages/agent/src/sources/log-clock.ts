@@ -1,6 +1,6 @@
 /**
- * Turns the time stamps of a log's packets into time since its start. Stamps have no checksum, and a logger's clock may
- * be set during a flight, so a jump counts only if the packets after it agree. All times are milliseconds.
+ * Turns the time stamps of a telemetry log's packets into time since its start. Stamps have no checksum, and a logger's
+ * clock may be set during a flight, so a jump counts only if the packets after it agree. All times are milliseconds.
  */
 
 /** A step between two stamps up to this length is accepted without confirmation. */

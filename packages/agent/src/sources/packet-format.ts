@@ -1,4 +1,4 @@
-/** The packet format by which a log is split. */
+/** The packet format of a telemetry log, such as a flight log. It tells where the log can be split. */
 
 export interface PacketFormat {
   /** Length of the packet that begins here; 0 when none does, undefined when more bytes are needed. */

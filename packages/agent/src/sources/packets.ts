@@ -1,6 +1,6 @@
 /**
  * Existing logs of timestamped packets: flight logs (MAVLink) and position data of drone videos (KLV). Segments consist
- * of whole packets, and positions are given in seconds.
+ * of whole packets, and are measured in seconds.
  */
 import type { Piece } from "../cutter.ts";
 import { klv } from "./klv.ts";

@@ -1,4 +1,7 @@
-/** MPEG transport streams (ISO 13818-1), which ffmpeg delivers faster than they play for the first seconds. */
+/**
+ * Reads the playing time of an MPEG transport stream (ISO 13818-1). The arrival time is not enough, because ffmpeg
+ * delivers the first seconds faster than they play.
+ */
 import type { Piece } from "../cutter.ts";
 import { kindOf } from "./pieces.ts";
 

@@ -26,7 +26,7 @@ export interface UploadTarget {
   store(upload: Upload): Promise<AttestryError | undefined>;
   /** Whether the file was stored, according to the local record. */
   has(path: string): boolean;
-  /** Call it when the file is no longer on the disk. */
+  /** Removes the file from the local record. Call it when the file is no longer on the disk. */
   forget(path: string): void;
 }
 
@@ -37,7 +37,7 @@ export interface Uploads {
   drop(): boolean;
   /** Pending uploads. */
   waiting(): { readonly recordings: number; readonly bytes: number };
-  /** Resolves when only blocked uploads are left, or `stop` aborts. */
+  /** Resolves when `stop` aborts, or when every remaining upload is waiting for a retry or for its missing file. */
   settle(): Promise<void>;
 }
 
@@ -63,7 +63,10 @@ export function openUploads(options: UploadsOptions): Uploads {
   /** The files that were reported as missing. */
   const missing = new Set<string>();
 
-  /** False for a file on a card that was pulled out: it stays in the queue until the card is back. */
+  /**
+   * Returns false for a missing file outside the recorder's folder, such as one on a memory card that was pulled out.
+   * Such a file stays in the queue until it is back.
+   */
   function isAtHand(path: string): boolean {
     if (existsSync(path) || dirname(resolve(path)) === resolve(folder)) {
       missing.delete(path);

@@ -15,7 +15,7 @@ import { tapFrames } from "./tap.ts";
 const marksOf = async (bytes: Uint8Array) =>
   (await indexVideo(async (from, to) => bytes.subarray(from, to)))?.marks(1e6);
 
-test("a large file, which two threads read, has the same hash and frames as in memory", async (t) => {
+test("a large file that two threads read has the same hash and frames as when it is read in memory", async (t) => {
   // One frame is larger than the memory that the threads share.
   const padded = framesOf(4).map((frame, at) =>
     frame.track > 0

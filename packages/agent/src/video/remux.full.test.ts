@@ -1,4 +1,4 @@
-/** Lossless copies made by the real ffmpeg and mkvmerge, each compared with a tampered copy. */
+/** Lossless copies made by the real ffmpeg and mkvmerge must count as remuxes, and tampered copies must not. */
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -45,7 +45,7 @@ async function changeBit(path: string, track: number, share: number): Promise<vo
   writeFileSync(path, content.bytes.with(at, (content.bytes[at] as number) ^ 16));
 }
 
-describe("sound that a transport stream packs together", { skip: withoutFfmpeg }, () => {
+describe("sound of which a transport stream packs several frames into one packet", { skip: withoutFfmpeg }, () => {
   for (const [extension, sound, others] of [
     ["m2ts", "ac3 -ac 6", ["mp4", "mov", "mkv"]],
     ["ts", "ac3 -ac 2 -mpegts_flags system_b", ["mkv", "ts"]],
@@ -79,7 +79,7 @@ describe("sound that a transport stream packs together", { skip: withoutFfmpeg }
     });
   }
 
-  test("is no remux if the MP4 declares another channel layout than its AC-3 frames have", async (t) => {
+  test("is not a remux if the MP4 declares another channel layout than its AC-3 frames have", async (t) => {
     const { original, at } = filmed(t, "ts", "ac3 -ac 2");
     ffmpeg("-i", original, "-c", "copy", at("remux.mp4"));
     const bytes = readFileSync(at("remux.mp4"));
@@ -110,7 +110,7 @@ describe("mkvmerge's copy", { skip: withoutFfmpeg || withoutMkvmerge }, () => {
 
 describe("a video with open groups of pictures", { skip: withoutFfmpeg }, () => {
   for (const codec of ["H.264", "H.265"] as const) {
-    test(`in ${codec} that its edit list trims is a remux after ffmpeg -c copy, unless it was changed`, async (t) => {
+    test(`in ${codec}, trimmed by an edit list, is a remux after ffmpeg -c copy, unless it was changed`, async (t) => {
       const { original, at } = filmed(t, "mp4", "aac -aac_coder fast", pictures[codec]);
       writeFileSync(original, trimmed(readFileSync(original), 2.53, 2.315));
       const proof = await signFile(original);
@@ -148,7 +148,8 @@ describe("ADPCM in QuickTime", { skip: withoutFfmpeg }, () => {
       const heard = (path: string): string[] =>
         ffmpeg("-i", path, "-vn", "-f", "framemd5", "-").match(/[0-9a-f]{32}$/gm) ?? [];
       const [kept, all] = [heard(at("clip.mov")), heard(original)];
-      // ffmpeg's decoder of Apple's format carries its state from block to block.
+      // Apple's format is not compared: ffmpeg's decoder carries state from block to block, so a clip decodes to
+      // slightly different samples.
       if (sound !== "adpcm_ima_qt") assert.ok(kept.length > 100 && kept.every((hash) => all.includes(hash)));
       await changeBit(original, 1, 0.56);
       assert.equal(await verdict(proof, original), "altered 2 4-5");

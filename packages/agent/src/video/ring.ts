@@ -6,7 +6,7 @@ import { readSync } from "node:fs";
 
 export interface Ring {
   readonly bytes: Uint8Array;
-  /** The number of blocks that were read, and the number of the first block that is still needed. */
+  /** Two counters: how many blocks were read, and the index of the first block that is still needed. */
   readonly counts: Int32Array;
 }
 

@@ -65,7 +65,10 @@ export async function amdCertificates(
   throw failure;
 }
 
-/** The report's certificate chain from the host's table, as PEM. Undefined if the signing key's is missing. */
+/**
+ * The report's certificate chain from the host's table, as PEM. Undefined if the table has no certificate for the key
+ * that signed the report.
+ */
 export function certificatesIn(table: Uint8Array, report: Uint8Array): Uint8Array | undefined {
   const found = readTable(table);
   const chain = [guids[parseSnpReport(report).signingKey], guids.ASK, guids.ARK].map((guid) => found.get(guid));
@@ -95,7 +98,7 @@ function addressOf({ chipId, tcb }: SnpReport, product: Product): string {
   return `${id}?${versions.join("&")}`;
 }
 
-/** Reports of version 3 and later name the processor's family and model. For older ones each product is tried. */
+/** Reports of version 3 and later name the processor's family and model. For older ones, Milan and Genoa are tried. */
 function productsOf(report: Uint8Array): readonly Product[] {
   const [version = 0, family, model = 0] = [report[0], report[0x188], report[0x189]];
   if (version < 3) return ["Milan", "Genoa"];

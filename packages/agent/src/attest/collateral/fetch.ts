@@ -13,14 +13,17 @@ import { type Fetch, type Fetched, type FetchOptions, unavailable } from "../rea
 
 /** How long a cached copy is used for new recordings without a new download. All times here are in milliseconds. */
 const freshFor = 12 * 3600 * 1000;
-/** Short, because the start of a recording waits for the download. */
+/** The time limit of one download. It is short, because the start of a recording waits for the download. */
 const timeout = 5000;
 const maxBytes = 1024 * 1024;
 /** After a failed download, new recordings use the cached copy for this long, so that they need not wait too. */
 const retryDelay = 600_000;
 /** How long the result of a download, or its failure, is reused while a backlog of recordings is registered. */
 const backlogTime = 60_000;
-/** AMD's Key Distribution Service answers 429 to a second request within ten seconds. */
+/**
+ * After a 429: the wait if the server names none, the longest wait that is accepted, and the most waits for one
+ * download. AMD's Key Distribution Service answers 429 to a second request within ten seconds.
+ */
 const [usualWait, longestWait, tries] = [10_000, 15_000, 3];
 
 /**
@@ -42,7 +45,7 @@ interface Holds {
  */
 export function openCollateralCache(folder: string | undefined): (stage: Stage) => Fetch {
   const servers = new Map<string, Holds>();
-  /** When each file was fetched for a registration. */
+  /** For each file that was fetched for a registration, the time until which it is reused. */
   const renewed = new Map<string, number>();
   return (stage) =>
     async (url, { header = "", fixed } = {}) => {

@@ -3,7 +3,7 @@ import { AttestryError } from "@attestry/core";
 import type { Sources } from "../reading.ts";
 
 /**
- * @param text one address for Intel's and AMD's, or a list such as `intel=URL,amd=URL,azure=URL`
+ * @param text one address for both Intel's and AMD's collateral, or a list such as `intel=URL,amd=URL,azure=URL`
  * @throws USAGE
  */
 export function parseSources(text: string | undefined): Sources {

@@ -43,7 +43,7 @@ export function loadLibrary(koffi: Koffi, path: string, cure: string): (name: st
   };
 }
 
-/** A C structure whose members each take eight bytes, with their padding. */
+/** Builds a C structure in which every member takes eight bytes, including its padding. */
 export function structure(...members: readonly (bigint | number)[]): Buffer {
   const bytes = Buffer.alloc(8 * members.length);
   for (const [at, member] of members.entries()) bytes.writeBigUInt64LE(BigInt(member), 8 * at);
