@@ -1,4 +1,4 @@
-/** The only way to open a feature's tables on a storage. */
+/** Opens a feature's tables on a storage: in the shared database, or in a SQLite file of the data folder. */
 import { join } from "node:path";
 import { openSharedTables } from "./shared/tables.ts";
 import type { OpenOptions, Schema, Tables } from "./sql/schema.ts";

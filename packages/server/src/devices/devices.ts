@@ -31,7 +31,7 @@ export interface Devices {
 
 /** Seconds for which an enrollment code is valid: long enough for a technician to take it to the device. */
 const lifetime = 24 * 3600;
-/** The prefix ensures that no code begins with a dash, which a command would take for an option. */
+/** Starts every enrollment code, so that no code begins with a dash, which a command would take for an option. */
 const prefix = "atd_";
 
 const noteOf = (name: string): string => `device ${name}`;

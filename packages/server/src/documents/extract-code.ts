@@ -7,7 +7,10 @@ import type { PaperFacts, PaperRow, PaperSection } from "@attestry/core/register
 import { extractWords } from "./extract-words.ts";
 import type { CertificateLanguage } from "./words.ts";
 
-/** The capacity of a QR code of version 25 at level M. A larger one would take too much of the page. */
+/**
+ * The capacity, in bytes, of a QR code of version 25 at error correction level M. A larger one would take too much of
+ * the page.
+ */
 const maxCodeLength = 997;
 
 /** @param base the notary's public address, without a slash at the end */
@@ -20,7 +23,7 @@ export function extractLink(
   return `${base}/registers/${encodeURIComponent(register)}/extracts/${encodeURIComponent(number)}?${query}`;
 }
 
-/** How many characters the code has left after that address and its "#". */
+/** How many bytes the QR code has left after `link` and its "#". */
 export function roomAfter(link: string): number {
   return maxCodeLength - Buffer.byteLength(link) - 1;
 }

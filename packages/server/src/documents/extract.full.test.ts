@@ -38,7 +38,7 @@ test("a seal that cannot be printed is left out", { skip }, async () => {
   }
 });
 
-test("a birth is shown by its labeled fields, without the sections of a title", { skip }, async () => {
+test("a birth is shown by its labeled fields, without the sections of a land title", { skip }, async () => {
   const fields = ["mother", "date-of-birth", "name", "own"].map((name) => ({ name, digest: "", value: "x" }));
   const text = textOf(await createExtract(extractOf([], { register: "births", fields })));
   assert.match(text, /The birth.*Name.*Date of birth.*Mother.*own.*History/s);

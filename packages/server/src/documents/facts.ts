@@ -1,6 +1,6 @@
 /**
- * The facts on a certificate. All are read from the entry's proof file and checked by `verify()`, so the certificate
- * never claims more than the proof shows.
+ * The facts on a certificate. All but `registeredAt` are read from the entry's proof file, which `verify()` checks, so
+ * that the certificate does not claim more than the proof shows.
  */
 import {
   AttestryError,
@@ -43,7 +43,10 @@ export interface CertificateFacts {
   readonly registeredAt: number;
   /** The earliest time by which the statement is proved to have existed, given trust in the log and its witnesses. */
   readonly notAfter: TimeBound;
-  /** By the clock of the log whose checkpoint the statement quotes; undefined without one. */
+  /**
+   * The earliest time at which the statement can have been signed, by the clock of the log whose checkpoint it quotes.
+   * Undefined without such a checkpoint.
+   */
   readonly notBefore: TimeBound | undefined;
   /** The issuer's X.509 certificate, if it signed with one. */
   readonly certificate: IssuerCertificate | undefined;
@@ -134,7 +137,7 @@ async function readCertificate({ evidence }: ProofFile): Promise<IssuerCertifica
   return { subject, issuer, notBefore, notAfter };
 }
 
-/** Cosignatures of known witnesses, one each: a witness may sign with two keys. */
+/** The earliest cosignature of each known witness. A witness may have two, since it may sign with two keys. */
 async function readCosignatures({ evidence }: Receipt, trust: Trust): Promise<Cosignature[]> {
   if (evidence.checkpoint === undefined) return [];
   const note = parseNote(evidence.checkpoint);

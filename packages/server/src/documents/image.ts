@@ -23,7 +23,10 @@ export function printableImage(doc: PDFKit.PDFDocument, bytes: Uint8Array): Buff
   }
 }
 
-/** pdfkit decodes a PNG in the background, where its errors cannot be caught. So the checksums are checked first (PNG §5.3). */
+/**
+ * Returns the PNG if it is complete and its checksums are right (PNG §5.3). This is checked first, because pdfkit
+ * decodes a PNG in the background, where its errors cannot be caught.
+ */
 function wholePng(bytes: Uint8Array): Buffer | undefined {
   const png = Buffer.from(bytes);
   if (png.toString("latin1", 0, 4) !== "\x89PNG") return undefined;

@@ -132,7 +132,8 @@ function drawLink({ doc }: Writer, root: Element, { link, alt, x, width }: LinkO
   const element: Element = doc.struct("Link", {}, () => {
     const top = doc.y + 1;
     doc.font("regular").fontSize(7).fillColor(colour.blue).text(link, x, top, { width, align: "center" });
-    // ISO 14289-1 clause 7.18.5: a link has a description. pdfkit turns a primitive string into a PDF name.
+    // ISO 14289-1 clause 7.18.5: a link has a description. It is a String object, because pdfkit turns a primitive
+    // string into a PDF name.
     const area = { structParent: element, Contents: new String(alt) as string };
     doc.link(x, top, width, doc.y - top, link, area);
   });

@@ -120,8 +120,8 @@ function escapeMetadata(doc: DocumentWithMetadata): void {
 }
 
 /**
- * ISO 14289-1 clause 5: the file declares that it follows part 1; ISO 19005-2 clause 6.6.2.3.3: it also describes that
- * property.
+ * XMP metadata that declares the file to be PDF/UA-1 (ISO 14289-1 clause 5). It also describes the property that it
+ * uses for this, as PDF/A requires (ISO 19005-2 clause 6.6.2.3.3).
  */
 const uaIdentification = `
 <rdf:Description rdf:about="" xmlns:pdfuaid="http://www.aiim.org/pdfua/ns/id/"><pdfuaid:part>1</pdfuaid:part></rdf:Description>

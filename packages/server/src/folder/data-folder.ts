@@ -30,14 +30,14 @@ export interface DataFolder {
   /** Exists in a folder of `attestry demo`. */
   readonly demoMark: string;
   readonly adminToken: string;
-  /** Sessions, links and administrator's tokens that have ended, until the log records that. */
+  /** Sessions, links and administrator's tokens that have ended, but whose end is not in the log yet. */
   readonly unloggedEndings: string;
   /** Sign-ins and refusals. */
   readonly securityLog: string;
   readonly witness: string;
   /** A checkpoint of the log that others have seen and that the log lacks. */
   readonly missingCheckpoint: string;
-  /** When this machine was started, by its own clock. */
+  /** When this machine was booted, by its own clock. */
   readonly clock: string;
   /** Latencies of registrations, for plots. */
   readonly latency: string;

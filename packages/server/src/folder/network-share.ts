@@ -27,7 +27,7 @@ export function networkShareOf(folder: string): string | undefined {
   }
 }
 
-/** Warns and does not refuse, since a share works if only one machine uses it. */
+/** Logs a warning if the folder is on a share. It does not refuse, since a share works if only one machine uses it. */
 export function warnOfNetworkShare(folder: string, logger: Pick<Logger, "warn"> | undefined): void {
   const kind = networkShareOf(folder);
   if (kind === undefined) return;

@@ -44,7 +44,7 @@ export interface GuardParts {
   readonly notary: Notary;
   readonly access: Pick<Access, "actions" | "ownIssuer">;
   readonly notices: Pick<Notices, "send">;
-  /** Whether the notary is serving only. It then registers nothing, so no guard can report to it. */
+  /** Whether the notary only serves reads. It then registers nothing, so guards that fall silent raise no alarm. */
   readonly serveOnly?: boolean | undefined;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
@@ -60,7 +60,7 @@ const lookEvery = 60_000;
 /** The most open alarms of a guard that are listed, and that one action acknowledges. */
 export const mostAlarms = 1000;
 const mostAcknowledged = 50;
-/** The most findings of an alarm, and columns of a finding, that are recorded. The guard has them all. */
+/** At most this many findings are recorded per alarm, and this many columns per finding. The guard has them all. */
 const mostFindings = 100;
 
 /** The actor that is recorded when the notary itself adds a guard or raises an alarm. No token can have this name. */

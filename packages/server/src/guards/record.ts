@@ -1,6 +1,6 @@
 /**
- * Guards and their alarms as administrative actions (docs/format/administration.md). So they are in the log, and the
- * audit, the backup and the repair cover them without a table of their own.
+ * Guards and their alarms are recorded as administrative actions (docs/format/administration.md). So they are in the
+ * log, and the audit, the backup and the repair cover them without a table of their own.
  */
 import type { GuardAlarm } from "@attestry/core/client";
 import type { Finding } from "@attestry/core/row";

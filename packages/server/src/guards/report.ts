@@ -26,7 +26,9 @@ export function refusal(message: string): AttestryError {
   return new AttestryError("MALFORMED_REQUEST", message);
 }
 
-/** The entries of a guard's scans after a given one, oldest first. The map lists them, so none can be hidden. */
+/**
+ * The log indexes of a guard's scans after the index `after`, oldest first. The map lists them, so none can be hidden.
+ */
 export async function scansAfter(
   { state }: Pick<Notary, "state">,
   { name, keys }: { readonly name: string; readonly keys: readonly string[] },

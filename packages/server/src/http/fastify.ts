@@ -83,7 +83,7 @@ export function createHttp(options: HttpOptions, hooks: HttpHooks): Http {
   return { app, isStopping: () => stopping };
 }
 
-/** A client that has sent its whole request and waits for the answer is not idle, however long the work takes. */
+/** Closes an idle connection, unless the client has sent its whole request and is waiting for the answer to begin. */
 function disconnectUnlessWaiting(this: ServerResponse, socket: Socket): void {
   if (!this.req.complete || this.headersSent) socket.destroy();
 }
@@ -91,7 +91,7 @@ function disconnectUnlessWaiting(this: ServerResponse, socket: Socket): void {
 function createFastify({ logger, trustProxy, tls, headersTimeout, requestTimeout }: HttpOptions): FastifyInstance {
   const whole = requestTimeout ?? 30_000;
   const timeouts = {
-    requestTimeout: 0, // `createTimeLimit` enforces it, since some requests may take longer
+    requestTimeout: 0, // off: `createTimeLimit` enforces the limit, since some routes are exempt from it
     headersTimeout: Math.min(headersTimeout ?? 10_000, whole),
     connectionsCheckingInterval: Math.min(1000, whole / 2), // how often node checks for requests that timed out
     maxHeaderSize: 16 * 1024,
@@ -136,8 +136,8 @@ interface TimeLimit {
 }
 
 /**
- * Disconnects clients that take longer than this to send their body. One timer checks all running requests: a timer for
- * each would cost more than all other limits.
+ * Disconnects clients that take longer than `milliseconds` to send their body. One timer checks all running requests: a
+ * timer per request would take more processor time than all the other limits together.
  */
 function createTimeLimit(milliseconds: number): TimeLimit {
   const since = new Map<IncomingMessage, number>();

@@ -12,8 +12,8 @@ type CompilerFactory = (schemas: unknown, options: unknown) => (route: unknown) 
 type SchemaController = NonNullable<FastifyServerOptions["schemaController"]>;
 
 /**
- * Options that halve the time of that first request. The schemas are our own, so they need no check against JSON Schema's,
- * and ajv's optimizer only shortens the code that it generates.
+ * Options that halve the time of a route's first request. The schemas are our own, so they need no check against the
+ * meta-schema, and ajv's optimizer only shortens the code that it generates.
  */
 export const quickAjv = { validateSchema: false, code: { optimize: false } } as const;
 

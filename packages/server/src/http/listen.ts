@@ -26,7 +26,7 @@ const refusals: Readonly<Record<string, string>> = {
   ENOTFOUND: noSuchAddress,
 };
 
-/** Refuses an address that others can reach when new keys would have no passphrase. */
+/** The error for listening on an address that others can reach while new keys would have no passphrase. */
 export function passphraseWanted(host: string): AttestryError {
   const cure =
     "encrypt the keys (--passphrase-file FILE, or $ATTESTRY_PASSPHRASE), or leave them unencrypted (--no-passphrase)";

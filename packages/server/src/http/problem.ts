@@ -42,7 +42,7 @@ export function toProblem(error: unknown): Problem {
   if (statusCode === 413) return describe("POLICY_TOO_LARGE");
   if (statusCode === 503) return describe("UNAVAILABLE_STOPPING");
   if (statusCode >= 400 && statusCode < 500) {
-    // Fastify's own refusals, except invalid requests, which `invalidRequest` handles.
+    // Fastify's own refusals. Their message is passed on only for a schema error, where `invalidRequest` wrote it.
     const detail = validation === undefined ? reasonOf(statusCode) : message;
     return describe("MALFORMED_REQUEST", detail, statusCode);
   }
@@ -74,7 +74,7 @@ export function sendProblem(error: unknown, request: FastifyRequest, reply: Fast
   return reply.type("application/problem+json").serializer(JSON.stringify).send(body);
 }
 
-/** One statement's refusal within a batch, whose answer has one status. */
+/** The refusal of one statement in a batch. It has no HTTP status, since the whole batch gets a single one. */
 export function toRefusal(error: unknown): { readonly code: ErrorCode; readonly detail: string } {
   const { code, detail } = toProblem(error);
   return { code, detail };

@@ -16,7 +16,7 @@ test("one range of bytes, as RFC 9110 §14.1.2 and §14.2 read it", () => {
     ["bytes=10000-", "unsatisfiable"],
     ["bytes=10000-10001", "unsatisfiable"],
     ["bytes=-0", "unsatisfiable"],
-    // Several ranges, another unit or no range at all: the whole content is sent.
+    // Several ranges, another unit or an invalid range: the whole content is sent.
     ["bytes=0-1,5-6", undefined],
     ["bytes=5-4", undefined],
     ["items=0-1", undefined],

@@ -11,8 +11,8 @@ export interface RateLimit {
 
 export interface RateLimiter {
   /**
-   * Takes `cost` tokens from the client's bucket. A request that costs more than a full bucket empties it and is
-   * allowed, since otherwise it could never succeed.
+   * Takes `cost` tokens from the client's bucket. A request that costs more than the bucket's size needs a full bucket
+   * and empties it, since otherwise it could never succeed.
    * @throws POLICY_RATE with `retryAfter` seconds
    */
   take(client: string, cost: number): void;
@@ -60,7 +60,7 @@ export function createRateLimiter(limit: RateLimit, now: () => number = () => pe
   };
 }
 
-/** One customer usually has a whole IPv6 /64, which therefore counts as one client. */
+/** Returns the /64 prefix of an IPv6 address, since one customer usually has a whole /64. Other input is unchanged. */
 export function networkOf(address: string): string {
   if (!isIPv6(address) || address.startsWith("::ffff:")) return address;
   const [head = "", tail] = address.split("::");

@@ -9,7 +9,10 @@ declare module "fastify" {
   }
 }
 
-/** Tokens and certificates have no sign-in, so their use is logged instead: once per IP address in this interval. */
+/**
+ * Tokens and certificates have no sign-in, so their use is logged instead: once per name and IP address in this
+ * interval.
+ */
 const hour = 3_600_000;
 const maxRemembered = 10_000;
 

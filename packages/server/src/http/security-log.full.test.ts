@@ -58,7 +58,7 @@ test("a flood of refusals is counted, and hides no sign-in", (t) => {
   assert.deepEqual(linesOf(path, "event", "ip", "count").slice(301), last);
 });
 
-test("the file can be rotated; a line that cannot be written goes to the other log", (t) => {
+test("the file can be rotated; a line that cannot be written goes to the ordinary logger", (t) => {
   const path = join(temporaryFolder(t), "security.log");
   const others: string[] = [];
   const logger = pino({}, { write: (line) => void others.push(line) });

@@ -1,5 +1,5 @@
 /**
- * The security log: sign-ins and refusals, one JSON object a line, whatever the level of the other log lines
+ * The security log: sign-ins and refusals, one JSON object a line, whatever the level of the ordinary logger
  * (NIST SP 800-53 AU-2, AU-3). The file is opened for each line, so it can be rotated at any time.
  */
 import { closeSync, fstatSync, ftruncateSync, openSync, writeFileSync } from "node:fs";
@@ -24,7 +24,7 @@ export interface SecurityEvent {
 }
 
 export interface SecurityLog {
-  /** Never throws: a line that cannot be written goes to the other log lines, as an error. */
+  /** Never throws: a line that cannot be written goes to the ordinary logger, as an error. */
   write(event: SecurityEvent): void;
   /** Lines that could not be written since the start. */
   readonly failures: number;
@@ -32,8 +32,8 @@ export interface SecurityLog {
 }
 
 /**
- * The most refusals a minute that get a line each. The rest are only counted, so anonymous clients cannot fill the
- * disk.
+ * How many refusals a minute get their own line: per client, and in total. The rest are only counted, so anonymous
+ * clients cannot fill the disk.
  */
 const most = { ofClient: 60, inAll: 300 };
 
@@ -100,7 +100,7 @@ function checkWritable(path: string): void {
   }
 }
 
-/** Never leaves a partial line in the file, which would corrupt the next line. */
+/** If the write fails, the partial line is removed from the file, since it would corrupt the next line. */
 function appendLine(path: string, line: string): void {
   if (path === "-") return void writeFileSync(2, line);
   const file = openSync(path, "a", 0o600);

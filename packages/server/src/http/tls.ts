@@ -26,7 +26,7 @@ export function tlsOptions({ cert, key, clientCa }: Tls): TlsOptions {
     throw new AttestryError("USAGE", message, { cause });
   }
   if (clientCa === undefined) return { cert, key, minVersion: "TLSv1.2" };
-  // OpenSSL ignores data that is not a certificate, so no client would be accepted, without any message
+  // Throws if this is not a certificate. OpenSSL would ignore it silently, and then accept no client certificate.
   parsePemCertificates(clientCa);
   return { cert, key, minVersion: "TLSv1.2", ca: clientCa, requestCert: true, rejectUnauthorized: false };
 }

@@ -8,7 +8,9 @@ import { type Packed, pack, unpack } from "../system/packed.ts";
 import { digestOf, threadKey } from "./file-signer.ts";
 import type { SigningKey } from "./signing-thread.ts";
 
-/** For fewer signatures, starting the thread takes longer than it saves. */
+/**
+ * The smallest batch that is signed on the thread. For a smaller one, starting the thread takes longer than it saves.
+ */
 const fewestOnThread = 400;
 
 interface Wanted {

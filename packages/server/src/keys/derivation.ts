@@ -1,6 +1,6 @@
 /**
  * Derives a key from a passphrase: by scrypt (RFC 7914), which is costly for graphics cards; or by PBKDF2 with
- * HMAC-SHA-256 (NIST SP 800-132), the only way that a FIPS provider has.
+ * HMAC-SHA-256 (NIST SP 800-132), the only one of the two that a FIPS provider offers.
  */
 import { getFips, pbkdf2, scrypt } from "node:crypto";
 import { promisify } from "node:util";

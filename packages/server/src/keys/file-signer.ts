@@ -84,7 +84,7 @@ export function threadKey(signer: Signer): KeyObject | undefined {
 
 /**
  * Signs on the calling thread. For a thread that does nothing else, this is faster than the thread pool, whose overhead
- * exceeds the signature.
+ * takes longer than the signing itself.
  */
 export function createThreadSigner(key: KeyObject): Signer {
   const publicKey = publicKeyOf(key);

@@ -5,7 +5,7 @@ import { syncBuiltinESMExports } from "node:module";
 import { test } from "node:test";
 import { startTestServer, temporaryFolder } from "../../test-kit/notary.ts";
 
-test("a provider with ECDSA alone is refused before anything is created, and what it lacks is named", async (t) => {
+test("a FIPS provider with only ECDSA is refused before anything is created, and what it lacks is named", async (t) => {
   const pair = crypto.generateKeyPairSync("ec", { namedCurve: "P-256" });
   t.mock.method(crypto, "getFips", () => 1);
   t.mock.method(crypto, "generateKeyPairSync", (type: string) => (type === "ec" ? pair : assert.fail("unsupported")));

@@ -1,6 +1,6 @@
 /**
  * Decides which statements the log accepts: signed by an enrolled issuer's key, with claims within bounds. An entry is
- * permanent, so everything is checked here and nothing later.
+ * permanent, so all checks are made here, before it is appended.
  */
 import {
   AttestryError,
@@ -167,8 +167,8 @@ function createCertifiedKeys(
   }
 
   return async (statement, bytes, time) => {
-    // A chain in the signed header cannot be replaced by the stored one in a proof. So each such chain must be valid by
-    // itself, and is part of the cache key.
+    // If the chain is in the signed header, a proof cannot use the stored chain in its place. So each such chain must
+    // be valid by itself, and is part of the cache key.
     const id = encodeBase64Url(statement.key.thumbprint) + statement.chainId;
     let key = known.get(id);
     const root = key && issuers.find(key.root);
@@ -183,7 +183,9 @@ function createCertifiedKeys(
   };
 }
 
-/** The chain in or beside the statement, or the one that was stored when its leaf was first seen. */
+/**
+ * The chain in the statement's signed or unprotected header, or the one that was stored when its leaf was first seen.
+ */
 async function chainOf(thumbprint: Uint8Array, bytes: Uint8Array, issuers: Issuers): Promise<readonly Uint8Array[]> {
   const { signedChain, unprotected } = parseStatement(bytes);
   const chain = signedChain ?? parseEvidence(unprotected).chain ?? (await issuers.readChain(thumbprint));
@@ -198,7 +200,10 @@ async function chainOf(thumbprint: Uint8Array, bytes: Uint8Array, issuers: Issue
   return chain;
 }
 
-/** Admission on a shared database, where another notary may have enrolled an issuer a moment ago. */
+/**
+ * Admission on a shared database, where another notary may have enrolled an issuer a moment ago. If an issuer is
+ * unknown, it reloads the issuers, and tries again if there are new ones.
+ */
 export function withOthersIssuers({ admit }: Admission, issuers: Pick<Issuers, "catchUp" | "list">): Admission {
   const isUnknown = (one: Admitted): boolean =>
     "error" in one && isAttestryError(one.error) && one.error.code === "POLICY_ISSUER_UNKNOWN";

@@ -19,7 +19,7 @@ export interface CandidateRange {
   readonly limit: number;
 }
 
-/** The most look-ups of one search, so that frequent keys without a common entry do not delay others. */
+/** Maximum look-ups per search, so that a search for frequent keys without a common entry does not delay other work. */
 const maxLookUps = 200;
 /** The number of rows that each look-up of a key reads, after its first look-up. */
 const rowsAtOnce = 256;

@@ -1,7 +1,7 @@
 /**
  * Checks that the clock is plausible before its time goes into a head. One head from the future would stop every notary
  * of the log until that time. So the clock is compared with how long this machine has run (including sleep) and with
- * other clocks; after a restart, only with the latter.
+ * other clocks; after a reboot, only with other clocks.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { uptime } from "node:os";
@@ -19,13 +19,16 @@ export interface OtherClock {
 export interface ClockCheck {
   /** @throws FATAL_CLOCK when the clock jumped ahead, or is ahead of every other clock that can be read */
   check(): Promise<void>;
-  /** As `check`, but always asks the other clocks, and refuses if any that answers disagrees. @throws FATAL_CLOCK */
+  /**
+   * Always asks the other clocks, and refuses if even the nearest that answers is too far ahead or behind. @throws
+   * FATAL_CLOCK
+   */
   confirm(): Promise<void>;
 }
 
 export interface ClockCheckOptions {
   readonly others: readonly OtherClock[];
-  /** The file that records when this machine was started, by its own clock. */
+  /** The file that records when this machine was booted, by its own clock. */
   readonly path: string;
   /** The operator confirms the clock: a jump is accepted unless another clock contradicts it. */
   readonly isRight: boolean;
@@ -37,7 +40,9 @@ export interface ClockCheckOptions {
  * to wait only minutes until it can sign heads again.
  */
 const tolerance = 300;
-/** Time-out for the other clocks, and how long their answer is reused; milliseconds. */
+/**
+ * Milliseconds: the time-out for reading other clocks, and how long a refusal is repeated without asking them again.
+ */
 const patience = 2000;
 const pause = 10_000;
 
@@ -59,7 +64,9 @@ export function createClockCheck({ others, path, isRight, logger }: ClockCheckOp
     throw error;
   }
 
-  /** How many seconds the clock is ahead of the nearest other one; undefined when none can be read. */
+  /**
+   * How many seconds the clock is ahead of the other clock that agrees with it best; undefined when none can be read.
+   */
   async function compare(): Promise<{ readonly name: string; readonly ahead: number } | undefined> {
     const signal = AbortSignal.timeout(patience);
     const read = others.map(async ({ name, read }) => {
@@ -121,11 +128,11 @@ export function httpClock(name: string, url: string): OtherClock {
   };
 }
 
-/** Identifies one start of the machine or container; undefined if no file says it. */
+/** Identifies the current boot of the machine or container; undefined if /proc does not give it. */
 function readBoot(): string | undefined {
   try {
     const id = readFileSync("/proc/sys/kernel/random/boot_id", "utf8").trim();
-    const first = readFileSync("/proc/1/stat", "utf8"); // proc_pid_stat(5): fields after the closing bracket, from the third on
+    const first = readFileSync("/proc/1/stat", "utf8"); // proc_pid_stat(5): field 22 is the process's start time
     return `${id} ${first.slice(first.lastIndexOf(")") + 2).split(" ")[19]}`;
   } catch {
     return undefined;

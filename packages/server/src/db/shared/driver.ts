@@ -4,7 +4,10 @@ import { type CompiledQuery, type DatabaseConnection, type Driver, type QueryRes
 import type { Schema } from "../sql/schema.ts";
 import type { Connection, Database } from "./database.ts";
 
-/** How often a statement outside a transaction is tried: after a server's restart all idle connections are dead. */
+/**
+ * Maximum attempts for a statement outside a transaction. After a server restart all idle connections are dead, and
+ * each of them costs one attempt.
+ */
 const mostRuns = 9;
 
 /** A Kysely connection that holds a pooled connection only during a statement or a transaction. */

@@ -9,7 +9,7 @@ import type { AnyTables, OpenOptions, Schema, Sql, Tables } from "../sql/schema.
 import { type Database, onOwnHandle } from "./database.ts";
 import { createSharedDriver } from "./driver.ts";
 
-/** How often a transaction is tried when the server rolls it back as a deadlock victim. */
+/** Maximum attempts for a transaction when the server rolls it back as a deadlock victim. */
 const mostRuns = 5;
 /** Milliseconds that a statement of a migration may take. */
 const migrationTimeout = 3_600_000;
@@ -40,8 +40,8 @@ export async function prepareTables(database: Database, schema: Schema, options:
   await migrate(schema, sharedTables(database, schema, migrationTimeout), { version, lock: (on) => lock(schema, on) })
     .catch(fail)
     .catch((error: AttestryError) => {
-      // Tables that do not exist yet, as for a feature that is new in this version, can fail to be created for other
-      // reasons than a missing privilege. So in that case the server's error code decides.
+      // If the tables exist, a USAGE error means a missing privilege. Creating them, as for a feature that is new in
+      // this version, can also fail for other reasons, so then the server's error code must be 42501 (no privilege).
       const isDenied = found > 0 || error.data?.["sqlState"] === "42501";
       throw isDenied && error.code === "USAGE" ? needsOwner(schema, found, error) : error;
     });
@@ -79,7 +79,7 @@ async function lock(schema: Schema, on: Sql<AnyTables>): Promise<void> {
     const timeouts = ["statement_timeout", "lock_timeout", "idle_in_transaction_session_timeout"];
     await migrator.run(...timeouts.map((name) => `SET LOCAL ${name} = ${migrationTimeout}`));
     await migrator.run(`SELECT pg_advisory_xact_lock(${0x4174_7374})`); // "Atst"
-    // CREATE SCHEMA IF NOT EXISTS would need the right to create one.
+    // CREATE SCHEMA IF NOT EXISTS would need the right to create a schema, even if this one exists.
     const { rows } = await sql`SELECT 1 FROM pg_namespace WHERE nspname = 'attestry'`.execute(on.db);
     if (rows.length === 0) await migrator.run("CREATE SCHEMA attestry");
   } else {

@@ -8,7 +8,7 @@ import type { Sql, Tables } from "../sql/schema.ts";
 export type Write<DB> = <T>(change: (tables: Sql<DB>) => Promise<T>) => Promise<T>;
 
 interface Waiting<DB> {
-  /** Returns a function that notifies the caller once the transaction has ended. */
+  /** Runs the change. Returns a function that gives the caller its result, to be called after the commit. */
   run(tables: Sql<DB>): Promise<() => void>;
   fail(error: unknown): void;
 }

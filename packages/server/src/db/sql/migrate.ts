@@ -1,6 +1,6 @@
 /**
  * Runs numbered migrations. Kysely's migrator is not used, because it needs its own tables and write access at every
- * start. Here a notary with a current schema only reads the version, from where earlier releases stored it.
+ * start. Here a notary with a current schema only reads the version, which is stored where earlier releases stored it.
  */
 import { AttestryError } from "@attestry/core";
 import { sql } from "kysely";

@@ -42,7 +42,7 @@ export interface SqliteFile {
   readonly isExclusive?: true;
   /** Set if the store checks the file's pages itself, so that the audit of files need not. */
   readonly hasOwnCheck?: true;
-  /** Triggers that files of earlier versions have: the SHA-256 of each one's text, in hexadecimal. */
+  /** The triggers that earlier releases created in this file: the SHA-256 of each trigger's text, in hexadecimal. */
   readonly formerTriggers?: readonly string[];
 }
 
@@ -55,7 +55,7 @@ export interface TableFacts {
   readonly sharedColumns?: Readonly<Record<string, string>>;
   /** Columns of bytes that are null in SQLite and empty in a shared database: see `Dialect.noBytes`. */
   readonly emptyForNull?: readonly string[];
-  /** Columns that only a shared database has, each as an expression of SQLite, for a move into such a database. */
+  /** Columns that only a shared database has, each with the SQLite expression that fills it when data moves there. */
   readonly sharedOnly?: Readonly<Record<string, string>>;
   /** The table's key is `serial`, so a shared database numbers its rows itself. */
   readonly isNumbered?: true;

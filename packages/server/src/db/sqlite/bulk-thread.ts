@@ -12,7 +12,8 @@ function open({ path, settings }: BulkFile): DatabaseSync {
   const opened = new DatabaseSync(new URL("?mode=rw", pathToFileURL(path)), { timeout: 5000 });
   try {
     opened.exec(settings);
-    // Large transactions change the same index pages again and again, and a checkpoint copies each page only once.
+    // Makes WAL checkpoints rare. Large transactions change the same index pages again and again, and a checkpoint
+    // copies each page only once.
     opened.exec("PRAGMA wal_autocheckpoint = 32000");
     return opened;
   } catch (error) {

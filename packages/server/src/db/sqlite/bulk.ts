@@ -23,7 +23,7 @@ export interface BulkOrder {
   readonly values: Packed<SQLInputValue>;
 }
 
-/** The members of SQLite's error, which a message between threads would lose. */
+/** "done", or SQLite's error as a plain object: an Error that is sent between threads loses its codes. */
 export type BulkAnswer = "done" | { readonly message: string; readonly code: unknown; readonly errcode: unknown };
 
 export interface BulkWriter<DB> {

@@ -16,11 +16,11 @@ export function openReadOnly(path: string): DatabaseSync {
     return open(path);
   } catch (error) {
     if (!cannotCreate.has(Number((error as { errcode?: number }).errcode) & 0xff)) throw error;
-    // A running writer would have created both files, so no lock is needed.
+    // The two files cannot be created. A running writer would have created them, so none runs and no lock is needed.
     const { href } = pathToFileURL(path);
     if (!statSync(`${path}-wal`, { throwIfNoEntry: false })?.size) return open(`${href}?immutable=1`);
-    // `immutable` would ignore the newest transactions. In exclusive mode the WAL index is in memory, but SQLite then
-    // acts as the write-ahead file's owner, so it must be prevented from deleting that file.
+    // The `-wal` file holds transactions, which `immutable` would ignore. Exclusive mode reads them without a `-shm`
+    // file, but SQLite then acts as the owner of `-wal`. So it is used only where SQLite cannot delete that file.
     if (process.platform === "win32" || isWritable(dirname(path))) throw error;
     return open(`${href}?vfs=unix-none`, "PRAGMA locking_mode = EXCLUSIVE;");
   }

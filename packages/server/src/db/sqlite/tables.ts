@@ -17,7 +17,7 @@ import { groupedTransactions, singleTransactions } from "./write-group.ts";
 
 const checked = "PRAGMA cell_size_check = ON;";
 
-/** FULL: a commit returns after its fsync. */
+/** With `synchronous = FULL`, a commit returns only after its fsync. */
 const durable = `
   PRAGMA journal_mode = WAL;
   PRAGMA synchronous = FULL;
@@ -26,7 +26,7 @@ const durable = `
 `;
 
 /**
- * Opens the file, or creates it. An older one is migrated; with `readOnly`, a temporary copy of it is.
+ * Opens the file, or creates it. An older file is migrated; with `readOnly`, a temporary copy is migrated instead.
  * @throws NOT_FOUND when `readOnly` and it does not exist; FATAL_CORRUPT, FATAL_VERSION, UNAVAILABLE_STORAGE;
  *   CONFLICT_LOCKED when another process has an exclusive file open
  */

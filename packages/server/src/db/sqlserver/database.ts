@@ -10,7 +10,7 @@ import { retryDuringFailover } from "./failover.ts";
 import { createPool, type Pool } from "./pool.ts";
 import { parseSqlServerUrl } from "./settings.ts";
 
-/** The most connections of one process: even the smallest cloud server allows several processes. */
+/** Maximum connections per process. It is low enough that several processes fit even the smallest cloud server. */
 const poolSize = 8;
 /** Milliseconds. Connecting may take longer than with a local server: a token may have to be fetched first. */
 const timeouts = { connect: 15_000, request: 20_000 };
@@ -49,8 +49,8 @@ export async function openDatabase(url: string, connect?: ConnectSqlServer): Pro
 }
 
 /**
- * The only session settings that are ever changed, since `run` resets any that a statement sets. A failed statement
- * rolls back its transaction, and the lock time-out is shorter than the client's request time-out.
+ * Set once on each new connection: a failed statement rolls back its transaction, and the lock time-out is shorter than
+ * the client's request time-out. No other setting persists, since `run` resets any that a statement sets.
  */
 const sessionSettings: string = `SET XACT_ABORT ON; SET LOCK_TIMEOUT ${lockTimeout}; SET TRANSACTION ISOLATION LEVEL READ COMMITTED`;
 
@@ -100,9 +100,12 @@ const begin = "BEGIN TRANSACTION";
 const commit = "COMMIT TRANSACTION";
 export const rollback = "IF @@TRANCOUNT > 0 ROLLBACK TRANSACTION";
 
-/** How often a transaction is tried when the server rolls it back as a deadlock victim. */
+/** Maximum attempts for a transaction when the server rolls it back as a deadlock victim. */
 const maxRuns = 5;
-/** How often one read is retried on a dead connection. After a server's restart, all idle connections are dead. */
+/**
+ * Maximum retries of one read after it meets a dead connection. After a server's restart, all idle connections are
+ * dead.
+ */
 const maxDead = 8;
 
 function share(pool: Pool, count: { hands: number }): Database {

@@ -1,6 +1,6 @@
 /**
  * The driver interface for SQL Server: connections that run statements. `@attestry/azure` implements it with `tedious`,
- * loaded only for such an address.
+ * and is loaded only for a `sqlserver://` address.
  */
 import { AttestryError } from "@attestry/core";
 import type { Answer } from "../shared/database.ts";

@@ -1,6 +1,7 @@
 /**
  * Maps SQL Server's errors to ours (numbers: "Database Engine events and errors"; for Azure SQL "Troubleshoot
- * connectivity"). Only the cause's number and message are kept, without the values that messages repeat.
+ * connectivity"). Of the original error only the number and message are kept, without any row values that the message
+ * quotes.
  */
 import { AttestryError, type ErrorCode, isAttestryError } from "@attestry/core";
 import type { DatabaseErrors } from "../shared/database.ts";
@@ -16,7 +17,7 @@ const messages = {
 // itself; missing tables and columns; unreadable pages.
 const corrupt = new Set([2627, 2601, 547, 515, 207, 208, 605, 823, 824, 825]);
 
-// Errors of the program itself: syntax, types, arguments. All others may be temporary.
+// Errors of the program itself: syntax, types, arguments. Errors in neither of these two sets may be temporary.
 const internal = new Set([102, 105, 137, 156, 201, 206, 245, 257, 402, 529, 2628, 8114, 8144, 8152, 8178]);
 
 /** The victim of a deadlock, and a snapshot conflict: the transaction was rolled back, and may be run again. */
@@ -103,7 +104,7 @@ function isDuplicate(error: unknown): boolean {
   return [2627, 2601].includes(numberOf(error) ?? 0);
 }
 
-/** Whether the connection was closed, as opposed to an unreachable or slow server. */
+/** Whether the connection was closed or the database is failing over, as opposed to an unreachable or slow server. */
 export function isDeadConnection(error: unknown): boolean {
   if (isAttestryError(error)) return false; // no connection was available
   const { code } = (error ?? {}) as ConnectionError;

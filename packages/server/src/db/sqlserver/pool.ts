@@ -40,7 +40,7 @@ export function createPool({ connect, size, patience, idle }: PoolOptions): Pool
     }
   }
 
-  /** A free connection goes to the request that waited longest. */
+  /** Passes the caller's slot to the request that has waited longest, or frees it if none waits. */
   function leave(): void {
     const wake = waiting.shift();
     if (wake === undefined) lent -= 1;

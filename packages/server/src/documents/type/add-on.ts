@@ -56,7 +56,7 @@ type Bidi = () => { getEmbeddingLevels(text: string): { levels: Uint8Array } };
  */
 const eastAsian = ["NotoSansSC_", "NotoSansJP_", "NotoSansKR_"];
 
-/** Where Debian's and Ubuntu's package fonts-noto-core has the scripts of smaller communities. */
+/** Where the Debian and Ubuntu package fonts-noto-core installs its fonts, which cover less common scripts. */
 const systemFonts = "/usr/share/fonts/truetype/noto";
 
 /**

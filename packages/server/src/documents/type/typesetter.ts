@@ -33,9 +33,11 @@ export interface Typesetter {
 
 const notoSans = fileURLToPath(import.meta.resolve("@expo-google-fonts/noto-sans/400Regular/NotoSans_400Regular.ttf"));
 
-/** The characters of the page's own fonts: those of Western and Central European languages. */
+/** Matches text that the page's own fonts can print: the characters of Western and Central European languages. */
 export const ownCharacters: RegExp = /^[\n\u0020-\u007e\u00a0-\u0131\u0134-\u0148\u014a-\u017e–—‘’“”…•]*$/u;
-/** Noto Sans has Devanagari too, but shaping it needs HarfBuzz. */
+/**
+ * The scripts that the built-in Noto Sans prints. It has Devanagari too, but shaping that needs the add-on's HarfBuzz.
+ */
 const builtInScripts = /^[\p{sc=Latin}\p{sc=Greek}\p{sc=Cyrillic}\p{sc=Common}\p{sc=Inherited}]*$/u;
 /** These characters select or join the forms of their neighbors, and need no glyph. */
 const selectors = /[\p{Variation_Selector}\p{Join_Control}]/gu;

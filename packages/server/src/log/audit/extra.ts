@@ -1,4 +1,4 @@
-/** The audit's last part: entries and tiles beyond the tree's size. */
+/** The part of the audit that finds entries and tiles beyond the tree's size. */
 import { fullWidth, hashLength } from "@attestry/core";
 import type { Tile } from "../store/log-store.ts";
 import type { AuditContext } from "./context.ts";

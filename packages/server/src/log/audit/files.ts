@@ -1,4 +1,4 @@
-/** Audits the SQLite files of a data folder as files: their pages, their tables, and code that was put into them. */
+/** Audits the SQLite files of a data folder as files: their pages, their tables, and unexpected triggers or views. */
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { join } from "node:path";

@@ -6,9 +6,9 @@ export interface Finding {
    * The kind of data. Log: an `entry`; a hash of a `tile`; a row for duplicates (`seen`) or for searches (`lookUp`);
    * the `head` of a batch; the `checkpoint` that is served; a `cosigned` checkpoint; an `anchor` or time stamp. Vault:
    * a stored `segment`; a whole `object`; an object's `row`; a custody `event`; an `upload`; a `label`. Settings: an
-   * `act`, an `issuer`, a `token` or certificate, a `session`, an enrollment `code`, a record `class`. Registers: a
-   * `step` or rule file; a `record`; `casework`, such as an application. A `mark` is a file that records the log's
-   * progress. `storage`: whole files or tables.
+   * administrative `act`, an `issuer`, a `token` or certificate, a `session`, an enrollment `code`, a record `class`.
+   * Registers: a `step` or rule file; a `record`; `casework`, such as an application. A `mark` is a file that records
+   * the log's progress. `storage`: whole files or tables.
    */
   readonly record:
     | "entry"

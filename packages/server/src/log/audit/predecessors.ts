@@ -1,4 +1,7 @@
-/** Audits `predecessors/`: the log has the hash of each `succession.json`, and that has the hash of the `heads.db` beside it. */
+/**
+ * Audits the folder `predecessors/`: the log has the hash of each `succession.json`, and each `succession.json` has the
+ * hash of the `heads.db` beside it.
+ */
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";

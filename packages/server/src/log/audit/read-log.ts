@@ -40,7 +40,7 @@ const registerTypes: readonly (string | undefined)[] = [stepContentType, rulesCo
 /** Entries whose look-up rows are read at once. */
 const pageWidth = 50_000;
 
-/** The log of a store, as of the first read. */
+/** Reads the log of a store. Each call sees the log at its current size. */
 export function auditedLog(store: LogStore): AuditedLog {
   async function entry(index: number): Promise<Statement | undefined> {
     const size = (await store.readHead())?.size ?? 0;

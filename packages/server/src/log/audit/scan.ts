@@ -58,7 +58,7 @@ function locate(row: LogRows[keyof LogRows]): Record<string, number | string> {
 /** Takes rows in order while a predicate is true; the rest waits for the next call. */
 export interface Cursor<R> {
   takeWhile(isWanted: (row: R) => boolean): AsyncGenerator<R>;
-  /** False when the table could not be read to its end: missing rows may exist. */
+  /** False when the table could not be read to its end. A row that seems to be missing may then exist. */
   readonly isWhole: boolean;
 }
 

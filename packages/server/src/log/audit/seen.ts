@@ -14,7 +14,7 @@ export interface SeenChecker {
   check(statement: Statement, index: number, found: number | undefined): void;
   /** Records that an entry is wrong, and the leaf hash that it should have. */
   expect(index: number, leafHash: Uint8Array): void;
-  /** The leaf hashes that the rows have for these indexes, read from the whole table; only for the first few calls. */
+  /** The leaf hashes that the rows have for these indexes. Scans the whole table; empty after `maxRecalls` calls. */
   recall(indexes: readonly number[]): Promise<Map<number, Uint8Array>>;
   /** To be called after every entry was checked: reports rows without an entry. */
   checkRows(size: number): AsyncGenerator<void>;
@@ -46,7 +46,7 @@ export function createSeenChecker(context: AuditContext): SeenChecker {
     }
   }
 
-  /** Whether the row belongs to its entry; for a wrong entry, whether it belongs to the correct one. */
+  /** Whether the row matches the entry at its index. If that entry is wrong, the expected leaf hash is compared. */
   async function isOfEntry(row: LogRows["seen"]): Promise<boolean> {
     const right = expected.get(row.index);
     if (right !== undefined) return equalBytes(right, row.leafHash);
@@ -59,8 +59,8 @@ export function createSeenChecker(context: AuditContext): SeenChecker {
   }
 
   /**
-   * The table in pages. A log may grow faster than it is read, so the scan ends beyond the audited entries' rows, at a
-   * page of rows that were all added since the scan began.
+   * Yields the table in pages. A log may grow faster than it is read, so the scan stops early: once it is past the
+   * audited entries' rows, at the first page whose rows were all added since the scan began.
    */
   async function* scanRows(unreadable: Finding[]): AsyncGenerator<LogRows["seen"][]> {
     const size = (await store.readHead())?.size ?? 0;

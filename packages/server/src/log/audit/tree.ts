@@ -1,6 +1,6 @@
 /**
  * The main pass of the audit, over entries and heads in order. When an entry and its tile disagree, the signed root
- * hash of the next head decides which is correct; otherwise the row that was stored at registration does.
+ * hash of the next head decides which is correct; if that cannot, the entry's row for detecting duplicates decides.
  */
 import { createFrontier, encodeHex, equalBytes, type Frontier, fullWidth, hashLength, leafHash } from "@attestry/core";
 import type { AdmittedEntry, Head } from "../store/log-store.ts";
@@ -152,7 +152,7 @@ async function chooseBelief(
     const other = grow(frontier, leaves, belief);
     if (leadsToHead(other)) return other;
   }
-  // Entry and tile may both have been changed: the row that was stored with the entry still has its leaf hash.
+  // Entry and tile may both have been changed: the row for detecting duplicates may still have the leaf hash.
   const recalled = await seen.recall(leaves.filter(({ seenAt, index }) => seenAt !== index).map(({ index }) => index));
   const other = grow(frontier, leaves, (leaf) => recalled.get(leaf.index) ?? believeSeen(leaf));
   return leadsToHead(other) ? other : usual;
