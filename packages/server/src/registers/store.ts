@@ -55,7 +55,7 @@ type BoundFunctions = {
 };
 
 /**
- * Writes are readable once they resolve, and durable when `durably` does. Records and applications are changed only
+ * Writes are readable once they resolve, and durable once `durably` resolves. Records and applications are changed only
  * within `withWriteLock`. All methods throw UNAVAILABLE_STORAGE, FATAL_CORRUPT.
  */
 export interface RegisterStore extends StoreMethods, Pick<Tables<RegisterTables>, "durably" | "purge" | "close"> {

@@ -1,4 +1,4 @@
-/** Two notaries that share a register on a ledger, and do the same at the same moment. */
+/** Two notaries that share a register on a ledger, and take the same action at the same moment. */
 
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";

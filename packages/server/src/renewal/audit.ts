@@ -1,4 +1,7 @@
-/** Audits the stored renewals: each proof against the sealed root and the log's entry, and each renewal against the next. */
+/**
+ * Audits the stored renewals: each proof against the sealed root and the log's entry, and that each renewal covers the
+ * one before it.
+ */
 import { existsSync } from "node:fs";
 import { isAttestryError } from "@attestry/core";
 import { checkFile } from "../log/audit/files.ts";

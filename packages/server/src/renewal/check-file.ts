@@ -1,4 +1,7 @@
-/** Checks a stored renewal as a whole. A running notary checks only the block of proofs that it is serving. */
+/**
+ * Checks a stored renewal as a whole. A running notary, in contrast, checks only the block of proofs that it is
+ * serving.
+ */
 import { AttestryError, equalBytes, isAttestryError, parseProofFile, parseStatement } from "@attestry/core";
 import {
   asRenewalHash,

@@ -17,7 +17,7 @@ import { blockLength, blockTree, newestRenewal, openRenewals, packBlock, schema 
 export interface RenewLogOptions {
   /** The notary's data folder. */
   readonly data: string;
-  /** The log's origin and keys, as the notary's status shows them. */
+  /** The log's receipt key and size, as the notary's status shows them. */
   readonly status: { readonly receiptKey: string; readonly treeSize: number };
   readonly sealer: Sealer;
   /** An entry's proof, from the notary. */

@@ -66,9 +66,9 @@ export function amazonEndpoint(service: "s3" | "sts", region: string): URL {
 }
 
 /**
- * The bucket's URL, without a final slash. At Amazon the bucket is part of the host's name, which its FIPS endpoints
- * require; but its certificates do not cover a name with dots ("Virtual hosting of general purpose buckets"). Other
- * servers take it in the path.
+ * The bucket's URL, without a final slash. At Amazon the bucket goes in the host name, as the FIPS endpoints require. A
+ * name with dots goes in the path, since Amazon's certificates do not cover it ("Virtual hosting of general purpose
+ * buckets"). Other servers always take the bucket in the path.
  */
 export function bucketUrl(bucket: string, region: string, endpoint: URL = amazonEndpoint("s3", region)): string {
   if (isAmazon(endpoint) && !bucket.includes(".")) return `https://${bucket}.${endpoint.host}`;

@@ -98,7 +98,7 @@ test("the vault's check names foreign files and missing segments", async (t) => 
   assert.equal(await store.hasRetention?.(), false);
 });
 
-test("an object of thousands of segments is listed as one, and read with one list for many segments", async (t) => {
+test("an object of thousands of segments is listed as one, and one list request serves many reads", async (t) => {
   const s3 = await startMockS3(t);
   const ids = ["a", "e", "i"].map((letter) => letter.repeat(26));
   for (const [id, count] of [

@@ -65,7 +65,8 @@ async function find(env: Environment, region: string): Promise<Credentials> {
 }
 
 /**
- * Checks the credentials' characters. One that a header cannot carry would make `fetch` quote the secret in its error.
+ * Checks the credentials' characters. A character that a header cannot carry would make `fetch` quote the secret in its
+ * error.
  */
 function checked(source: string, id = "", secret = "", token = ""): Credentials {
   const [accessKeyId, secretAccessKey, sessionToken] = [id.trim(), secret.trim(), token.trim()];

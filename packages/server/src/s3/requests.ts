@@ -64,7 +64,7 @@ const keyCodes = [
   "InvalidAccessKeyId",
   "SignatureDoesNotMatch",
 ];
-/** A server that does not answer at all is reported soon, so that the notary's clients are not kept waiting. */
+/** After this many failed connections a request fails, so that the notary's clients are not kept waiting. */
 const maxLostConnections = 3;
 
 export function createRequests(options: RequestOptions): Requests {
@@ -88,7 +88,7 @@ export function createRequests(options: RequestOptions): Requests {
       datetime: new Date(Date.now() + skew).toISOString().replace(/[:-]|\.\d+/g, ""),
       cache: signingKeys,
     }).sign();
-    // A redirect's address is never followed: it would get the token and the content.
+    // A redirect is never followed: its target would get the session token and the content.
     const response = await fetch(url, {
       method,
       headers,

@@ -1,4 +1,7 @@
-/** Reads the XML that S3 and STS answer with. It has only elements and text, and no element inside one of its own name. */
+/**
+ * Reads the XML that S3 and STS answer with. That XML has only elements and text, and no element is nested in one of
+ * the same name.
+ */
 
 export interface XmlElement {
   readonly name: string;

@@ -32,7 +32,8 @@ const starting = new Set<symbol>();
 
 /**
  * V8 applies the process's heap options to each new thread, in place of its `resourceLimits`. That would cost 20 MB a
- * thread, so they are cleared while threads start. Returns the function that ends this, which may be called twice.
+ * thread, so the options are cleared while threads start. Returns a function that restores them; calling it twice is
+ * harmless.
  */
 function suspendHeapOptions(): () => void {
   const thread = Symbol();

@@ -175,7 +175,7 @@ test("the certificates of a token are in the order of DER, whatever the order of
   }
 });
 
-test("an internal error is a system failure for the client, with its details in the log", async () => {
+test("the client sees an internal error as a system failure, and only the server logs its details", async () => {
   const broken = { ...testSigner(), sign: () => Promise.reject(new Error("the token was pulled from slot 3")) };
   const faults = [
     { signer: broken },

@@ -23,7 +23,7 @@ import { type AuthorityRequest, failureOf, parseAuthorityRequest, refusal } from
 import { encodeSignedData } from "./signed-data.ts";
 
 export interface TimeStampAuthority {
-  /** Answers a request, both DER. Never rejects: errors are answers too. */
+  /** Request and answer are in DER. Never rejects: an error is encoded as an answer. */
   respond(request: Uint8Array): Promise<Uint8Array>;
 }
 

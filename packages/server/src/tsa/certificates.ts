@@ -66,7 +66,7 @@ export function reissueRoot({ commonName = "", notBefore, notAfter }: Certificat
 }
 
 /**
- * The list is empty: the root has issued one certificate, and both are replaced together.
+ * The list is empty: the root has issued one certificate, and the root is replaced whenever that certificate is.
  * @param now whole seconds of Unix time
  */
 export function createRevocationList({ commonName = "" }: Certificate, root: Signer, now: number): Promise<Uint8Array> {

@@ -77,7 +77,7 @@ test("an invalid answer has its own error for each reason", async (t) => {
   );
 });
 
-test("a refusal has its own error, by the protocol or by HTTP", async (t) => {
+test("a refusal, whether by RFC 3161 or by HTTP status, has its own error code", async (t) => {
   const { authority, certificates } = await testAuthority();
   const roots = [certificates.root];
   const refusing = await serveAnswers(t, () => authority.respond(new Uint8Array()));

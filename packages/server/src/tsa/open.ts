@@ -1,4 +1,4 @@
-/** The notary's own time stamp authority. Its key and certificates are created with the first stamp, and stored. */
+/** The notary's own time stamp authority. Its key and certificates are created at its first request, and stored. */
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import { AttestryError, equalBytes, isAttestryError, parsePemCertificates, type Signer } from "@attestry/core";

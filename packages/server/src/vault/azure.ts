@@ -92,7 +92,10 @@ export async function openAzureKeys({ vault, key }: KeyVaultConfig): Promise<Key
   return (await loadDrivers()).openKeyVault({ vault, key });
 }
 
-/** @param address of a key in Key Vault @throws USAGE, also when the drivers are not installed; UNAVAILABLE_KEYS */
+/**
+ * @param address the address of a key in Key Vault
+ * @throws USAGE, also when the drivers are not installed; UNAVAILABLE_KEYS
+ */
 export async function openAzureSigner(address: string): Promise<Signer> {
   return (await loadDrivers("The key is in")).openKeyVaultSigner({ address });
 }

@@ -1,8 +1,8 @@
 /**
  * New rules and office holders of a register that is on a ledger. The ledger adopts them first, and from then on
  * refuses steps sent under the old rules. The steps that it accepted under the old rules enter the log, followed by the
- * new rules. Both therefore judge each step by the same rules and office holders. The agreed version is stored, so an
- * interrupted change resumes.
+ * new rules. The ledger and the log therefore judge each step by the same rules and office holders. The agreed version
+ * is stored, so an interrupted change resumes.
  */
 
 import { isAttestryError } from "@attestry/core";

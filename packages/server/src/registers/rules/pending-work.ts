@@ -39,9 +39,9 @@ export async function checkSettings(context: ReadContext, { page, ledgerRegister
 }
 
 /**
- * A port changes more often than a public address, so the notary starts on any port. Registers with pending work keep
- * their passkey origin until a later start.
- * @returns a warning for each of them
+ * Handles a change of port. A port changes more often than a public address, so the notary starts on any port.
+ * Registers with pending work keep their passkey origin until a later start.
+ * @returns a warning for each such register
  */
 export async function deferPageChanges(context: ReadContext, page: string): Promise<string[]> {
   const warnings: string[] = [];

@@ -74,7 +74,7 @@ function checkOrder(files: readonly RuleFile[], next: Rules): void {
   }
 }
 
-/** Replaces the holders of these offices. @throws MALFORMED_RULES for an unknown office */
+/** Proposes to replace the holders of these offices. @throws MALFORMED_RULES for an unknown office */
 export function proposeOfficials(
   context: RegisterContext,
   register: string,
@@ -128,7 +128,10 @@ export function approveRules(
   });
 }
 
-/** On a ledger, a fully approved change takes a moment; wait, so that the caller learns the outcome. */
+/**
+ * Runs `change` in a transaction. If the approved rules must first reach a ledger, waits briefly for that, so that the
+ * caller learns the outcome.
+ */
 async function transactChange(
   context: RegisterContext,
   register: string,

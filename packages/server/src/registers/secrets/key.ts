@@ -58,8 +58,8 @@ export function createSecretsKey(location: RegistersLocation, store: RegisterSto
 }
 
 /**
- * Encrypts everything again under a new key, in one transaction. Until that has ended, the keyring holds both the old
- * and the new wrapping key, so the stored key can be unwrapped after an interruption at any point.
+ * Encrypts everything again under a new key, in one transaction. Until the transaction has ended, the keyring holds
+ * both the old and the new wrapping key, so the stored key can be unwrapped after an interruption at any point.
  * @returns the number of secrets
  * @throws as `SecretsKey.secrets` and the store
  */
@@ -112,7 +112,10 @@ async function hasSecrets({ rows }: RegisterStore): Promise<boolean> {
   return false;
 }
 
-/** For programs that only read: undefined if no key is stored, and none is made. @throws as `SecretsKey.secrets` */
+/**
+ * For programs that only read. If no key is stored, returns undefined and creates none.
+ * @throws as `SecretsKey.secrets`
+ */
 export async function openExistingSecrets(
   location: RegistersLocation,
   store: RegisterStore,

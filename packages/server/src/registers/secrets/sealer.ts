@@ -58,7 +58,7 @@ export interface Sealer {
   lookUpsOf(name: string): readonly Uint8Array[];
   /** The search key of the outlines in a square of the index map. */
   lookUpOfCell(cell: string): Uint8Array;
-  /** A hash that stands in for that of a missing item. It is the same each time, and cannot be told from a real one. */
+  /** A made-up hash for a missing item. An item always gets the same one, and it cannot be told from a real hash. */
   decoyOf(item: string): Hash;
 }
 

@@ -113,7 +113,7 @@ const rowBytes = KiB;
 /** How many pairs of application and objecting network are remembered. A forgotten network can object once more. */
 const mostObjectors = 100_000;
 
-/** An IPv4 address, or an IPv6 /48, which is what one site can get for free. */
+/** The network that limits apply to: an IPv4 address, or an IPv6 /48, which is what one site can get for free. */
 const siteOf = (address: string): string =>
   address.startsWith("::ffff:") ? address.slice(7) : networkOf(address).split(":", 3).join(":");
 

@@ -1,6 +1,7 @@
 /**
- * The secret that hides the registers' facts from readers of the log. It is made with the first change, and the log has
- * its hash. It protects no integrity, so it is stored in the clear: in the database, and again beside the keys.
+ * The secret that hides the registers' facts from readers of the log. It is created at the first change of a register,
+ * and its hash is in the log. It protects no integrity, so it is stored in the clear: in the database, and again beside
+ * the keys.
  */
 import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";

@@ -63,8 +63,8 @@ export async function draftApplication(draft: Draft, application: Application): 
 }
 
 /**
- * The log entries for steps. Each step is preceded by the entries that mark its extracts as outdated, so that no crash
- * leaves an extract current.
+ * The log entries for steps. Each step is preceded by the entries that mark its records' extracts as outdated, so that
+ * a crash cannot leave an old extract looking current.
  */
 export async function draftSteps(
   drafting: Drafting,

@@ -1,4 +1,4 @@
-/** The context of all register operations. Anybody can read; a write needs a transaction. */
+/** The context of all register operations. A read needs no transaction; a write does. */
 import { AttestryError } from "@attestry/core";
 import { isForOthers, type Party, parcelsIn, recordsOf, type Step } from "@attestry/core/register";
 import type { EarlierIssuer } from "../../access/hand-over.ts";
@@ -32,7 +32,7 @@ export interface ReadContext {
 
 /**
  * The handle of a transaction. It isolates the change from others on the same records, but does not roll back: a write
- * stays when the change throws later, so do everything that can fail before the first write.
+ * remains even if the change throws afterwards, so do everything that can fail before the first write.
  */
 export interface Transaction extends ReadContext, RegisterWriter {
   /** Whether the transaction locks all registers, or only the records of one step. */
@@ -43,7 +43,7 @@ export interface RegisterContext extends ReadContext {
   /**
    * Runs the change after earlier ones that touch the same records, and after finishing anything left pending. Its
    * writes are durable when this resolves.
-   * @param about the step that it decides; if omitted, it may touch any record of any register
+   * @param about the step that the change decides; if omitted, the change may touch any record of any register
    * @throws the errors of `change`, and as `RegisterLogWriter.settle`
    */
   transact<T>(change: (tx: Transaction) => Promise<T>, about?: Step): Promise<T>;

@@ -1,7 +1,7 @@
 /**
  * Works out from proved state which alerts must exist: one for each event of an application and each subscription that
- * followed one of its records before the application was lodged. Such an alert is either queued, or has the notary's
- * seal that it was sent. So deleting or editing rows can repeat an alert, but not drop it unnoticed.
+ * followed one of its records before the application was lodged. Such an alert is either queued, or sealed by the
+ * notary as sent. So deleting or editing rows can repeat an alert, but not drop it unnoticed.
  */
 import { recordsOf } from "@attestry/core/register";
 import type { IsSealed, SealedContent } from "../../keys/seal.ts";
@@ -38,7 +38,7 @@ export async function isQueuedOrSent(
   return sent_at === 0 ? seal === "" : isSealed(sentContent(follow, event, sent_at), seal);
 }
 
-/** The records and parties whose followers are told of an application. */
+/** The register, records and parties whose followers are told of an application. */
 export function followedRecordsOf({ step }: Application): string[] {
   return [wholeRegister, ...recordsOf(step), ...partyTargetsOf(step)];
 }

@@ -15,7 +15,7 @@ export interface NewEntry extends Omit<NewPending, "statement">, Pick<Drafted, "
    */
   readonly application?: number | undefined;
   readonly opened?: number;
-  /** Whether the entry has the same number of facts for every record, so that it needs no padding. */
+  /** Whether the number of the entry's facts is the same whichever record it concerns, so that it needs no padding. */
   readonly isPlain?: boolean;
 }
 

@@ -93,7 +93,7 @@ interface Member {
   readonly label: string;
 }
 
-/** Items have few shapes, and sorting and quoting their names took longer than hashing them. */
+/** A cache of sorted, quoted member names. Items have few shapes, and sorting and quoting cost more than hashing. */
 const shapes: { readonly names: readonly string[]; readonly members: readonly Member[] }[] = [];
 const mostShapes = 64;
 
@@ -106,7 +106,7 @@ function membersOf(names: readonly string[]): readonly Member[] {
   return members;
 }
 
-/** The text as a database stores it, in JSON. Text that needs no escapes takes less time than `JSON.stringify`. */
+/** The text as a database stores it, as a JSON string. Text that needs no escapes skips the slower `JSON.stringify`. */
 function quoted(text: string): string {
   return /[^ !#-[\]-~]/.test(text) ? JSON.stringify(text.toWellFormed()) : `"${text}"`;
 }

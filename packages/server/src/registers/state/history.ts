@@ -1,4 +1,4 @@
-/** The documents behind entries of the log, checked against those entries: a record's steps and its erasures. */
+/** Reads a record's steps and erasures, and checks each against its entry in the log. */
 import { equalBytes, isAttestryError, sha256 } from "@attestry/core";
 import {
   erasureContentType,

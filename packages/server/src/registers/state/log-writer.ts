@@ -1,7 +1,7 @@
 /**
  * Writes the registers' entries to the log in batches. They are first stored as pending, then registered in the log,
- * and only then get their rows. An item that is found pending after a crash is submitted again, which returns the same
- * entry; it is never signed again, since anybody who can write the database could have put it there.
+ * and only then get their rows. A statement that is found pending after a crash is submitted again, which returns the
+ * same entry. It is never signed again, since anybody who can write the database could have put it there.
  */
 import { AttestryError, isAttestryError, parseStatement, type Statement, sha256 } from "@attestry/core";
 import type { StatedFact } from "@attestry/core/map";
@@ -20,9 +20,11 @@ export interface RegisterLogWriter {
    *   POLICY_ISSUER_REVOKED; CONFLICT_EXISTS when something else changed one of the items first
    */
   write(entries: readonly NewEntry[], secrets?: readonly Secret[]): Promise<number | undefined>;
-  /** Finishes the items that were left pending, so that the next decision sees them. @throws as `write` */
+  /** Finishes the entries that were left pending, so that the next decision sees them. @throws as `write` */
   settle(): Promise<void>;
-  /** Makes the next `settle` reread the pending items. Call it when another notary may have added or finished some. */
+  /**
+   * Makes the next `settle` reread the pending entries. Call it when another notary may have added or finished some.
+   */
   lookAgain(): void;
   /** Resolves when everything that is in the log by now has its rows. @throws UNAVAILABLE_STORAGE when that takes long */
   settled(): Promise<void>;
@@ -34,34 +36,34 @@ export interface RegisterLogWriterParts {
   readonly blinding: Blinding;
   /** Called when there are new rule files, before anything depends on them. */
   readonly onRules: () => Promise<void>;
-  /** Called when pending items need a transaction that finishes them. */
+  /** Called when pending entries need a transaction that finishes them. */
   readonly onLeftOver: () => void;
 }
 
-/** Statements that go into the log together. */
+/** The most statements that are submitted to the log at once. */
 const batchLength = 2048;
 /** Milliseconds that a reader waits for another notary to write its rows, and between two polls. */
 const [longestWait, lookInterval] = [3000, 10];
 
-/** A pending item with its waiting caller. */
+/** A pending entry with its waiting caller. */
 interface Waiting extends Staged {
   readonly done: PromiseWithResolvers<number>;
 }
 
 export function createRegisterLogWriter(parts: RegisterLogWriterParts): RegisterLogWriter {
   const { store, issuer } = parts;
-  /** The store's pending items, oldest first. */
+  /** The store's pending entries, oldest first. */
   const queue: Waiting[] = [];
   const staging = createStaging(parts);
   let working: Promise<void> | undefined;
   let settling: Promise<void> | undefined;
-  /** Whether the log failed to accept a batch, or the previous run's pending items have not been checked yet. */
+  /** Whether the log failed to accept a batch, or the previous run's pending entries have not been checked yet. */
   let isStuck = true;
   let isRead = false;
 
   function enqueue(pending: Pending, facts: readonly StatedFact[]): Promise<number> {
     const done = Promise.withResolvers<number>();
-    done.promise.catch(() => {}); // an item from an earlier run has no waiting caller
+    done.promise.catch(() => {}); // an entry from an earlier run has no waiting caller
     queue.push({ pending, facts, done });
     return done.promise;
   }
@@ -109,8 +111,8 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
   }
 
   /**
-   * Writes the logged items' rows. An item whose rows cannot be written at all is abandoned, so that it does not block
-   * the others; it then shows as a mismatch.
+   * Writes the rows of the logged entries. An entry whose rows cannot be written at all is abandoned, so that it does
+   * not block the others; it then shows as a mismatch.
    */
   async function apply(taken: readonly Pending[], indexes: readonly number[]): Promise<void> {
     try {
@@ -143,8 +145,8 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
   }
 
   /**
-   * Queues the items that an earlier run or another notary left pending. Discards items that this notary did not sign,
-   * or that came too late.
+   * Queues the entries that an earlier run or another notary left pending. Discards those that this notary did not
+   * sign, or that can no longer take effect.
    */
   async function readLeftOver(): Promise<void> {
     const discarded: Pending[] = [];
@@ -226,7 +228,7 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
   };
 }
 
-/** Waits a few seconds for the currently pending items to be settled, and returns whether they were. */
+/** Waits a few seconds for the currently pending entries to be settled, and returns whether they were. */
 export async function othersSettle(store: RegisterStore): Promise<boolean> {
   let awaited = await store.listPendingIds();
   for (const end = performance.now() + longestWait; awaited.size > 0; ) {

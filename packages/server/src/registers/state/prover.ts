@@ -34,7 +34,8 @@ export interface Prover {
    */
   items<K extends ItemKind>(kind: K, register: string, ids: readonly string[]): Promise<ProvedItem<K>[]>;
   /**
-   * The values of those that exist and match the log, for searches and lists. The others are reported, and left out.
+   * The values of the items that exist and match the log, for searches and lists. The others are reported, and left
+   * out.
    */
   fitting<K extends ItemKind>(kind: K, register: string, ids: readonly string[]): Promise<Proved<ItemValues[K]>[]>;
   facts(names: readonly string[]): Promise<Fact[]>;
@@ -86,8 +87,8 @@ export function createProver({ store, state, blinding, settled }: ProverParts, s
   }
 
   /**
-   * Checks an item again whose row did not match. It waits for running writes, and reads the row and then the fact. If
-   * they still differ although the fact has no new version, the row was edited.
+   * Rechecks an item whose row did not match. It waits for running writes, and reads the row and then the fact. If they
+   * still differ although the fact has no new version, the row was edited.
    */
   async function checkAgain<K extends ItemKind>(item: ItemId<K>, first: Fact): Promise<ProvedItem<K> | AttestryError> {
     for (let before = first; ; ) {

@@ -139,7 +139,9 @@ export async function openRuleBook(
     return current(register);
   }
 
-  /** Passkeys sign on one origin. If notaries share registers and have no public address, the first one's is kept. */
+  /**
+   * Passkeys sign on one origin. If notaries share registers and have no public address, the first one's origin stays.
+   */
   function pageFor(rules: Rules): string | undefined {
     if (frozenPages.has(rules.register)) return rules.page;
     return isLocal && isShared ? (rules.page ?? page) : (page ?? rules.page);

@@ -13,7 +13,7 @@ export interface LoggedRules {
   readonly entry: number;
 }
 
-/** By register, oldest first; `damaged` where the text of one is missing or changed. */
+/** By register, oldest first; `damaged` if the text of one of the register's files is missing or changed. */
 export type RuleFiles = ReadonlyMap<string, readonly LoggedRules[] | "damaged">;
 
 type Texts = Pick<RegisterStore, "listRules" | "listPending">;
@@ -30,7 +30,7 @@ export function createRuleFiles(
   const names = new Set(shippedRules.keys());
   const named = new Set<number>();
 
-  /** Reads pending texts first: a text moves from the pending table to its own, never back. */
+  /** Reads pending texts first: a text moves from the table of pending entries to the table of rules, never back. */
   async function readTexts(): Promise<Map<string, string>> {
     const texts: string[] = [];
     for (const store of stores) {

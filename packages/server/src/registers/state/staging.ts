@@ -10,7 +10,7 @@ import type { Blinding } from "./blinding.ts";
 import { type NewEntry, signEntries } from "./entries.ts";
 import { encodeTally, parseTally, tallyName } from "./facts.ts";
 
-/** A pending item, with the facts that its statement states. */
+/** A pending entry, with the facts that its statement states. */
 export interface Staged {
   readonly pending: Pending;
   readonly facts: readonly StatedFact[];

@@ -13,7 +13,7 @@ import type { Prover } from "./prover.ts";
 /** The record number under which somebody follows a whole register. */
 export const wholeRegister = "";
 
-/** A subscription, new or not, and the records that it is to follow in addition. */
+/** A new or existing subscription, and the records to add to those that it follows. */
 export interface Following {
   readonly follow: Follow;
   readonly records: readonly string[];

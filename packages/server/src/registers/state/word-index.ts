@@ -83,7 +83,7 @@ export function createWordIndex(store: RegisterStore, openSecrets: () => Promise
     return steps.length === pageLength;
   }
 
-  /** Adds pages until none is left, or at most that many. Returns whether none is left. */
+  /** Adds up to `most` pages. Returns whether none is left. */
   async function update(register: string, own: Indexed, most: number): Promise<boolean> {
     for (let pages = 0; pages < most && !isClosed; pages++) {
       if (!(await advance(register, own))) return true;
@@ -126,7 +126,10 @@ export function createWordIndex(store: RegisterStore, openSecrets: () => Promise
 
 const isHash = (text: string): boolean => /^[0-9a-f]{64}$/.test(text);
 
-/** A damaged row has no words. The checked reader reports it when somebody asks for the record. */
+/**
+ * Returns no words if a damaged row makes `read` throw. `RegisterReader` reports the damage when somebody asks for the
+ * record.
+ */
 function orNone<T>(read: () => T[]): T[] {
   try {
     return read();

@@ -62,7 +62,7 @@ export interface RegisterWriter {
   addNote(application: Application, note: Note): Promise<Application>;
   /** Deletes unsigned applications from before that time, with their values. Runs at most once a minute. */
   dropUnsigned(before: number): Promise<void>;
-  /** Deletes those of these applications that were never listed, with their values. Returns how many. */
+  /** Deletes those of these applications that are not in the log, with their values. Returns how many. */
   dropUnlisted(register: string, numbers: readonly number[]): Promise<number>;
   /** Adds the objection, or replaces that party's earlier objection. */
   putObjection(objection: Objection): Promise<void>;

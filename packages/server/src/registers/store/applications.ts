@@ -79,8 +79,8 @@ export interface ApplicationFilter {
 }
 
 /**
- * Newest first. Unlisted applications are omitted, except that the filter `received` returns those that have a
- * signature. The filter `waiting` includes `submitted`.
+ * Newest first. Applications in the state `received` are omitted, unless the filter asks for that state: it then
+ * returns those that have a signature. The filter `waiting` includes `submitted`.
  */
 export async function listApplications(
   { db, dialect }: RegisterSql,
@@ -121,7 +121,7 @@ export async function listWaiting(
           own.where("record", "in", some).unionAll(others.where("also_about.record", "in", some)),
         );
   const rows = (await Promise.all(queries.map((query) => query.execute()))).flat();
-  // Sorted here: with ORDER BY, SQLite would walk through all applications by their numbers.
+  // Sorted here: with ORDER BY, SQLite would scan all applications in the order of their numbers.
   return [...new Map(rows.map((row) => [row.number, row])).values()].sort((a, b) => a.number - b.number).map(fromRow);
 }
 

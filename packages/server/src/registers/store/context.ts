@@ -7,7 +7,10 @@ import type { RegisterTables } from "./schema.ts";
 export type RegisterSql = Sql<RegisterTables>;
 
 export interface StoreContext extends RegisterSql, Pick<Tables<RegisterTables>, "durably"> {
-  /** One transaction, under the write lock. It is readable when this resolves, and durable when `durably` does. */
+  /**
+   * One transaction, under the write lock. Its writes are readable once this resolves, and durable once `durably`
+   * resolves.
+   */
   readonly write: Write<RegisterTables>;
   /** Like `write`, for thousands of rows, with the limits of `Tables.bulkTransaction`. */
   readonly writeBulk: Write<RegisterTables>;

@@ -1,4 +1,4 @@
-/** Writes the rows that follow from an item's entry once that is in the log. Everything here runs within a transaction. */
+/** Writes the rows that follow from an entry once it is in the log. Everything here runs within a transaction. */
 import { decodeHex } from "@attestry/core";
 import { parseErasure, type RecordState } from "@attestry/core/register";
 import { addMissingRows, inPieces, putRows } from "../../db/sql/rows.ts";
@@ -13,7 +13,7 @@ interface Logged extends Pending {
 }
 
 /**
- * Applies the items in order. Consecutive steps of one register are written together. If somebody has inserted a row
+ * Applies the entries in order. Consecutive steps of one register are written together. If somebody has inserted a row
  * with the key of a new one, it is left alone and fails its check later; an error here would stop all registers.
  */
 export async function applyLogged(on: RegisterSql, logged: readonly Logged[]): Promise<void> {

@@ -1,4 +1,4 @@
-/** Pending items: they wait to enter the log, and take effect once they are in it. */
+/** Pending entries: they wait to enter the log, and take effect once they are in it. */
 import { decodeBase64, encodeBase64 } from "@attestry/core";
 import { inPieces, insertRows } from "../../db/sql/rows.ts";
 import type { RegisterSql, StoreContext } from "./context.ts";
@@ -7,7 +7,7 @@ import { writeItem } from "./items.ts";
 import { putSecrets, toSecretRow } from "./secret-rows.ts";
 import type { DerivedStep, ItemChange, NewPending, Pending, Secret } from "./values.ts";
 
-/** From this number of items on, writing them on another thread is worth starting that thread. */
+/** The fewest entries for which it is worth starting another thread to write them. */
 const fewestInBulk = 400;
 
 /** Chooses the bulk writer for many steps that change only their records, as in an import; otherwise the usual one. */
@@ -16,7 +16,7 @@ function writerFor({ write, writeBulk }: StoreContext, pending: readonly NewPend
   return pending.length >= fewestInBulk && pending.every(isPlain) ? writeBulk : write;
 }
 
-/** Stores items as pending, with the values behind their hashes. */
+/** Stores entries as pending, with the values behind their hashes. */
 export function addPending(
   store: StoreContext,
   pending: readonly NewPending[],
@@ -41,13 +41,15 @@ export async function listPending({ db }: RegisterSql): Promise<Pending[]> {
   return rows.map(({ after, ...row }) => ({ ...row, ...parseEffects(after) }) as Pending);
 }
 
-/** The ids of the pending items. No id is ever reused. */
+/** The ids of the pending entries. No id is ever reused. */
 export async function listPendingIds({ db }: RegisterSql): Promise<Set<string>> {
   const rows = await db.selectFrom("pending").select("statement").execute();
   return new Set(rows.map(({ statement }) => encodeBase64(Uint8Array.from(statement).subarray(-32))));
 }
 
-/** Marks the items as registered at those log entries: they take effect, and erasures are carried out. */
+/**
+ * Marks the pending entries as registered at those indexes of the log: they take effect, and erasures are carried out.
+ */
 export function settle(store: StoreContext, pending: readonly Pending[], entries: readonly number[]): Promise<void> {
   const logged = pending.map((one, at) => ({ ...one, entry: entries[at] as number }));
   const write = writerFor(store, pending);
@@ -57,7 +59,7 @@ export function settle(store: StoreContext, pending: readonly Pending[], entries
   });
 }
 
-/** Discards pending items that the log refuses. */
+/** Discards pending entries that the log refuses. */
 export function withdraw({ write }: StoreContext, pending: readonly Pending[]): Promise<void> {
   return write((on) => remove(on, pending));
 }

@@ -1,4 +1,4 @@
-/** SQLite has no statistics, so a statement that looks harmless can read a whole register. */
+/** Checks the query plans. SQLite has no statistics, so a statement that looks harmless can read a whole register. */
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";

@@ -1,4 +1,4 @@
-/** Registers that several notaries keep in one database. */
+/** Registers that several notaries store in one database. */
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

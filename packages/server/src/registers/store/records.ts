@@ -29,7 +29,7 @@ export async function countRecords({ db }: RegisterSql, register: string): Promi
   return (await query.where("register", "=", register).executeTakeFirstOrThrow()).count;
 }
 
-/** The records that any of these parties (`party:ID`) or parcels (`parcel:NUMBER`) is in, in the order of their numbers. */
+/** The numbers of the records with one of these holders (`party:ID`) or parcels (`parcel:NUMBER`), sorted. */
 export async function findRecords(
   { db, dialect }: RegisterSql,
   register: string,
@@ -40,7 +40,7 @@ export async function findRecords(
   const pages = inPieces(dialect, keys).map((some) => {
     const [key = ""] = some;
     if (some.length === 1) return take(dialect, all.select("record").where("key", "=", key).orderBy("record"), limit);
-    // SQLite would walk through all records in order, rather than sort those that it finds.
+    // With the index on `record`, SQLite would scan all records in order, rather than sort those that it finds.
     const record = unindexed<string>(dialect, "record");
     return take(dialect, all.select(record.as("record")).distinct().where("key", "in", some).orderBy(record), limit);
   });
@@ -86,7 +86,7 @@ export function scanRecords(
   return take(dialect, query.where("record", ">", after).orderBy("record"), limit).execute();
 }
 
-/** The number of the record at this offset after another one; undefined if there are too few. */
+/** The number of the `count`th record after `after`; undefined if there are too few. */
 export async function skipRecords(
   { db, dialect }: RegisterSql,
   register: string,

@@ -40,7 +40,7 @@ export interface RegisterTables {
     /** Empty once the application is in the log. */
     seal: string;
   };
-  /** The other records that an application touches, which is rare. */
+  /** The other records that an application touches. Few applications touch more than one. */
   also_about: { register: string; record: string; number: number };
   applied_secrets: RegisterTables["secrets"] & { register: string; number: number };
   extracts: {
@@ -49,7 +49,7 @@ export interface RegisterTables {
     register: string;
     record: string;
     version: number;
-    /** 1 only in rows of earlier versions, which nothing reads. */
+    /** 1 only in rows that earlier versions of Attestry wrote. Nothing reads those rows. */
     is_outdated: number;
   };
   erasures: { entry: number; register: string; record: string; body: Uint8Array };

@@ -5,7 +5,7 @@ import { inPieces } from "../../db/sql/rows.ts";
 import type { RegisterSql } from "./context.ts";
 import type { LoggedStep, RecordHistory, StoredEntry, StoredRules, StoredStep } from "./values.ts";
 
-/** The oldest first. @param after only those of later entries in the log */
+/** Oldest first. @param after only rule files whose log entry is later than this one */
 export function listRules({ db }: RegisterSql, after = -1): Promise<StoredRules[]> {
   const query = db.selectFrom("rules").select(["register", "text as text", "entry"]);
   return query.where("entry", ">", after).orderBy("entry").execute();

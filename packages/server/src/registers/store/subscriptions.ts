@@ -1,4 +1,7 @@
-/** The rows of subscriptions to alerts. A row that has a seal is an earlier version's, and belongs to no item yet. */
+/**
+ * The rows of subscriptions to alerts. A row with a seal was written by an earlier version of Attestry, and belongs to
+ * no item yet.
+ */
 import { type Party, partiesIn, type Step } from "@attestry/core/register";
 import { inPieces, insertRows, putRows } from "../../db/sql/rows.ts";
 import type { RegisterSql } from "./context.ts";

@@ -16,15 +16,15 @@ export interface StoredEntry {
   readonly bytes: Uint8Array;
 }
 
-/** An item waiting to enter the log, with its signed statement. */
+/** An entry waiting to enter the log, with its signed statement. */
 export interface NewPending {
   /** `outdated`: marks an extract as no longer current. `state`: has only facts. */
   readonly kind: "rules" | "step" | "outdated" | "erasure" | "state";
   readonly register: string;
-  /** The step's number; for an outdated extract, its log entry; otherwise 0. */
+  /** The step's number, the rule file's version, or the outdated extract's log entry; otherwise 0. */
   readonly number: number;
   readonly statement: Uint8Array;
-  /** The rule file, the registered step, or the erasure; empty for an extract. */
+  /** The rule file, the registered step, or the erasure; empty for `outdated`, and random bytes for `state`. */
   readonly body: Uint8Array;
   /** The records as they are after the step, its own first. */
   readonly after: readonly RecordState[];
@@ -33,7 +33,7 @@ export interface NewPending {
 }
 
 export interface Pending extends NewPending {
-  /** The position in the queue. Items are settled in this order. */
+  /** The position in the queue. Entries are settled in this order. */
   readonly place: number;
 }
 
@@ -109,7 +109,9 @@ export interface DocumentNote {
 
 export type StoredApproval = WrittenApproval;
 
-/** An objection to an application, which waits until the objection is withdrawn or a registrar dismisses it. */
+/**
+ * An objection to an application. The application waits until the objection is withdrawn or a registrar dismisses it.
+ */
 export interface Objection {
   readonly register: string;
   readonly application: number;

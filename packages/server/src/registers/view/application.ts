@@ -29,7 +29,10 @@ export interface Relation {
   readonly viewer: Viewer;
   readonly grants: Grants;
   readonly isParty: boolean;
-  /** Reasons and objections in people's own words are for parties and officers, whatever the rule file says. */
+  /**
+   * Whether the viewer may read reasons and objections in people's own words. Parties and officers may, whatever the
+   * rule file says.
+   */
   readonly readsFreeText: boolean;
   /** The parties whose keys the viewer may see: officials, and the records' parties. If undefined, all keys. */
   readonly known?: ReadonlySet<Party>;
@@ -66,8 +69,8 @@ export async function relationTo(
   const relation: Relation = { viewer, grants, isParty, readsFreeText, known };
   const isStrangers = state !== "registered" && !isBackedBy(rules, signersOf(approvals), step, touched);
   if (!isStrangers || sent === "step" || isOfficial(rules, viewer)) return relation;
-  // A step with text that a stranger chose is hidden entirely, since even its stand-in shows the record's number. That
-  // also covers such applications that an earlier version of Attestry has listed.
+  // A step with text that a stranger chose is hidden entirely, since even its stand-in shows the record's number. This
+  // holds even if an earlier version of Attestry has listed its application.
   const isAuditor = viewer.roles.length > 0;
   const isHidden = hasOwnWords(rules, step, touched) || !(isAuditor || isPublicRegister(rules));
   return isHidden && sent === undefined ? undefined : { ...relation, isWithheld: isHidden || !isAuditor };
@@ -159,7 +162,7 @@ export function showReason(
   const plain = application.state === "refused" ? plainReasons[application.code] : undefined;
   if (plain !== undefined) return { message: readsFreeText ? message : plain };
   const code = reason ?? application.code;
-  // The rules' other messages may quote the step's shares, amounts or dates.
+  // Messages outside `aboutTheStep` and `aboutTheRecord` may quote the step's shares, amounts or dates.
   const isTold = coversDecisions(grants) && (isWithheld !== true || aboutTheRecord.has(code));
   if (isTold || aboutTheStep.has(code)) return { message, ...(reason && { reason }) };
   if (application.state === "registered") return { message: "" };
@@ -193,8 +196,8 @@ export async function showValues(
     // Anybody can write into an application, so public fields are hidden until it is registered. The exception is an
     // outline, which contains only numbers.
     const isPublished = allows(grants, showsOutline && isOutlineField(field) && isOutline(value) ? field : undefined);
-    // Anybody can put a registered value's hash into a step, so its parties see only values that were supplied with the
-    // application.
+    // Anybody can put a registered value's hash into a step, so the step's parties see only values that were supplied
+    // with the application.
     const isSupplied = isParty && application.supplied.includes(hash);
     const isShown = isPublished || (isSupplied && allows(visibility.applicationParties, field));
     return isShown ? [{ ...opening, salt: encodeBase64Url(opening.salt) }] : [];

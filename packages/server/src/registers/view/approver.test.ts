@@ -63,7 +63,7 @@ test("officials without an account", async (t) => {
   });
 
   await t.test(
-    "a clerk who declares a birth is told of a likely duplicate, but not which, nor of a sister",
+    "a clerk who declares a birth is told of a likely duplicate, but not which record; a sister is no duplicate",
     async () => {
       const parents = { mother: "Una Birch", father: "Vic Birch" };
       const fields = { ...parents, name: "Tom Birch", "date-of-birth": "2020-03-04" };

@@ -31,8 +31,8 @@ export function warningsFor(rules: Rules, { step, state }: Application, relation
   const isStaff = viewer.roles.length > 0 && isGranted(ownGrants(rules, viewer), "application");
   const examines = isStaff || isExaminer(rules, viewer, step);
   const concerns: Readonly<Record<WarningCode, boolean>> = {
-    // An official who may not see values could confirm guesses about them by lodging applications. So they are warned
-    // only once the application is in the log, where each guess stays visible to the office.
+    // An official who may not see values could confirm guesses about them by lodging applications. So such an official
+    // is warned only once the application is in the log, where each guess stays visible to the office.
     DUPLICATE: examines && isGranted(grants, "application") && (isGranted(grants, "field") || state !== "received"),
     // These warnings name other applications, or reveal something about a value, so only examiners get them.
     REPEATED: examines && isGranted(grants, "application"),
@@ -118,7 +118,7 @@ async function showBirth(
   return { facts, ...(names.length > 0 && { names }) };
 }
 
-/** Adds what a title's parties know anyway: their own names, and for an owner those of the lenders. */
+/** Adds the names that a title's parties know anyway: their own, and for an owner the lenders' names. */
 export async function withKnownNames<T extends Pick<RegisterRecord, "holders" | "entries">>(
   context: ReadContext,
   rules: Rules,
@@ -145,8 +145,8 @@ export async function showTexts(context: ReadContext, record: RecordState, grant
 }
 
 /**
- * The viewer's access to a document. It may be a passport or a loan's terms, so only its sender, examiners and staff
- * can read it. The other parties see only that it exists.
+ * The viewer's access to a document. A document may be a passport or a loan's terms, so only its sender, examiners and
+ * staff can read it. The other parties see only that it exists.
  */
 export function accessTo(
   rules: Rules,

@@ -24,7 +24,7 @@ export interface SignedRequest {
   readonly viewer: Viewer;
   /** Undefined if a role authorizes the request instead. */
   readonly signed?: WrittenApproval;
-  /** Returns the hash that is signed, given the step's hash; default: that hash. */
+  /** Returns the hash that is signed, given the step's hash; by default, the step's hash itself is signed. */
   readonly hashFor?: (step: Hash) => Hash;
 }
 

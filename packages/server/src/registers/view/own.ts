@@ -25,7 +25,9 @@ export interface OwnRecords {
    * @throws POLICY_FORBIDDEN for anybody else, and in a register that is not public
    */
   ownExtract: Issue;
-  /** @throws POLICY_FORBIDDEN unless the record's last step is `certify`, and the viewer signed it or may see everything */
+  /**
+   * @throws POLICY_FORBIDDEN unless the record's last step is `certify`, and the viewer signed it or may see everything
+   */
   certificate: Issue;
 }
 
@@ -95,7 +97,8 @@ async function withOwnNames(
   const secrets = await context.secrets();
   const digests = record.fields.flatMap(({ name, digest }) => (parties.map(nameFieldOf).includes(name) ? digest : []));
   const opened = await secrets.open(digests, undefined, [record]);
-  // A step can give the hash of any value as one's own name, so the field that is stored with the value decides.
+  // A step can claim the hash of any value as the applicant's own name, so a value counts only if it was stored for
+  // that very field.
   const fields = record.fields.filter(({ name, digest }) => opened(digest)?.field === name);
   const { nameOf } = (await openNames(secrets, [{ ...record, fields }]))({ ...record, fields });
   const named = <T extends { readonly party?: Party | undefined; readonly name?: string | undefined }>(one: T): T => {

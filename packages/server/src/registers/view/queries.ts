@@ -1,4 +1,6 @@
-/** Lists and searches. They skip what the view hides, so that neither a page's length nor its end reveals it. */
+/**
+ * Lists and searches. They skip what the view hides, so that neither a page's length nor its end reveals hidden data.
+ */
 import { AttestryError, tidyText } from "@attestry/core";
 import type { ApplicationSummary, FoundRecord, RegisterNews } from "@attestry/core/client";
 import { isGranted, isPartlyGranted, isPublicRegister, type Party, type RecordState } from "@attestry/core/register";
@@ -18,7 +20,8 @@ export interface ApplicationQuery {
   /** Only applications that await this party, personally or as an office holder. */
   readonly party?: Party | undefined;
   /**
-   * `received`: applications that their applicant has signed, but that are not listed. For officers and office holders.
+   * `received`: applications that their applicant has signed, but that are not listed. Only officers and office holders
+   * get them.
    */
   readonly state?: "received" | "waiting" | "registered" | "refused" | undefined;
   /** Only the pending ones that identify the same person as this application. */

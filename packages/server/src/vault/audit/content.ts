@@ -240,7 +240,7 @@ async function streamFor({ keys }: VaultAudit, { facts, row }: Opened): Promise<
   return stream;
 }
 
-/** Up to this many positions of an object of `count` segments, nearest to the given one first. */
+/** Up to `tries` positions in an object of `count` segments, those nearest to `segment` first. */
 function nearest(segment: number, count: number, tries: number): number[] {
   const first = Math.max(0, Math.min(segment - Math.floor(tries / 2), count - tries));
   const candidates = Array.from({ length: Math.min(count, tries) }, (_, i) => first + i);

@@ -28,7 +28,7 @@ export interface VaultAuditOptions {
 export interface VaultAudit extends VaultAuditOptions {
   readonly found: Finding[];
   readonly done: { objects: number; events: number; bytes: number };
-  /** Erased objects whose ciphertext is in a storage with a retention policy. */
+  /** The number of erased objects whose ciphertext is in a storage with a retention policy. */
   retained: number;
   /** The number of missing events of each subject. */
   readonly missing: Map<string, number>;

@@ -45,7 +45,7 @@ interface RowAndEvents {
   readonly problem: string | undefined;
 }
 
-/** Reads the row and the events in one snapshot, since the vault may be in use. */
+/** Reads the row and the events. The vault may be in use, so it reads again if the row got another event meanwhile. */
 async function readTogether({ catalogue }: VaultAudit, id: string): Promise<RowAndEvents> {
   let problem: string | undefined;
   const read = async (): Promise<StoredObject | undefined> => {
