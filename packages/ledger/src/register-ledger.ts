@@ -42,7 +42,10 @@ export interface LedgerVersion {
  */
 export const admissionSeconds = 300;
 
-/** All throw UNAVAILABLE_LEDGER when the node cannot answer, and POLICY_LEDGER when somebody must act first (`data.reason`). */
+/**
+ * The methods throw UNAVAILABLE_LEDGER when the node cannot answer, and POLICY_LEDGER when somebody must act first
+ * (`data.reason`).
+ */
 export interface RegisterLedger {
   readonly address: LedgerAddress;
   /**
@@ -63,7 +66,7 @@ export interface RegisterLedger {
   announce(record: Hash, step: Hash): Promise<void>;
   /** Why the ledger would reject the step now; undefined if it would accept it. */
   ask(rules: Rules, step: SentStep, log: Signer): Promise<LedgerReason | undefined>;
-  /** Whether the ledger can check such a signature at all. @param step its hash */
+  /** Whether the ledger can check such a signature at all. @param step the step's hash */
   canCheck(rules: Rules, step: Uint8Array, approval: Approval): boolean;
   read(record: Hash, version: number): Promise<LedgerVersion | undefined>;
   /** The accepted steps, block by block from the newest; within a block in their order. */

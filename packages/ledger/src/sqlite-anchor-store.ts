@@ -8,7 +8,7 @@ import { AttestryError, isAttestryError } from "@attestry/core";
 import { migrateSqlite, readSqliteVersion } from "@attestry/files";
 import type { AnchorRecord, AnchorState, AnchorStore, LedgerKind, ListOptions } from "./anchor-store.ts";
 
-/** "Atsa": in the file's header, so that another program's database is not mistaken for this one. */
+/** ASCII "Atsa". It is stored in the file's header, so that another program's database is not mistaken for this one. */
 const applicationId = 0x41747361;
 
 /**

@@ -64,7 +64,7 @@ export function rootOf(size: number): Uint8Array {
   return sha256(new TextEncoder().encode(`tree of ${size}`));
 }
 
-/** Polls, ever less often, until the condition holds. @throws when it never does, with the last value */
+/** Polls with growing pauses until the condition holds. @throws after `time` milliseconds, with the last value */
 export async function eventually<T>(
   look: () => Promise<T> | T,
   holds: (value: T) => boolean,

@@ -1,6 +1,6 @@
 /**
- * The contract tests that every `Ledger` driver must pass against a real node; `ledger.test.ts` runs them for each
- * driver.
+ * The contract tests that every `Ledger` driver must pass. `ledger.test.ts` runs them for the EVM driver, and the tests
+ * of Fabric and Corda run them for theirs.
  */
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
@@ -11,8 +11,8 @@ import { rootOf } from "./chain.ts";
 
 export interface LedgerFixture {
   /**
-   * A ledger on which the log with that origin and key may anchor. Anchors are included and finalized only by the two
-   * calls below.
+   * A ledger on which the log with that origin and key may anchor. Anchors are included and finalized only by `include`
+   * and `finalise`.
    */
   readonly ledger: Ledger;
   readonly origin: string;

@@ -18,7 +18,7 @@ export interface Sale {
   readonly record: LedgerRecord;
   readonly step: PlayedStep;
   readonly hash: Hash;
-  /** The call that takes the step. @param until when the log's admission expires */
+  /** The `take` call that submits the step. @param until when the log's admission expires */
   encode(step?: PlayedStep, until?: number): Promise<Hex>;
 }
 

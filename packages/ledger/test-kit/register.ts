@@ -116,7 +116,7 @@ export async function startRegisterChain(genesis: number): Promise<RegisterChain
 
 type Take = ContractFunctionArgs<typeof abi, "nonpayable", "take">;
 
-/** The call that takes a step, altered by its sender. */
+/** Changes the arguments of a `take` call, as its sender could. */
 export function alter(call: Hex, change: (args: Take) => Take): Hex {
   const { args } = decodeFunctionData({ abi, data: call });
   return encodeFunctionData({ abi, functionName: "take", args: change(args as Take) });

@@ -54,8 +54,8 @@ export function createCordaLedger(options: CordaLedgerOptions): Ledger {
 }
 
 /**
- * The bridge makes one anchor per log at a time and skips existing ones, so repeating the request is harmless. The last
- * attempt's failure is reported after the next attempt has begun.
+ * The bridge makes one anchor per log at a time and skips existing ones, so repeating the request is harmless. If the
+ * previous attempt failed, this begins a new one and then throws an error with the previous failure.
  */
 async function submitAnchor(
   bridge: Bridge,

@@ -10,7 +10,7 @@ export function formatLogKey({ bytes }: PublicKey): string {
   return encodeBase64(derSequence(algorithm, derBits(bytes, 0)));
 }
 
-/** The signature is valid only on that network, and only when the bridge's own member sends it. */
+/** The signature is valid only on the given network, and only when the bridge's own member sends it. */
 export async function signAnchor(
   signer: Signer,
   { notary, members: [sender] }: CordaNetwork,

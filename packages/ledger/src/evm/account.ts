@@ -12,7 +12,7 @@ export type EvmAccount = PrivateKeyAccount;
 
 /**
  * @param key 32 bytes.
- * @throws MALFORMED_KEY when it is not valid on the curve
+ * @throws MALFORMED_KEY when it is not a valid secp256k1 private key
  */
 export function createAccount(key: Uint8Array): EvmAccount {
   try {

@@ -1,6 +1,6 @@
 /**
  * Runs anvil as long as the parent process lives, and saves its chain: `node anvil-watchdog.ts FILE PROGRAM [ARGUMENT…]`,
- * with an IPC channel, which receives the node's process id and port once it listens. The channel closes when the
+ * with an IPC channel, on which it sends anvil's process id and port once anvil listens. The channel closes when the
  * parent ends, even if it was killed; the chain is then saved a last time. With an empty FILE nothing is saved. The
  * watchdog writes its process id to FILE.keeper, so that the next watchdog can wait for it to exit. That file name is
  * unrelated to a register's keeper; it must stay, because after an upgrade the old version's watchdog may still run.
@@ -54,7 +54,7 @@ async function awaitPort(): Promise<number> {
   return once(child, "exit").then(() => process.exit(1));
 }
 
-// An import would load all of the module's exports, and with them the code of `fetch`.
+// Not an `import`, which would evaluate all exports of `node:http` and so load the code of `fetch`.
 const { Agent, request } = process.getBuiltinModule("node:http");
 const agent = new Agent({ keepAlive: true });
 

@@ -34,7 +34,7 @@ test("the local chain has the documented id and funded account", async (t) => {
   assert.ok(BigInt((await ask(node, "eth_getBalance", address, "latest")) as string) > 10n ** 21n);
 });
 
-test("the local chain survives a stop, and a crash at the same port", async (t) => {
+test("the local chain survives a stop, and restarts on the same port after a crash", async (t) => {
   const kept = join(folder, "kept");
   const first = await startAnvil({ folder: kept });
   await ask(first, "anvil_mine", "0x5");

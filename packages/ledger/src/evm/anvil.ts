@@ -100,7 +100,7 @@ interface RunningNode extends Listening, Pick<Anvil, "save"> {
   readonly watchdog: ChildProcess;
 }
 
-// Old states are kept for a few blocks, in memory: by default, anvil writes each of them into the home folder.
+// Keeps the states of the last 64 blocks, in memory. By default, anvil writes every old state into the home folder.
 const nodeArguments = ["--prune-history", "64"];
 
 async function runNode({ folder, port = 0, moreArguments = [] }: AnvilOptions): Promise<RunningNode> {

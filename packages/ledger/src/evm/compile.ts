@@ -1,6 +1,6 @@
 /**
  * Compiles the contracts with the solc of the package registry and fixed settings, so that anybody gets the same bytes
- * from the same source. Run as a program, it writes `contracts/*.json`, which are deployed.
+ * from the same source. Run as a program, it writes `contracts/*.json`, which hold the code that is deployed.
  */
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";

@@ -39,7 +39,10 @@ export async function connectTo(options: ConnectOptions, name: string, code: Hex
   return { rpc, chainId, contract };
 }
 
-/** Checked repeatedly, since a node behind an address can be replaced. @throws POLICY_LEDGER, UNAVAILABLE_LEDGER */
+/**
+ * Checks the node's chain id. Callers repeat this, since the node behind an address can be replaced.
+ * @throws POLICY_LEDGER, UNAVAILABLE_LEDGER
+ */
 export async function checkChain(rpc: Rpc, chainId: number): Promise<void> {
   const found = parseQuantity(await rpc.call("eth_chainId", []), "the chain id");
   if (found === BigInt(chainId)) return;
@@ -47,7 +50,10 @@ export async function checkChain(rpc: Rpc, chainId: number): Promise<void> {
   throw refuse("wrong-chain", message, { found: Number(found), expected: chainId });
 }
 
-/** Accepts any case, and checks the EIP-55 checksum of mixed case. @throws POLICY_LEDGER */
+/**
+ * Accepts any letter case, and returns the address in EIP-55 form. It does not check the input's checksum.
+ * @throws POLICY_LEDGER
+ */
 export function parseAddress(text: string): Address {
   try {
     return getAddress(text);

@@ -112,7 +112,7 @@ export async function approveProposal(at: ContractAt, account: EvmAccount, id: H
   return readDecision(at, id);
 }
 
-/** Whether the contract knows the log by this key. It reads no events. @throws UNAVAILABLE_LEDGER */
+/** Whether the log is registered in the contract with this key. It reads no events. @throws UNAVAILABLE_LEDGER */
 export async function hasLogKey(at: ContractAt, origin: string, { x, y }: LogKey): Promise<boolean> {
   const { keyX, keyY } = await readContract(at, "logOf", [originHash(origin)]);
   return keyX === x && keyY === y;
@@ -124,7 +124,7 @@ export async function isWriter(at: ContractAt, account: string): Promise<boolean
   return writers.some((writer) => writer.toLowerCase() === account.toLowerCase());
 }
 
-/** Whether the contract knows the log, and by another key. @throws UNAVAILABLE_LEDGER */
+/** Whether the log is registered in the contract with a key other than this one. @throws UNAVAILABLE_LEDGER */
 export async function hasOtherLogKey(at: ContractAt, origin: string, { x, y }: LogKey): Promise<boolean> {
   const { keyNumber, keyX, keyY } = await readContract(at, "logOf", [originHash(origin)]);
   return keyNumber !== 0n && (keyX !== x || keyY !== y);

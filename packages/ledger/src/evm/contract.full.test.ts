@@ -205,7 +205,7 @@ describe("the log's key", () => {
     await anchor(target(5), { signer: next });
   });
 
-  test("does not change without that consent, at an outsider's request, or to an invalid key", async () => {
+  test("does not change unless the current key signs, a writer sends and the new key is valid", async () => {
     const rotation = { origin, present: log, next: next.publicKey };
     await assert.rejects(rotateLogKey(at, writer, { ...rotation, present: next }), refused("log-key"));
     await assert.rejects(rotateLogKey(at, stranger, rotation), refused("not-a-writer"));
@@ -242,7 +242,7 @@ describe("the members", () => {
     return (await approveProposal(at, approver, id)).executed;
   };
 
-  test("decide by more than half, each of them once", async () => {
+  test("decide by a majority, in which each member counts once", async () => {
     const proposed = await proposeAction(at, a, addNewcomer);
     assert.deepEqual(proposed, { id: proposed.id, executed: false, approvals: 1, members: 3 });
     assert.equal((await approveProposal(at, a, proposed.id)).approvals, 1);
@@ -289,7 +289,7 @@ describe("the members", () => {
     assert.equal((await approveProposal(at, c, id)).executed, true);
   });
 
-  test("need fewer approvals when they have become fewer", async () => {
+  test("need fewer approvals after one of them is removed", async () => {
     assert.equal(await decide(addNewcomer), true);
     const { id } = await proposeAction(at, a, { kind: "add-member", member: stranger.address });
     assert.equal((await approveProposal(at, b, id)).executed, false, "two of four");

@@ -34,7 +34,7 @@ type ViewName = ContractFunctionName<typeof abi, "view">;
 type CallName = ContractFunctionName<typeof abi, "nonpayable">;
 
 /**
- * Calls a view function of the contract, as of a block: a number or tag of the JSON-RPC encoding.
+ * Calls a view function of the contract as of `block`, which is a block number or tag as JSON-RPC encodes it.
  * @throws UNAVAILABLE_LEDGER, POLICY_LEDGER when there is no contract
  */
 export async function readContract<N extends ViewName>(
@@ -104,8 +104,8 @@ export function encodeAnchorMessage({ chainId, contract }: ContractAt, target: A
 }
 
 /**
- * The message that the log's current key, its `keyNumber`-th, signs to be replaced by `next`: the contract's
- * `rotationMessage`.
+ * The contract's `rotationMessage`, which the log's current key signs to approve its replacement by `next`. `keyNumber`
+ * is the current key's sequence number.
  */
 export function encodeRotationMessage(
   { chainId, contract }: ContractAt,

@@ -23,7 +23,10 @@ export interface DeployOptions {
   readonly logs?: readonly { readonly origin: string; readonly publicKey: PublicKey }[];
   /** The contract that this one replaces: its logs continue at their current size. */
   readonly replaces?: string;
-  /** For a chain that makes no blocks yet: these nodes get the transaction too, and `start` is called when they have it. */
+  /**
+   * For a chain that makes no blocks yet: the transaction is also sent to the nodes at `urls`, and then `start` is
+   * called.
+   */
   readonly waiting?: { readonly urls: readonly string[]; start(): Promise<void> } | undefined;
 }
 

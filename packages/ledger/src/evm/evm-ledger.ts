@@ -21,8 +21,8 @@ export interface EvmLedgerOptions extends ConnectOptions {
   /** The ledger's name in the configuration. */
   readonly name: string;
   /**
-   * Sends the anchors; a writer of the contract. Use a separate account for each notary: other programs' nonces
-   * interfere.
+   * Sends the anchors; a writer of the contract. Use a separate account for each notary, since programs that share an
+   * account compete for its nonces.
    */
   readonly account: EvmAccount;
   /**
@@ -34,7 +34,10 @@ export interface EvmLedgerOptions extends ConnectOptions {
   readonly patience?: number;
 }
 
-/** Does not contact the node: errors of node or options are reported at the first use, which can be repeated. */
+/**
+ * Does not contact the node: a problem with the node or the options is reported at the first call, and the next call
+ * tries to connect again.
+ */
 export function createEvmLedger(options: EvmLedgerOptions): Ledger {
   const { name, account, patience } = options;
   const prover = createProver(name);
@@ -84,5 +87,5 @@ async function readHealth(connection: Connection, account: EvmAccount): Promise<
   return { network: `chain ${chainId}`, account: account.address, block: newest.block, time: newest.time, problems };
 }
 
-/** The most gas of an anchor, on a chain without a precompile for P-256. */
+/** An upper bound on the gas that one anchor uses, even on a chain without a precompile for P-256. */
 const gasOfAnchor = 400_000n;

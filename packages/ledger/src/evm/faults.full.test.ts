@@ -134,8 +134,8 @@ test("a node that is killed and has lost its newest blocks: the anchor is made a
 async function madeAgain(notary: Notary): Promise<AnchorRecord> {
   const record = await eventually(
     () => notary.status().newest,
-    // The anchor may be removed between reading the contract and finding its block; it then briefly appears in another
-    // block.
+    // The anchor may be removed after the driver reads the contract and before it finds the block. It then briefly
+    // appears as included in another block, so this waits for an inclusion that follows a new submission.
     (newest) =>
       newest?.state === "included" && notary.changes.indexOf("5 included") < notary.changes.lastIndexOf("5 submitted"),
   );
@@ -540,7 +540,7 @@ test("a contract that disappears is an error, not an empty contract", async (t) 
   assert.match(await notary.hasProblem("POLICY_LEDGER"), /There is no AttestryAnchors contract/);
 });
 
-test("a log registers itself where its account is the only member, and waits for the members elsewhere", async (t) => {
+test("a log registers itself if its account is the only member, and otherwise waits for the members", async (t) => {
   const chain = await startChain();
   t.after(chain.close);
   const account = await fundedAccount(chain, "notary");

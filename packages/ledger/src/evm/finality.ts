@@ -43,8 +43,9 @@ export async function readFinalBlock(rpc: Rpc, finality: Finality): Promise<numb
 }
 
 /**
- * `Ledger.readProgress`: the hash of the finalized block, or of the head where confirmations count. A chain that takes
- * minutes to finalize is not asked every second: an answer is reused for a sixtieth of its block's age, 15 s at most.
+ * `Ledger.readProgress`: the hash of the finalized block, or of the newest block if finality is by confirmations. A
+ * chain that takes minutes to finalize is not asked every second: an answer is reused for a sixtieth of its block's
+ * age, 15 s at most.
  */
 export function createProgressReader(): (connection: Connection) => Promise<string> {
   let last = { hash: "", until: 0 };
@@ -54,7 +55,7 @@ export function createProgressReader(): (connection: Connection) => Promise<stri
     const final = answer !== undefined && "result" in answer ? answer.result : null;
     const block = asRecord(final ?? (await rpc.call("eth_getBlockByNumber", ["latest", false])), "the block");
     const age = Date.now() - 1000 * Number(parseQuantity(block["timestamp"], "the block's time"));
-    // A genesis block's time is arbitrary.
+    // The answer is not reused for a genesis block, whose time is arbitrary.
     const pause = final === null || block["number"] === "0x0" ? 0 : Math.min(age / 60, 15_000);
     last = { hash: String(block["hash"]), until: performance.now() + pause };
     return last.hash;

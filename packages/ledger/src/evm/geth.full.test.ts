@@ -39,7 +39,7 @@ for (const consensus of ["qbft", "ibft"] as const) {
     const { contract, ledger } = await deployOn(first?.url ?? "", network.chainId);
     const proof = await anchor(ledger, targetOf(5));
     assert.deepEqual((await ledger.health()).problems, []);
-    // Three of four suffice.
+    // Three of the four validators are enough to make blocks.
     await network.nodes[3]?.close();
     const later = await anchor(ledger, targetOf(6));
     await network.close();

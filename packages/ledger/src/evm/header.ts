@@ -20,7 +20,8 @@ const fields: readonly (readonly [name: string, kind: "bytes" | "number"])[] = [
   ["mixHash", "bytes"],
   ["nonce", "bytes"],
 ];
-// Each was added by a fork and requires the previous ones: London, Shanghai, Cancun (three), Prague, Amsterdam (two).
+// Fields added by forks, in order: London, Shanghai, Cancun (three fields), Prague, Amsterdam (two fields). A header
+// that has one of them also has all earlier ones.
 const laterFields: typeof fields = [
   ["baseFeePerGas", "number"],
   ["withdrawalsRoot", "bytes"],

@@ -10,11 +10,11 @@ import { asRecord, parseData, parseQuantity, type Rpc, toQuantity } from "./rpc.
 
 const noRoot = `0x${"00".repeat(32)}`;
 
-/** Whether the contract has the target. @throws CONFLICT_ANCHOR when it does not and never can */
+/** Whether the target is anchored in the contract. @throws CONFLICT_ANCHOR when it is not and never can be */
 export async function isAnchored(connection: Connection, target: AnchorTarget, block = "latest"): Promise<boolean> {
   const hash = originHash(target.origin);
-  // Read `latest` first. In the other order, an anchor that arrived between the two queries would be reported as
-  // superseded.
+  // Call the contract's `latest` before `rootAt`. In the other order, an anchor that arrived between the two queries
+  // would be reported as superseded.
   const [latest] = await readContract(connection, "latest", [hash], block);
   const root = await readContract(connection, "rootAt", [hash, BigInt(target.size)], block);
   if (root === toHex(target.rootHash)) return true;
@@ -53,7 +53,8 @@ export async function readPosition(
     const state = final !== undefined && final >= block ? "final" : "included";
     return { state, place: await readBlockPosition(rpc, toQuantity(block)) };
   }
-  // A restarted or pruned node may have dropped the event; the contract's storage in a later block shows the same.
+  // A restarted or pruned node may have dropped the event; the contract's storage in a later block also shows the
+  // anchor.
   if (final !== undefined && (await isAnchored(connection, target, toQuantity(final)))) {
     return { state: "final", place: await readBlockPosition(rpc, toQuantity(final)) };
   }

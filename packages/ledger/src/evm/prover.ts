@@ -1,7 +1,7 @@
 /**
- * Chooses the block in which an anchor is proved. The contract's storage has it in its own block and in every later one,
- * but nodes prove only recent state: geth some hundred blocks, Reth the head alone. So a proof is also taken at the head,
- * and held in memory until that block is final.
+ * Chooses the block in which an anchor is proved. The anchor is in the contract's storage from its own block on, but
+ * nodes prove only recent state: geth for about a hundred blocks, Reth only for the newest block (the head). So a proof
+ * is also taken at the head, and held in memory until that block is final.
  */
 import { AttestryError, encodeHex, isAttestryError } from "@attestry/core";
 import type { AnchorTarget, BlockPosition, ProvenAnchor } from "../ledger.ts";

@@ -5,13 +5,13 @@ import { abi } from "./abi.ts";
 
 export type Role = "member" | "writer";
 
-/** The contract's names of the roles. */
+/** The ids by which the contract knows the roles. */
 export const roleIds: Readonly<Record<Role, Hex>> = {
   member: keccak256(stringToHex("MEMBER_ROLE")),
   writer: keccak256(stringToHex("WRITER_ROLE")),
 };
 
-/** @param revert the revert data, which may be anything; `account` sent or would have sent the call */
+/** @param revert the revert data, which may be anything @param account the sender of the call */
 export function refusalOf(revert: string | undefined, account: Address): AttestryError {
   const error = decode(revert);
   switch (error?.errorName) {
@@ -59,7 +59,7 @@ export function conflict(reason: "superseded" | "other-root", message: string): 
   return new AttestryError("CONFLICT_ANCHOR", message, { data: { reason } });
 }
 
-/** An operator must act before this can work. */
+/** The error for a request that cannot succeed until an operator acts. */
 export function refuse(reason: string, message: string, data: Record<string, unknown> = {}): AttestryError {
   return new AttestryError("POLICY_LEDGER", message, { data: { reason, ...data } });
 }

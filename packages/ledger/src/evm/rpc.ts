@@ -24,8 +24,8 @@ export interface Rpc {
 
 /**
  * @param url http or https; user name and password in it are sent as Basic authentication
- * @param timeout of a request in milliseconds
- * @throws USAGE for any other address
+ * @param timeout the time limit of a request, in milliseconds
+ * @throws USAGE if the address is not http or https
  */
 export function openRpc(url: string, timeout = 10_000): Rpc {
   const { address, node, headers } = parseUrl(url);

@@ -13,7 +13,7 @@ import { refusalOf, refuse } from "./refusal.ts";
 import { asRecord, parseQuantity, type Rpc } from "./rpc.ts";
 import { signTransaction } from "./transaction.ts";
 
-/** Transactions of one account that are signed at the same time would get the same nonce. */
+/** One lock per account: transactions that are signed at the same time would otherwise get the same nonce. */
 const accounts = createKeyedLock();
 
 /** A signed transaction that may or may not have reached a node. It can be stored as JSON. */
@@ -34,7 +34,7 @@ export interface Sending {
   readonly rpc: Rpc;
   readonly chainId: number;
   readonly account: EvmAccount;
-  /** Without an address: the transaction creates a contract. */
+  /** The recipient. If it is omitted, the transaction creates a contract. */
   readonly to?: Address;
   /** Returns the call data. It is called only when a transaction has to be signed. */
   data(): Promise<Hex>;
@@ -51,8 +51,8 @@ export interface Sending {
 const defaultPatience = 5;
 
 /**
- * Sends, resends or replaces the transaction, or does nothing while it is pending; call it again until the purpose is
- * achieved. Waits for no block.
+ * Sends, resends or replaces the transaction, or does nothing while it is pending; call it again until the transaction
+ * has taken effect. It does not wait for a block.
  * @throws UNAVAILABLE_LEDGER, POLICY_LEDGER, and the contract's errors (`refusalOf`)
  */
 export function sendTransaction(sending: Sending): Promise<SentTransaction> {
@@ -178,8 +178,8 @@ async function deliver({ rpc, account }: Sending, sent: SentTransaction): Promis
   const known = await rpc.call("eth_getTransactionByHash", [sent.hashes.at(-1)]);
   if (known !== null) return sent;
   const { confirmed, pending } = await readNonces(rpc, account.address);
-  // Notaries of one database share the account, so another notary's transaction may be pending with this nonce. When we
-  // replace our own transaction, a pending one is expected, so only confirmed ones count.
+  // Notaries that use the same database share the account, so another notary's transaction may be pending with this
+  // nonce. When we replace our own transaction, a pending one is expected, so only confirmed ones count.
   if ((sent.hashes.length === 1 ? pending : confirmed) > sent.nonce) {
     throw new AttestryError(
       "UNAVAILABLE_LEDGER",

@@ -31,7 +31,8 @@ export interface Journal {
 }
 
 /**
- * Undefined for a missing journal, or one of another chain, contract or account. The contract's state decides anyway.
+ * Undefined for a missing journal, or one of another chain, contract or account. Ignoring a journal is safe, since the
+ * contract's state decides whether an anchor is sent.
  */
 export function parseJournal(
   text: string | undefined,

@@ -1,4 +1,4 @@
-/** Sends a transaction and waits until it is included: for deploying and managing, where a user waits. */
+/** Sends a transaction and waits until it is included: used for deployments, votes and register calls. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { isAttestryError } from "@attestry/core";
 import type { Address, Hex } from "./contract.ts";
@@ -31,7 +31,7 @@ export async function readReceipt(rpc: Rpc, sent: SentTransaction): Promise<Rece
   return undefined;
 }
 
-/** Milliseconds for which a node that has the transaction may be unreachable or busy. */
+/** How long `transact` waits for an unreachable or busy node after sending, in milliseconds. */
 const longestAbsence = 60_000;
 
 /**

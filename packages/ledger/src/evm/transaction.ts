@@ -13,7 +13,7 @@ export interface UnsignedTransaction {
   readonly nonce: number;
   readonly gas: number;
   readonly fee: Fee;
-  /** Left out, the transaction creates a contract. */
+  /** The recipient. If it is omitted, the transaction creates a contract. */
   readonly to?: Address | undefined;
   readonly data: Hex;
 }

@@ -27,7 +27,8 @@ export interface Vote {
 }
 
 /**
- * Gas for approving a pending proposal cannot be estimated. This is enough to count 50 members and execute the action.
+ * The gas limit for approving a proposal that is not in a block yet, for which no estimate is possible. It is enough to
+ * count 50 members and execute the action.
  */
 const gasOfApproval = 1_500_000;
 

@@ -27,7 +27,10 @@ export interface ChannelOptions {
   readonly key: string;
 }
 
-/** All throw UNAVAILABLE_LEDGER when the peer cannot answer, and POLICY_LEDGER when somebody must act first (`data.reason`). */
+/**
+ * The methods throw UNAVAILABLE_LEDGER when the peer cannot answer, and POLICY_LEDGER when somebody must act first
+ * (`data.reason`).
+ */
 export interface Channel {
   /** The peer's address, for messages. */
   readonly peer: string;
@@ -44,7 +47,7 @@ export interface Channel {
   close(): void;
 }
 
-/** Milliseconds: a chaincode that has to start first takes a few seconds. */
+/** The time limit of a call, in milliseconds. A chaincode that has to start first takes a few seconds. */
 const longestCall = 30_000;
 
 /** Fabric's own chaincode that answers from the peer's blocks. */
@@ -159,8 +162,8 @@ export async function readFirstHash(channel: Channel, proofsFrom = 0): Promise<s
 }
 
 /**
- * Advice for a peer that lacks the starting block, as after joining from a snapshot. If the peer serves no block at
- * all, its error is thrown.
+ * Advice for the operator when the peer lacks the block `proofsFrom`, as after joining from a snapshot. If the peer
+ * serves no block at all, its error is thrown.
  */
 async function adviseOnStart(channel: Channel): Promise<string> {
   const newest = configurationOf(await channel.readBlock(await channel.height()), "UNAVAILABLE_LEDGER");

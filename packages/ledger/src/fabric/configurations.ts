@@ -14,7 +14,10 @@ type Blocks = Pick<Channel, "peer" | "readBlock">;
 /** The configurations for a block, given the number of the one in force. @throws as `Channel` */
 export type ReadConfigurations = (last: number) => Promise<readonly FabricBlock[]>;
 
-/** @param start The number of the configuration block that verifiers trust. Anchors before it begin at block 0. */
+/**
+ * @param start The number of the configuration block that verifiers trust. The proofs of anchors before that block
+ *   begin at block 0.
+ */
 export function openConfigurations(channel: Blocks, start: number): ReadConfigurations {
   let newest: { readonly last: number; readonly blocks: readonly FabricBlock[] } | undefined;
   return async (last) => {

@@ -99,7 +99,7 @@ describe("failures of a channel", { skip: lacksFabric }, () => {
   });
   const count = ({ rootHash }: AnchorTarget): number => setting.network.countWrites(encodeHex(rootHash));
 
-  test("a notary that lost the orderers' answer makes no second anchor", async () => {
+  test("a notary that never got the orderers' answer makes no second anchor", async () => {
     const { network } = setting;
     const target = nextTarget();
     network.fault = "answer-lost";

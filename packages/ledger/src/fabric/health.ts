@@ -7,7 +7,10 @@ import type { Channel } from "./channel.ts";
 import { readNewest } from "./position.ts";
 import type { Caller } from "./proposal.ts";
 
-/** Fabric's authorities issue certificates for a year, and renewing one takes an operator. */
+/**
+ * How many days before its expiry a certificate is reported. Fabric's authorities issue certificates for a year, and an
+ * operator has to renew them.
+ */
 const warningDays = 30;
 
 /** Implements `Ledger.health`. */

@@ -14,7 +14,7 @@ export interface WrittenChaincode {
   readonly package: string;
   /** The folder of the program. */
   readonly program: string;
-  /** The package id: peers identify the package by it, and the program must start with it. */
+  /** The package id: peers identify the package by it, and the program must be started with it. */
   readonly id: string;
 }
 

@@ -12,7 +12,10 @@ export interface StoredAnchor {
   readonly transaction: string;
 }
 
-/** The log's anchor of the target; undefined when there is none. @throws CONFLICT_ANCHOR when there can be none, UNAVAILABLE_LEDGER, POLICY_LEDGER */
+/**
+ * The log's anchor of the target; undefined when there is none.
+ * @throws CONFLICT_ANCHOR when the target can never be anchored; UNAVAILABLE_LEDGER, POLICY_LEDGER
+ */
 export async function findAnchor(
   channel: Channel,
   logKey: PublicKey,

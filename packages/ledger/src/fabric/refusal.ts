@@ -43,12 +43,12 @@ export function explain(error: unknown, what: string, peer: string): unknown {
   return refuse(reason, `The channel, queried at ${peer}, ${whose}: ${why}`, error);
 }
 
-/** An operator must act before this can work. */
+/** The error for a request that cannot succeed until an operator acts. */
 export function refuse(reason: string, message: string, cause?: unknown): AttestryError {
   return new AttestryError("POLICY_LEDGER", message, { data: { reason }, cause });
 }
 
-/** The target can never be anchored. */
+/** The error for a target that can never be anchored. */
 export function conflict(reason: "superseded" | "other-root", message: string): AttestryError {
   return new AttestryError("CONFLICT_ANCHOR", message, { data: { reason } });
 }

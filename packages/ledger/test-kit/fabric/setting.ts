@@ -69,7 +69,7 @@ export async function createFabricSetting(): Promise<FabricSetting> {
   };
 }
 
-/** Writes `records.json`, as `attestry up --fabric` takes it. @returns its path */
+/** Writes `records.json`, the file for `attestry up --fabric`. @returns its path */
 export function writeChannelFile(folder: string, options: FabricLedgerOptions): string {
   const { peer, channel, chaincode, organisation, certificate, key } = options;
   writeFileSync(join(folder, "client.pem"), certificate);

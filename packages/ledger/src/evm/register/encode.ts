@@ -26,11 +26,14 @@ import { type Hex, keyCoordinates, lowerSignature, signForContract, toHex } from
 import { abi } from "./abi.ts";
 import { noPage, type Page, pageOf, type RuleTable, termsInForce } from "./table.ts";
 
-/** The length of a step's commitment: the head of a CBOR map, the key `TX`, and 60 bytes. */
+/**
+ * The length of the start of a step, which the contract rebuilds itself: 6 bytes of CBOR (the headers and the key
+ * `TX`), then 60 bytes for the chain id, the contract's address and the hash of the change.
+ */
 const commitmentLength = 6 + 60;
 
 /**
- * The data of a call that takes the step, without approvals that the contract cannot check.
+ * The data of the `take` call that submits the step. It leaves out approvals that the contract cannot check.
  * @param signer the log
  * @param until when the log's signature expires, by the ledger's clock: seconds of Unix time
  */
@@ -102,7 +105,7 @@ function partiesOf(records: readonly LedgerRecord[]): string[] {
 /** Placeholder for a missing log approval. */
 const unsigned = 2n ** 256n - 1n;
 
-/** The log's admission of a step: for these rules and record versions, for a limited time. */
+/** What the log signs to admit a step. It is valid only for these rules and record versions, and for a limited time. */
 interface Admission {
   readonly step: Uint8Array;
   /** The first 24 bytes of the terms' hash, and the rules' version (`termsInForce`). */
@@ -158,10 +161,13 @@ export function clientDataStart(hash: Uint8Array, { page }: Page): Uint8Array {
   return encodeUtf8(`{"type":"webauthn.get","challenge":"${encodeBase64Url(hash)}","origin":"${page}"`);
 }
 
-/** Bytes that a browser may add beyond what the specification requires. */
+/** The most bytes of a passkey's client data. Browsers may add members beyond those that the specification requires. */
 const longestClient = 2048;
 
-/** Whether the contract can check that approval at all: a P-256 key, and a passkey's data as the specification has them. */
+/**
+ * Whether the contract can check the approval at all. The key must be P-256, and a passkey's data must have the layout
+ * that Web Authentication specifies.
+ */
 export function canCheck(rules: Rules, step: Uint8Array, approval: Approval): boolean {
   if (approval.key.algorithm !== "ES256") return false;
   if (approval.kind === "key") return true;

@@ -201,7 +201,7 @@ export async function openRegisterLedger(
   };
 }
 
-/** @param version of the rules that the ledger uses */
+/** @param version the version of the rules that the ledger uses */
 function refuseRules(revert: string | undefined, account: string, version: number): AttestryError {
   const reason = reasonOf(revert);
   if (reason === "RulesNotNewer")

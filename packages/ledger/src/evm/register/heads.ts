@@ -22,7 +22,7 @@ export interface HeadReader {
   newest(versions: readonly Version[]): Promise<(Hash | undefined)[]>;
 }
 
-/** Versions in one call: each takes the node some 5,000 gas. */
+/** The most versions that one call reads. Each costs about 5,000 gas. */
 const most = 1000;
 
 interface Asked extends Version {

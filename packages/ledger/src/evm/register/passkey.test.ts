@@ -32,7 +32,7 @@ function byPhone(approvals: readonly Approval[], hash: Hash, said?: Said): Appro
   });
 }
 
-/** The equally valid signature with the high s, if this one has the low s. */
+/** Returns the approval with the higher of its signature's two equally valid values of s. */
 function withHighS(approval: Approval): Approval {
   const s = BigInt(toHex(approval.signature.subarray(32)));
   const high = s > order / 2n ? s : order - s;

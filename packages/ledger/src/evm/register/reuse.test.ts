@@ -198,7 +198,7 @@ test("one officer cannot register a false death; two officers and the log can", 
   }
 });
 
-test("a title is imported only once, only as the log has it, and only by the log", async () => {
+test("a title is imported only once, only at version 1, and only with the log's signature", async () => {
   const { chain, send } = started;
   const { table, contract, record } = await openSale(started);
   const address = { chainId: chain.chainId, contract };

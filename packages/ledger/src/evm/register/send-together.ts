@@ -9,9 +9,9 @@ import { abi } from "./abi.ts";
 
 type Sender = Pick<Sending, "rpc" | "chainId" | "account" | "to">;
 
-/** Gas of one transaction: none may ask for more than 2^24 (EIP-7825). */
+/** The most gas for one batch. No transaction may ask for more than 2^24 (EIP-7825). */
 const mostGas = 16_600_000;
-/** Bytes per transaction: geth relays none over 128 KiB. */
+/** The most bytes in one batch. geth relays no transaction over 128 KiB. */
 const mostBytes = 120_000;
 /** Milliseconds between polls of a transaction. */
 const pollInterval = 20;
@@ -20,9 +20,9 @@ const pollInterval = 20;
 export type SendTogether = (calls: readonly Hex[]) => Promise<void>;
 
 /**
- * A batch's gas cannot be estimated: a call that runs out of gas looks like a refused one. So the limit allows twice
- * the gas per byte of the first call that would succeed. If that is too little, or the node rejects the batch, the
- * calls are sent one by one.
+ * A batch's gas cannot be estimated: a call that runs out of gas looks like a refused one. So the gas limit is computed
+ * from the batch's length, at twice the gas per byte of the first call that would succeed. If that is too little, or
+ * the node rejects the batch, the calls are sent one by one.
  */
 export function createSender(sender: Sender): SendTogether {
   let gasPerByte: number | undefined;

@@ -45,7 +45,7 @@ export async function* readBack(rpc: Rpc, address: LedgerAddress, rules: Rules):
           if (!steps.has(id)) steps.set(id, { step, approvals: decodeApprovals(rules, step, take) });
         }
       }
-      // A transaction also has the calls that the contract refused.
+      // A transaction also contains calls that the contract refused, so only steps with an event are returned.
       const taken = [...new Set(inBlock.map(({ step }) => step))].flatMap((id) => steps.get(id) ?? []);
       if (taken.length > 0) yield taken;
     }

@@ -2,7 +2,7 @@
 import { AttestryError } from "@attestry/core";
 import type { Message, Map as MessageMap } from "google-protobuf";
 
-/** The library takes a string for a field of bytes as base64, so only bytes are allowed there. */
+/** In a bytes field the library would read a string as base64, so this type allows only `Uint8Array` there. */
 type Strict<Value> = Uint8Array extends Value
   ? Uint8Array
   : Value extends readonly (infer Item)[]
@@ -22,7 +22,7 @@ export type Fields<M> = {
     : never]?: M[Key] extends () => MessageMap<string, infer Value> ? Readonly<Record<string, Strict<Value>>> : never;
 };
 
-/** A message to put into another. A field that is undefined is left out. */
+/** Builds a message object, which can be nested in another. A field that is undefined is left out. */
 export function build<M extends Message>(Type: new () => M, fields: NoInfer<Fields<M>>): M {
   const message = new Type();
   const call = (verb: string, name: string, ...values: unknown[]): unknown =>
