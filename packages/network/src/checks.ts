@@ -26,7 +26,10 @@ export async function checkDisk({ path }: NetworkFolder): Promise<void> {
     );
 }
 
-/** Nodes produce no block while the clock is behind their last one. */
+/**
+ * Throws if the clock is more than a minute behind a node's last run. Nodes produce no block while the clock is behind
+ * their last block.
+ */
 export async function checkClock({ path }: NetworkFolder): Promise<void> {
   for (const name of await listNodeFolders(path)) {
     const file = logFile(pathsOf(path).node(name));
@@ -55,7 +58,7 @@ export async function checkPorts(node: string, ports: readonly number[]): Promis
   }
 }
 
-/** Finds free ports with these names for each node. */
+/** For each node, finds one free port per name. */
 export async function findPorts<Name extends string>(
   names: readonly Name[],
   nodes: number,

@@ -14,7 +14,7 @@ import { addressOf, type NamedNode, notaryName, type Site, sites } from "./nodes
 export interface Card {
   readonly member: string;
   readonly authority: string;
-  /** The member's nodes from the plan. The card of the member that runs Corda's notary lists that node last. */
+  /** The member's nodes from the plan. The card of the member that runs Corda's notary lists the notary node last. */
   readonly nodes: readonly NodeCard[];
 }
 

@@ -29,8 +29,8 @@ export interface Authority extends Credential {
 }
 
 /**
- * `role` is Corda's `CertRole`. A node keeps the signed parameters in its database permanently, so their certificate is
- * long-lived.
+ * `role` is Corda's `CertRole`. A node stores the signed network parameters permanently, so the certificate that signs
+ * them is long-lived.
  */
 const uses = {
   authority: { role: undefined, years: 50 },

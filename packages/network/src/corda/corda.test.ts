@@ -104,7 +104,7 @@ describe("a Corda network of three members", { skip, timeout: 1_800_000 }, () =>
     }
   });
 
-  test("a larger size anchored under the log's name with another key does not block the log", async () => {
+  test("a larger checkpoint anchored under the log's name with another key does not block the log", async () => {
     for (const [signForLedger, size] of [
       [createLogSigner("another"), 1_000_000],
       [signer, 1],
