@@ -1,4 +1,7 @@
-/** Compiles all style sheets in one run of Sass. Each run spends seconds on loading the design system, and Vite makes one for each sheet. */
+/**
+ * Compiles all style sheets in one run of Sass. Each run spends seconds on loading the design system, and Vite by
+ * itself would run Sass once for each sheet.
+ */
 import { globSync } from "node:fs";
 import { join, normalize } from "node:path";
 import { compileString } from "sass";

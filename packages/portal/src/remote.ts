@@ -15,7 +15,7 @@ const nothing = { value: undefined, problem: undefined, at: undefined } as const
 
 /**
  * Sends the request when the page opens and whenever `key`, which identifies it, changes.
- * @param every milliseconds between repeats; if undefined, the request is not repeated. A hidden tab sends nothing
+ * @param every milliseconds between repeats; if undefined, the request is not repeated. A hidden tab skips its repeats
  */
 export function useRemote<T>(load: () => Promise<T>, key: string, every?: number): Remote<T> {
   const [state, setState] = useState<Remote<T> & { readonly key: string }>({ ...nothing, key });

@@ -8,7 +8,7 @@ export interface Session {
   readonly signedIn: boolean;
   readonly name?: string;
   readonly permissions: readonly string[];
-  /** The value of the header `x-attestry-csrf` for every change. */
+  /** The CSRF token. Every request that changes something must send it in the header `x-attestry-csrf`. */
   readonly csrf?: string;
   readonly providers: readonly { readonly id: string; readonly label: string; readonly path: string }[];
 }

@@ -1,4 +1,4 @@
-// The browser tests take turns at a few contexts. No test may find what an earlier one has left there.
+// The browser tests reuse a few browser contexts. No test may see state that an earlier one left in its context.
 import assert from "node:assert/strict";
 import fs from "node:fs";
 import { test } from "node:test";
@@ -15,7 +15,7 @@ const stateOf = (page: Page): Promise<unknown> =>
     viewport: { width: innerWidth, height: innerHeight },
   }));
 
-test("a page finds nothing of the test that used its context before", async (t) => {
+test("a page has no state from the test that used its browser context before", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const server = await startPortal(t);
   const url = `${server.url}/help`;
@@ -45,7 +45,7 @@ test("a page finds nothing of the test that used its context before", async (t) 
   });
 });
 
-test("the browser leaves Node's functions as they are, so that the next file can use this process", async (t) => {
+test("opening the browser leaves node:fs unpatched, so that the next test file can use this process", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   assert.deepEqual(Object.values(fs), ownFunctions);
 });

@@ -1,6 +1,6 @@
 /**
- * Script addresses under Trusted Types (https://www.w3.org/TR/trusted-types/): the portal's only policy, which allows
- * only files of this origin. The notary's Content-Security-Policy names it.
+ * The portal's only Trusted Types policy (https://www.w3.org/TR/trusted-types/). It allows only script URLs of this
+ * origin. The notary's Content-Security-Policy names this policy.
  */
 
 interface ScriptUrlPolicy {

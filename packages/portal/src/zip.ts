@@ -1,4 +1,7 @@
-/** A ZIP archive, uncompressed, with names in UTF-8 (PKWARE APPNOTE 6.3.10). Content is not copied, so it may have any size. */
+/**
+ * Writes a ZIP archive, uncompressed, with names in UTF-8 (PKWARE APPNOTE 6.3.10). A blob's content is not copied, so
+ * it may have any size.
+ */
 import { encodeUtf8 } from "@attestry/core";
 import { createCRC32, type IHasher } from "hash-wasm";
 

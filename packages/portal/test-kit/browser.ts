@@ -77,7 +77,7 @@ export async function openPage(t: TestContext, url: string, options: OpenOptions
   const items = storageState?.origins.find((one) => one.origin === origin)?.localStorage;
   const filling = items && (await page.addInitScript(fillLocalStorage, items));
   await page.goto(url);
-  await filling?.dispose(); // a reload must find what the page has stored since
+  await filling?.dispose(); // otherwise a reload would overwrite what the page has stored in the meantime
   await page.locator("h1").waitFor();
   return page;
 }
@@ -135,8 +135,8 @@ export async function checkAccessibility(page: Page): Promise<void> {
 }
 
 /**
- * Goes through the debugger, since the page's Content-Security-Policy allows no foreign script. Unlike with
- * `page.evaluate`, the renderer compiles the script only once for all of its pages.
+ * Loads axe-core through the DevTools protocol, since the page's Content-Security-Policy allows no foreign script.
+ * Unlike with `page.evaluate`, the renderer compiles the script only once for all of its pages.
  */
 async function loadAxe(page: Page): Promise<void> {
   const debug = await page.context().newCDPSession(page);

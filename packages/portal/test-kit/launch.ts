@@ -21,7 +21,7 @@ const scriptOptions = [
   "--single-threaded-gc",
 ];
 
-/** For the headless shell only: a whole browser runs as users have it. */
+/** Options for the headless shell only. A full browser runs without them, as it does for users. */
 const fewerProcesses = [
   // The pages of a context share one renderer, which keeps the scripts that it has compiled.
   "--renderer-process-limit=1",
@@ -37,7 +37,10 @@ let browser: Promise<Browser> | undefined;
 /** The browser's process and its pipes, which keep Node running. */
 let handles: readonly Pick<Socket, "ref" | "unref">[] = [];
 
-/** A test file ends when nothing keeps Node running. Playwright stops the browser when the process exits. */
+/**
+ * Unrefs the browser's process after the current test file, since a test file ends only when nothing keeps Node
+ * running. Playwright stops the browser when the process exits.
+ */
 function releaseAfterFile(): void {
   after(() => {
     for (const handle of handles) handle.unref();
@@ -59,8 +62,9 @@ export async function openBrowser(t: TestContext): Promise<Browser | undefined> 
 }
 
 /**
- * Playwright replaces two of Node's functions, to try again when a process has too many open files. They are put back,
- * since the runner gives the next file a new process, and so a new browser, after such a change.
+ * Importing Playwright patches `fs.close` and `fs.closeSync`, to retry when a process has too many open files. The
+ * originals are restored. Otherwise the test runner would see the change and give the next file a new process, and so a
+ * new browser.
  */
 async function loadPlaywright(): Promise<BrowserType> {
   const { close, closeSync } = fs;

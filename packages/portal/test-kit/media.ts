@@ -123,7 +123,7 @@ function muxWebm(frames: readonly Uint8Array[], padding: number): Uint8Array {
     return element(0x1c53bb6b, ...points);
   };
   const before = info.length + tracks.length;
-  const cues = cuesFor(before + cuesFor(0).length); // numbers have eight bytes, so that the length does not change
+  const cues = cuesFor(before + cuesFor(0).length); // offsets have 8 bytes, so the cues' length is fixed
   return Buffer.concat([header, element(0x18538067, info, tracks, cues, ...clusters)]);
 }
 

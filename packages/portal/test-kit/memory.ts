@@ -1,4 +1,7 @@
-/** Memory of the pages' processes, as the operating system counts it: buffers and workers included, which a page cannot see. */
+/**
+ * Measures the memory of the pages' processes as the operating system counts it. That includes buffers and workers,
+ * which a page cannot measure itself.
+ */
 import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 

@@ -1,6 +1,6 @@
 /** Telemetry for tests: a drone's flight log and camera, and a feed of vehicles. */
 
-/** GLOBAL_POSITION_INT in MAVLink 2, behind its time stamp. @param time milliseconds of Unix time */
+/** GLOBAL_POSITION_INT in MAVLink 2, preceded by its time stamp. @param time milliseconds of Unix time */
 export function globalPosition(time: number, latitude: number, longitude: number): Buffer {
   const payload = Buffer.alloc(28, 1);
   payload.writeInt32LE(Math.round(latitude * 1e7), 4);
@@ -43,7 +43,10 @@ export function cameraPosition(time: number, latitude: number, longitude: number
   return Uint8Array.of(...Buffer.from("060e2b34020b01010e01030101000000", "hex"), 0x81, items.length, ...items);
 }
 
-/** `cameraPosition` as two packets of a transport stream (MISB ST 1402). @param count how many came before it */
+/**
+ * `cameraPosition` as two packets of a transport stream (MISB ST 1402).
+ * @param count how many positions came before this one
+ */
 export function cameraPackets(count: number, position: Uint8Array): Buffer {
   const data = Buffer.of(0, 0, 1, 0xbd, 0, position.length + 3, 0x80, 0, 0, ...position);
   const rest = data.subarray(184);

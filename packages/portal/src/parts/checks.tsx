@@ -107,7 +107,7 @@ function Explained({ words, check, basis }: ItemProps): VNode {
   );
 }
 
-/** Chooses the simplified text that tells users what a check's result relies on. The precise wording is core's. */
+/** Chooses the simplified text that tells users what a check's result relies on. Core's `check.trust` is more exact. */
 function restsOn({ name, status, facts }: Check, basis: TrustBasis): keyof VerdictWords["checks"]["trust"] {
   const own = basis === "nothing" ? "none" : basis;
   switch (name) {

@@ -10,7 +10,7 @@ export function Contact(): VNode | null {
   return (
     <address class="contact">
       {words.contact}
-      {/* Text after a letter is an extension or a remark, and is not dialled. */}
+      {/* Everything from the first letter on is an extension or a remark, and is not dialled. */}
       {phone && <a href={`tel:${phone.replaceAll(/\p{L}.*|[^+\d]/gu, "")}`}>{phone}</a>}
       {email && <a href={`mailto:${email}`}>{email}</a>}
       {website && <a href={website}>{website.replaceAll(/^https?:\/\/|\/$/g, "")}</a>}

@@ -1,10 +1,10 @@
-/** Why the notary refused a request: the page's own text if it has one for the error's code. */
+/** Says why a request failed, with the page's own text for the error's code if it has one, or else a general text. */
 import type { AttestryError } from "@attestry/core";
 import type { VNode } from "preact";
 import { Problem } from "./problem.tsx";
 
 export interface FailureProps {
-  /** A page's sentences by codes of the error catalogue. */
+  /** The page's own messages, keyed by error code. */
   readonly words: { readonly errors: Partial<Record<string, string>> };
   readonly error: AttestryError;
 }

@@ -1,4 +1,4 @@
-/** A hash or key: complete, in groups that are easy to compare, and copied without the spaces. */
+/** Shows a hash or key in full, in groups that are easy to compare. If the user copies it, it has no spaces. */
 import type { VNode } from "preact";
 
 export function Hash({ hex }: { readonly hex: string }): VNode {

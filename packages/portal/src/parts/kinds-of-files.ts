@@ -1,4 +1,4 @@
-/** Distinguishes records from other files in users' folders: proofs, and the files of systems and programs. */
+/** Tells a user's documents from the other files in a folder: proofs, and files that systems and programs create. */
 import { decodeSavedText, whyLitter } from "@attestry/core";
 
 /** Whether this is a file that Finder, Explorer or an office program creates beside users' files. */

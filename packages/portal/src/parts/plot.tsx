@@ -124,7 +124,7 @@ function line(values: readonly (number | null)[], x: (at: number) => number, y: 
     .join("");
 }
 
-/** Round values for the axis, from the smallest value to above the largest. */
+/** Returns round numbers for the axis's ticks, which cover the range from `least` to `highest`. */
 function scale(least: number, highest: number): number[] {
   const range = Math.max(highest - least, 1e-9);
   const power = 10 ** Math.floor(Math.log10(range / 4));
@@ -164,7 +164,7 @@ function Table({ series, times, format, formatTime, words }: PlotProps): VNode {
   );
 }
 
-/** The element's width, so that text in the drawing has its normal size on every screen. */
+/** Tracks the element's width. The plot is drawn at that width instead of being scaled, so its text keeps its size. */
 function useWidth(): [{ current: HTMLDivElement | null }, number] {
   const frame = useRef<HTMLDivElement>(null);
   const [width, setWidth] = useState(640);

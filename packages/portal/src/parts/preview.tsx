@@ -70,7 +70,7 @@ function Media({ words, blob, onError }: Pick<PreviewProps, "words"> & { blob: B
   );
 }
 
-/** The file with a harmless type, or the start of its text. */
+/** Returns the file as a blob of a harmless media type, or the start of its text; undefined if it has no preview. */
 async function readStart(file: File): Promise<Blob | string | undefined> {
   const start = new Uint8Array(await file.slice(0, 1200).arrayBuffer());
   const [, type] = signatures.find(([signature]) => signature.test(String.fromCharCode(...start))) ?? [];

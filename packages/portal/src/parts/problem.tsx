@@ -1,10 +1,10 @@
-/** Says that the notary did not answer, or why it refused: with the portal's own text if there is one. */
+/** Says that the notary did not answer, or that it refused. Some reasons for refusing have a text of their own. */
 import type { AttestryError } from "@attestry/core";
 import type { VNode } from "preact";
 import { useShell } from "../shell.ts";
 import { Time } from "./time.tsx";
 
-/** @param since milliseconds of Unix time of the data that is still displayed, if any */
+/** @param since if older data is still displayed: when it was received, in milliseconds of Unix time */
 export function Problem({
   error,
   since,

@@ -1,4 +1,4 @@
-/** The progress of an operation. Screen readers hear every quarter, not every step. */
+/** The progress of an operation. Screen readers announce it only in steps of 25 %. */
 import type { VNode } from "preact";
 
 export interface ProgressProps {

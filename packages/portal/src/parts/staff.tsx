@@ -1,5 +1,6 @@
 /**
- * Guards a page for staff: permitted users see the page, others how to sign in, or that their role does not permit it.
+ * Restricts a page to staff. Permitted users see the page. Others are told how to sign in, or that their role does not
+ * permit it.
  */
 import type { VNode } from "preact";
 import { useRemote } from "../remote.ts";
@@ -19,12 +20,12 @@ export interface StaffProps {
   readonly words: StaffWords;
   /** The user needs one of these permissions. */
   readonly needs: readonly string[];
-  /** The page's own class. */
+  /** The page's own CSS class. */
   readonly name: string;
   children(session: Session): VNode;
 }
 
-/** Without permission nothing is requested from the notary, so nothing is revealed. */
+/** Without permission `children` is not called, so none of the page's data is requested from the notary. */
 export function Staff({ words, needs, name, children }: StaffProps): VNode {
   const { value: session, problem } = useRemote(fetchSession, "session");
   if (session !== undefined && may(session, ...needs)) return children(session);

@@ -40,7 +40,8 @@ export function Summary({ words, answer, file, proofName }: SummaryProps): VNode
   const checkedAt = useMemo(() => new Date().toISOString(), [answer]);
   const caption = captions[outcome];
   const extract = extractOf(report);
-  // The certificate is fetched by entry index, and in another log or a rewritten one that index is another record.
+  // The PDF certificate is fetched by entry index, so it is offered only if the entry is in this notary's log. In
+  // another log, or a rewritten one, that index would be a different entry.
   const isHere = caption === undefined && contact === "reached" && warnings.length === 0 && !isMirror;
   return (
     <>

@@ -1,4 +1,4 @@
-/** In the header of every other page: the number of files that are still being notarized, with a link back. */
+/** In the header, outside the page `notarize`: how many files are still being notarized, with a link to that page. */
 import type { VNode } from "preact";
 import { useShell } from "../shell.ts";
 import { useOpenFiles } from "../work.ts";

@@ -32,7 +32,10 @@ export function* readKlv(content: Uint8Array): Generator<Sighting> {
   }
 }
 
-/** Tags and lengths in BER (ISO 8825-1 §8.1.3). @throws RangeError when a value ends after its set */
+/**
+ * Returns a set's values by tag. Tags and lengths are encoded in BER (ISO 8825-1 §8.1.3).
+ * @throws RangeError when a value ends after its set
+ */
 function valuesOf(view: DataView, from: number, to: number): Map<number, DataView> {
   const values = new Map<number, DataView>();
   for (let at = from; at < to; ) {

@@ -1,7 +1,10 @@
-/** MAVLink 1 and 2 (mavlink.io/en/guide/serialization.html) as ground stations log it: 8 bytes of time, big-endian µs, before each packet. */
+/**
+ * Reads positions from MAVLink 1 and 2 (mavlink.io/en/guide/serialization.html) as ground stations log it: each packet
+ * is preceded by its time in microseconds, as 8 big-endian bytes.
+ */
 import type { Sighting } from "./position.ts";
 
-/** Messages with a position: the offset of the latitude, and the checksum's extra byte. */
+/** The message types that have a position, with the latitude's offset in the payload and the type's CRC_EXTRA byte. */
 const told: ReadonlyMap<number, { readonly latitude: number; readonly extra: number }> = new Map([
   [33, { latitude: 4, extra: 104 }], // GLOBAL_POSITION_INT
   [24, { latitude: 8, extra: 24 }], // GPS_RAW_INT

@@ -1,4 +1,4 @@
-/** A drone's video in MPEG-TS (ISO 13818-1): the KLV that is multiplexed with the video according to MISB ST 1402. */
+/** Reads positions from the KLV metadata (MISB ST 1402) in a drone's MPEG-TS video (ISO 13818-1). */
 import { readKlv } from "./klv.ts";
 import type { Sighting } from "./position.ts";
 
@@ -36,7 +36,10 @@ export function* readMpegTs(content: Uint8Array): Generator<Sighting> {
   for (const unit of open.values()) yield* sightingsIn(unit);
 }
 
-/** The offset of the first packet from `from` on; the content's length if there is none. A cut may split a packet. */
+/**
+ * The offset of the first packet at or after `from`; the content's length if there is none. A search is needed because
+ * content that was cut may begin in the middle of a packet.
+ */
 export function findPacket(content: Uint8Array, from: number): number {
   const isSync = (at: number): boolean => (content[at] ?? syncByte) === syncByte;
   let at = from;
@@ -55,7 +58,7 @@ function* sightingsIn(unit: Unit | undefined): Generator<Sighting> {
   for (const sighting of readKlv(content)) yield { ...sighting, offset: unit.offset };
 }
 
-/** Seconds at which the first picture that begins in the content is shown, by the stream's clock (§2.4.3.7). */
+/** The presentation time stamp (§2.4.3.7), in seconds, of the first picture that begins in the content. */
 export function firstPictureTime(content: Uint8Array): number | undefined {
   for (
     let at = findPacket(content, 0);

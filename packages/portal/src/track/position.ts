@@ -10,7 +10,7 @@ export interface Position {
   readonly time?: number | undefined;
   /** For a subtitle: milliseconds since the start of its video. */
   readonly shownAt?: number | undefined;
-  /** Whether the format says that a new line begins here. */
+  /** Whether the file starts a new line of the track here, such as a GPX track segment. */
   readonly beginsLine?: boolean;
 }
 

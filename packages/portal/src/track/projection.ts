@@ -25,7 +25,7 @@ export function projectionOf(positions: readonly Position[]): Projection {
   const perLongitude = degree * Math.max(0.01, Math.cos(((south + north) / 2) * (Math.PI / 180)));
   const size = [(east - west) * perLongitude, (north - south) * degree] as const;
   const side = Math.max(least, ...size);
-  // A straight road is drawn with some land beside it.
+  // Neither side is shorter than half of `side`, so that a straight track does not give a thin drawing.
   const [width, height] = [Math.max(size[0], side / 2), Math.max(size[1], side / 2)];
   const [left, top] = [(width - size[0]) / 2, (height - size[1]) / 2];
   return {

@@ -21,7 +21,7 @@ const readers: readonly (readonly [RegExp, (content: Uint8Array) => Iterable<Sig
   [/^\x0a|^\s*<(?:!doctype|html)/i, readGtfs], // a feed's first answer may have been an error page
 ];
 
-/** Maximum bytes searched for positions: days of telemetry. */
+/** The maximum number of bytes that are searched for positions. That is enough for days of telemetry. */
 export const mostBytes: number = 64 * 1024 * 1024;
 
 /** The tracks in a file. The whole file is read only if its first bytes look like telemetry. */
@@ -47,7 +47,7 @@ export function readTracks(content: Uint8Array): Track[] {
   return [];
 }
 
-/** A long video is sampled in this many windows, evenly spread, so that its track covers the whole flight. */
+/** The number and size of the samples that are read from a long video. They are spread evenly over the flight. */
 const [windows, windowLength] = [128, 512 * 1024];
 
 /** The tracks in a drone's video (MPEG-TS). One without positions in its first 4 MiB is not read further. */
@@ -75,7 +75,7 @@ function tracksOf(sightings: Iterable<Sighting>): Track[] {
   return [...tracks].map(([name, positions]) => ({ name, positions }));
 }
 
-/** A receiver without a fix reports 0, 0, which is in the sea. */
+/** Whether the coordinates are in range and are not 0, 0, which a GPS receiver reports when it has no fix. */
 function isOnEarth({ latitude, longitude }: Position): boolean {
   return Math.abs(latitude) <= 90 && Math.abs(longitude) <= 180 && (latitude !== 0 || longitude !== 0);
 }

@@ -1,4 +1,7 @@
-/** A register's credential: the log has the hash of the part that the notary signed, and its holder chose what to show. */
+/**
+ * Recognizes a register's credential. Its holder chooses which claims to disclose, so the log has the hash of only the
+ * part that the notary signed.
+ */
 import { decodeSavedText, encodeHex, isAttestryError, sha256 } from "@attestry/core";
 import type { Answer as Judged } from "@attestry/core/client";
 import type { ShownCredential } from "@attestry/core/credential";
@@ -14,8 +17,8 @@ export interface CredentialFound {
 const maxSize = 1_000_000;
 
 /**
- * Undefined for other files, and for a tampered credential. The hash of the whole file is then used, which matches no
- * entry.
+ * Reads the file as a credential. Returns undefined for any other file and for a tampered credential; the caller then
+ * uses the hash of the whole file, which for a tampered credential matches no entry.
  */
 export async function findCredential(content: Blob | RemoteContent | undefined): Promise<CredentialFound | undefined> {
   if (!(content instanceof Blob) || content.size > maxSize) return undefined;
@@ -35,7 +38,7 @@ async function textOf(blob: Blob): Promise<string> {
   return decodeSavedText(new Uint8Array(await blob.arrayBuffer()), "replace").trim();
 }
 
-/** A credential is worthless unless its signer also registered it. */
+/** Whether the key that signed the credential also signed its entry in the log. If not, the credential is invalid. */
 export function isByRegistrant({ shown }: CredentialFound, { report }: Pick<Judged, "report">): boolean {
   return report?.statement !== undefined && encodeHex(report.statement.keyThumbprint) === shown.signer;
 }

@@ -145,7 +145,7 @@ test("a revoked record stays revoked when another issuer has one of the same con
   assert.deepEqual([outcome, report?.entry?.index], ["verified", own.index]);
 });
 
-test("revokers in the trust file are asked for by name; if that fails, the check stays open", async (t) => {
+test("each trusted revoker's statements are requested by name; if that fails, the check stays open", async (t) => {
   const { server, record, hash } = await setUp(t);
   const { origin, verifierKeys, receiptKeyUri } = server.notary;
   const [court, other] = [createIssuer(), createIssuer()];

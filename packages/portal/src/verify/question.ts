@@ -12,7 +12,7 @@ export interface TrustInput {
   readonly pins: readonly Pin[];
 }
 
-/** The record that a certificate's link names. */
+/** The log entry that the link on a PDF certificate points to. */
 export type Link = { readonly hash: string } | { readonly index: number };
 
 export interface Question {
@@ -20,7 +20,7 @@ export interface Question {
   readonly notary: string;
   /** SHA-256 of the file, hexadecimal; absent without a file to compare. */
   readonly hash?: string;
-  /** The file itself, to be compared piece by piece where the proof is of a recording. */
+  /** The file itself, for checks that need more than its hash, such as comparing it with a recording's segments. */
   readonly file?: Blob | RemoteContent;
   /** Bytes of a given proof file. */
   readonly proof?: Uint8Array;
@@ -58,7 +58,7 @@ export interface Answer extends Omit<PdfAnswer, "warnings"> {
   readonly row?: ReadRowProof["row"] | null | undefined;
   /** How many entries the notary's log has. */
   readonly treeSize?: number | undefined;
-  /** The log's keys, if this is the first contact with the log. The page pins them. */
+  /** Keys for the page to pin: set at the first contact with the log, and to update its pin, as after a key change. */
   readonly firstContact?: LogKeys | undefined;
   readonly warnings: readonly Warning[];
 }

@@ -76,7 +76,8 @@ export async function findRecording(
   const isVideo = statement.contentType?.startsWith("video/") === true;
   const found = { ...report, name, began, ...(isVideo && report.unit === "bytes" && { lacksFrames: true }) };
   if (parsed.frames !== undefined && report.unit !== unit && report.parts === undefined) {
-    // A video that was signed while it grew has segments in bytes. Its frames give its seconds.
+    // A video that was signed while it grew has its segments measured in bytes, so its duration is taken from its
+    // frames.
     const extent = { from: 0, to: (await import("@attestry/core/frames")).durationOf(parsed.frames) };
     const length = segmentsOf(recording).reduce((sum, segment) => sum + segment.length, 0);
     return { ...found, extent, pieces: report.isIntact ? [{ ...extent, start: 0, length }] : [] };

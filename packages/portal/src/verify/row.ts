@@ -1,4 +1,4 @@
-/** The proof of a guarded row: one JSON file, which has both the values and the proof file of their scan. */
+/** Reads the proof of a guarded row: one JSON file with the row's values and the proof file of the guard's scan. */
 import { decodeSavedText, isAttestryError } from "@attestry/core";
 import type { ReadRowProof } from "@attestry/core/row";
 import type { RemoteContent } from "./recording.ts";

@@ -51,7 +51,7 @@ export function removeTrustFile(): void {
   try {
     localStorage.removeItem(fileKey);
   } catch {
-    // If storage fails, nothing is pinned.
+    // Storage is unavailable, so there is no trust file to remove.
   }
 }
 

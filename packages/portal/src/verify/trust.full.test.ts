@@ -12,7 +12,7 @@ async function keysOf(t: TestContext, name = origin): Promise<LogKeys> {
   return { origin: name, verifierKeys: notary.verifierKeys, receiptKey: notary.receiptKeyUri };
 }
 
-test("keys of any one generation are accepted, whether pinned or in a trust file, but no mixture", async (t) => {
+test("the keys of one pinned or trusted generation are accepted, but not a mix of generations", async (t) => {
   const [first, second, strange] = await Promise.all([keysOf(t), keysOf(t), keysOf(t)]);
   const refused = { code: "VERIFY_UNTRUSTED" };
   const noted = trustFrom({ pins: [{ ...first, firstSeen: "2026-11-22T10:00:00.000Z" }] });

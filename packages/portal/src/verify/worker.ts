@@ -1,4 +1,4 @@
-/** The verifier's worker: core and its cryptography are loaded here, and only when there is something to verify. */
+/** The verifier's worker: core and its cryptography are loaded here, not in the page itself. */
 import { AttestryError, decodeTrustFile, type ErrorCode, isAttestryError, parseTrustFile } from "@attestry/core";
 import type { PaperAnswer } from "@attestry/core/client";
 import { judge } from "./judge.ts";

@@ -1,4 +1,4 @@
-/** The vocabulary of the pages and the certificate. */
+/** Checks the vocabulary of the portal's texts and of the PDF certificate. */
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { test } from "node:test";

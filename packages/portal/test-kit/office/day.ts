@@ -1,4 +1,4 @@
-/** Shared by the scenarios of the office's day. */
+/** Helpers for the test scenarios that play through a day at a registry office. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "playwright-core";

@@ -1,4 +1,4 @@
-/** One simulated device that people take turns at, which is much cheaper than a browser context for each of them. */
+/** One simulated device that people use one after another. That is much cheaper than a browser context for each. */
 import assert from "node:assert/strict";
 import { createPrivateKey } from "node:crypto";
 import type { TestContext } from "node:test";

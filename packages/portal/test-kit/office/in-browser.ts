@@ -1,7 +1,7 @@
 /**
- * Performs the moves of a walk (see `walks.ts`) in the portal's forms. The approvers take turns at the applicant's
- * phone, each with their own passkey. The controls are operated by script, on a page that is not drawn: that halves the
- * cost of some fifty forms.
+ * Performs the moves of a walk (see `walks.ts`) in the portal's forms. The approvers use the applicant's phone one
+ * after another, each with their own passkey. The controls are operated by script, on a page that is not drawn: that
+ * halves the cost of some fifty forms.
  */
 import type { Page } from "playwright-core";
 import { passOf } from "../../../server/test-kit/register.ts";

@@ -102,7 +102,7 @@ export async function openOffice(t: TestContext, { database, isOnLedger }: Offic
     async reconsider(register, application, { sign }) {
       const approval = await sign(hashOf(await registrar.application(register, application)));
       await anybody.approve(register, application, approval).catch((error: unknown) => {
-        // Another decision may have led the notary to decide this one too.
+        // The notary may already have decided this application while it decided another one.
         if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error;
       });
       return settled(register, application);

@@ -28,8 +28,8 @@ export interface Way {
 }
 
 /**
- * Performs the moves that need no notice period to end. The returned function performs the rest, and checks that every
- * step of the rules was taken.
+ * Performs the moves that are possible before any notice period ends. The returned function performs the rest, and
+ * checks that every step of the rules was taken.
  */
 export async function walk(office: Office, way: Way): Promise<() => Promise<void>> {
   const { registrar, people } = office;

@@ -19,7 +19,7 @@ test("a copy is complete, and is never opened as a document of this origin", asy
   );
 });
 
-test("a copy's file name has letters and digits only, and never an executable's extension", () => {
+test("a copy's file name has only letters, digits and hyphens, and never an executable's extension", () => {
   const named = (subject: string, contentType?: string): string =>
     fileName({ subject, hash: "ab".repeat(32), ...(contentType && { contentType }) } as VaultObject);
   assert.equal(named("Case 26-1147", "video/mp4"), "Case-26-1147.mp4");

@@ -18,7 +18,10 @@ export function essenceOf(object: VaultObject): string {
   return typeOf(object)?.toLowerCase().split(";")[0]?.trim() ?? "";
 }
 
-/** The chunk size for the browser's blob storage: large files are moved to its disk, not kept in the page's memory. */
+/**
+ * How many bytes are collected before they become a blob. The browser can store blobs on disk, so a large file does not
+ * fill the page's memory.
+ */
 const pieceLength = 8 * 1024 * 1024;
 
 /**
@@ -80,8 +83,8 @@ const endings: ReadonlyMap<string, string> = new Map(
 const telemetryEnding = /\.(tlog|klv|srt|pb|jsonl)$/i;
 
 /**
- * The name under which an object is saved: its record number, reduced to characters that every file system allows, or
- * else the start of its hash. Only harmless types get their usual extension; others get ".bin".
+ * The name under which an object is saved: its subject ("record number"), reduced to characters that every file system
+ * allows, or else the start of its hash. Only harmless types get their usual extension; others get ".bin".
  */
 export function fileName(object: VaultObject): string {
   const { subject, hash } = object;

@@ -22,12 +22,12 @@ export function retentionState({ state, holds, retainUntil }: VaultObject): Rete
   return retainUntil !== undefined && Date.parse(retainUntil) > Date.now() ? "retained" : "whole";
 }
 
-/** "Forever" is stored as the end of the year 9999, the last time that the notary can write. @param at ISO 8601 */
+/** "Forever" is stored as the end of the year 9999, the latest time that the notary can encode. @param at ISO 8601 */
 export function isForever(at: string | undefined): boolean {
   return at !== undefined && Date.parse(at) >= Date.UTC(9999, 11, 31);
 }
 
-/** The displayed name of the record: its number, or the start of its hash if it has none (RFC 6920). */
+/** The object's displayed name: its subject, or the start of its hash if the subject is only a hash URI (RFC 6920). */
 export function recordName({ subject, hash }: Pick<VaultObject, "subject" | "hash">, words: VaultWords): string {
   return subject.startsWith("ni:///") ? `${words.noSubject} (${hash.slice(0, 8)}…)` : subject;
 }

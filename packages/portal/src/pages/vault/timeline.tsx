@@ -1,6 +1,6 @@
 /**
- * The custody of a record as a timeline, newest first; each event is parsed from its bytes and checked against the log
- * in the browser.
+ * The custody of a vault object as a timeline, newest first; each event is parsed from its bytes and checked against
+ * the log in the browser.
  */
 import { type CheckedEvent, type ReadEvent, readCustody } from "@attestry/core";
 import type { Custody } from "@attestry/core/client";
@@ -15,7 +15,7 @@ import { checkOf, useChecks } from "./use-checks.ts";
 type Words = VaultWords["custody"];
 type Status = CheckedEvent["status"] | "waiting";
 
-/** Events per page. Each event needs a proof to be fetched and verified. */
+/** Events per page. For each event that is shown, a proof must be fetched and verified. */
 const pageLength = 20;
 
 export interface TimelineProps {

@@ -41,7 +41,7 @@ export function useChecks(shown: readonly ReadEvent[], issuers: CustodyIssuers):
         const unknown: CheckedEvent = { ...read, status: "unknown" };
         const checked = context && (await checkCustodyEvent(read, issuers, context).catch(() => undefined));
         if (!wanted) return;
-        if (checked !== undefined) done.current.add(keyOf(read)); // after a failed request it is checked again
+        if (checked !== undefined) done.current.add(keyOf(read)); // if the request failed, the event is retried later
         setChecks((last) => new Map([...last, [keyOf(read), checked ?? unknown]]));
       }
     };

@@ -1,4 +1,4 @@
-/** Viewing and exporting a record. The user states a purpose, and the access is recorded first. */
+/** Viewing and exporting a vault object. The user states a purpose, and the access is recorded first. */
 import { checkCustodyText } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";

@@ -265,7 +265,8 @@ test("a copy too large for the browser is not saved, and the page shows a comman
   const { id, hash } = await server.store(randomBytes(5000), { subject: "Deed 4711", type: "application/pdf" });
   const page = await enter(t, server, ["custodian"], `/vault/${id}`);
   await purpose(page).fill("court order 12");
-  // A full blob store shows as a blob that cannot be read back. This simulates one by changing the blob's file.
+  // When the browser's blob store is full, new blobs cannot be read back. To simulate that, `Blob` is made to return a
+  // file that is then changed on disk.
   const path = join(temporaryFolder(t), "lost.bin");
   writeFileSync(path, randomBytes(5000));
   await page.evaluate(() => {

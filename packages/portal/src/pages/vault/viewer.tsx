@@ -1,7 +1,7 @@
 /**
- * Displays a record in the page. The browser's own player requests the ranges that it needs, with the session's cookie
- * and the purpose in the address; the notary decrypts only those. Content that could contain scripts is never
- * displayed, only saved.
+ * Displays a vault object in the page. The browser's own player requests the ranges that it needs, with the session's
+ * cookie and the purpose in the address; the notary decrypts only those ranges. Content that could contain scripts is
+ * never displayed, only saved.
  */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
@@ -19,8 +19,8 @@ export type Kind = "video" | "audio" | "image" | "file";
 const pictures: readonly string[] = ["image/png", "image/jpeg", "image/gif", "image/webp", "image/avif", "image/bmp"];
 
 /**
- * The browser element that can display the object; `file` if there is none, including telemetry that the page draws
- * itself.
+ * The browser element that can display the object; `file` if there is none. Telemetry is `file` too, since the page
+ * draws it itself.
  */
 export function kindOf(object: VaultObject): Kind {
   const type = essenceOf(object);

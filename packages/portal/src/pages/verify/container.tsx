@@ -1,4 +1,4 @@
-/** The result for a folder, or a mail or ZIP archive without a proof of its own: a verdict for each document in it. */
+/** Shows a verdict for each document in a folder, or in a mail or ZIP archive that has no proof of its own. */
 import type { Ref, VNode } from "preact";
 import { Icon } from "../../parts/icons.tsx";
 import { useShell } from "../../shell.ts";

@@ -48,7 +48,7 @@ interface Found {
   readonly hidden?: readonly PresentFile[] | undefined;
 }
 
-/** The most documents that are verified, since each needs a request to the notary. */
+/** A folder with more documents than this is refused, since each document needs a request to the notary. */
 const maxDocuments = 1000;
 
 /**

@@ -1,4 +1,4 @@
-/** The verdict's title and sentence, for cases in which the usual ones would overstate or understate the result. */
+/** Chooses the verdict's title and sentence. The usual ones are replaced if they would overstate or understate it. */
 import { hasNoOriginalPicture, type Span } from "@attestry/core";
 import type { Language } from "../../language.ts";
 import { differences, isStrange, timeText } from "../../parts/recording/positions.ts";
@@ -51,7 +51,7 @@ function changed(words: VerifyWords, recording: RecordingFound, language: Langua
   };
 }
 
-/** Video and audio can be signed separately; a second that is missing from both counts once. */
+/** Merges overlapping spans, so that a second that is missing from both video and audio counts once. */
 function merge(spans: readonly Span[]): Span[] {
   const merged: Span[] = [];
   for (const { from, to } of spans.toSorted((one, other) => one.from - other.from)) {

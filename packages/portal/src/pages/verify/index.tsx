@@ -107,7 +107,7 @@ function documentsOf(stage: Stage): readonly JudgedDocument[] | undefined {
     : undefined;
 }
 
-/** The record in a certificate's link: `?hash=…` or `?entry=…`. "bad" when it is not valid. */
+/** Parses the link on a PDF certificate, which names a log entry by `?hash=…` or `?entry=…`. "bad" if it is invalid. */
 function linkOf(query: URLSearchParams): Link | "bad" | undefined {
   const hash = query.get("hash");
   const entry = query.get("entry");

@@ -23,9 +23,10 @@ export function isFolder(files: readonly File[], dropped: Dropped | undefined): 
 }
 
 /**
- * Undefined when there is more than one file and one proof. The content decides first, since an ordinary file may be
- * called `brochure.proof`. The name is used only if another file was dropped too, since a damaged proof may begin with
- * anything.
+ * Tells the file from its proof. Returns undefined if there is more than one file or more than one proof. A proof is
+ * recognized by its content first, since an ordinary file may be called `brochure.proof`. A damaged proof may begin
+ * with anything, so the name decides if no file begins like a proof and another file was dropped too or is waiting for
+ * it.
  * @param waiting the name of a file that was dropped before and has no proof yet
  */
 export async function sortDropped(dropped: readonly File[], waiting?: string): Promise<Dropped | undefined> {

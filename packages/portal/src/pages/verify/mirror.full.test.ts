@@ -1,4 +1,4 @@
-/** The verifying page of a mirror in a real Chromium: below a path of a plain web server, with the notary gone. */
+/** A mirror's verify page in a real Chromium: served from a subpath of a plain web server, with the notary stopped. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createNotaryClient } from "@attestry/core/client";
@@ -8,7 +8,7 @@ import { createIssuer, temporaryFolder } from "../../../../server/test-kit/notar
 import { openPage, screenshot, startPortal } from "../../../test-kit/browser.ts";
 import { register, relationTo } from "../../../test-kit/records.ts";
 
-test("a mirror's page gives verdicts, says how old the mirror is, and needs nothing else", async (t) => {
+test("a mirror's page gives verdicts, says how old the mirror is, and needs only the mirror's own files", async (t) => {
   const server = await startPortal(t);
   const [good, revoked] = [await register(server), await register(server)];
   await register(server, { claims: { relation: relationTo(revoked, "revokes", "issued in error") } });

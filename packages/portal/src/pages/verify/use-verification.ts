@@ -24,7 +24,7 @@ interface LoadedProof {
   readonly bytes: Uint8Array;
 }
 
-/** The subject of the verification. A later drop adds a missing part, or starts a new subject. */
+/** What is being verified. A later drop adds the missing file or proof, or starts a new verification. */
 export interface Subject {
   readonly file?: HashedFile;
   readonly proof?: LoadedProof;

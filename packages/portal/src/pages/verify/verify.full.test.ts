@@ -18,7 +18,7 @@ import type { Outcome } from "../../verify/question.ts";
 import { verdicts as en } from "../../words/en/verdicts.ts";
 import { verdicts as es } from "../../words/es/verdicts.ts";
 
-/** The page of a running notary; undefined, and the test skipped, without a browser. */
+/** Starts a notary and opens its page. If there is no browser, skips the test and returns undefined. */
 async function visit(t: TestContext, path = "/", options: OpenOptions = {}): Promise<[Page, TestServer] | undefined> {
   const server = await startPortal(t);
   const page = await openPage(t, server.url + path, options);
@@ -50,8 +50,8 @@ async function installTrust(page: Page, { notary }: TestServer, more: object): P
 const wordsOf = { en, es } as const;
 
 /**
- * Takes screenshots for a person to review, in English on a desktop and in Spanish on a phone, and checks WCAG in each
- * language at every width.
+ * Takes screenshots for a person to review, in English on a desktop and in Spanish on a phone, and checks WCAG in those
+ * two views. Also checks that neither language scrolls sideways at any width.
  */
 async function examine(page: Page, name: string): Promise<void> {
   const { outcome } = await verdict(page);

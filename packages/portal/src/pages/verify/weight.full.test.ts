@@ -11,7 +11,7 @@ import { sparseHash, writeSparse } from "../../../test-kit/sparse.ts";
 import { startWire } from "../../../test-kit/wire.ts";
 import { maxProofLength } from "./inputs.ts";
 
-/** The most bytes of compressed script and style for the first load of the verify page. */
+/** The size limit in bytes for compressed script and style on the first load of the verify page. */
 const budget = 120_000;
 
 test("the first load of the verify page is at most 120 kB of script and style, the verifier included", async (t) => {
@@ -65,7 +65,7 @@ async function noteProgress(page: Page): Promise<() => Promise<Told>> {
     });
 }
 
-/** Runs in a page or a worker. */
+/** Forces garbage collection at this interval. Runs in a page or a worker. */
 const collectEvery = (milliseconds: number): unknown =>
   setInterval(() => (globalThis as unknown as { gc(): void }).gc(), milliseconds);
 

@@ -4,7 +4,7 @@ import { useShell } from "../../shell.ts";
 import "../../style/map.scss";
 
 export interface MapMarksProps {
-  /** In metres, the unit of the drawing. */
+  /** The drawing's width in metres, like all its coordinates. */
   readonly width: number;
   readonly height: number;
   /** Length of the scale bar. */

@@ -24,7 +24,7 @@ export interface RecordingPiecesProps {
   readonly player?: StripPlayer | undefined;
 }
 
-/** The most positions of each kind that the list names. The strip shows all of them. */
+/** The maximum number of positions that are listed for each kind of finding. The strip shows all of them. */
 const named = 50;
 
 export function RecordingPieces({ words, recording, player }: RecordingPiecesProps): VNode {

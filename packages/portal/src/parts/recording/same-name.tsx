@@ -1,4 +1,4 @@
-/** Names the other recordings that a device signed under the same file name, as after a card was formatted. */
+/** Names the other recordings that a device signed under the same file name, as after its memory card was formatted. */
 import { namesakesOf } from "@attestry/core/file-subject";
 import type { VNode } from "preact";
 import { notary } from "../../api.ts";

@@ -78,7 +78,7 @@ export function Strip({ words, recording, player }: StripProps): VNode {
   );
 }
 
-/** Top and height of each kind: signed parts are a band; the others have other shapes. */
+/** The top and height, in pixels, of the rectangle that is drawn for each kind of part. */
 const forms: Readonly<Record<Kind | "chosen", readonly [number, number]>> = {
   chosen: [2, 44],
   signed: [12, 24],

@@ -1,5 +1,6 @@
 /**
- * Where a recording was made: its tracks, drawn in the page with a scale and north up, and the position that is played.
+ * Where a recording was made: its tracks, drawn in the page with a scale and north up, and the device's position at the
+ * current playback time.
  * No map server is contacted.
  */
 import type { VNode } from "preact";
@@ -46,7 +47,7 @@ export function TrackMap({ words, tracks, breaks, isPast }: TrackMapProps): VNod
   );
 }
 
-/** About the most points that are drawn of one track. */
+/** The approximate limit on the number of points that are drawn for one track. */
 const mostPoints = 2000;
 
 function draw(tracks: readonly Track[], breaks: Breaks) {

@@ -6,7 +6,7 @@ import { thinned } from "../../track/projection.ts";
 import { Time } from "../time.tsx";
 import { type RecordingWords, timeText } from "./positions.ts";
 
-/** The most rows in the table. A longer track is shown with some positions left out. */
+/** The maximum number of rows in the table. A longer track is shown with some positions left out. */
 const most = 300;
 
 export function TrackTable({

@@ -106,7 +106,7 @@ export const terms = {
     nowhere: "Passkeys do not work here yet: the operator of this notary has not set its public address.",
     noPasskeys: "This browser does not support passkeys. Use a newer one, or your phone.",
   },
-  /** In the smallest unit of the currency. */
+  /** Formats an amount that is given in the smallest unit of the currency. */
   amount: (amount: string): string => `${amount} cents`,
   rank: (rank: number): string => `rank ${rank}`,
   until: "until",

@@ -1,6 +1,6 @@
 /**
- * Plays a recording. If the vault or the user has its segment list, the strip of its segments is shown under the
- * player.
+ * Plays a recording. If its segment list is in the vault or the user supplies it, a timeline of the segments (the
+ * strip) is shown under the player.
  */
 import { type AttestryError, isAttestryError } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
@@ -68,7 +68,7 @@ function Player(props: PlayerProps): VNode {
   useEffect(() => {
     const player = element.current;
     if (player === null) return;
-    player.focus(); // so that the keyboard controls the player at once
+    player.focus(); // so that the user can control the player by keyboard at once
     if (source === "address") return;
     const stop = new AbortController();
     source.play(player, stop.signal).catch((error: unknown) => {

@@ -157,7 +157,7 @@ test("a reader finds a drone's stream by device, day and case, and it plays abov
   await screenshot(page, "vault-drone-desktop");
 });
 
-test("a flight log shows its strip, its track with the second that is chosen, and its positions", async (t) => {
+test("a flight log shows its strip, a map that marks the chosen second, and a table of positions", async (t) => {
   const server = await startVault(t);
   if (server === undefined) return;
   const begin = Date.UTC(2026, 11, 18, 16, 44);

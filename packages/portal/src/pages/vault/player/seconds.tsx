@@ -1,4 +1,6 @@
-/** The controls under a player: the recording's strip, the clip export, and its track if it has positions. */
+/**
+ * The controls under a player: the recording's strip (timeline), the clip export, and a map if it has GPS positions.
+ */
 import type { Span } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";

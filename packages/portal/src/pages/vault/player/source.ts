@@ -18,7 +18,8 @@ export interface Feeder {
 }
 
 /**
- * Undefined if the recording cannot be streamed that way; the browser then plays it from its URL.
+ * Sets up streaming through Media Source Extensions. Returns undefined if that is not possible for this recording; the
+ * browser then plays it from its URL.
  * @param recording its list of segments, if there is one
  * @throws UNAVAILABLE_SERVER; an Error for a damaged transport stream
  */

@@ -1,4 +1,4 @@
-/** Shows telemetry, which cannot be played: its strip and, if it has positions, a map and a table of them. */
+/** Shows telemetry, which cannot be played: its strip (timeline) and any GPS positions, as a map and a table. */
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { Failure } from "../../../parts/failure.tsx";

@@ -14,7 +14,7 @@ function pictureAt(second: number): Buffer {
 }
 
 test("times map correctly if a stream began with a burst and its clock stopped during a gap", async () => {
-  // Seconds of the recording, and of the stream's own clock.
+  // Each segment's start: in seconds of the recording, and on the stream's own clock.
   const starts = [
     [0, 100],
     [2, 107],
