@@ -34,7 +34,7 @@ const newMemory = (): Memory => new Uint8Array(segmentLength);
 let running: HashThread | undefined;
 let lastContent = 0;
 
-/** @param size of the content, if known: content below one segment gets only the memory that it needs */
+/** @param size the content's size, if known. Content that fits in one segment gets only the memory that it needs */
 export function createContentHash(size: number = segmentLength): ContentHash {
   const content = ++lastContent;
   let memory: Memory | undefined; // allocated on demand: most content has one chunk, and some has none yet

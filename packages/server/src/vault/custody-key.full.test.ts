@@ -38,7 +38,7 @@ const readOnce = async (server: VaultServer, id: string, purpose: string): Promi
   await response.arrayBuffer();
 };
 
-test("custody stays valid after two replacements of the notary's own key, and the log names each", async (t) => {
+test("custody survives two replacements of the notary's own key, and each replacement is logged once", async (t) => {
   const data = temporaryFolder(t);
   let server = await startVaultServer(t, { data });
   const { id } = await server.store(randomContent(100));

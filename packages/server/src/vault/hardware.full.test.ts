@@ -32,7 +32,7 @@ async function read(server: VaultServer, id: string): Promise<Uint8Array | strin
   return response.status === 200 ? new Uint8Array(await response.arrayBuffer()) : response.text();
 }
 
-test("keys in a hardware module: records are wrapped there, and no keyring is made", async (t) => {
+test("keys in a hardware module: data keys are wrapped there, and no keyring is made", async (t) => {
   if (missingHsm !== undefined) return t.skip(missingHsm);
   const { data } = createFixture(t);
   const server = await startVaultServer(t, { data });

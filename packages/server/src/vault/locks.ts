@@ -13,13 +13,13 @@ import type { CatalogueWriter } from "./state/reader.ts";
 import type { ProvedUpload, UploadReader } from "./state/uploads.ts";
 
 /**
- * Milliseconds without activity after which another writer may take over. Among several notaries it is shorter, since
- * it is how long a client waits after one of them has died.
+ * Milliseconds without activity after which another writer may take over. With several notaries the time is shorter,
+ * since a client must wait that long after a notary has died.
  */
 const lockTimes = { alone: 60_000, shared: 15_000 };
 /**
- * How often taking a lock is retried, 20 ms apart. A request for the upload's offset holds the lock briefly, and must
- * not make a writer fail.
+ * How many times taking a lock is retried, 20 ms apart. A request for the upload's offset holds the lock briefly, and
+ * must not make a writer fail.
  */
 const tries = 10;
 /** How many uploads have their state in memory, about 1 MiB each, before idle ones are evicted. */
@@ -60,7 +60,9 @@ export function createLocks(parts: LockParts): Locks {
   const lockTime = parts.isShared ? lockTimes.shared : lockTimes.alone;
   const renewAfter = lockTime / 4;
   const sessions = createSessions(parts);
-  /** The holder's name of each lock that this process could not release, by upload. The next attempt reuses it. */
+  /**
+   * For each upload whose lock this process could not release, the holder's name. The next attempt reuses that name.
+   */
   const left = new Map<string, string>();
   /** The writers that are trying to take a lock. */
   const waiting = new Set<{ readonly id: string }>();
@@ -149,8 +151,8 @@ function createSessions(parts: SessionParts): Sessions {
   }
 
   /**
-   * Takes a session from memory if it is current: somebody else may have continued the upload, here or in another
-   * process.
+   * Takes a session from memory if it is still current. It may not be, since somebody else may have continued the
+   * upload, here or in another process.
    */
   async function claim(session: Session, row: LockedUpload, { holder }: Opening): Promise<boolean> {
     if (session.isBusy || session.hasFailed || (row.leftBy ?? holder) !== holder) return false;

@@ -25,7 +25,7 @@ export interface LookUp extends Pick<Vault, "object" | "custodyOf"> {
 export function createLookUp(reader: Reader, notary: VaultOptions["notary"]): LookUp {
   /**
    * Finds the objects with that content through the log: looks up the statements about the content, then the objects
-   * under their record numbers.
+   * under those statements' subjects.
    */
   async function findLogged(digest: Uint8Array): Promise<ProvedObject[]> {
     const { entries } = await notary.find({ digest, limit: maxSame });

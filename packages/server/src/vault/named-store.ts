@@ -1,4 +1,4 @@
-/** The object store that `objects` in `vault.json` names. Its driver is loaded only then. */
+/** The object store that `objects` in `vault.json` names. Its driver is loaded only if it is named there. */
 import { resolve } from "node:path";
 import { Type } from "typebox";
 import type { Bucket } from "../s3/bucket.ts";
@@ -47,7 +47,7 @@ export async function openNamedStore(config: ObjectsConfig, folder: string): Pro
 /** Opens the bucket without sending a request. @throws USAGE */
 export async function openNamedBucket(config: S3ObjectsConfig, folder: string): Promise<Bucket> {
   const { openBucket } = await import("../s3/bucket.ts");
-  // The endpoint comes only from `vault.json`: the one in the environment may be that of a backup.
+  // The endpoint comes only from `vault.json`: the one in the environment may be meant for backups.
   const env = { ...process.env, AWS_ENDPOINT_URL: undefined, AWS_ENDPOINT_URL_S3: undefined };
   return openBucket({
     ...config,

@@ -29,10 +29,10 @@ export interface KeysLocation {
 }
 
 /**
- * Opens the current keys and tests that they can unwrap what they wrap. Also opens the earlier keys that stored records
+ * Opens the current keys and tests that they can unwrap what they wrap. Also opens the earlier keys that stored objects
  * need.
  * @param needed ids of the keys that wrapped stored data keys
- * @throws USAGE when `vault.json` does not configure the key store of one of them, USAGE_FILE when its keyring is
+ * @throws USAGE when `vault.json` does not configure the key store of a needed key, USAGE_FILE when a needed keyring is
  * missing, and as the drivers
  */
 export async function openKeys(
@@ -82,11 +82,11 @@ export function hasKeyStore(folder: DataFolder, id: string): boolean {
 
 interface KeyStores {
   readonly current: KeysConfig;
-  /** The key stores that stored records may need. */
+  /** The key stores that stored objects may need. */
   readonly earlier: readonly KeysConfig[];
 }
 
-/** The key stores of the needed keys. @throws USAGE, USAGE_FILE when a key has none */
+/** The key stores of the needed keys. @throws USAGE, USAGE_FILE when a needed key has no key store */
 function findKeyStores(folder: DataFolder, needed: readonly string[]): KeyStores {
   const { keys: current, earlierKeys } = readVaultConfig(folder.vaultConfig);
   const keyring: KeysConfig = { kind: "keyring" };
@@ -104,7 +104,7 @@ function findKeyStores(folder: DataFolder, needed: readonly string[]): KeyStores
   return { current, earlier: others.filter((one) => needed.some(mayBeIn(one))) };
 }
 
-/** Whether a key may be in that key store, by its id. The id does not identify a hardware module. */
+/** Whether a key may be in that key store, by its id. An id does not tell which hardware module has the key. */
 function mayBeIn(config: KeysConfig): (id: string) => boolean {
   return (id) => id.startsWith(prefixOf(config));
 }
@@ -136,7 +136,7 @@ async function openKeyStore(
 
 /**
  * Opens an earlier key store in the background, and tries again whenever a key is needed: an unavailable one affects
- * only its own records.
+ * only its own objects.
  */
 function openLater(config: KeysConfig, location: KeysLocation, logger: Logger): UnwrappingKeys {
   let opening: Promise<KeyWrapper> | undefined;
@@ -158,7 +158,8 @@ function openLater(config: KeysConfig, location: KeysLocation, logger: Logger): 
 
 /**
  * Checks that the key can unwrap what it has just wrapped. Otherwise everything stored under it would be lost.
- * @param isNeeded whether stored records need its key store: then it is still used for unwrapping
+ * @param isNeeded whether stored objects need its key store. If so, a failure to wrap is only logged, so that they can
+ * still be read.
  * @throws UNAVAILABLE_KEYS
  */
 async function checkKeys(keys: KeyWrapper, isNeeded: boolean, logger: Logger): Promise<void> {

@@ -1,6 +1,7 @@
 /**
  * Notaries that share a database each have a copy of the keyring. After one of them has rotated the key, the others
- * must not store records under the old one: it may be deleted, and their copies are about to be overwritten.
+ * must not store objects under the old key: it may be deleted, and their copies of the keyring are about to be
+ * overwritten.
  */
 import { AttestryError } from "@attestry/core";
 import type { Catalogue } from "./catalogue/catalogue.ts";

@@ -160,7 +160,7 @@ export function checkActor({ who, purpose }: Actor): void {
   checkCustodyText(purpose, "purpose");
 }
 
-/** Whether the log refused permanently, or registers nothing at all: then nothing was written. */
+/** Whether the log refused the statement for good, or accepts no entries at all. Either way, nothing was written. */
 function isRefusal(error: unknown): boolean {
   if (!isAttestryError(error)) return false;
   if (error.code === "UNAVAILABLE_LOG" || error.code === "FATAL_CLOCK") return true;

@@ -7,7 +7,7 @@ import { storageOf } from "../db/storage.ts";
 import { dataFolder } from "../folder/data-folder.ts";
 import { repairVault } from "./repair.ts";
 
-test("repair derives edited rows again, keeps them as evidence, and takes a lost event from an older copy", async (t) => {
+test("repair saves edited rows as evidence, rebuilds them, and takes a lost event from an older copy", async (t) => {
   const vault = await openTestVault(t);
   const held = await vault.store(sampleContent(100, 1), { subject: "record A" });
   const other = await vault.store(sampleContent(100, 2), { subject: "record B" });

@@ -66,7 +66,7 @@ interface Derived {
   readonly objects: Map<string, ObjectHistory>;
   /** Custody events, by the indexes of their log entries. */
   readonly events: Map<number, Uint8Array>;
-  /** Record numbers with a lost event; their rows stay unchanged. */
+  /** Subjects with a lost event; their rows stay unchanged. */
   readonly unknown: Set<string>;
 }
 

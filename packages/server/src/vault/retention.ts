@@ -1,4 +1,4 @@
-/** Record classes and their retention periods, during which records cannot be erased. */
+/** Record classes and their retention periods, during which objects cannot be erased. */
 import { AttestryError } from "@attestry/core";
 
 /** Whole seconds after storing, or forever. */
@@ -22,7 +22,7 @@ export function describeRetention(seconds: number): string {
   return seconds >= forever ? "forever" : `until ${new Date(seconds * 1000).toISOString()}`;
 }
 
-/** The end of the retention of a record in that class. @throws MALFORMED_REQUEST when the class does not exist */
+/** The end of the retention of an object in that class. @throws MALFORMED_REQUEST when the class does not exist */
 export function retainUntil(classes: RecordClasses, recordClass: string, storedAt: number): number {
   const retention = classes.get(recordClass);
   if (retention === undefined) {

@@ -11,7 +11,7 @@ import type { RotatingKeys } from "./keys/key-wrapper.ts";
 export interface KeyState {
   /** The current key-encryption key. */
   readonly key: string;
-  /** Data keys that are still wrapped with another one: a rotation is unfinished. */
+  /** The number of data keys that are still wrapped with another key. If it is not 0, a rotation is unfinished. */
   readonly pending: number;
   /** The last rotation since the notary started. */
   readonly rotation: {

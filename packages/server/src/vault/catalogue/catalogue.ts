@@ -1,9 +1,9 @@
 /**
- * The `Catalogue` port: the vault's metadata of its objects. An object's facts follow from its custody events only, so
- * the audit can derive them again and report edits. Every driver passes `catalogue.contract.ts`.
+ * The `Catalogue` port: the metadata of the vault's objects. An object's state (`ObjectFacts`) follows from its custody
+ * events only, so the audit can derive it again and report edits. Every driver passes `catalogue.contract.ts`.
  */
 
-/** The facts about a stored object. All follow from its custody events. */
+/** The state of a stored object. All of it follows from the object's custody events. */
 export interface ObjectFacts {
   readonly id: string;
   readonly state: "whole" | "erased";
@@ -14,7 +14,7 @@ export interface ObjectFacts {
   readonly segments: number;
   readonly recordClass: string;
   readonly contentType: string | undefined;
-  /** The record number: `sub` of the statement. */
+  /** The subject (`sub`) of the statement, which the portal calls the record number. */
   readonly subject: string;
   /** Index in the log of the statement that the object was stored with. */
   readonly entryIndex: number;
@@ -74,7 +74,7 @@ export interface UploadRow extends WrappedKey {
   readonly metadata: string;
   /** The user who started the upload. */
   readonly who: string;
-  /** Milliseconds of Unix time, as all times of an upload. */
+  /** Milliseconds of Unix time, like all times of an upload. */
   readonly createdAt: number;
   /** When the upload was last locked or written. */
   readonly touchedAt: number;
@@ -174,7 +174,7 @@ export interface Catalogue {
   readObject(id: string): Promise<StoredObject | undefined>;
   /** Ordered by id, after the given one. */
   listObjects(after: string | undefined, limit: number): Promise<StoredObject[]>;
-  /** Ids of objects and of events, in order, after the given one. Reads no other columns. */
+  /** Ids of the objects that have a row or an event, in order, after the given one. Reads no other columns. */
   listIds(after: string | undefined, limit: number): Promise<string[]>;
   /** Newest first. */
   findObjects(query: ObjectQuery): Promise<StoredObject[]>;
@@ -187,7 +187,7 @@ export interface Catalogue {
    * @throws CONFLICT_EXISTS when the object has one with that sequence
    */
   addEvent(event: Omit<CustodyRow, "entryIndex">): Promise<void>;
-  /** Deletes an event that the log refused. An event that is in the log is kept. */
+  /** Deletes an event that the log refused. A settled event is not deleted. */
   withdrawEvent(objectId: string, sequence: number): Promise<void>;
   /**
    * Records that the event is in the log: stores its entry, and the object's new state. The first event turns the
@@ -215,7 +215,7 @@ export interface Catalogue {
   countKeys(otherThan: string): Promise<number>;
   /** The ids of the key-encryption keys that wrap any stored data key. */
   listWrappers(): Promise<string[]>;
-  /** Replaces a wrapped key if it has not changed. Returns whether it did. */
+  /** Replaces a wrapped key if it has not changed. Returns whether it was replaced. */
   replaceKey(before: WrappedKey, wrappedKey: Uint8Array, wrapperId: string): Promise<boolean>;
 
   /** The storage's own check: one line for each problem. */

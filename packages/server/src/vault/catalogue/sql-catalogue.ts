@@ -1,4 +1,7 @@
-/** The catalogue in SQL: `vault.db` beside the log, or tables of a shared database. Every write is synced before it resolves. */
+/**
+ * The catalogue in SQL: `vault.db` in the data folder, or tables of a shared database. Every write is synced before it
+ * resolves.
+ */
 import type { OpenOptions, Tables } from "../../db/sql/schema.ts";
 import type { Storage } from "../../db/storage.ts";
 import { openTables } from "../../db/tables.ts";

@@ -15,7 +15,7 @@ export async function hasLabelTable({ db, dialect }: CatalogueDatabase): Promise
 
 /**
  * Creates the table unless it exists.
- * @throws UNAVAILABLE_STORAGE, as for a user who may create no tables
+ * @throws UNAVAILABLE_STORAGE, for example if the database user may not create tables
  */
 export async function createLabelTable(database: CatalogueDatabase): Promise<void> {
   if (await hasLabelTable(database)) return;

@@ -1,6 +1,7 @@
 /**
- * The keyring's file: key-encryption keys, encrypted together with a passphrase by scrypt or PBKDF2, and AES-256-GCM
- * (NIST SP 800-38D). Lines of text, so that people can see which keys it has. Layout: docs/format/vault.md.
+ * The keyring's file: key-encryption keys, encrypted together with AES-256-GCM (NIST SP 800-38D) under a key that
+ * scrypt or PBKDF2 derives from a passphrase. The file is lines of text, so that people can see which keys it has.
+ * Layout: docs/format/vault.md.
  */
 import {
   createCipheriv,
@@ -51,7 +52,7 @@ export interface SealedKeyring {
 const version = "attestry vault keyring 1";
 const nonceLength = 12;
 const tagLength = 16;
-// A file may have a higher cost, so that raising it needs no new format, but at most 256 MiB of memory.
+// The highest scrypt cost that a file may have: 256 MiB of memory. Up to that, raising the cost needs no new format.
 const most = { N: 2 ** 18, p: 16 } as const;
 
 /** New parameters with a random salt. */
@@ -68,7 +69,7 @@ export async function unlock({ cost, salt }: Lock, passphrase: string): Promise<
   return createSecretKey(await deriveKey(passphrase, salt, cost));
 }
 
-/** The file's text. @param keys of `names`, concatenated */
+/** The file's text. @param keys the keys that `names` lists, concatenated */
 export function sealKeyring(names: readonly KeyName[], keys: Uint8Array, lock: Lock, key: KeyObject): string {
   const { cost, salt } = lock;
   const derivation = "iterations" in cost ? `pbkdf2 ${cost.iterations}` : `scrypt ${cost.N} ${cost.r} ${cost.p}`;

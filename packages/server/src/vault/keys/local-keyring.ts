@@ -51,8 +51,8 @@ export interface Keyring extends KeyWrapper {
    */
   retire(inUse: ReadonlySet<string>): Promise<readonly KeyName[]>;
   /**
-   * Encrypts the same keys with another passphrase. Copies of the old file still open with the old one: after a theft,
-   * create a new key too.
+   * Encrypts the same keys with another passphrase. Copies of the old file still open with the old passphrase: after a
+   * theft, create a new key too.
    * @throws as `addKey`, and USAGE_PASSPHRASE when it is empty
    */
   changePassphrase(passphrase: string): Promise<void>;

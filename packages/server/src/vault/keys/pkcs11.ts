@@ -35,7 +35,7 @@ export interface Pkcs11Keys extends KeyWrapper {
   /** Creates a key in the module, which becomes the current one; returns its id. @throws UNAVAILABLE_KEYS */
   addKey(): Promise<string>;
   /**
-   * Destroys each key with the label that `inUse` does not name, except the current one; returns their ids. Data keys
+   * Destroys each of the label's keys that `inUse` does not name, except the current one; returns their ids. Data keys
    * wrapped with them are lost.
    * @throws UNAVAILABLE_KEYS
    */

@@ -1,4 +1,4 @@
-/** Helpers for `node:fs`: complete reads and writes, and durable file names. */
+/** Helpers for `node:fs`: reads and writes that continue after a partial transfer. */
 import type { FileHandle } from "node:fs/promises";
 
 /** Reads from that offset up to `length` bytes, or to the end. */

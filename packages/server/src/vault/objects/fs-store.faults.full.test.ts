@@ -30,7 +30,7 @@ import { newObjectId, type ObjectStore, segmentLength } from "./object-store.ts"
 
 const child = await bundled("vault/fs-child.ts");
 
-/** A full segment. Calls alternate between aligned memory, for direct I/O, and ordinary memory. */
+/** A full segment. At random it is in aligned memory, for direct I/O, or in ordinary memory. */
 const full = (): Uint8Array => {
   const bytes = randomSegment(segmentLength);
   if ((bytes[0] ?? 0) % 2 === 0) return bytes;
@@ -94,8 +94,8 @@ test("filesystem: a power cut at any step loses nothing that was acknowledged", 
 });
 
 /**
- * Runs a process from that call of the history on; returns how many calls were acknowledged in all, and whether it was
- * killed.
+ * Runs the history in a child process, starting at call `first`. Returns how many calls were acknowledged in all, and
+ * whether it was killed.
  */
 async function runChild(folder: string, attic: string, first: number, step: number, cut: "before" | "half") {
   const args = [...child.args, folder, attic, String(first), String(step), cut];

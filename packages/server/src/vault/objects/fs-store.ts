@@ -58,7 +58,7 @@ export async function openFsStore({ folder }: { folder: string }): Promise<Objec
     if (size === undefined) throw incompleteObject(id, segments, 0); // removed meanwhile
     if (countSegments(size) !== segments) throw wholeObject(id);
     await syncFolder(paths.shard);
-    await removeFile(paths.map); // removed only now: until the new name is durable, a crash may restore the old one
+    await removeFile(paths.map); // only now: until the rename is durable, a crash may bring back the draft
     await removeFile(paths.part);
     drafts.forget(paths);
   }

@@ -53,7 +53,7 @@ export interface ObjectStore {
    * @throws POLICY_RETAINED while a policy of the storage itself forbids it
    */
   remove(id: string): Promise<void>;
-  /** Whether the storage has such a policy. Absent if it cannot have one. */
+  /** Whether the storage has a policy that forbids removal. Absent if it cannot have one. */
   hasRetention?(): Promise<boolean>;
   /** Every id with stored data, whole or not, in ascending order: those after the given one, up to `limit`. */
   list(after: string | undefined, limit: number): Promise<string[]>;

@@ -40,7 +40,7 @@ test("PostgreSQL: a delayed write does not change an object that was completed m
   const id = newObjectId();
   const segments = [randomSegment(1000), randomSegment(500)];
   for (const [index, segment] of segments.entries()) await store.writeSegment(id, index, segment);
-  // The object's row is locked as by `seal`, whose transaction is still open while the write waits.
+  // The object's row is locked as `seal` would lock it, and that transaction stays open while the write waits.
   let written: Promise<unknown> | undefined;
   const other = await openStore(url);
   t.after(() => other.close());

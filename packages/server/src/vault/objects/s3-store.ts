@@ -96,7 +96,7 @@ export async function openS3Store(bucket: Bucket): Promise<ObjectStore> {
   };
 }
 
-/** Files by their index, or by their number of segments. */
+/** Segment files by their index, or markers (`whole.N`) by their number of segments. */
 type Numbered = Map<number, History>;
 
 /** @param from the first segment to list */

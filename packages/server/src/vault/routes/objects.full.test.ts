@@ -183,7 +183,7 @@ test("a hold prevents erasure until its order is released; erasure leaves the ha
     assert.deepEqual(await act("hold", body), [400, "MALFORMED_REQUEST"], JSON.stringify(body));
 });
 
-test("a record class enforces its retention, and a record can only move to a class whose retention is at least as long", async (t) => {
+test("a record class enforces its retention, and no object can move to a class with a shorter one", async (t) => {
   const data = temporaryFolder(t);
   writeFileSync(join(data, "vault.json"), JSON.stringify({ recordClasses: { bodycam: 30, deeds: "forever" } }));
   let now = Date.now();
@@ -212,7 +212,7 @@ test("a record class enforces its retention, and a record can only move to a cla
   assert.equal(await act("erase", { order: "1" }), "POLICY_RETAINED");
 });
 
-test("administrators' changes of record classes are recorded, saved in vault.json, and apply to new records", async (t) => {
+test("administrators' changes of record classes are recorded, saved in vault.json, and apply to new objects", async (t) => {
   const data = temporaryFolder(t);
   const config = { recordClasses: { bodycam: 30 }, keys: { kind: "keyring" } };
   writeFileSync(join(data, "vault.json"), JSON.stringify(config));
@@ -287,7 +287,7 @@ test("administrators' changes of record classes are recorded, saved in vault.jso
   );
 });
 
-test("records with the same content can be changed only by id, not by hash", async (t) => {
+test("objects with the same content can be changed only by id, not by hash", async (t) => {
   const server = await startVaultServer(t);
   const content = randomContent(50);
   const [first, second] = [
@@ -389,7 +389,7 @@ test("every route accepts its roles, and does not reveal to other callers what e
   assert.equal(state.state, "whole", "none of the refused did anything");
 });
 
-test("keys rotate while the notary runs, and every record opens under the new key", async (t) => {
+test("keys rotate while the notary runs, and every object opens under the new key", async (t) => {
   const data = temporaryFolder(t);
   const server = await startVaultServer(t, { data });
   const contents = [1, 2, 3].map((seed) => randomContent(1000 * seed));

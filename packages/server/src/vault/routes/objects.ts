@@ -43,7 +43,7 @@ import {
 const tags = ["vault"];
 const security = [{ administrator: [] }];
 
-/** The acting user, as in the custody record. */
+/** The acting user and their purpose, for a custody event. */
 export function actorOf(request: FastifyRequest, purpose: string): Actor {
   return { who: principalOf(request).name, purpose };
 }
@@ -260,7 +260,7 @@ async function headOnly(vault: Vault, id: string): Promise<Reading> {
   return { object, start: 0, end: object.size, content: { async *[Symbol.asyncIterator]() {} } };
 }
 
-/** Content is for this reader alone, and must never run as a page of the notary's own origin. */
+/** Sends content with headers that forbid caching it, or running it as a page of the notary's own origin. */
 function send(reply: FastifyReply, { object, start, end, content }: Reading, isPart = false): FastifyReply {
   if (isPart) reply.code(206).header("content-range", `bytes ${start}-${end - 1}/${object.size}`);
   reply
