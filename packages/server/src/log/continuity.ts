@@ -16,7 +16,7 @@ export type SeenHead = Pick<Head, "size" | "rootHash">;
 export interface Continuity {
   /** Why registration has stopped; permanent until the next start. */
   readonly refusal: AttestryError | undefined;
-  /** Why the log may have entries that this copy lacks: `refusal` without the advice. */
+  /** Why the log may have entries that this copy lacks. It is the message of `refusal` without the advice. */
   readonly behind: string | undefined;
   /**
    * Compares the log with a head that somebody has seen. The caller must know that the log published that head.
@@ -25,8 +25,8 @@ export interface Continuity {
    */
   check(seen: SeenHead, who: string): Promise<boolean>;
   /**
-   * As `check`, for a checkpoint signed by the log's keys. One that the log lacks is saved, so that the next start
-   * knows it too.
+   * As `check`, for a checkpoint signed by the log's keys. If the log lacks the checkpoint, it is saved, so that
+   * registration stays stopped after a restart.
    * @throws MALFORMED_*, VERIFY_* when it is not this log's
    */
   checkNote(note: Uint8Array, who: string): Promise<boolean>;

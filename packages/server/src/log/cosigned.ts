@@ -1,4 +1,4 @@
-/** The stored cosigned checkpoints: signatures that were damaged since are left out of proofs. */
+/** Checks stored cosigned checkpoints. Signatures that were damaged in storage are left out of proofs. */
 import {
   checkNote,
   encodeHex,
@@ -61,7 +61,7 @@ export function createStoredNotes(
   };
 }
 
-/** The invalid signatures of a note by one of these keys. */
+/** The note's signatures that name one of these keys but are not valid. */
 export async function brokenSignatures(note: Note, keys: readonly VerifierKey[]): Promise<NoteSignature[]> {
   const holding = await Promise.all(note.signatures.map((one) => holds({ ...note, signatures: [one] }, keys)));
   return note.signatures.filter((_, at) => holding[at] === false);

@@ -18,12 +18,12 @@ export interface LedgerDoubts {
 export interface Currency {
   /** Why this notary may lack entries of its log; undefined if nothing suggests that (`Notary.behind`). */
   readonly behind: string | undefined;
-  /** Asks the ledgers and reads the database's newest head, then returns `behind`. Never rejects. */
+  /** Waits for the ledgers' answers and reads the database's newest head, then returns `behind`. Never rejects. */
   check(): Promise<string | undefined>;
   /** Thumbprints of the notary's own current and earlier keys. */
   ownKeys(): Promise<Uint8Array[]>;
   /**
-   * The entries of predecessor logs that this log lacks.
+   * The newest succession in which entries of a predecessor log were lost; undefined if there was none.
    * @throws as `LogState.read`
    */
   loss(): Promise<Loss | undefined>;

@@ -36,7 +36,7 @@ export interface EntriesOptions {
   readonly head: () => Head;
 }
 
-/** Heads that stay in memory once they are checked; a check takes two signatures. */
+/** How many checked heads are cached. Checking a head means verifying two signatures. */
 const maxChecked = 4096;
 
 export function createEntries(options: EntriesOptions): Entries {
@@ -68,7 +68,7 @@ export function createEntries(options: EntriesOptions): Entries {
   async function checkedHead(index: number): Promise<SignedHead | undefined> {
     const stored = await store.readHeadOf(index);
     if (stored === undefined || stored.size <= index) return undefined;
-    // If the entry's own head is missing, the next one would give it a later time.
+    // The entry's own head is missing. The next head is not used instead, since it would give the entry a later time.
     if (index < (stored.previousSize ?? 0)) return undefined;
     const known = checked.get(stored.size);
     if (known !== undefined && isSameRow(known, stored)) return known;

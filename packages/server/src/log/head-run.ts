@@ -1,6 +1,7 @@
 /**
- * A head's signatures do not name the head before it. So a head could be deleted and the next one adjusted, which gives
- * its entries a later time. Nobody without the log's keys can add a head, so counting the heads reveals the deletion.
+ * Detects deleted heads. A head's signatures do not name the head before it. So a head could be deleted and the next
+ * one's `previousSize` adjusted, which gives the deleted head's entries a later time. Nobody without the log's keys can
+ * add a head, so counting the heads reveals the deletion.
  */
 import type { Finding } from "./audit/finding.ts";
 import { scanPages } from "./audit/scan.ts";

@@ -92,7 +92,10 @@ export interface LogPublicKeys {
   readonly changes?: readonly KeyChange[] | undefined;
 }
 
-/** Encodes a log's heads and checks their signatures: all that the audit needs. Stored heads are checked with the keys of their time. */
+/**
+ * Encodes a log's heads and checks their signatures: all that the audit needs. Stored heads are checked with the keys
+ * that the log had when it signed them.
+ */
 export interface HeadVerifier {
   readonly origin: string;
   /** Ed25519, then ML-DSA-44; both under the origin's name. */
@@ -218,7 +221,10 @@ export interface HeadSigner extends HeadVerifier {
   /** Signs a head with all three keys. */
   sign(head: Head): Promise<Pick<CurrentHead, "note" | "noteSignature" | "receiptSignature">>;
 
-  /** Signs an older head's checkpoint again, with the same time: its ML-DSA-44 signature is not stored. */
+  /**
+   * Rebuilds an older head's checkpoint. Its ML-DSA-44 signature is not stored, so it is made again with the head's
+   * time.
+   */
   noteOf(head: SignedHead): Promise<Uint8Array>;
 }
 

@@ -30,7 +30,9 @@ export const keyFiles: KeySet<string> = {
   es256: "log-es256.pem",
 };
 
-/** These files are moved into place in this order. While the last one is still prepared, the change is unfinished. */
+/**
+ * These files are moved into place in this order. While the last one's `.next` file exists, the change is unfinished.
+ */
 const changedFiles: readonly string[] = [...Object.values(keyFiles), changesFile];
 
 export function preparedPath(folder: string, name: string): string {
@@ -81,7 +83,7 @@ export async function finishKeyChange(folder: string, store: LogStore): Promise<
   return true;
 }
 
-/** Call this only after `finishKeyChange`, which ensures that the log does not have the prepared change. */
+/** Deletes the `.next` files. Call `finishKeyChange` first, so that files of a change that the log has are not lost. */
 export async function discardPrepared(folder: string): Promise<void> {
   for (const name of changedFiles.toReversed()) await rm(preparedPath(folder, name), { force: true });
 }

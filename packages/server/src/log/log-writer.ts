@@ -47,7 +47,7 @@ export interface LogWriterOptions {
 
 export interface LogWriter {
   readonly head: CurrentHead;
-  /** An entry whose stored index is wrong gets FATAL_CORRUPT; the others are written. */
+  /** Writes a batch. A duplicate whose stored index is wrong gets FATAL_CORRUPT; the other entries are written. */
   write(entries: readonly AdmittedEntry[]): Promise<(Sequenced | AttestryError)[]>;
   /** Writes a new entry that depends on all before it. `make` is called again if another process writes first. */
   writeNext(make: () => Promise<AdmittedEntry>): Promise<Sequenced>;
@@ -60,8 +60,8 @@ export interface LogWriter {
 }
 
 /**
- * Writes one batch at a time. Start and recovery are the same: whenever the stored state is uncertain, the tree is
- * loaded from the store.
+ * Writes one batch at a time. Start-up and recovery use the same code: whenever the stored state is uncertain, the tree
+ * is loaded from the store.
  */
 export async function createLogWriter({
   store,
@@ -174,7 +174,10 @@ export async function createLogWriter({
   };
 }
 
-/** How often a batch is rebuilt because another process wrote first. Writers share a lock, but it is only advisory. */
+/**
+ * Maximum attempts to write a batch when another process keeps writing first. Writers share a lock, but it is only
+ * advisory.
+ */
 const maxAttempts = 10;
 
 function untilNoConflict<T>(attempt: () => Promise<T>): Promise<T> {

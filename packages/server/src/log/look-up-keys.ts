@@ -24,7 +24,7 @@ export function targetKey(target: Uint8Array): Uint8Array {
   return hashedKey(2, target);
 }
 
-/** The key for one issuer's statements about an entry, so that they are found however many other issuers make. */
+/** The key for one issuer's statements about an entry. It finds them however many statements other issuers make. */
 export function targetByKey(target: Uint8Array, issuer: string): Uint8Array {
   return hashedKey(3, concatBytes(target, encodeUtf8(issuer)));
 }

@@ -22,7 +22,7 @@ type Branch = Pick<EntryQuery, "subject" | "issuer" | "below">;
 
 /** The most entries that a page reads before it ends with a `next`, not counting the first query of each branch. */
 const maxRead = 1000;
-/** With more matching issuers than this, the log is read in order. */
+/** If more issuers than this match, the search reads the log in order and filters it, instead of using the index. */
 const maxIssuers = 50;
 
 /** Returns a page of results, newest first. A page may be empty and still have a `next`. */
@@ -55,7 +55,10 @@ export async function findLoosely(log: Searched, query: LooseQuery): Promise<Fou
   }
 }
 
-/** Splits the query into branches. Each uses a single index key, so every entry that it reads is a result. */
+/**
+ * Splits the query into branches. Each uses at most one index key. An empty branch (`{}`) narrows by neither subject
+ * nor issuer, and relies on the filter.
+ */
 async function branchesOf(log: Searched, { digest, subject, issuer }: LooseQuery): Promise<Branch[]> {
   if (digest !== undefined) return [{}];
   if (subject !== undefined) return likeNumbers(subject).map((number) => ({ subject: number }));

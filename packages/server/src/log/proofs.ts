@@ -50,7 +50,7 @@ export interface Prover {
   /** As `receiptOf`, for several entries. The receipts are views of one buffer. */
   wholeReceipts(indexes: readonly number[], head: CurrentHead): Promise<Uint8Array[]>;
   /**
-   * An entry's proof file, with later statements about it, and a reason if these may be incomplete.
+   * An entry's proof file, with the later statements about it. If some may be missing, the file says why.
    * @throws NOT_FOUND, FATAL_CORRUPT instead of returning an invalid one
    */
   proofFile(index: number): Promise<Uint8Array>;
@@ -181,8 +181,8 @@ export function createProver(options: ProverOptions): Prover {
     const [first, own, all] = await Promise.all([headFor(index), headOf(index), readAnchored(index)]);
     const same = all.find(({ head }) => head.size === first.size);
     const others = all.filter((one) => one !== same);
-    // For verifiers who trust none of the witnesses, the log's own time counts, and a later cosigned head must not
-    // replace it.
+    // If the entry's own head is earlier than the cosigned one, its receipt is added too. Verifiers who trust none of
+    // the witnesses use the log's own time, and should get the earliest.
     const isEarlier = own.time < first.time && !others.some(({ head }) => head.size === own.size);
     return Promise.all([
       checkedReceipt(entry, first, same?.vouched, { keyChanges }),

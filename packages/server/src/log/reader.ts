@@ -16,7 +16,7 @@ import type { LogStore } from "./store/log-store.ts";
 export interface LogReader {
   /** The inclusion proof of an entry in the tree of `size` leaves, from the leaf's sibling up. */
   inclusionPath(index: number, size: number): Promise<Uint8Array[]>;
-  /** The same for many entries of one tree. */
+  /** As `inclusionPath`, for many entries of one tree. */
   inclusionPaths(indexes: readonly number[], size: number): Promise<Uint8Array[][]>;
   consistencyPath(size1: number, size2: number): Promise<Uint8Array[]>;
   /** The siblings along the paths of these leaves, and the tree's right edge. */
@@ -158,8 +158,8 @@ function rightEdges(size: number, read: ReadNode): (Uint8Array | undefined)[] {
 type ReadSibling = (level: number, at: number) => Uint8Array | undefined;
 
 /**
- * The node at a position: complete, or the right edge, or absent. Neighbouring entries share most of them, so the last
- * one of each level is cached.
+ * Returns a function that gives the sibling of a node: a complete node, the right edge, or undefined. Neighbouring
+ * entries share most siblings, so the last one of each level is cached.
  */
 function siblingReader(size: number, read: ReadNode, edges: readonly (Uint8Array | undefined)[]): ReadSibling {
   const last: { readonly at: number; readonly hash: Uint8Array | undefined }[] = [];

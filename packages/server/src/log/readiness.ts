@@ -5,7 +5,7 @@
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { Sequencer } from "./sequencer.ts";
 
-/** Time-out of the test write, and how long its result is reused; milliseconds. */
+/** Milliseconds: the time-out of the test write, and how long its result is reused. */
 const patience = 2000;
 const validity = 100;
 
@@ -51,7 +51,10 @@ function silent(): AttestryError {
   return new AttestryError("UNAVAILABLE_STORAGE", message);
 }
 
-/** Errors of an open storage contain no path or address, so their messages can be public. */
+/**
+ * Copies a storage error's message to `data.reason`, which clients see. Once a storage is open, its errors contain no
+ * path or address.
+ */
 function withReason(error: unknown): unknown {
   if (!isAttestryError(error) || error.code !== "UNAVAILABLE_STORAGE") return error;
   const data = { ...error.data, reason: error.message };

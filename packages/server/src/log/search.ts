@@ -38,7 +38,7 @@ export interface FoundPage {
   readonly next: number | undefined;
 }
 
-/** The most entries that one page reads, so that many entries under colliding keys do not delay others. */
+/** The most entries that one page reads, so that a search with many colliding keys does not delay other work. */
 const maxExamined = 1000;
 
 /** The proved source of entries and relations (`Entries`), for searches that do not trust the store. */

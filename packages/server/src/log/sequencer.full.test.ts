@@ -91,7 +91,7 @@ test("a repeated statement gets its first index, whether that is in the log, in 
   assert.equal((await checkWholeLog(store)).length, 3);
 });
 
-test("the next batch collects while one is written, and each is signed once", async (t) => {
+test("entries gather into the next batch while one is being written, and each batch is signed once", async (t) => {
   const { store, batches, letOne } = gateAppends(openStore(t));
   let signed = 0;
   const starting = openSequencer(store, {
@@ -321,7 +321,7 @@ test("the log continues after its store was unavailable", async (t) => {
   await checkAnswers(store, [sequenced as Sequenced], 1);
 });
 
-test("after a signing error the submitters get it, and the next batch uses the same tree", async (t) => {
+test("a signing error reaches the submitters, and the next batch extends the unchanged tree", async (t) => {
   const store = openStore(t);
   let isBroken = false;
   const sign = async (head: Head) => {

@@ -28,7 +28,10 @@ export interface Sequencer {
   readonly head: CurrentHead;
   /** Entries that are queued or being written. */
   readonly queued: { readonly entries: number; readonly bytes: number };
-  /** Why nothing can be registered: the reason for the stop, or, for ten seconds, the last batch's error. */
+  /**
+   * Why nothing can be registered: the reason that registration has stopped, or the last batch's error if it is less
+   * than ten seconds old.
+   */
   readonly trouble: AttestryError | undefined;
   /**
    * Resolves, in the order of the entries, once all of them are durable. Entries that are still being checked are

@@ -1,7 +1,7 @@
 /** The log's size at a given time, also across a correction of its clock. */
 import type { LogStore } from "./store/log-store.ts";
 
-/** The size of the last head before `time`, whole seconds of Unix time. */
+/** The size of the last head before `time`, which is in whole seconds of Unix time. */
 export async function sizeBefore(store: Pick<LogStore, "sizeAt" | "readHeadOf">, time: number): Promise<number> {
   let size = await store.sizeAt(time);
   // Usually the next head is at or after `time`, and the search ends. But if the clock was set back, later heads can

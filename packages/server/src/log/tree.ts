@@ -91,8 +91,8 @@ export function growTree(tree: Tree, leafHashes: readonly Uint8Array[]): { tree:
 }
 
 /**
- * Splits a level's hashes into tiles. `count` hashes are stored, the last of them in the unfinished tile; `added`
- * follow.
+ * Appends `added` to a level's unfinished tile, and splits the result into tiles. `count` is the number of hashes that
+ * the level had before.
  */
 function cutTiles(level: number, count: number, unfinished: Uint8Array, added: readonly Uint8Array[]): Tile[] {
   const first = Math.floor(count / fullWidth);

@@ -1,6 +1,6 @@
 /**
- * The notary's figures over time, in steps for plots. The log's growth follows from the times of its heads, and the
- * delay of anchors from the anchors; only the latency of registrations is stored for this purpose.
+ * The notary's figures over time, in steps for plots. The log's growth is computed from the times of its heads, and the
+ * anchoring delay from the stored anchors; only the latency of registrations is stored for this purpose.
  */
 import type { StatusHistory as HistoryJson, HistorySpan } from "@attestry/core/client";
 import type { CoveringAnchor } from "../anchoring/covering.ts";

@@ -1,7 +1,7 @@
 /**
  * Latency of registrations over time: a histogram for each minute of the last day and for each hour of the last month.
- * Histograms can be added, so longer periods have exact quantiles too. One small file stores them; a crash loses a
- * minute at most, and only plots need it.
+ * Histograms can be added, so the quantiles of longer periods are just as precise. One small file stores them; a crash
+ * loses a minute at most, and only plots need it.
  */
 
 import { readFileSync } from "node:fs";
@@ -16,7 +16,7 @@ export interface Latency {
   close(): Promise<void>;
 }
 
-/** In milliseconds, at most a fifth above the true value; undefined without registrations. */
+/** `median` and `slow` are in milliseconds, at most a fifth above the true value; undefined without registrations. */
 export interface LatencySummary {
   readonly count: number;
   readonly median: number | undefined;
@@ -80,7 +80,7 @@ function add(histogram: Histogram, bucket: number, count: number): void {
   histogram.set(bucket, (histogram.get(bucket) ?? 0) + count);
 }
 
-/** The slot of that number; it replaces the oldest one. */
+/** Returns the slot with that number. Creating a slot drops those that have become too old. */
 function slotAt({ slots, length }: Ring, number: number): Histogram {
   let slot = slots.get(number);
   if (slot === undefined) {
@@ -92,8 +92,8 @@ function slotAt({ slots, length }: Ring, number: number): Histogram {
 }
 
 /**
- * Sums the histograms of a period. It uses those of the minutes if they reach back far enough or the period is not made
- * of whole hours, and otherwise those of the hours.
+ * Sums the histograms of a period. It uses the hourly ones if the period is made of whole hours, and otherwise those of
+ * the minutes.
  */
 function gather(rings: readonly Ring[], from: number, to: number): Histogram {
   const ring = rings.findLast(({ step }) => from % step === 0 && to % step === 0);

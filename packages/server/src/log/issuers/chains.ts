@@ -34,12 +34,12 @@ export function needsChain({ key, signedChain }: Statement): boolean {
   return key.kind !== "kid" && signedChain === undefined;
 }
 
-/** Valid chains that stay in memory. */
+/** How many valid chains are cached. */
 const maxRemembered = 1000;
 
 /**
  * Creates a function that returns a statement's stored chain. It throws UNAVAILABLE_MISMATCH for a chain that is needed
- * but missing or changed, since a verifier would blame the file.
+ * but missing or changed. Given a proof without a valid chain, a verifier would blame the file being verified.
  */
 export function createChainReader(
   issuers: Pick<Issuers, "readChain" | "list">,

@@ -58,8 +58,8 @@ export interface IssuerStore {
   readChain(x5t: Uint8Array): Promise<Uint8Array[] | undefined>;
 
   /**
-   * Calls back within a second after another process changed something, until the store is closed; undefined when no
-   * other process can.
+   * Calls back within a second after another process changed something, until the store is closed; undefined if no
+   * other process can write to the store.
    * @returns a function that looks for a change at once
    */
   watch?(onChange: () => Promise<void>): () => Promise<void>;

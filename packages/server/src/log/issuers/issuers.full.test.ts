@@ -38,7 +38,7 @@ testIssuerStore("SQLite", async (t) => {
   return { open: () => openIssuerStore(storage) };
 });
 
-test("a damaged issuers' store, and one of a newer version, are refused by their own codes", async (t) => {
+test("a damaged issuers' store and one of a newer version are refused with different error codes", async (t) => {
   const folder = temporaryFolder(t);
   mkdirSync(join(folder, "a"));
   writeFileSync(
@@ -135,7 +135,7 @@ test("an invalid chain, or one without an enrolled root, is refused", async (t) 
   assert.equal(await codeOf(server, await kent.statement()), "registered");
 });
 
-test("a root's certificates count only for the issuer it was enrolled for, and not once it is revoked", async (t) => {
+test("a root's certificates are accepted only for its enrolled issuer name, and not after it is revoked", async (t) => {
   const server = await startTestServer(t);
   const kent = await certify();
   const { id } = await server.notary.issuers.addRoot(kent.root.der, "https://kent.example");

@@ -22,7 +22,7 @@ export type EnrolledIssuer =
   | (Issuer & { readonly kind: "key"; readonly issuer: string; readonly key: PublicKey })
   | (Issuer & { readonly kind: "root" });
 
-/** Checks rows against evidence that only the notary's own key can have made. */
+/** Checks issuers' rows against what the notary's own key has signed. Unrelated to the guards of `@attestry/guard`. */
 export interface IssuerGuard {
   /**
    * Returns the issuers of those rows whose enrollment is proved.

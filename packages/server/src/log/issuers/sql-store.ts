@@ -11,7 +11,7 @@ import { toBytes } from "../store/rows.ts";
 import { type Issuer, type IssuerStore, notEnrolled } from "./issuer-store.ts";
 import { type IssuerTables, issuersSchema } from "./schema.ts";
 
-/** Milliseconds until a process sees another's enrollment or revocation. */
+/** Milliseconds between polls for enrollments and revocations by other processes. */
 const interval = 300;
 
 /** Whether a data folder lacks the file of issuers. If its log has entries, that file was lost. */

@@ -58,7 +58,7 @@ export function createBucketCache(limit: number, mustStay: (bucket: number) => b
     block.used += bytes.length;
   }
 
-  /** Moves the buckets that stay to the newest block. */
+  /** Frees the oldest block. Its buckets are moved to the newest block, or dropped if the cache is over its limit. */
   function freeOldest(): void {
     const oldest = blocks.shift() as Block;
     allocated -= oldest.bytes.length;

@@ -7,7 +7,7 @@ import { open } from "node:fs/promises";
 import { concatBytes, encodeUtf8, equalBytes, type Signer, sha256, verifySignature } from "@attestry/core";
 import type { Covered } from "./map-file.ts";
 
-/** The records of consecutive entries. */
+/** The index records of consecutive entries: 12 bytes for each. */
 export interface Block {
   /** Returns the records that begin with that byte, and perhaps others; undefined if the file was changed. */
   read(firstByte: number): Promise<Buffer | undefined>;

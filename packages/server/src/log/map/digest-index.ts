@@ -1,6 +1,7 @@
 /**
- * Finds every entry of a file's hash. A verifier concludes from this search that a file was never registered, or which
- * entry was its first, so it must not depend on the database's look-up rows. The index follows from proved entries.
+ * Finds every entry that has a given file hash. A verifier concludes from this search that a file was never registered,
+ * or which entry was its first, so it must not depend on the database's look-up rows. Instead, this index is built from
+ * proved entries.
  */
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { AttestryError, concatBytes, type Signer } from "@attestry/core";
@@ -51,7 +52,7 @@ export function indexKey(digest: Uint8Array, issuer?: string): Uint8Array {
   return issuer === undefined ? own : concatBytes(own, issuerKey(issuer).subarray(0, positionAt - issuerAt));
 }
 
-/** Reads nothing until it is needed. */
+/** Creates the index. Its file and the log are not read until they are needed. */
 export function createDigestIndex(options: DigestIndexOptions): OpenDigestIndex {
   const { head, mismatches, logger, blockLength = entriesPerRun } = options;
   const file = createDigestFile(options.file.path, options.file.signer, blockLength);

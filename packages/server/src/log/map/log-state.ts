@@ -55,7 +55,10 @@ export interface LogStateOptions extends ProvedSource {
 const nothing: Covered = { size: 0, rootHash: emptyRoot };
 /** The delay between a change and its saving, in milliseconds. */
 const saveDelay = 5000;
-/** While the log keeps growing, the map is saved only after this many delays: saving rewrites most of its file. */
+/**
+ * While the log keeps growing, the map is saved only after this many times `saveDelay`, since saving rewrites most of
+ * its file.
+ */
 const delaysWhileBusy = 6;
 /** The number of buckets that are hashed before yielding to the event loop. */
 const hashedAtOnce = 128;

@@ -21,7 +21,7 @@ export interface Mismatches {
   clear(part: string, what: string): void;
   /** The newest thousand mismatches, oldest first. */
   list(): Mismatch[];
-  /** Calls back for each mismatch that is not listed yet, and for each that is forgotten. Listeners must not throw. */
+  /** Calls `listener` for each new mismatch, and `onCleared` when one is cleared. Neither may throw. */
   watch(listener: (mismatch: Mismatch) => void, onCleared?: () => void): void;
   /** Adds mismatches that were found earlier back to the list. No listener is called. */
   restore(earlier: readonly Mismatch[]): void;

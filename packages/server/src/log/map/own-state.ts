@@ -2,8 +2,9 @@
  * The notary's own events and facts according to the log. Features check their rows against this before they serve them
  * or act on them, and pass on only what is `Proved`.
  *
- * A fact is a named value that changes over time, such as the hash of a row. Each version has a one-time name in the
- * log, and its value is masked, both by a hash with a secret: readers of the log cannot link two versions, or guess a row.
+ * A fact is a named value that changes over time, such as the hash of a row. In the log each version has a one-time
+ * name and a masked value. Name and mask come from a hash with a secret, so readers of the log cannot link two
+ * versions, or guess a row.
  */
 import { hash, randomBytes } from "node:crypto";
 import { encodeHex, equalBytes, handOverKind, keyThumbprint, type PublicKey, type Statement } from "@attestry/core";
@@ -38,7 +39,8 @@ export interface Facts {
   read(names: readonly string[]): Promise<Fact[]>;
   /**
    * The fact's next version, for the claim `facts` of an event whose content type begins `application/vnd.attestry.`.
-   * If another event states one of its versions first, the whole event does not count: ask `OwnState.hasStated`.
+   * If another event states one of the same fact versions first, the whole event is invalid. `OwnState.hasStated` tells
+   * whether that happened.
    * @param value 32 bytes
    */
   next(fact: Pick<Fact, "name" | "version">, value: Uint8Array): StatedFact;
@@ -59,7 +61,9 @@ export interface OwnState {
   counts(entry: { readonly index: number; readonly statement: EventClaims }): Promise<boolean>;
   /** Whether a key is the notary's, or was. */
   isOwnKey(thumbprint: Uint8Array): boolean;
-  /** Whether the log has these fact versions: all with these values, none at all, or with other values. */
+  /**
+   * "all" if the log has all these fact versions with these values, "none" if it has none of them, otherwise "others".
+   */
   hasStated(facts: readonly StatedFact[]): Promise<"all" | "none" | "others">;
   /**
    * @param secret hides the facts from readers of the log; empty if names and values cannot be guessed or are public

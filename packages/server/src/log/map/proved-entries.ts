@@ -29,7 +29,7 @@ const runLength = 2048;
 
 /**
  * The entries from `from` to the end of the head's tree.
- * @throws FATAL_CORRUPT at the first run that is not the head's; UNAVAILABLE_STORAGE
+ * @throws FATAL_CORRUPT at the first run that is not part of the head's tree; UNAVAILABLE_STORAGE
  */
 export async function* readProvedRuns(source: ProvedSource, from: number, head: Covered): AsyncGenerator<EntryRun> {
   if (from >= head.size) return;

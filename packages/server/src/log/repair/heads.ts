@@ -1,4 +1,7 @@
-/** Finds the signed data in either copy: the log's name, its heads, and the checkpoints that witnesses cosigned. */
+/**
+ * Finds the signed data in the notary's own database or in the older copy: the log's name, its heads, and the
+ * checkpoints that witnesses cosigned.
+ */
 import { equalBytes, parseNote } from "@attestry/core";
 import { type AnyRow, readPairs } from "../../db/sql/compare.ts";
 import { take } from "../../db/sql/dialect.ts";
@@ -84,7 +87,7 @@ async function signAgain(signer: HeadSigner, note: Uint8Array, beyond: number): 
 
 /**
  * Puts every valid cosigned checkpoint into the model, which must already contain the heads.
- * @returns the greatest size that one of them states
+ * @returns the greatest size that a valid cosigned checkpoint states
  */
 export async function deriveCosigned(copies: Copies, notes: NoteChecker, model: Model): Promise<number> {
   let greatest = 0;

@@ -1,4 +1,7 @@
-/** The log's tables as they should be, in a temporary file. It contains only those entries that must be replaced. */
+/**
+ * The log's tables as they should be, in a temporary file. Its table `entry` has only those entries that must be
+ * replaced; the other tables are complete.
+ */
 import { DatabaseSync } from "node:sqlite";
 import type { AnyRow, Keyed } from "../../db/sql/compare.ts";
 import type { AnyTables, Sql, Tables } from "../../db/sql/schema.ts";

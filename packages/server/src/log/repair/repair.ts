@@ -1,6 +1,6 @@
 /**
- * Repairs the log's own tables. First a model is derived from what the log's keys signed. Only if the model reaches the
- * newest known head are the tables made equal to it, in one transaction.
+ * Repairs the log's own tables. First a model is derived from what the log's keys signed. If the model reaches the
+ * newest known head, the tables are made equal to it in one transaction; otherwise nothing is changed.
  */
 import { AttestryError, encodeHex, parseVerifierKey } from "@attestry/core";
 import { hasValues, type Repaired, type SaveEvidence } from "../../db/mending.ts";

@@ -63,7 +63,9 @@ export function unpackChecked(message: Uint8Array): Checked[] {
   });
 }
 
-/** The issuers of a message's statements: each is written once, since there are few. */
+/**
+ * A signer of a message's statements. There are few, so each is written once, and statements refer to its `position`.
+ */
 interface Signer extends Pick<Statement, "issuer" | "algorithm" | "key"> {
   readonly position: number;
 }

@@ -64,7 +64,7 @@ test("messages to and from a thread are encoded without loss", async () => {
   assert.deepEqual(errors(arrived), errors(checked));
 });
 
-test("a key of another algorithm than the statement's is refused", async () => {
+test("a signature is left unchecked if the known key has another algorithm than the statement", async () => {
   const known = createKnownKeys();
   const [thumbprint] = keys[0] ?? [new Uint8Array()];
   known.add(thumbprint, keys[1]?.[1] as (typeof keys)[number][1]);
@@ -124,7 +124,7 @@ test("a few statements do not wait for the threads to start", async (t) => {
   await ready;
 });
 
-test("a pool that is closed answers all checks, later ones too", async (t) => {
+test("closing a pool loses no pending check, and later checks are still answered", async (t) => {
   const pool = createPool(t, 2);
   const answers = Promise.all([pool.check(samples), pool.check(samples), pool.check(samples)]);
   await new Promise((resolve) => setImmediate(resolve)); // the threads have started and have work

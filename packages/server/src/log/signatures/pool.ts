@@ -1,6 +1,7 @@
 /**
  * Checks statements on all cores. A few are checked on the calling thread, which is fastest for them; many go to worker
- * threads, which are started when first needed. Until the first of them is ready, the calling thread continues.
+ * threads, which are started when first needed. Until a thread is ready, the calling thread still checks small amounts
+ * itself.
  */
 import { availableParallelism } from "node:os";
 import { Worker } from "node:worker_threads";
@@ -10,7 +11,8 @@ import { type LearntKey, packWork, unpackChecked } from "./pack.ts";
 
 export interface CheckPool {
   /**
-   * Checks each as `checkStatement` does, with the keys learnt so far; the results are in the order of the statements.
+   * Checks each statement as `checkStatement` does, with the keys learnt so far; the results are in the order of the
+   * statements.
    */
   check(statements: readonly Uint8Array[]): Promise<CheckOutcome[]>;
   /** Makes a key known to later calls of `check`, until thousands of newer keys evict it. */
@@ -39,7 +41,7 @@ interface Request {
   resolve(outcomes: CheckOutcome[]): void;
 }
 
-/** Statements of one call that are checked together: a range of indexes. */
+/** A range of the statements of one call, which are checked together. */
 interface Part {
   readonly request: Request;
   readonly from: number;

@@ -70,7 +70,7 @@ export const leastAge = 10;
 export const rootInterval = 600;
 /** The fewest milliseconds between two roots, however busy the log. */
 const leastPause = 1000;
-/** A snapshot of the map has to record every later change, so it is dropped after this many milliseconds. */
+/** Milliseconds until a snapshot of the map is dropped. While it exists, it has to record every later change. */
 const snapshotLifetime = 60_000;
 
 export function createRoots(options: RootsOptions): Roots {

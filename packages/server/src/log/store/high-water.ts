@@ -1,6 +1,6 @@
 /**
  * The high-water mark: the newest head's size and root hash in a small separate file. It detects a truncated
- * write-ahead log, or a database restored from an older copy, which SQLite cannot.
+ * write-ahead log, or a database restored from an older copy. SQLite itself notices neither.
  */
 
 import { closeSync, constants, fsyncSync, ftruncateSync, openSync, readFileSync, writeSync } from "node:fs";
@@ -41,9 +41,9 @@ export function readHighWaterMark(folder: string): HighWaterMark | undefined {
 }
 
 /**
- * The error when the log ends before its mark, or is another log.
+ * Returns an error message if the log ends before its mark or has another root hash there; otherwise undefined.
  * @param size the size of the stored log
- * @param marked the stored head of the mark's size; only requested when the log is that long
+ * @param marked the stored head of the mark's size; it is used only if the log is that long
  */
 export function findRegression(
   mark: HighWaterMark | undefined,

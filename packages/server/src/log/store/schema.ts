@@ -1,6 +1,6 @@
 /**
- * The log's tables: one for each member of `LogRows`, and `log` for single values. Their first version is written out
- * for each database, since the way in which each stores the rows decides how fast the log grows.
+ * The log's tables: one for each member of `LogRows`, and `log` for single values. The first migration has hand-written
+ * SQL for each kind of database, since the rows' physical layout decides how fast entries can be appended.
  */
 import type { Schema } from "../../db/sql/schema.ts";
 

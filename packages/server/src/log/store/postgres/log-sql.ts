@@ -51,7 +51,7 @@ const findSeen = `
   SELECT at, seen.idx FROM unnest($1::bigint[], $2::bytea[]) WITH ORDINALITY AS u (issued_at, leaf_hash, at)
     JOIN seen USING (issued_at, leaf_hash)`;
 
-/** Queries the look-up rows run by run, in order, and stops once it has enough rows. */
+/** One query that probes each run from $1 to $2 for the key, and returns the first $6 indexes in order. */
 const probe = (direction: "" | "DESC"): string => `
   SELECT idx FROM generate_series($1::bigint, $2) AS runs (run), LATERAL (
     SELECT idx FROM look_up WHERE look_up.run = runs.run AND key = $3 AND idx >= $4 AND idx < $5 ORDER BY idx ${direction} LIMIT $6

@@ -173,7 +173,7 @@ async function submitUntilAnswered(sequencer: Sequencer, entries: readonly Admit
   }
 }
 
-/** Everything that can end a connection, while two sequencers write. */
+/** Repeatedly ends the notaries' connections, and twice kills and restarts the server. */
 async function disturb(server: TestPostgres, url: string): Promise<void> {
   const end = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'attestry'";
   for (let round = 0; round < 8; round++) {

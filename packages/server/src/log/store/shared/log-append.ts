@@ -16,8 +16,9 @@ export interface Appender {
 }
 
 /**
- * An append whose connection broke may reach the server late. Each append names the fence in the row of `log`.
- * Incrementing the fence waits for a running append and invalidates one that arrives later.
+ * An append whose connection broke may reach the server late. To stop it, the row of `log` has a counter, the fence,
+ * and an append succeeds only with the fence's current value. Incrementing the fence waits for a running append and
+ * invalidates one that arrives later.
  */
 export function createAppender(database: Database, sql: LogSql): Appender {
   let fence: number | undefined;
@@ -85,7 +86,7 @@ function wrongSize(size: number, headSize: number): string {
   return `The table log says that there are ${size} entries, and the newest head says ${headSize}.`;
 }
 
-/** Returns one line for each problem. The only possible one is that the two stored sizes differ. */
+/** Returns a message if a loss was reported, or if the size in `log` differs from the newest head's; otherwise none. */
 export async function checkSize(database: Database, sql: LogSql): Promise<string[]> {
   const { size, headSize } = await readState(database, sql);
   if (size < 0) return [describeLoss(size)];

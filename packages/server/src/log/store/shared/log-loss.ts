@@ -1,7 +1,7 @@
 /**
- * A database that lost data: a delayed standby took over, or an older copy was restored. The process that knew a newer
- * head tells all notaries through the row of `log`: a negative size is the size that the log had. No batch matches it,
- * so nobody extends the log until an operator has decided.
+ * Handles a database that lost data: a delayed standby took over, or an older copy was restored. The process that knew
+ * a newer head tells all notaries through the row of `log`: it stores the size that the log had, negated. No batch
+ * matches a negative size, so nobody extends the log until an operator has decided.
  */
 import { AttestryError } from "@attestry/core";
 import type { Database } from "../../../db/shared/database.ts";
@@ -11,7 +11,7 @@ import type { LogSql } from "./log-sql.ts";
 const wayOut =
   "Restore the newest copy: the server that failed may still have it. If it is lost for good, create a new log (docs/restore.md).";
 
-/** The error for a negative size in that row. */
+/** The error message for a negative size in the row of `log`. */
 export function describeLoss(size: number): string {
   return `A notary had seen ${-size} entries, and the database lacks some of them: it is an older copy, or was a delayed standby. Registration has stopped. ${wayOut}`;
 }

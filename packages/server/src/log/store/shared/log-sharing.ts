@@ -57,7 +57,7 @@ export async function readSize(querier: Querier, sql: LogSql): Promise<number> {
   return size;
 }
 
-/** Milliseconds until a process serves what another has written. */
+/** Milliseconds between polls for what other processes have written. */
 const interval = 200;
 
 export function watchSize(database: Database, sql: LogSql): { watch: SharedLog["watch"]; stop(): void } {

@@ -42,8 +42,8 @@ export interface LogSql {
   /** `headColumns` of the newest head, its note, and the log's size: a consistent snapshot. */
   readonly readHead: string;
   /**
-   * As `readHead`, in one transaction with a write. A visible commit may be missing on the standby, if its wait was
-   * interrupted by a restart or an administrator. Once a later write is confirmed, everything before it is too.
+   * As `readHead`, in one transaction with a write. A visible commit may be missing on the standby, if a restart or an
+   * administrator interrupted its wait for replication. Once a later write is confirmed, everything before it is too.
    */
   readonly readProvenHead: string;
   /** For each of these statements that is in the log: its position in the list (from 1), and its entry's index. */

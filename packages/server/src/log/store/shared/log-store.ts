@@ -41,7 +41,7 @@ export async function openSharedLog(database: Database, sql: LogSql, options: Sh
   return createStore(database, sql, origin, regression, options);
 }
 
-/** Returns the stored origin, or the one from the options if none is stored yet. */
+/** Returns the stored origin. If there is no log yet, creates one with the origin from the options. */
 async function openLog(database: Database, sql: LogSql, { origin, readOnly }: SharedLogOptions): Promise<string> {
   const read = async () => (await database.read(sql.readOrigin))[0]?.[0];
   let stored = await read();
@@ -138,7 +138,7 @@ async function lookUp(
   const first = Math.floor(from / entriesPerRun);
   const { size } = to - from > entriesPerRun ? await readState(database, sql) : { size: to };
   const runs = Math.max(0, Math.ceil(Math.min(to, size) / entriesPerRun) - first); // no run is beyond the log's end
-  // A frequent key is found in the first run; for a rare one the queries grow, so that few are needed.
+  // A frequent key is found in the first run. For a rare key, each query probes twice as many runs as the last.
   for (
     let done = 0, width = 1;
     done < runs && found.length < limit;

@@ -1,5 +1,6 @@
 /**
- * Connections to the log's SQLite file: the settings that make a commit durable, and transactions. Loads only SQLite.
+ * Connections to the log's SQLite file: the settings that make a commit durable, and transactions. It imports little
+ * besides SQLite, since the writer thread loads it too.
  */
 
 import { DatabaseSync } from "node:sqlite";
@@ -45,8 +46,8 @@ export function connect(folder: string, { readOnly }: { readOnly: boolean }): Da
 }
 
 /**
- * Makes a connection read-only, with a small cache, since every commit of another connection empties it. Unlike one
- * that was opened read-only, it can still checkpoint the write-ahead log if it is closed last.
+ * Makes a connection read-only. Its cache is small, since every commit of another connection empties the cache. Unlike
+ * a connection that was opened read-only, it can still checkpoint the write-ahead log if it is closed last.
  */
 export function confineToReading(db: DatabaseSync): void {
   db.exec("PRAGMA query_only = ON; PRAGMA cache_size = -8192");

@@ -1,4 +1,7 @@
-/** Opens `log.db`. Its first version is created here, in one transaction with its origin; the runner migrates it from there. */
+/**
+ * Opens `log.db`. Its first version is created here, in one transaction with its origin; later migrations are run as
+ * for any other schema.
+ */
 import { existsSync, statSync } from "node:fs";
 import type { DatabaseSync } from "node:sqlite";
 import { AttestryError } from "@attestry/core";

@@ -1,4 +1,6 @@
-/** Inserts many rows with few statements: running a statement costs more than a short row does. */
+/**
+ * Inserts many rows with few statements, since a statement's overhead is greater than the cost of writing a short row.
+ */
 import type { DatabaseSync, SQLInputValue } from "node:sqlite";
 
 /** The number of rows in one statement. Larger statements are no faster. */

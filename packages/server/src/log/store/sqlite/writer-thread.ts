@@ -55,7 +55,7 @@ function writeEntries(sql: Writing, first: number, entries: readonly AdmittedEnt
   sql.putLookUps(values.lookUps);
 }
 
-/** The size of a log that has no checkpoint yet. */
+/** A size that no checkpoint has. The test write inserts a row with it, and deletes that row again. */
 const noSize = -1;
 
 let opened: Writing | undefined;

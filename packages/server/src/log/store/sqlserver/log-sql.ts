@@ -63,7 +63,7 @@ const findSeen = `
 /** The offsets of the runs to probe. Their number is fixed, so that all look-ups have the same statement text. */
 const steps = Array.from({ length: maxProbed }, (_, step) => `(${step})`).join(", ");
 
-/** Queries the look-up rows run by run, in order, and stops once it has enough rows. */
+/** One query that probes each run from @1 to @2 for the key, and returns the first @6 indexes in order. */
 const probe = (direction: "ASC" | "DESC"): string => `
   SELECT TOP (@6) found.idx FROM (VALUES ${steps}) AS runs (step) CROSS APPLY (
     SELECT TOP (@6) idx FROM attestry.look_up WHERE run = @1 + runs.step AND "key" = @3 AND idx >= @4 AND idx < @5
@@ -99,8 +99,8 @@ const putCosigned = `
   COMMIT TRANSACTION`;
 
 /**
- * The rows after a key of several columns: T-SQL cannot compare rows. The condition on the first column lets the server
- * use the index.
+ * The condition for the rows after a key. It is spelled out column by column, since T-SQL cannot compare tuples. The
+ * condition on the first column lets the server use the index.
  */
 function afterKey(columns: readonly string[]): string {
   const [column = "", ...others] = columns;
