@@ -10,7 +10,10 @@ export interface AccountOptions {
    * "https://ACCOUNT.blob.core.usgovcloudapi.net", "https://ACCOUNT.documents.azure.us:443".
    */
   readonly endpoint: string;
-  /** The account's key. Without one: Entra ID by DefaultAzureCredential, whose authority for Azure Government is AZURE_AUTHORITY_HOST. */
+  /**
+   * The account's key. Without one, Entra ID is used through DefaultAzureCredential. For Azure Government, set its
+   * authority in AZURE_AUTHORITY_HOST.
+   */
   readonly key?: string | undefined;
   /** Time-out of one call, including its retries, in ms. Default 60 s. */
   readonly patience?: number | undefined;

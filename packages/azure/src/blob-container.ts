@@ -11,7 +11,7 @@ import type { Guard } from "./guard.ts";
 
 type Request<T> = (options: { readonly abortSignal: AbortSignal }) => Promise<T>;
 
-/** Every call throws UNAVAILABLE_STORAGE. */
+/** Any of these calls may throw UNAVAILABLE_STORAGE. */
 export interface Requests {
   /** Sends a request that is safe to repeat, and repeats it while the service is busy and there is time. */
   ask<T>(request: Request<T>): Promise<T>;
@@ -75,7 +75,10 @@ export function isImmutable(error: unknown): boolean {
   return answerOf(error).reason.startsWith("BlobImmutableDueTo");
 }
 
-/** An account over its limits answers 503 ServerBusy or 500 OperationTimedOut ("Scalability and performance targets"). */
+/**
+ * Retries the request while the account is over its limits. It then answers 503 ServerBusy or 500 OperationTimedOut
+ * ("Scalability and performance targets").
+ */
 async function whileBusy<T>(request: Request<T>, abortSignal: AbortSignal): Promise<T> {
   let busy: unknown;
   const waitAfter = (error: unknown, failures: number): number | undefined => {

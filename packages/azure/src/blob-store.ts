@@ -159,7 +159,10 @@ async function readBlobs(requests: Requests, id: string): Promise<BlobsOfObject>
   return { sealed, indices };
 }
 
-/** A marker blob without a number of segments counts as 0, which no stored object matches. */
+/**
+ * The number of segments in the metadata of an object's marker blob (`ID/whole`). If it is missing, returns 0, which no
+ * stored object matches.
+ */
 function segmentsOf(metadata: Record<string, string> | undefined): number {
   const text = metadata?.["segments"] ?? "";
   return /^[1-9]\d{0,9}$/.test(text) ? Number(text) : 0;

@@ -90,7 +90,7 @@ export async function openCosmosStore(options: CosmosStoreOptions): Promise<Obje
 
   async function remove(abortSignal: AbortSignal, id: string): Promise<void> {
     checkObjectId(id);
-    // The head is removed first, so that an interrupted removal leaves an unfinished object.
+    // The head's number of segments is cleared first, so that an interrupted removal leaves an unfinished object.
     const head = await readItem<HeadItem>(abortSignal, id, headId);
     if (head?.segments !== undefined && !(await replaceHead(abortSignal, { id: headId, object: id }, head._etag))) {
       return remove(abortSignal, id);
@@ -145,8 +145,9 @@ function connect({ endpoint, key }: CosmosStoreOptions): Cosmos.CosmosClient {
 }
 
 /**
- * Repeats an interrupted request once, since a persistent connection may have been closed. After that the library must
- * use another region, or fail: by default it would ask the same one ten times, a second apart.
+ * Repeats an interrupted request once, since a persistent connection may have been closed. If it is interrupted again,
+ * the error's code is changed so that the library uses another region, or fails. By default it would ask the same
+ * region ten times, a second apart.
  */
 function createHttpClient(): Pipeline.HttpClient {
   const client = loadSdk<typeof Pipeline>("@azure/core-rest-pipeline", "@azure/cosmos").createDefaultHttpClient();
@@ -165,7 +166,10 @@ function createHttpClient(): Pipeline.HttpClient {
   };
 }
 
-/** An identity of Entra ID cannot create databases through this interface, so only their existence is checked. */
+/**
+ * Creates the database and the container only if the container is missing, because an identity of Entra ID may read
+ * them but cannot create them through this interface.
+ */
 async function openContainer(
   client: Cosmos.CosmosClient,
   { database: databaseId, container: containerId }: CosmosStoreOptions,

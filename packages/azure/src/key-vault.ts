@@ -30,7 +30,7 @@ export interface KeyVaultOptions {
   readonly key: string;
   /** Default: Entra ID by DefaultAzureCredential. */
   readonly credential?: TokenCredential | undefined;
-  /** For proxies, retries and other transports. */
+  /** Options for Microsoft's client library, such as a proxy, retries or another transport. */
   readonly client?: Keys.KeyClientOptions & Keys.CryptographyClientOptions;
 }
 
@@ -51,7 +51,8 @@ export async function openKeyVault(options: KeyVaultOptions): Promise<KeyWrapper
   const prefix = `${kind}${vault.host}/${name}/`;
   const clients = new Map<string, Keys.CryptographyClient>();
 
-  // The service does not return disabled versions; the others can still unwrap.
+  // The service does not return the newest version if it is disabled. The wrapper is opened anyway, since older
+  // versions can still unwrap.
   const newest = await asked(name, () => new KeyClient(vault.href, credential, client).getKey(name)).catch(
     (error: unknown) => {
       if (isAttestryError(error) && error.data["reason"] === "KeyDisabled") return undefined;
@@ -136,7 +137,7 @@ function open(key: Uint8Array, sealed: Uint8Array, context: string): Uint8Array 
   }
 }
 
-/** Maps Key Vault's errors to ours. @param id the required key, if known */
+/** Maps Key Vault's errors to ours. @param id the key version that the call needs, if known */
 async function asked<T>(name: string, act: () => Promise<T>, id?: string): Promise<T> {
   try {
     return await act();

@@ -76,7 +76,7 @@ test("keys in Key Vault: records are wrapped there, and no keyring is made", asy
   );
 });
 
-test("a vault moves from its keyring to Key Vault and back, and opens what was stored before", async (t) => {
+test("a vault moves from its keyring to Key Vault and back, and can still read what was stored before", async (t) => {
   if (missing !== undefined) return t.skip(missing);
   const { keys } = createKeyVault();
   const data = temporaryFolder(t);

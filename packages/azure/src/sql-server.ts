@@ -19,13 +19,13 @@ export async function connectSqlServer(options: ConnectOptions): Promise<Streami
     state.isOpen = false;
   });
   // With encrypt=strict tedious would verify the server that it is redirected to under the first server's name.
-  // Its types leave this event out.
+  // The cast is needed because tedious's types lack this event.
   (connection as EventEmitter).on("rerouting", () => {
     connection.config.options.serverName = connection.routingData?.server;
   });
   let refusal: number | undefined;
   connection.on("errorMessage", ({ number }) => {
-    refusal ??= number; // the first error has the reason; a login error has no number
+    refusal ??= number; // the first message has the reason; tedious's own login error has no number
   });
   await new Promise<void>((resolve, reject) => {
     connection.connect((error) => (error === undefined ? resolve() : reject(error)));
@@ -187,7 +187,10 @@ interface Cell {
   readonly metadata: { readonly type: { readonly name: string } };
 }
 
-/** A bigint is returned as text. One that is not a safe integer remains text, which is then refused as a number. */
+/**
+ * Converts a cell's value. tedious returns a bigint as text, which becomes a number here. If it is not a safe integer
+ * it stays text, so that code that expects a number refuses it.
+ */
 function toValue({ value, metadata }: Cell): unknown {
   if (Buffer.isBuffer(value)) return new Uint8Array(value.buffer, value.byteOffset, value.length);
   if (typeof value !== "string" || !/^(BigInt|IntN)$/.test(metadata.type.name)) return value;

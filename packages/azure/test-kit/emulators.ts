@@ -60,14 +60,14 @@ export function startCosmosEmulator(): Promise<Emulator> {
 const account = "devstoreaccount1";
 const publishedKey = "Eby8vdM02xNOcqFlqUwJPLlmEtlCDXJ1OUzFT50uSRZ6IFsuFq2UVErCz4I6tq/K1SZFPTOtr/KBHBeksoGMGw==";
 
-/** Creates a container in the Blob Storage emulator on that port. */
+/** The options for a new, randomly named container in the Blob Storage emulator on that port. */
 export function blobFixture(port: number, key: string = publishedKey): BlobStoreOptions & { connectionString: string } {
   const endpoint = `http://127.0.0.1:${port}/${account}`;
   const connectionString = `DefaultEndpointsProtocol=http;AccountName=${account};AccountKey=${key};BlobEndpoint=${endpoint};`;
   return { connectionString, container: `vault-${randomBytes(8).toString("hex")}`, patience: 20_000 };
 }
 
-/** Creates a container in the Cosmos DB emulator on that port. */
+/** The options for a new, randomly named container in the Cosmos DB emulator on that port. */
 export function cosmosFixture(port: number): CosmosStoreOptions & { key: string } {
   const container = `vault-${randomBytes(8).toString("hex")}`;
   const key = Buffer.from("the emulator takes any key").toString("base64");

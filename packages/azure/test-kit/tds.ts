@@ -92,7 +92,7 @@ export async function startTdsServer(options: TdsOptions): Promise<TdsServer> {
   };
 }
 
-/** Serves one client. After the handshake of TDS 7.4 it continues over `stream`. */
+/** Serves one client over `stream`: at first the socket itself, and after TDS 7.4's TLS handshake the TLS stream. */
 function serve(socket: Socket, stream: Duplex, options: TdsOptions, logins: string[]): void {
   let waiting = Buffer.alloc(0);
   let message: Buffer[] = [];
@@ -203,7 +203,7 @@ function parseRpc(body: Buffer): { text: string; declared: string | undefined } 
   return { text, declared: end < call.length ? parseText(call, end)[0] : undefined };
 }
 
-/** A parameter of type nvarchar, and where the next one begins. */
+/** Parses a parameter of type nvarchar. Returns its text, and the offset at which the next parameter begins. */
 function parseText(bytes: Buffer, start: number): [string, number] {
   let at = start + 1 + 2 * bytes.readUInt8(start) + 1; // name, status
   const longest = bytes.readUInt16LE(at + 1);

@@ -58,7 +58,7 @@ describe("a clock that is ahead", () => {
     assert.match(values[0].error.message, /^The clock is 3\d\d\d seconds ahead of that of the witness at 127/);
   });
 
-  test("after signing a checkpoint: the notary starts only if the error is logged, and the audit passes", async (t) => {
+  test("and has dated a checkpoint: once corrected, a start needs --clock-is-right; the audit passes", async (t) => {
     const home = temporaryHome(t);
     const wrong = await startNotary(t, home, ["--no-ledger"], ahead); // a new log, with no other clock to compare with
     assert.equal((await notarize(home, wrong, "a.txt")).code, 0);

@@ -1,4 +1,4 @@
-/** The demo's tour in a browser, its commands in a shell, and starts after a crash. */
+/** Tests the demo: its tour in a browser, its commands in a shell, and its restart after a crash. */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";

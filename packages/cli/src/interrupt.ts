@@ -1,4 +1,7 @@
-/** Ctrl-C and SIGTERM: the first lets a waiting command end gracefully; any other ends the process. */
+/**
+ * Handles Ctrl-C and SIGTERM. If a command is waiting for one, the first signal lets it end gracefully. Otherwise, and
+ * at a later signal, the process exits.
+ */
 let onInterrupt: (() => void) | undefined;
 let interruptedAt = 0;
 

@@ -11,7 +11,7 @@ import { until } from "../../../server/test-kit/postgres/until.ts";
 import { run, runJson, temporaryHome } from "../../test-kit/program.ts";
 import { readProof, relationTo } from "../files/proof.ts";
 
-test("when moving a notary, the keys are transferred separately and only the new folder registers", async (t) => {
+test("when a notary moves, the keys are transferred separately and only the new folder accepts entries", async (t) => {
   const home = temporaryHome(t);
   const old = await startTestServer(t);
   await old.notary.register([await old.issuer.statement()]);

@@ -76,7 +76,7 @@ async function audit({ output }: Context, options: Options): Promise<ExitCode> {
   }
 }
 
-/** A folder without a log is a wrong argument, and not an inconsistency. */
+/** Turns NOT_FOUND into a usage error: a folder without a log is a wrong argument, not an inconsistency. */
 function wrongFolder(error: unknown, data: string): unknown {
   if (!isAttestryError(error) || error.code !== "NOT_FOUND") return error;
   const message = `${data} has no log, or it cannot be read. Name the notary's folder with --data and, where it has one, its database with --database.`;

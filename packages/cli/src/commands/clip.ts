@@ -148,8 +148,8 @@ function tellDifferences(part: Clip, out: string, output: Output): void {
 }
 
 /**
- * Warns of a range that lies after the recording's end. With a mistyped time, the clip would otherwise show the seconds
- * that were meant to be withheld.
+ * Warns of a range that begins after the recording's end. Such a time is probably mistyped, and the clip then shows the
+ * seconds that were meant to be withheld.
  */
 function tellRangesAfterEnd(options: Options, { recording, frames }: ProofFile, output: Output): void {
   const last = recording?.marks.at(-1)?.mark;

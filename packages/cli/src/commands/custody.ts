@@ -1,4 +1,4 @@
-/** `attestry custody`: who did what to a stored record, when and why, with each event checked against the log. */
+/** `attestry custody`: who did what to a vault object, when and why, with each event checked against the log. */
 
 import { type CheckedEvent, type CustodyProblem, checkCustody, emptyTrust, encodeHex } from "@attestry/core";
 import { createVaultClient, trustedLog } from "@attestry/core/client";
@@ -55,7 +55,7 @@ async function custody({ output }: Context, options: Options, what: string): Pro
   return checked.some(({ status: one }) => one === "unknown") ? 3 : 0;
 }
 
-/** Used when the proof's own summary does not explain the problem. */
+/** A message for each problem. It is used when the event has no summary from the verification of its proof. */
 const problems: Readonly<Record<CustodyProblem, string>> = {
   malformed: "It is not a custody event.",
   another_object: "It belongs to another object.",

@@ -100,8 +100,8 @@ async function addDevice(options: Options, name: string, output: Output): Promis
 }
 
 /**
- * Revokes the token before the key: if the second step fails, the device can still sign but not authenticate, which
- * does no harm.
+ * Revokes the token before the key. If the second step fails, the device can no longer authenticate, but its key can
+ * still register statements until this command is run again.
  */
 async function revokeDevice(options: Options, name: string, output: Output): Promise<ExitCode> {
   const { reason = "" } = options;

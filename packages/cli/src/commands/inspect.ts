@@ -132,7 +132,8 @@ function describeCheckpoint(bytes: Uint8Array): Value {
 
 function describeCertificate(der: Uint8Array): Value {
   try {
-    // Node looks for PEM first, even inside DER, and some certificates contain another one as PEM.
+    // Wrap the certificate as PEM. Node looks for PEM first, even inside DER, so it would otherwise read another
+    // certificate that this one contains as PEM.
     const pem = `-----BEGIN CERTIFICATE-----\n${Buffer.from(der).toString("base64")}\n-----END CERTIFICATE-----\n`;
     const { subject, issuer, validFrom, validTo } = new X509Certificate(pem);
     return { subject: subject.replaceAll("\n", ", "), issuer: issuer.replaceAll("\n", ", "), validFrom, validTo };

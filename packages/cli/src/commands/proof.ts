@@ -128,8 +128,8 @@ export function configure(command: Command): void {
 }
 
 /**
- * The proof that a path names, or all proofs in a folder. A sealed PDF is skipped if a proof file is beside it, since
- * that proof may cover the whole sealed file, which must then not change.
+ * The proof that a path names, or all proofs in a folder, including sealed PDFs. A sealed PDF with a proof file beside
+ * it is skipped: that proof may cover the whole PDF, which must then not change.
  */
 async function proofsAt(path: string, onProblem: (path: string, error: AttestryError) => void): Promise<string[]> {
   if (!statSync(path, { throwIfNoEntry: false })?.isDirectory()) return [proofPath(path)];

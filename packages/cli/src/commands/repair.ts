@@ -80,7 +80,7 @@ async function repair({ output }: Context, options: Options): Promise<ExitCode> 
   return result.ok ? 0 : 1;
 }
 
-/** Checked before the repair starts; otherwise a mistyped key would be reported as a damaged log. */
+/** Checks the key's form before the repair starts. Otherwise a mistyped key would be reported as a damaged log. */
 function checkWitnessKey(vkey: string): void {
   try {
     parseVerifierKey(vkey);

@@ -130,7 +130,10 @@ function witnessUrl(text: string): string {
   return serverUrl(url);
 }
 
-/** The number of inconsistencies, apart from records that were left out on purpose. */
+/**
+ * Audits the restored copy, and returns the number of inconsistencies. Objects and values that the restore left out
+ * because they were erased are not counted.
+ */
 async function audit(options: AuditDataOptions, { erased }: RestoreResult, output: Output): Promise<number> {
   const { auditData } = await import("@attestry/server");
   const isMeant = ({ problem, at }: Finding): boolean =>

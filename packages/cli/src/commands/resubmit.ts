@@ -42,8 +42,8 @@ async function resubmit({ output }: Context, options: Options, given: readonly s
   }
 
   async function register(held: readonly HeldProof[]): Promise<void> {
-    // If the notary runs on an older copy of the same log, it must learn that it lacks entries, so that it does not
-    // reuse their indexes.
+    // Show the notary the newest checkpoint of its own log that these proofs have. If it runs on an older copy of that
+    // log, it learns that it lacks entries, and does not reuse their indexes.
     const own = held.flatMap(({ proof }) => proof.receipts).filter(({ claims }) => claims.iss === origin);
     const checkpoint = own.sort((a, b) => b.size - a.size)[0]?.evidence.checkpoint;
     if (checkpoint !== undefined) await notary.compareCheckpoint(checkpoint);

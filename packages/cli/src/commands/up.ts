@@ -202,7 +202,7 @@ function auditSchedule(hours: string): Pick<ServerOptions, "auditEvery"> {
   return hours === "off" ? {} : { auditEvery: wholeNumber(hours, "--audit-every", 1, 8760, "off") * 3600 };
 }
 
-/** `vkey=url`; several keys of one witness share its URL. @throws USAGE */
+/** Parses values of the form `vkey=url`. Keys with the same URL belong to one witness. @throws USAGE */
 export function witnessOptions(texts: readonly string[]): WitnessOption[] {
   const pairs = texts.map((text) => {
     // The key's base64 may end in "=", so split at the "=" before the URL.

@@ -1,4 +1,4 @@
-/** `attestry vault`: a notary's stored records, for custodians; its keys, for administrators. */
+/** `attestry vault`: manages the vault's objects (for custodians) and its keys (for administrators). */
 import type { Command } from "commander";
 import { action } from "../command.ts";
 import { examples } from "../help.ts";

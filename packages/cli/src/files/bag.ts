@@ -20,7 +20,7 @@ export function outOfBagProofs(path: string): string {
   return place === undefined ? path : like(path, place);
 }
 
-/** The whole path with "/" between its parts, as core takes it. */
+/** The absolute path with "/" between its parts, as `@attestry/core` expects it. */
 export function comparablePath(path: string): string {
   return resolve(path).replaceAll(sep, "/");
 }

@@ -1,4 +1,4 @@
-/** The patterns of `--exclude`, which a search of folders skips. */
+/** The option `--exclude`: patterns of files and folders to skip when folders are searched. */
 import { basename, dirname, matchesGlob, normalize } from "node:path";
 
 export const excludeOption: readonly [string, string, (pattern: string, before?: readonly string[]) => string[]] = [
@@ -7,7 +7,7 @@ export const excludeOption: readonly [string, string, (pattern: string, before?:
   (pattern, before = []) => [...before, pattern],
 ];
 
-/** Whether a pattern matches the path or its last name, in any case and however accents are written. */
+/** Whether a pattern matches the path or its base name, ignoring case and Unicode normalization. */
 export function isExcluded(path: string, patterns: readonly string[]): boolean {
   return patterns.some((pattern) => [path, basename(path)].some((one) => matchesGlob(folded(one), folded(pattern))));
 }

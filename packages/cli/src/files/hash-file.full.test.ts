@@ -82,7 +82,7 @@ const changes: Record<string, (path: string) => void> = {
 };
 
 for (const [what, change] of Object.entries(changes)) {
-  test(`a file that ${what} while it is read is refused by name`, async (t) => {
+  test(`a file that ${what} while it is read is refused with an error that names it`, async (t) => {
     const path = join(folder(t), "file");
     writeFileSync(path, Buffer.alloc(20_000_000, 1));
     utimesSync(path, 1_000_000, 1_000_000);
@@ -99,7 +99,7 @@ for (const [what, change] of Object.entries(changes)) {
   });
 }
 
-test("folders, idle pipes and missing files are refused by name, at once", async (t) => {
+test("folders, idle pipes and missing files are refused at once, with an error that names them", async (t) => {
   const root = folder(t);
   mkdirSync(join(root, "folder"));
   execFileSync("mkfifo", [join(root, "pipe")]);

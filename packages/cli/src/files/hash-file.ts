@@ -4,7 +4,7 @@ import { fileError } from "../errors.ts";
 import { type HashedFile, readAndHash } from "./read-and-hash.ts";
 
 /**
- * Hashes a file; `onBytes` is called with the bytes of a large one as they are read.
+ * Hashes a file. While a large file is read, `onBytes` is called with the number of newly read bytes.
  * @throws USAGE_FILE when it cannot be read, CONFLICT_FILE_CHANGED when it changed meanwhile
  */
 export async function hashFile(path: string, onBytes: (count: number) => void = () => {}): Promise<HashedFile> {

@@ -7,12 +7,12 @@ import { type FileHandle, open } from "node:fs/promises";
 import { fault, fileChanged, notAFile } from "../file-fault.ts";
 import { checkUnchanged } from "./read-and-hash.ts";
 
-/** Length of a part. */
+/** The length of a part, in bytes. */
 const partLength: number = 8 * 1024 * 1024;
 
 export interface PartReader {
   readonly size: number;
-  /** Nanoseconds of Unix time. */
+  /** The file's modification time, in nanoseconds of Unix time. */
   readonly mtime: string;
   /**
    * The part at that offset; the last one is shorter. It is valid until the part after the next is requested, or
@@ -27,7 +27,7 @@ export interface PartReader {
 }
 
 /**
- * @param onBytes called with the number of hashed bytes
+ * @param onBytes called with the number of newly hashed bytes
  * @throws the system's error, or one of code NOT_A_FILE
  */
 export async function openParts(path: string, onBytes: (count: number) => void): Promise<PartReader> {

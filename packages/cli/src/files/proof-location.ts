@@ -1,6 +1,7 @@
 /**
- * The path of each file's proof: FILE.proof beside it, or in a folder of proofs with the same structure, which a BagIt
- * bag has too. If files from two folders would get the same path there, the second has its folder's name appended:
+ * Decides where each file's proof goes. By default it is FILE.proof beside the file. A separate folder of proofs (one
+ * that the user names, or the one in a BagIt bag) mirrors the files' relative paths. If files from two named folders
+ * would get the same path in the user's folder of proofs, the second file's proof gets its folder's name appended:
  * `0001.txt@tuesday.proof`.
  */
 import { existsSync } from "node:fs";
@@ -13,7 +14,8 @@ interface NamedFile {
 }
 
 /**
- * Assigns the proof paths of one run, in the order of the files; undefined when both paths of a file are taken.
+ * Returns a function that assigns each file of one run its proof's path. That function returns undefined if earlier
+ * files have taken both possible paths, the one without `@FOLDER` and the one with it.
  * @param out the folder of proofs; if undefined, each proof goes beside its file or into its bag's folder of proofs
  * @param isOneFolder all files come from one folder, so no paths collide
  */
@@ -35,15 +37,15 @@ export function proofLocations(out: string | undefined, isOneFolder: boolean): (
 }
 
 /**
- * The default path of a file's proof: beside the file, or in its BagIt bag's folder of proofs. A proof that was made
- * before the bag is found beside its file.
+ * The default path of a file's proof: beside the file, or in its BagIt bag's folder of proofs. If the file was
+ * notarized before it was put into the bag, the existing proof beside it is used.
  */
 export function usualProof(file: Pick<NamedFile, "path">): string {
   const [beside, bagged] = [besideFile(file), proofsInBags(file)];
   return bagged[0] === undefined ? beside : ([...bagged, beside].find((path) => existsSync(path)) ?? bagged[0]);
 }
 
-/** One path for each bag that the file is in. A new proof belongs at the first. */
+/** The proof's path in each bag that contains the file, outermost bag first. A new proof goes to the first path. */
 export function proofsInBags({ path }: Pick<NamedFile, "path">): string[] {
   return inBagProofs(path).map((place) => besideFile({ path: place }));
 }

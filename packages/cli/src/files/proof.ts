@@ -21,7 +21,7 @@ import { usualProof } from "./proof-location.ts";
 import { beginsLikeProof, type FoundFile } from "./walk.ts";
 
 /**
- * A proof file as it was saved, possibly by a mail program, or the proof inside a sealed PDF.
+ * Reads a proof file, which a mail program may have saved as text, or the proof inside a sealed PDF.
  * @throws USAGE_FILE, MALFORMED_PROOF_FILE when it is larger than any proof
  */
 export function readProofBytes(path: string): Uint8Array {
@@ -50,7 +50,7 @@ export function proofPath(given: string): string {
   return !given.endsWith(".proof") && isFile(beside) ? beside : given;
 }
 
-/** The path of a proof; if that is missing, the path of its export as `.tlog-proof`. */
+/** Returns the given path, unless no proof is there and an exported `.tlog-proof` is: then returns that file's path. */
 export function orExported(proof: string): string {
   const exported = proof.replace(/proof$/, "tlog-proof");
   return !existsSync(proof) && existsSync(exported) && beginsLikeProof(exported) ? exported : proof;

@@ -26,7 +26,7 @@ export async function receiveFile(
   }
 }
 
-/** The content's pieces. @throws VERIFY_DIGEST after the last one */
+/** Passes the content through while hashing it. @throws VERIFY_DIGEST at the end, if the hash is not `expected` */
 async function* checked(
   content: AsyncIterable<Uint8Array>,
   expected: string,

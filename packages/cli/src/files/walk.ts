@@ -17,7 +17,7 @@ import { proofLocations } from "./proof-location.ts";
 export interface FoundFile {
   /** The path as it was named, or below the folder that was named. */
   readonly path: string;
-  /** The path below what was named: `a/b.pdf` in a folder; otherwise the file's name. */
+  /** For a file in a named folder, its path relative to that folder, such as `a/b.pdf`. Otherwise the file's name. */
   readonly relative: string;
   /** Path of its proof; default: FILE.proof. */
   readonly proof?: string;
@@ -30,9 +30,9 @@ export interface WalkEvents {
   onProblem(path: string, error: AttestryError): void;
   /** Called for a path that is skipped on purpose. */
   onSkipped(path: string, why: string): void;
-  /** Called for each proof in a folder, including saved earlier ones. */
+  /** Called for each proof in a folder, including earlier ones such as FILE.proof.1. */
   onProof?(proof: string): void;
-  /** Called for each file or folder in a folder that is skipped because of its name, unless `exclude` matches it. */
+  /** Called for each item inside a folder that is skipped because of its name, unless `exclude` matches it. */
   onHidden?(path: string): void;
   /** Called for a proof in a folder whose file is missing. */
   onLoneProof?(proof: string): void;
@@ -83,7 +83,7 @@ const unfinished = /^\.(attestry-[^/]*\.tmp|.+\.spool(-wal|-shm|\.reserve|\.dama
  */
 function isProof(path: string, isThere: (name: string) => boolean): boolean {
   const name = basename(path);
-  // Another application's ".proof" file is an ordinary file.
+  // Another application's ".tlog-proof" file counts as an ordinary file, so only the content decides.
   if (name.endsWith(".tlog-proof")) return beginsLikeProof(path);
   return isProofFileName(name) && (isThere(fileOf(name)) || beginsLikeProof(path));
 }

@@ -7,8 +7,8 @@ import { fault } from "../file-fault.ts";
 import { writeFileWhole } from "./write-file.ts";
 
 /**
- * A sample about as long as a proof. Only a real write is reliable: file modes show neither a share's permissions nor a
- * full disk.
+ * The content of the test file, about as long as a proof. Only a real write is a reliable test: file modes show neither
+ * a network share's permissions nor a full disk.
  */
 const sample = new Uint8Array(8192);
 

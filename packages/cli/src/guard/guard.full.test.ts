@@ -78,7 +78,7 @@ test("a guard notices each edit or rollback of its own state; --restart raises a
 
 test("a first scan that is killed while writing leaves no partial state; a running one is listed", async (t) => {
   const guard = guardOf("large", home, notaryArgs);
-  // These rows are more than SQLite's cache holds, and enough for the second thread.
+  // 30,000 rows are more than SQLite's cache holds, and enough for the scan to start its second thread.
   await guard.call("add", ...deeds("large", 30_000), "--keep", "--rule", "deeds:append-only");
   const scan = launch(["guard", "scan", "large", ...notaryArgs], { home, ownProcess: true });
   t.after(() => void scan.process.kill("SIGKILL"));

@@ -22,7 +22,7 @@ function sql(name: string, text: string): string[] {
   return ["--source", `sqlite:${name}.db`, "--table", "deeds"];
 }
 
-/** The files below a folder of the data folder that have the text. */
+/** The files that contain the text, in the data folder or in its subfolder `below`. */
 function filesWith(text: string, below = ""): string[] {
   const paths = readdirSync(join(notary.data, below), { recursive: true, encoding: "utf8" });
   return paths.filter((path) => {

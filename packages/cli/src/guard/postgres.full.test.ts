@@ -26,7 +26,7 @@ interface Agency {
   readonly source: string[];
   /** The URL with which the database's owner connects. */
   readonly url: string;
-  /** Runs each text as the superuser, in a transaction of its own. @returns the last one's first value */
+  /** Runs each text as the superuser, in a transaction of its own. @returns the last query's first value */
   sql(...texts: string[]): Promise<unknown>;
 }
 

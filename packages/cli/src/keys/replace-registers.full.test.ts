@@ -1,4 +1,4 @@
-/** The section on the registers' key in docs/keys.md. */
+/** Tests the procedure in docs/keys.md for replacing the registers' key. */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -32,7 +32,7 @@ async function startOffice(t: TestContext, options: Partial<ServerOptions>) {
 
 type Office = Awaited<ReturnType<typeof startOffice>>;
 
-/** Two titles, and the name of a newborn in an application that is not decided. */
+/** Adds two titles, and a pending application that contains a newborn's name. */
 async function fill(office: Office): Promise<void> {
   await office.importRecords("land", { records: [title("1", "A. Moreau"), title("2", "B. Okafor")] });
   const [{ party }, salt] = [person(), new Uint8Array(16)];
@@ -54,7 +54,7 @@ async function checkNames(office: Office): Promise<void> {
   assert.equal((await office.application("births", 1)).values?.[0]?.value, "Ana");
 }
 
-/** The doctor's result for the keyring. The doctor is pointed at a stub server. */
+/** The result of the doctor's check of the registers' keyring. */
 async function doctorOn(url: string, data: string, database?: string): Promise<string | undefined> {
   return (await diagnose({ data, database, url })).find(({ check }) => check === "registers")?.result;
 }

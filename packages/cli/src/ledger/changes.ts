@@ -7,7 +7,7 @@ import { plain } from "../terminal/output.ts";
 
 type Evm = typeof import("@attestry/ledger/evm");
 
-/** Identifies the log: a notary's, or one given by name and key. */
+/** Identifies a log, either by its notary's address or by its name and key. */
 export interface LogOptions {
   readonly notary?: string;
   readonly origin?: string;

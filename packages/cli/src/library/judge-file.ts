@@ -24,7 +24,8 @@ export interface ProofLocation {
 
 /**
  * @param path undefined for content that cannot be read again
- * @param start as `HashedFile.start`; it saves opening the file again to see whether it is a PDF or a video
+ * @param start the file's first bytes (`HashedFile.start`), which tell whether it is a PDF or a video without opening
+ *   it again
  */
 export async function judgeFile(
   path: string | undefined,
