@@ -1,7 +1,7 @@
 /**
  * Decodes text files in the encodings that editors save: UTF-8 with or without a byte order mark, and UTF-16, which
- * Notepad and PowerShell write (The Unicode Standard, §23.8). An older code page is not marked, so it is guessed only
- * where a wrong guess does no harm.
+ * Notepad and PowerShell write (The Unicode Standard, §23.8). Nothing in a file identifies a legacy code page, so
+ * callers ask for a guess only where a wrong one does no harm.
  */
 import { AttestryError } from "./errors.ts";
 
@@ -9,7 +9,7 @@ import { AttestryError } from "./errors.ts";
  * Decodes the bytes of a text file, and drops its byte order mark.
  * @param others how to treat bytes that are not valid in the encoding: `replace` is for text of which only ASCII
  * matters, such as PEM; `guess` reads the whole file as Windows-1252
- * @throws MALFORMED_REQUEST with the line
+ * @throws MALFORMED_REQUEST with the number of the first invalid line
  */
 export function decodeSavedText(bytes: Uint8Array, others: "refuse" | "replace" | "guess" = "refuse"): string {
   // Without `stream`, some versions of Node decode Windows-1252 as ISO 8859-1.

@@ -101,7 +101,7 @@ test("code that may sign recordings is named by its measurement, and a misspelt 
   refuses({ evidence: [{ ...code, roots: ["nonsense"] }] }, "evidence[0].roots");
 });
 
-test("a witness's key must not be another witness's, which would count twice, or a log's", () => {
+test("a witness's key is refused if it also belongs to another witness or to a log", () => {
   const { publicKey } = witness;
   const alias = encodeVerifierKey("w2.example", publicKey, signatureType.ed25519Cosignature);
   refuses({ witnesses: [witness.text, alias] }, "witnesses[0]");

@@ -30,7 +30,10 @@ export interface TrustedLog {
   readonly isNamedByProof?: boolean | undefined;
   /** For keys that were replaced: the size of the last tree that they may sign. */
   readonly lastSize?: number | undefined;
-  /** Seconds since 1970. The keys count only for trees that a witness, a ledger or an authority saw before then. */
+  /**
+   * Seconds since 1970. For stolen keys: they count only for trees that a witness, a ledger or a time stamp authority
+   * saw before then.
+   */
   readonly stolenSince?: number | undefined;
 }
 
@@ -93,8 +96,9 @@ export const emptyTrust: Trust = {
 };
 
 /**
- * Decodes a saved trust file. If it is not Unicode, it is read as Windows-1252, unless a name under `revokers` has
- * non-ASCII characters. A misread issuer is merely not trusted, but a misread revoker's revocations would be ignored.
+ * Decodes a saved trust file. If it is not Unicode, it is read as Windows-1252, but it is refused if a name under
+ * `revokers` has non-ASCII characters. A misread issuer is merely not trusted, but a misread revoker's revocations
+ * would be ignored.
  * @throws MALFORMED_REQUEST, MALFORMED_TRUST_FILE
  */
 export function decodeTrustFile(bytes: Uint8Array): string {

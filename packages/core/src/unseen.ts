@@ -1,8 +1,9 @@
 /** Invisible characters: names that differ only in them look the same. */
 
 /**
- * Control and format characters can also change how text is displayed, and unassigned ones may do so later. U+2800 is
- * the blank Braille pattern, which Unicode classes as a symbol although it is invisible.
+ * Matches an invisible character. This includes control and format characters, which can change how text is displayed,
+ * and unassigned ones, which may do so in future. U+2800 is the blank Braille pattern, which Unicode classes as a
+ * symbol although it is invisible.
  */
 export const unseen: RegExp = /[\p{C}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}\u2800]/u;
 

@@ -1,6 +1,7 @@
 /**
  * Rolling hashes of a segment's first bytes: they show where a segment may begin in content that was cut. The segment's
- * hash then says whether it is there. Σ byte · base^(window − 1 − i) mod 2^32 over the window's bytes.
+ * hash then says whether it is there. The fingerprint is Σ byte[i] · base^(window − 1 − i) mod 2^32, where the window
+ * is the segment's first 64 or 1024 bytes.
  */
 
 const fingerprintBase = 0x01000193;

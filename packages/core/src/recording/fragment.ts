@@ -20,12 +20,15 @@ export interface Movie {
 
 export interface Fragment {
   readonly track: number;
-  /** Ticks. */
+  /** The start time. It and `duration` are in ticks of the track's timescale. */
   readonly from: number;
   readonly duration: number;
 }
 
-/** Undefined when two tracks have one number, or samples are elsewhere than in fragments. @param body of the `moov` box */
+/**
+ * Returns undefined if two tracks have the same id, or if a track has samples outside the fragments.
+ * @param body of the `moov` box
+ */
 export function parseMovie(body: Uint8Array | undefined): Movie | undefined {
   if (body === undefined) return undefined;
   const boxes = boxesIn(body);
@@ -55,7 +58,7 @@ export function isSameTrack(a: Movie, b: Movie, id: number): boolean {
 }
 
 /**
- * Undefined when the fragment has several tracks, or its samples are named by their position in the file.
+ * Undefined when the fragment has several tracks, or locates its samples by absolute offsets in the file.
  * @param body of the `moof` box
  */
 export function parseFragment(body: Uint8Array | undefined, { tracks }: Movie): Fragment | undefined {

@@ -1,13 +1,16 @@
 /**
- * The tree of a video's frames in a proof file (docs/format/recording.md, "Frames"). Its marks are checked against the
- * signed root here, and read in `frames/`, which is loaded only for a video that has to be compared.
+ * The tree of a video's frames in a proof file (docs/format/recording.md, "Frames"). This module checks the marks
+ * against the signed root. They are parsed in `frames/`, which is loaded only for a video that has to be compared.
  */
 import { asArray, asInteger, type CborValue } from "../cose/cbor.ts";
 import { AttestryError } from "../errors.ts";
 import type { RecordingHead } from "./head.ts";
 import { type Tree, treeFromCbor, treeToCbor } from "./tree.ts";
 
-/** Maps a clip's tracks and times to the recording's. It is not signed, so each frame is checked against it. */
+/**
+ * Maps a clip's tracks and times to the recording's. It need not be signed: with a wrong layout, the frames would not
+ * match their marks.
+ */
 export interface Layout {
   /** For each of the file's tracks, its channel in the recording; ascending. */
   readonly channels: readonly number[];

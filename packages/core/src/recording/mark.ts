@@ -10,7 +10,7 @@ import { isAllSeen } from "../unseen.ts";
 
 export interface StartMark {
   readonly kind: "start";
-  /** Milliseconds since 1970 by the device's clock: a claim. */
+  /** Milliseconds since 1970 by the device's clock, which is not verified. */
   readonly time: number;
   /** The unit in which positions are shown: the one by which the segments were cut. */
   readonly unit: "seconds" | "bytes";
@@ -53,8 +53,8 @@ export interface GapMark {
 }
 
 /**
- * `input`: the input ended; `stopped`: by a person; `continued`: in the next recording; `interrupted`: recorded after a
- * restart.
+ * `input`: the input ended; `stopped`: by a person; `continued`: in the next recording; `interrupted`: the recorder was
+ * interrupted, and wrote this mark after its restart.
  */
 export type EndReason = "input" | "stopped" | "continued" | "interrupted";
 

@@ -40,7 +40,7 @@ async function proven(): Promise<Proven> {
   return { trust: log.trust, proof: (marks) => encodeProofFile({ ...bare, receipts, recording: marks }) };
 }
 
-/** Seconds `from` to `to`. */
+/** The part of the recording from second `from` up to second `to`. */
 function partOf(from: number, to: number): Recording {
   return selectMarks(
     recording,
@@ -56,7 +56,7 @@ test("a recording's proof is an ordinary proof of its whole content, with all ma
   assert.equal((await verify({ proof: proof(), digest: sha256(content), trust })).verdict, "verified");
 });
 
-test("the marks are under a label that versions without recordings ignore", async () => {
+test("the marks are under a header label that verifiers without support for recordings ignore", async () => {
   const { proof } = await proven();
   const labels = [...parseProofFile(proof(recording)).statement.unprotected.keys()];
   assert.ok(labels.includes(-65_601));

@@ -29,7 +29,7 @@ export const maxMarks = 50_000;
 const code = "MALFORMED_PROOF_FILE";
 
 export function startOf({ marks }: Recording): StartMark {
-  return marks[0]?.mark as StartMark; // `parseRecording` and `selectMarks` guarantee it
+  return marks[0]?.mark as StartMark; // `recordingFromCbor` and `selectMarks` guarantee that it is first
 }
 
 export function segmentsOf({ marks }: Recording): SegmentMark[] {

@@ -46,7 +46,7 @@ function partsOf(segments: readonly SegmentMark[], spanOf: (first: number, last:
   );
 }
 
-/** Merges consecutive spans of each channel. @param spans in seconds, those of each channel rising */
+/** Merges consecutive spans of each channel. @param spans in seconds, in ascending order for each channel */
 export function joinSpans(spans: readonly (Span & { readonly channel: number })[]): Span[] {
   const parts = new Map<number, { from: number; to: number; channel: number }[]>();
   for (const span of spans) {
@@ -60,12 +60,15 @@ export function joinSpans(spans: readonly (Span & { readonly channel: number })[
 }
 
 /**
- * The largest gap in seconds between consecutive segments of a channel. Small gaps occur because a fragment ends only
- * when its longest track does.
+ * Spans of a channel are merged if the gap between them is at most this many seconds. Small gaps occur because a
+ * fragment ends only when its longest track does.
  */
 const apart = 0.25;
 
-/** The first and last of each run of consecutive segments; a header has no duration and is left out. */
+/**
+ * The first and last index of each run of consecutive segments. A first run that is only the file's header is left out,
+ * unless it is the only run.
+ */
 function runsOf(segments: readonly SegmentMark[]): [number, number][] {
   const runs: [number, number][] = [];
   for (const [at, { offset }] of segments.entries()) {
@@ -82,7 +85,7 @@ function runsOf(segments: readonly SegmentMark[]): [number, number][] {
 /** Splits the whole content into pieces: known segments, and other data. */
 async function findSegments(segments: readonly SegmentMark[], content: Content): Promise<Found[]> {
   const pieces: Found[] = [];
-  // Failed comparisons are bounded, so that a crafted proof cannot take forever.
+  // The bytes hashed in failed comparisons are limited, so that a crafted proof cannot take forever.
   const effort = { left: 4 * content.size + 64 * block };
   const search = createSearch(segments, content);
   const add = (segment: number | undefined, length: number): void => void pieces.push({ segment, length });
@@ -121,7 +124,10 @@ export interface WorkBudget {
   left: number;
 }
 
-/** The fixed cost of an attempt, in bytes; without it, many small segments would take long. */
+/**
+ * The bytes that a failed comparison costs the budget besides the segment's length. Without this charge, trying many
+ * small segments would take long.
+ */
 const perTry = 4096;
 
 /** Whether the segment is at that position, by its hash. */
@@ -176,7 +182,10 @@ interface Candidate {
   readonly segments: readonly number[];
 }
 
-/** Returns the first position from `start` on that has a known fingerprint; `start` never goes back. */
+/**
+ * Returns a function that finds the first position from `start` on that has a known fingerprint. `start` must not
+ * decrease between calls.
+ */
 function createTracker(
   content: Content,
   window: number,

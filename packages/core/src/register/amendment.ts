@@ -12,8 +12,8 @@ import { refuseRules } from "./rules-json.ts";
 import { readApproval, type WrittenApproval } from "./written-approval.ts";
 
 /**
- * The approvals that are still missing before `next` may follow `before`. The notary's own settings need none: its key,
- * its address, and its first ledger.
+ * The approvals that are still missing before `next` may follow `before`. No approval is needed to change only the
+ * notary's own settings: its key, its address, and its first ledger.
  * @param signed the parties with valid approvals of `next.draft`
  */
 export function missingForAmendment(before: Rules | undefined, next: Rules, signed: readonly Party[]): Missing[] {

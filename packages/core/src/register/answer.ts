@@ -1,5 +1,5 @@
 /**
- * An answer to an application or order other than approval: an objection, a refusal, or a withdrawal
+ * An objection, refusal or withdrawal, given in answer to an application or order
  * (docs/format/register.md). It is signed like an approval, but over a different hash, so that neither can pass for the
  * other.
  */

@@ -1,6 +1,6 @@
 /**
- * Approvals: signatures over a step (docs/format/register.md). Each party signs with a key of their own; nobody can use the signature for
- * another step, or for anything but an approval.
+ * Approvals: signatures over a step (docs/format/register.md). Each party signs with their own key. Nobody can use the
+ * signature for another step, or for anything but an approval.
  */
 import { encodeHex, encodeUtf8 } from "../bytes.ts";
 import { asMap } from "../cose/cbor.ts";
@@ -63,7 +63,7 @@ export function partyOf(key: PublicKey): Party {
 /**
  * Checks the signatures, and returns the parties that made them, in the given order and without duplicates.
  * @param page the web page on which passkeys sign (`Rules.page`); without it no passkey's approval is accepted
- * @throws VERIFY_SIGNATURE when an approval is not of this hash
+ * @throws VERIFY_SIGNATURE when an approval is not a valid signature over this hash
  */
 export async function checkApprovals(
   hash: Hash,

@@ -17,7 +17,8 @@ export interface AskedFor {
 /**
  * Whether the stored step is the requested draft. The notary may add only the number and time of arrival, the numbers
  * of new records, and the ledger commitment, which is recomputed here.
- * @param buildsOn from the notary's answer; it is used only if the applicant cannot see the record
+ * @param buildsOn the step that this one builds on, as the notary says; used only if the applicant cannot see the
+ * record
  */
 export function isAsAsked(stored: Step, { draft, ...known }: AskedFor, buildsOn?: Hash): boolean {
   const step: Step = { ...stored, ledger: undefined };

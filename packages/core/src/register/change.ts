@@ -120,7 +120,7 @@ const verbs: { readonly [V in Verb]: (context: ChangeContext, change: ChangeOf<V
 
   end(context, change) {
     context.ending.push(change);
-    // If the record closes, the entries that carry over are checked with its successors.
+    // A change that names a record ends the entry in that successor only; `checkSuccession` checks it.
     if (change.record === undefined) context.own.entries = context.own.entries.filter(({ id }) => id !== change.entry);
   },
 

@@ -1,5 +1,5 @@
 /**
- * The effect of a step in a court's own register of orders on records of other registers. The court's signatures on
+ * How a step in a court's own register of orders affects records of other registers. The court's signatures on
  * that step also count as its order to those registers, so nobody signs twice.
  */
 import { encodeHex, encodeUtf8 } from "../bytes.ts";

@@ -30,7 +30,7 @@ export function describeVacancies(vacancies: readonly Need[]): string {
   return `Nobody can approve as ${offices}: nobody fills two offices, or one for their own application. An administrator must appoint somebody, or the applicant withdraw and let a party apply.`;
 }
 
-/** The names of the steps that end this blocking entry; undefined if an approval can lift the entry. */
+/** The names of the steps that can end this blocking entry; undefined if an approval can lift the entry. */
 export function stepsToEnd(
   { entries, steps }: Pick<Rules, "entries" | "steps">,
   { as, entry }: Missing,

@@ -222,7 +222,9 @@ function checkVersion(rule: StepRule, record: RecordState | undefined, step: Ste
     );
 }
 
-/** A step that nobody in `needs` has signed is refused at once, so that an outsider cannot block a record. */
+/**
+ * A step that none of its required approvers has signed is refused at once, so that an outsider cannot block a record.
+ */
 function refuseStranger({ rules, rule, step, signed }: Signing): never {
   const isOfficer = rule.needs
     .flat()

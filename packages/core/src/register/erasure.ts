@@ -1,6 +1,6 @@
 /**
- * An erasure by lawful order: the salted hashes in steps are kept, and their values are deleted. The log has the
- * SHA-256 of this document, so the history can still be proven and shows why names are missing.
+ * The document that records an erasure by lawful order: values are deleted, and their salted hashes stay in the steps.
+ * The log has the SHA-256 of this document, so the history can still be proven and shows why names are missing.
  */
 import { type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";
 import { code, type Form, hash, list, map, text, time } from "./form.ts";

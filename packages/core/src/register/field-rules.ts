@@ -1,6 +1,7 @@
 /**
  * The types and checks of a register's fields: the member `fields` of a rule file (docs/format/register.md). A step has
- * only the hashes of its values, so the notary checks a value when it arrives, and the engine only that it is there.
+ * only the hashes of its values, so the notary checks a value when it arrives, and the engine checks only that the
+ * field is set.
  */
 import { asFlag, asName, asNames, asNumber, asObject, asTable, refuseRules } from "./rules-json.ts";
 

@@ -70,7 +70,7 @@ export function parseHistory(encoded: Uint8Array): History {
   return form.read(decodeCbor(encoded, { code }), "The history");
 }
 
-/** A proven entry of the log that also contains the extract. */
+/** An entry that is proven to be in the same log as the extract. */
 export interface ProvenEntry {
   readonly index: number;
   readonly issuer: string;
@@ -89,7 +89,7 @@ export interface CheckedHistory {
   /** Undefined if the history has no name for the party. */
   nameOf(party: Party): string | undefined;
   /**
-   * Where the record is on its ledger, and what that ledger's proof must show; undefined if the notary decides alone.
+   * Where the record is on its ledger, and what that ledger's proof must show; undefined if the record is on no ledger.
    */
   readonly ledger: ExpectedVersion | undefined;
 }
@@ -98,13 +98,13 @@ export interface ExpectedVersion {
   /** Undefined if the record was imported to a ledger and has had no step there. */
   readonly address: LedgerAddress | undefined;
   readonly checkpoint: Pick<Checkpoint, "origin" | "size" | "rootHash">;
-  /** Undefined if the extract does not include it. */
+  /** The ledger's proof of this version; undefined if the extract includes none. */
   readonly proof: Uint8Array | undefined;
 }
 
 /**
- * Checks that every step since the first registration is in the log and obeyed the rules that it names, and that they lead to the record
- * that was extracted.
+ * Checks that every step since the first registration is in the log and obeyed the rules that it names, and that the
+ * steps lead to the record that was extracted.
  * @param issuer who issued the extract: the notary
  * @throws VERIFY_REGISTER, VERIFY_SIGNATURE, MALFORMED_*, and what `prove` throws
  */

@@ -10,7 +10,7 @@ import type { Change, Step } from "./step.ts";
 
 /**
  * The name of the rules' identification step; undefined if the rules have none.
- * @param isLost asks for the step that replaces a lost key instead
+ * @param isLost if true, returns the name of the step that replaces a lost key
  */
 export function identifyingStep({ steps }: Rules, isLost = false): string | undefined {
   return Object.entries(steps).find(

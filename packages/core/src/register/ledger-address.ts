@@ -13,8 +13,8 @@ export interface LedgerRecordState extends LedgerAddress {
   /** The record's version on this ledger, starting at 1. */
   readonly version: number;
   /**
-   * The last step that changed the record, ignoring entries that only block steps. Approvals are valid for the state
-   * that this step left.
+   * The hash of the last step that changed the record, not counting steps that only add or end blocking entries.
+   * Approvals are valid for the state that this step left.
    */
   readonly made: string;
   /** Hash chain of all steps on this ledger: the hash of the previous value and the last step's hash. */

@@ -37,7 +37,7 @@ test("invalid and ambiguous amounts are refused with different reasons", () => {
     assert.equal(parseMoney(text, chosen), problem, text);
 });
 
-test("each reader sees an amount in their own language, and programs always see the same", () => {
+test("an amount is formatted in the reader's language, and in one fixed format for programs", () => {
   const sum = { amount: 25_000_007, currency: "EUR" };
   assert.equal(formatMoney(sum, "en"), "€250,000.07");
   assert.equal(formatMoney(sum, "es").replace(/\s/g, " "), "250.000,07 €");

@@ -41,7 +41,7 @@ export function currencies(): readonly string[] {
   return Intl.supportedValuesOf("currency");
 }
 
-/** Symbols of a single currency; "$" and "kr" are ambiguous. */
+/** Symbols that stand for one currency. Ambiguous ones, such as "$" and "kr", are in `sharedSigns`. */
 const signs: Readonly<Record<string, string>> = {
   "€": "EUR",
   "£": "GBP",
@@ -66,7 +66,7 @@ const signs: Readonly<Record<string, string>> = {
   KČ: "CZK",
 };
 
-/** Symbols shared by several currencies: they never contradict the chosen currency. */
+/** Symbols shared by several currencies. Such a symbol is accepted only if the chosen currency matches its pattern. */
 const sharedSigns: Readonly<Record<string, RegExp>> = {
   $: /^(USD|CAD|AUD|NZD|MXN|ARS|CLP|COP|UYU|DOP|SGD|HKD|TWD|[A-Z]{2}D|CUP|PHP)$/,
   "¥": /^(JPY|CNY)$/,
@@ -75,8 +75,8 @@ const sharedSigns: Readonly<Record<string, RegExp>> = {
 };
 
 /**
- * "250 000,00", "250,000.00", "€250.000", "1'234.50 CHF": returns the exact amount, or the problem.
- * @param chosen the currency where the text names none
+ * Parses text such as "250 000,00", "250,000.00", "€250.000" or "1'234.50 CHF" to the exact amount, or the problem.
+ * @param chosen the currency to use if the text names none
  */
 export function parseMoney(text: string, chosen?: string): MoneyWithCurrency | MoneyProblem {
   const tidy = text.normalize("NFKC").trim();
@@ -130,8 +130,9 @@ function isGrouped(text: string): boolean {
 }
 
 /**
- * In the reader's language. An amount without a currency is shown as a plain number.
- * @param withSign whether "€" and "£" stand for their codes; other signs could be another currency's
+ * Formats an amount in the reader's language. An amount without a currency is shown as a plain number.
+ * @param withSign whether to show "€" and "£" instead of EUR and GBP. Other currencies always get their code, since
+ * their symbols may be ambiguous.
  */
 export function formatMoney({ amount, currency }: Money, language: string, withSign = true): string {
   if (currency === undefined) return new Intl.NumberFormat(language).format(amount);

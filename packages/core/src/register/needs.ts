@@ -58,7 +58,10 @@ export function readSigning(
   };
 }
 
-/** The entries that a judge lifts. A ledger accepts only one such list, so the first judge in key order counts. */
+/**
+ * The entries that a judge lifts. A ledger accepts only one such list, so if several judges give one, the judge whose
+ * party id sorts first counts.
+ */
 export function liftedBy(lifts: ReadonlyMap<Party, readonly string[]>, { officials }: Rules): readonly string[] {
   const [judge = ""] = [...lifts.keys()].filter((party) => officials["court"]?.includes(party)).sort();
   return lifts.get(judge) ?? [];
@@ -100,7 +103,7 @@ export function describeUnsigned(rule: StepRule): string {
   return `No required approver has signed. One of these must approve first: ${approvers}.`;
 }
 
-/** The officer who meets each of the rule's needs, by the need's index. Two offices need two people. */
+/** Maps each approving officer to the index of the need that they meet. One person can meet only one such need. */
 export function findOfficers(signing: Signing): Map<Party, number> {
   const { rules, rule } = signing;
   const offices = rule.needs.map((need) => {
@@ -132,7 +135,7 @@ function everybody({ step, outcome, losers, takers }: Signing, word: string): re
 function isMet(signing: Signing, word: string): boolean {
   const { rules, outcome, signed, isOrdered } = signing;
   if (word === "order" || (word === "losers" && isOrdered)) return isOrdered;
-  // An entry without a holder cannot be released; an officer or a court decides.
+  // If an entry has no holder, no party can release it: an officer or a court decides.
   if (word === "holder" && (outcome.ended.length === 0 || outcome.ended.some(({ party }) => party === undefined)))
     return false;
   const all = everybody(signing, word);

@@ -28,8 +28,8 @@ export function placeholdersOf({ record, version, change }: Step): string[] {
 }
 
 /**
- * The numbers for a step's placeholders. They contain its application's number, so no two applications get the same.
- * @param suffix is appended if it is above 0, since an imported or manually numbered record may have the plain number
+ * The numbers for a step's placeholders. They contain its application's number, so they are unique to it.
+ * @param suffix is appended if above 0; for when an imported or manually numbered record already has the plain number
  */
 export function proposeNumbers(pattern: string, step: Step, suffix = 0): Map<string, string> {
   const year = String(new Date(step.at.time * 1000).getUTCFullYear());

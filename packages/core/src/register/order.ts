@@ -84,7 +84,7 @@ export function findOrder(
 
 /**
  * Orders that the record relies on and that are no longer in force, each with the parties to notify. Nothing is undone
- * automatically: there may be a buyer in good faith since.
+ * automatically: somebody may have bought in good faith since then.
  */
 export function fallenOrders(record: RecordState, orders: readonly SealedOrder[]): { order: string; tell: Party[] }[] {
   return record.reliances.flatMap(({ order, parties }) => {

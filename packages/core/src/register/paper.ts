@@ -54,9 +54,12 @@ const prefix = "facts=";
 const contentType = "application/vnd.attestry.paper";
 const sections = ["holders", "entries", "parcels", "fields"] as const;
 const saltLength = 16;
-/** The upper limit of a QR code's capacity. */
+/** The longest fragment that is parsed, in characters: about the most that a QR code holds. */
 const maxFragmentLength = 3000;
-/** Texts are shortened to this many bytes of UTF-8, at most and at least, before rows are left out. */
+/**
+ * Before rows are left out, texts are shortened: first to `longestText` bytes of UTF-8, then in steps down to
+ * `shortestText`.
+ */
 const [longestText, shortestText] = [480, 80];
 
 /**

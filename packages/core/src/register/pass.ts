@@ -17,7 +17,8 @@ export const passSeconds: number = 30 * 60;
  */
 const longestPass = 2 * 3600;
 /**
- * Two candidate keys can be recovered from one passkey signature, and a new device does not know which is the real one.
+ * The most signatures in a pass. Two candidate keys can be recovered from one passkey signature, and a new device does
+ * not know which is the real one, so it sends both.
  */
 const maxSigners = 2;
 

@@ -18,7 +18,7 @@ export interface RegisterEngine {
   readonly name: string;
   /**
    * Decides the step. If the answer is "register", the step is permanently entered.
-   * @throws VERIFY_SIGNATURE when an approval is not of this step, and UNAVAILABLE_LEDGER
+   * @throws VERIFY_SIGNATURE when an approval is not a valid signature over this step, and UNAVAILABLE_LEDGER
    */
   decide(application: Application): Promise<Decision>;
 }

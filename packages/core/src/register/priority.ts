@@ -82,7 +82,7 @@ export function recordsOf(step: Step): string[] {
   return [step.record, ...recordsIn(step.change)];
 }
 
-/** The entries, without reservations that their beneficiaries have used. */
+/** The record without the reservations that their beneficiaries use in this step. */
 export function withoutUsed(signing: Signing, record: RecordState): RecordState {
   const used = reservations(signing).filter((entry) => isFor(signing, entry));
   return used.length === 0

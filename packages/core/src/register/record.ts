@@ -15,7 +15,7 @@ export type Hash = string;
  */
 export type Party = string;
 
-/** Only one key thumbprint in four billion has this prefix. */
+/** The prefix of parties that are known only by name. Only one key thumbprint in four billion has it by chance. */
 const byName = "00000000";
 
 /** Whether a party is known only by name. Such a party cannot approve until it has been identified. */
@@ -118,7 +118,7 @@ export interface RecordState {
   readonly base: number;
   readonly state: string;
   readonly holders: readonly Holder[];
-  /** Charges by rank, then the other entries in order of creation. */
+  /** Not sorted by rank: new entries are appended. `charges` gives the charges in rank order. */
   readonly entries: readonly Entry[];
   readonly parcels: readonly Parcel[];
   readonly fields: readonly Field[];

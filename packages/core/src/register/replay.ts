@@ -32,7 +32,7 @@ export function createReplay(rules: readonly Rules[], known: Iterable<RecordStat
   const records = new Map<string, RecordState>();
   const titles = new Map<string, string>(); // by parcel: the last record that contained it
   const numbers = new Set<number>();
-  let version = 0; // version of the rules
+  let version = 0; // the version of the rules that the last step was decided under
 
   function remember(record: RecordState, { held }: Pick<Rules, "held">): void {
     records.set(record.number, record);

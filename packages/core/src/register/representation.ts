@@ -9,7 +9,7 @@ import { isByName } from "./record.ts";
 import type { Rules, StepRule } from "./rules.ts";
 import { partiesIn } from "./verbs.ts";
 
-/** Whether somebody acts in this step for the parties that are known only by name. */
+/** Whether, in this step, a representative acts for the parties that are known only by name. */
 export function isRepresented({ ground, replaces, checks }: StepRule): boolean {
   return ground !== undefined && !replaces && checks.includes("by name");
 }

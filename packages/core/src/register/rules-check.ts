@@ -68,7 +68,7 @@ function checkAllowed(allowed: string, jsonPath: string, { entries }: Rules): vo
     refuseRules(jsonPath, `"${about}" is not a kind of entry of this file`);
 }
 
-/** No right may shrink, lose rank or end without its holder's approval, an order, or a ground that the step names. */
+/** Refuses a step that could shrink, demote or end a right without its holder's approval, an order, or a `ground`. */
 function checkLosers({ needs, change, ground, from }: StepRule, jsonPath: string, rules: Rules): void {
   if (ground !== undefined || !from.some((state) => rules.held.includes(state))) return;
   const asks = (...words: string[]): boolean => needs.some((need) => need.every((word) => words.includes(word)));

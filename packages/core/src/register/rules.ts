@@ -22,7 +22,10 @@ export interface Rules {
   readonly register: string;
   readonly version: number;
   readonly title: string;
-  /** The origin of the page where passkeys approve, which never changes: "https://titles.example.gov". */
+  /**
+   * The origin of the page where people approve with passkeys, such as "https://titles.example.gov". Passkeys are bound
+   * to its host name.
+   */
   readonly page: string | undefined;
   /** The ledger that must accept each step before it counts; undefined if the notary decides alone. */
   readonly ledger: LedgerAddress | undefined;
@@ -68,9 +71,9 @@ export interface EntryRule {
   readonly stops: readonly string[] | "all";
   /** What unblocks a step: the entry holder's approval, or only a court order. Undefined: nothing does. */
   readonly unless: "holder" | "order" | undefined;
-  /** Whether the entry always belongs to the applicant, who cannot decide on it afterwards. */
+  /** Whether the entry's party must be the applicant who adds it. That person cannot later end it as an officer. */
   readonly own: boolean;
-  /** Working days during which only the entry's party can take a step. */
+  /** Working days during which steps that do not benefit the entry's party must wait, unless they are urgent. */
   readonly reserves: number | undefined;
 }
 
@@ -80,11 +83,11 @@ export interface EntryRule {
  */
 export const partyWords = ["losers", "owner", "taker", "holder", "applicant", "order"] as const;
 
-/** Checks on the change beyond those that hold for every step. */
+/** The extra checks that a step's rule can ask for in `checks`. */
 export const checkNames = ["survivors", "not joint", "leaves joint", "same owners", "by name"] as const;
 export type CheckName = (typeof checkNames)[number];
 
-/** Alternatives, of which one must approve. */
+/** One required approval, as a list of offices or party words. Any one of them is enough. */
 export type Need = readonly string[];
 
 export interface StepRule {

@@ -16,7 +16,7 @@ test("adding and then subtracting a share gives the original, in lowest terms", 
   );
 });
 
-test("the shares of three heirs add up to exactly one, also when divided by seven and eleven", () => {
+test("3 shares of 1/3 and 77 shares of 1/77 add up to exactly one, but rounded thirds do not", () => {
   assert.ok(isWhole(sum(Array.from({ length: 3 }, (): Share => [1, 3]))));
   assert.ok(isWhole(sum(Array.from({ length: 77 }, (): Share => [1, 77]))));
   assert.ok(!isWhole(sum(Array.from({ length: 3 }, (): Share => [33_333_333, 100_000_000]))));

@@ -13,7 +13,10 @@ export function fraction([numerator, denominator]: Share): Fraction {
   return [BigInt(numerator), BigInt(denominator)];
 }
 
-/** The limit of the ledger contract's arithmetic. Real shares are far below it, and larger numbers would be slow. */
+/**
+ * The largest denominator of a sum, which is the limit of the ledger contract's arithmetic. Real shares are far below
+ * it, and larger numbers would be slow.
+ */
 const maxDenominator = 2n ** 256n;
 
 export function add([a, b]: Fraction, [c, d]: Fraction): Fraction {
@@ -42,7 +45,7 @@ export function isWhole(total: Fraction): boolean {
   return total[0] === total[1];
 }
 
-/** Reduces to lowest terms. Refused if the numbers are too large for a register to store. */
+/** Reduces to lowest terms. Throws `Refused` if the numbers are too large for a register to store. */
 export function share(value: Fraction): Share {
   const [numerator, denominator] = reduce(value);
   if (denominator > BigInt(Number.MAX_SAFE_INTEGER))
@@ -68,7 +71,7 @@ function divisor(a: bigint, b: bigint): bigint {
   return large;
 }
 
-/** A fast path: nearly all shares consist of small numbers, for which this takes a tenth of the time. */
+/** The greatest common divisor of small numbers, which nearly all shares have. It is ten times faster than `bigint`. */
 function smallDivisor(a: number, b: number): number {
   let [large, small] = [a, b];
   while (small !== 0) [large, small] = [small, large % small];

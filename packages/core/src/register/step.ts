@@ -145,7 +145,8 @@ const change = choice<Change, "verb">("verb", {
 });
 
 /**
- * Chain id in 8 bytes, contract in 20, and the change's hash: a fixed length, so that a contract can reconstruct it.
+ * A commitment's bytes: the chain id (8), the contract's address (20) and the change's hash (32). The length is fixed,
+ * so that a contract can reconstruct them.
  */
 const commitment: Form<LedgerCommitment> = {
   write: ({ chainId, contract, change }) => decodeHex(chainId.toString(16).padStart(16, "0") + contract + change, code),
@@ -158,7 +159,7 @@ const commitment: Form<LedgerCommitment> = {
   },
 };
 
-/** In capitals, `TX` sorts before all other keys, so a contract finds its commitment at a fixed position. */
+/** The commitment's key is `TX`, which sorts before all other keys, so a contract finds it at a fixed position. */
 const members = map<Omit<Step, "ledger"> & { readonly TX?: LedgerCommitment | undefined }>({
   TX: optional(commitment),
   register: name,

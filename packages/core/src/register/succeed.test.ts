@@ -1,4 +1,4 @@
-// What successors inherit in a split (names, burdens and fields), and who must approve each.
+// What successors inherit in a split (names, burdens and fields), and who must approve a change to them.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { rulesFor } from "../../test-kit/register-stage.ts";

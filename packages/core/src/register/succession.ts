@@ -93,8 +93,8 @@ function fieldsOf(given: readonly Field[], before: readonly RecordState[], parti
 }
 
 /**
- * Charges keep their ranks if they are listed in rank order. Charges from several titles, or in another order, are
- * renumbered.
+ * Charges keep their ranks if those strictly increase in the listed order. Otherwise, as when merged titles each have a
+ * first charge, the charges are renumbered from 1.
  */
 function rankAnew(entries: readonly Entry[]): Entry[] {
   const ranks = entries.flatMap(({ rank }) => rank ?? []);

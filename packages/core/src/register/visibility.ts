@@ -39,7 +39,7 @@ export interface Visibility {
   readonly officers: Grants;
   /** Users with the role `auditor`. */
   readonly auditors: Grants;
-  /** The keys that hold each office. */
+  /** By office: the grants of those who hold it. */
   readonly offices: Readonly<Record<string, Grants>>;
   /** The field that makes a record confidential; undefined if none can be. */
   readonly confidentialBy: string | undefined;

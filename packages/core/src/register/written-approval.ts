@@ -3,7 +3,7 @@ import { decodeBase64Url, encodeBase64Url } from "../bytes.ts";
 import { encodeCoseKey, parseCoseKey } from "../cose/key.ts";
 import type { Approval } from "./approval.ts";
 
-/** All base64url. */
+/** An approval with its binary members in base64url. */
 export interface WrittenApproval {
   /** COSE_Key. */
   readonly key: string;

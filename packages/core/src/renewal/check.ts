@@ -1,4 +1,7 @@
-/** Checks a proof's renewals without a trust file: that each covers a proof of the same entry, and who signed it. */
+/**
+ * Checks a proof's renewals without a trust file: each must cover a proof of the same entry, and its signatures must be
+ * valid.
+ */
 import { ml_dsa87 } from "@noble/post-quantum/ml-dsa.js";
 import { equalBytes } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
@@ -26,8 +29,9 @@ export interface CheckedRenewal {
 }
 
 /**
- * Every chain of renewals, newest first; each covers the next. Unknown algorithms prove nothing and cause no error.
- * @throws VERIFY_RENEWAL, and as `parseProofFile`
+ * Returns every chain of renewals. A chain lists its newest renewal first, and each renewal covers the next. A renewal
+ * or signature with an unknown algorithm is skipped without an error.
+ * @throws VERIFY_RENEWAL, and what `parseProofFile` throws
  */
 export function checkRenewals(proof: ProofFile): CheckedRenewal[][] {
   let count = 0;

@@ -1,6 +1,7 @@
 /**
- * A renewal: a snapshot of a proof file, in a tree built with a newer hash, whose root a newer key or a time-stamping
- * authority has dated. It is RFC 4998's hash-tree renewal (§5.2) in CBOR (docs/format/renewal.md).
+ * A renewal: a snapshot of a proof file in a Merkle tree with a newer hash algorithm. A newer key or a time stamp
+ * authority signs the tree's root with a date. It is RFC 4998's hash-tree renewal (§5.2) in CBOR
+ * (docs/format/renewal.md).
  */
 import { encodeBase64Url } from "../bytes.ts";
 import { asArray, asBytes, asInteger, asText, type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";
@@ -47,7 +48,7 @@ export function renewalToBeSigned({ hash, root, time }: RenewalHead): Uint8Array
   return encodeCbor(["attestry/renewal/v1", hash, root, time]);
 }
 
-/** The imprint that time stamp authorities sign. Few of them accept SHA-3. */
+/** The imprint that time stamp authorities sign. It always uses SHA-512, since few of them accept SHA-3. */
 export function renewalImprint(head: RenewalHead): Imprint {
   return { algorithm: "SHA-512", digest: hashFunctions["SHA-512"](renewalToBeSigned(head)) };
 }
@@ -66,7 +67,10 @@ export function encodeRenewal({ proof, content, path, seal }: Renewal): Uint8Arr
   return encodeCbor([proof, content ?? null, [...path], seal]);
 }
 
-/** Replaces the proof file's renewals with this one. If it covers this exact file, it contains the earlier renewals. */
+/**
+ * Replaces the proof file's renewals with this one. If the new renewal covers this exact file, the replaced ones are
+ * preserved inside it.
+ */
 export function withRenewal(proof: Uint8Array, renewal: Uint8Array): Uint8Array {
   const statement = parseStatement(proof);
   return withUnprotected(statement, new Map(statement.unprotected).set(label.renewals, [renewal]));

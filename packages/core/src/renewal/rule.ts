@@ -22,7 +22,10 @@ export interface RenewalRule {
   readonly hash: RenewalHash | undefined;
   /** Whether the file itself must have been hashed again. */
   readonly content: boolean;
-  /** If roots are listed, only time stamps under them need the renewal. If the list is empty, every proof needs it. */
+  /**
+   * If root certificates are listed, only time stamps under them need the renewal. If the list is empty, every proof
+   * needs it.
+   */
   readonly weakRoots: readonly Uint8Array[];
 }
 

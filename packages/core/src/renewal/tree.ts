@@ -13,7 +13,7 @@ export const hashFunctions: Readonly<Record<RenewalHash, HashFunction & { create
   "SHA-512": sha512,
 };
 
-/** The data of one record that a renewal covers. */
+/** The data that a renewal covers for one proof file. */
 export interface Covered {
   /** The whole proof file, with its earlier renewals. */
   readonly proof: Uint8Array;

@@ -82,7 +82,7 @@ export function isRowProof(text: string): boolean {
 export interface ReadRowProof {
   /** The row that the proof claims. It is proved only if `verify()` then accepts `proof` and `digest`. */
   readonly row: ShownRow & { readonly key: readonly string[]; readonly hidden: number };
-  /** For `verify()`: the proof file, and a digest that is the statement's only if the row is as the scan had it. */
+  /** For `verify()`: the proof file, and a digest that matches its statement only if the row is as it was scanned. */
   readonly proof: Uint8Array;
   readonly digest: Uint8Array;
 }
@@ -125,7 +125,8 @@ function only(members: Members, names: readonly string[]): Members {
 
 function isOfScan(row: ShownRow, evidence: RowEvidence): boolean {
   const scan = parseScan(evidence.scan);
-  // Subject and content type are checked, or any file that the signer was asked to notarize could pass as a scan.
+  // Without this check of subject and content type, any file that the signer was asked to notarize could pass as a
+  // scan.
   const { subject, contentType } = parseProofFile(evidence.proof).statement;
   if (subject !== guardSubject(scan.guard) || contentType !== scanContentType) return false;
   if (row.guard !== scan.guard || row.scan !== scan.number || row.time !== scan.time) return false;

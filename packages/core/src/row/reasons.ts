@@ -27,7 +27,7 @@ const meanings: Readonly<Record<string, string>> = {
 
 export const reasonCodes: readonly string[] = Object.keys(meanings);
 
-/** A code that this version does not know stays as it is. */
+/** The meaning of a reason's code. An unknown code is returned unchanged. */
 export function describeReason(reason: string): string {
   return (Object.hasOwn(meanings, reason) && meanings[reason]) || reason;
 }

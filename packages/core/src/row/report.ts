@@ -13,12 +13,12 @@ export interface RowCounts {
 
 /** Findings of one kind in one table. */
 export interface Finding {
-  /** A code of docs/format/guard.md. Readers show a code that they do not know as it is. */
+  /** A code from docs/format/guard.md. Readers show an unknown code unchanged. */
   readonly reason: string;
   /** Null if it concerns the whole guard. */
   readonly table: string | null;
   readonly columns: readonly string[];
-  /** How many changes of rows it concerns. */
+  /** How many row changes it concerns. */
   readonly rows: number;
 }
 

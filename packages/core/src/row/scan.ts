@@ -1,7 +1,7 @@
 /**
  * What a guard registers (docs/format/guard.md): the document of a scan, which has the hashes of each table's
- * description and of the report. Each is a JSON text, and its hash is that of its bytes. None of them contains a row's
- * values.
+ * description and of the report. Scan, description and report are JSON texts, and each is hashed as its exact bytes.
+ * None of them contains a row's values.
  */
 import { encodeHex, encodeUtf8 } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";

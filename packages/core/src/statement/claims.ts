@@ -22,7 +22,10 @@ export interface StatementClaims {
   readonly contentType?: string;
   /** Set if this statement supersedes or revokes an earlier one. */
   readonly relation?: Relation;
-  /** A checkpoint that the issuer had seen: nobody knows a root hash before its tree exists, so it was signed after that. */
+  /**
+   * A checkpoint that the issuer had seen. A root hash cannot be predicted, so the statement was signed after that
+   * checkpoint was made.
+   */
   readonly after?: QuotedCheckpoint;
   /** The record that the file is an extract of, for extracts from a register. */
   readonly extract?: ExtractedRecord;
@@ -40,9 +43,9 @@ export interface StatementClaims {
   readonly mapRoot?: MapRootClaim;
 }
 
-/** The version of a record that an extract shows. The history beside the statement must lead to it. */
+/** The version of a record that an extract shows. The history in the proof file must lead to this version. */
 export interface ExtractedRecord {
-  /** "land"; 1 to 512 characters. */
+  /** The register's name, such as "land"; 1 to 512 characters. */
   readonly register: string;
   /** The record's number; 1 to 512 characters. */
   readonly record: string;

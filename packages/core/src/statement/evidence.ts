@@ -14,7 +14,7 @@ export interface Evidence {
   readonly coseKey?: PublicKey;
   /** X.509 certificates (DER), the issuer's first; the first one's hash must be the statement's `x5t`. */
   readonly chain?: readonly Uint8Array[];
-  /** The checkpoint that the statement quotes as a signed note, with cosignatures if there are any. */
+  /** The signed note of the checkpoint that the statement quotes, with any cosignatures. */
   readonly checkpointAfter?: Uint8Array;
   /** For an extract from a register: the record's history (docs/format/register.md). */
   readonly history?: Uint8Array;
@@ -29,7 +29,10 @@ export interface Evidence {
   readonly renewals?: readonly Uint8Array[];
   /** A status proof: at a stated time, no later statement had superseded or revoked this one (docs/format/map.md). */
   readonly status?: Uint8Array | undefined;
-  /** In a notary's answer: why it may not know all later statements, as a sentence. It means nothing in a saved proof. */
+  /**
+   * In a notary's answer: a sentence that says why the notary may not know all later statements. It means nothing in a
+   * saved proof.
+   */
   readonly laterUnknown?: string | undefined;
 }
 

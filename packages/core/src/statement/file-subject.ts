@@ -15,7 +15,7 @@ export function encodeFileSubject({ device, file, version }: FileSubject): strin
   return `${device}${version === 1 ? "" : `#${version}`}/${file}`;
 }
 
-/** False for a name that is too long, or has invisible characters. */
+/** Returns false if the subject would be too long, or would have invisible characters. */
 export function canBeSigned(subject: FileSubject): boolean {
   return isSubject(encodeFileSubject(subject));
 }

@@ -42,10 +42,10 @@ export const label = {
   revokedIssuers: "attestry/revoked-issuers",
   /**
    * Beside the statement: a status proof. The label is an integer, which older versions ignore; that is safe, since
-   * they then claim no more than before.
+   * they then make no claim about the status.
    */
   status: -65_630,
-  /** In the statement's header, in a notary's answer: why the notary cannot rule out further later statements. */
+  /** Beside the statement, in a notary's answer: why the notary may not know all later statements. */
   laterUnknown: -65_631,
   /**
    * Beside an extract's statement: the record's history, which proves that every step obeyed the rules. The label is a
@@ -71,24 +71,24 @@ export const label = {
   /** For a redacted file: [leaf hash of the recording's statement, its subject, reason or null]. */
   redaction: "attestry/redaction",
   /**
-   * Beside the statement of a recording: the hardware evidence that its start names. The label is an integer, which
-   * older versions ignore.
+   * Beside the statement of a recording: the hardware evidence that its start mark names. The label is an integer,
+   * which older versions ignore.
    */
   hardware: -65_602,
   /** Beside the statement: collateral for the hardware evidence, obtained when the recording was registered. */
   collateral: -65_609,
   /**
-   * In the statement's header, for a redacted file: the proof file of the source recording. The label is an integer,
+   * Beside the statement of a redacted file: the proof file of the source recording. The label is an integer,
    * which older versions ignore; they correctly verify the whole content as its signer's.
    */
   source: -65_603,
   /**
-   * In a receipt's header: the log's key changes. The label is an integer, which older versions ignore; they verify
+   * Beside a receipt: the log's key changes. The label is an integer, which older versions ignore; they verify
    * correctly given the new keys.
    */
   keyChanges: -65_620,
   /**
-   * In the statement's header: renewals of its evidence. The label is an integer, which older versions ignore; the
+   * Beside the statement: renewals of its evidence. The label is an integer, which older versions ignore; the
    * proof is valid without renewals while its algorithms are sound.
    */
   renewals: -65_621,

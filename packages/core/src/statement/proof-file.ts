@@ -29,7 +29,7 @@ import { type Statement, statementFromSign1, withUnprotected } from "./statement
 
 const code = "MALFORMED_PROOF_FILE";
 
-/** A whole proof file with its certificates, checkpoints and anchors stays well below this. */
+/** The size limit of a proof file, in bytes. One with its certificates, checkpoints and anchors stays well below it. */
 export const maxProofFileLength: number = 4 * 1024 * 1024;
 
 /** Whether this is the name of a proof file, or of the backup of an earlier proof. Such files are not notarized. */

@@ -3,7 +3,7 @@
  * so the signed header names the log and the time but no entry; the inclusion proof is in the unprotected header.
  *
  * The signature covers the root and not the tree size, so our receipts include the checkpoint of the same
- * tree, whose signature covers both. `verify()` asks for both.
+ * tree, whose signature covers both. `verify()` checks the receipt and the checkpoint.
  */
 import {
   asArray,

@@ -179,7 +179,7 @@ test("a statement that has a missing or malformed required header or claim is re
   }
 });
 
-test("a quoted checkpoint that no parser would read is not signed", async () => {
+test("signing refuses a quoted checkpoint that the parser would refuse", async () => {
   const good = { origin: "log", size: 1, rootHash: digest };
   const changes = [{ origin: "" }, { origin: "a\nb" }, { size: 0 }, { size: 1.5 }, { rootHash: digest.subarray(1) }];
   for (const change of changes)

@@ -21,7 +21,8 @@ const groups = {
  */
 export function entryHashes({ entry, algorithm, signature }: Statement): [Uint8Array, ...Uint8Array[]] {
   const own = leafHash(entry);
-  // RFC 8032 §5.1.7: Ed25519's S is below the order. RFC 8017 §5.2.2: an RSA signature is below the modulus.
+  // The other algorithms have no second form: Ed25519's S must be below the order (RFC 8032 §5.1.7), and an RSA
+  // signature below the modulus (RFC 8017 §5.2.2).
   if (algorithm !== "ES256" && algorithm !== "ES384") return [own];
   const { length, order } = groups[algorithm];
   if (signature.length !== 2 * length) return [own];

@@ -106,7 +106,7 @@ function isFault(error: unknown, reason: TimeStampFault | "malformed"): true {
   return true;
 }
 
-/** `askOpenssl: false` where openssl is less strict. */
+/** Asserts that we and openssl refuse the token. Pass `askOpenssl: false` where openssl is less strict. */
 async function refuses(
   reason: TimeStampFault | "malformed",
   parts: Partial<Parts> = {},
@@ -327,7 +327,7 @@ test("a certificate with no chain to a root is refused, even if it is not needed
   await accepts({ certificates: [...certificates, stranger.der] });
 });
 
-test("a set of CAs that all issued each other is judged quickly", async () => {
+test("a token with many CAs that all issued each other is refused quickly", async () => {
   const keys = root.keys;
   const ring = await Promise.all(Array.from({ length: 15 }, () => issue({ subject: "CN=Ring", keys, ca: {} })));
   const [first] = ring;

@@ -22,8 +22,8 @@ export function fault(reason: TimeStampFault, message: string, subject?: string)
 }
 
 /**
- * The error for a token that names an unknown algorithm, although its known parts contradict that. No authority makes
- * such a token, so it is invalid and not just uncheckable.
+ * The error for a token whose algorithm does not fit its other parts, such as an unknown signature algorithm with an
+ * RSA key. No authority makes such a token, so it is invalid and not just uncheckable.
  */
 export function misfit(message: string): AttestryError {
   const data = { reason: "unsupported_algorithm" satisfies TimeStampFault, misfit: true };

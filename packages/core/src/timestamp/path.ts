@@ -68,8 +68,8 @@ async function climb(
 }
 
 /**
- * Checks that every certificate off the path was signed by another one of the token or by a root. The result does not
- * depend on those certificates, but any change to a stored token should be detected.
+ * Checks that every certificate outside the path was signed by a certificate in the token or by a root. The path does
+ * not need those certificates, but any change to a stored token should be detected.
  * @throws VERIFY_TIME_STAMP stray_certificate, too_many_certificates
  */
 export async function checkNoStrays(

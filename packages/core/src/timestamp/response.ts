@@ -19,7 +19,7 @@ export const failureBits = {
 export type TimeStampFailure = keyof typeof failureBits;
 
 export interface TimeStampResponse {
-  /** With modifications: the token may differ from what was asked for, such as in its policy. */
+  /** With `grantedWithMods`, the token may differ from what was asked for, such as in its policy. */
   readonly status: "granted" | "grantedWithMods";
   /** DER, not parsed yet. */
   readonly token: Uint8Array;

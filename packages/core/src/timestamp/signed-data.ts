@@ -1,7 +1,7 @@
 /**
- * CMS SignedData (RFC 5652 §5) as RFC 3161 §2.4.2 narrows it: one signer, with signed attributes. What was signed is
- * read strictly. What no signature covers and no check needs is ignored: unsigned attributes, revocation lists,
- * attribute certificates.
+ * CMS SignedData (RFC 5652 §5) as RFC 3161 §2.4.2 narrows it: one signer, with signed attributes. The signed parts are
+ * parsed strictly. Parts that no signature covers and no check needs are ignored: unsigned attributes, revocation
+ * lists, attribute certificates.
  */
 import { toDer } from "../x509/ber.ts";
 import { checkDer, type DerElement, DerReader, tag } from "../x509/der.ts";

@@ -21,7 +21,7 @@ const types = { v1: "1.2.840.113549.1.9.16.2.12", v2: "1.2.840.113549.1.9.16.2.4
 
 /**
  * Checks that the certificate is the one that the signer names, and returns those of `certificates` that its chain may
- * be made of: all, unless further ones are named (RFC 5035 §3).
+ * use: all of them, or, if the attribute lists more than one certificate, only the listed ones (RFC 5035 §3).
  * @throws VERIFY_TIME_STAMP signing_certificate
  */
 export function checkSigningCertificate(

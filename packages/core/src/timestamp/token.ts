@@ -10,7 +10,7 @@ export interface TimeStampToken extends SignedData {
 
 /** id-ct-TSTInfo */
 export const infoType = "1.2.840.113549.1.9.16.1.4";
-/** RFC 3161 sets no limit; tokens have 1 to 10 kB. */
+/** The size limit of a token, in bytes. RFC 3161 sets none; real tokens have 1 to 10 kB. */
 const longestToken = 64 * 1024;
 
 /**

@@ -42,7 +42,8 @@ export function fromTlogProof({ extra = new Uint8Array(), index, path, checkpoin
   const receipts = receiptsOf(sign1);
   const parsed = receipts.map(parseReceipt);
   const signers = ({ signatures }: TlogProof["checkpoint"]): string[] => signatures.map(({ keyId }) => keyId.join());
-  // After a change of keys a proof may have two receipts of one tree. A note's first signature is the log's.
+  // After a change of keys a proof may have two receipts of one tree. The right one is found by the first signature of
+  // its checkpoint, which is the log's.
   const receipt = parsed.find(
     ({ claims, size: own, evidence }) =>
       claims.iss === origin &&

@@ -23,7 +23,7 @@ const next: Readonly<Record<string, readonly string[]>> = {
   contact: ["vkey"],
 };
 
-/** @throws MALFORMED_TRUST_FILE with the line */
+/** @throws MALFORMED_TRUST_FILE with the line number */
 export function parseLogList(text: string): ListedLog[] {
   const logs: ListedLog[] = [];
   let log = { vkey: "", origin: "", qpd: 0 };

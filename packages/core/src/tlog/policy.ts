@@ -37,7 +37,7 @@ interface Draft {
 
 const maxKeys = 1024;
 
-/** @throws MALFORMED_TRUST_FILE with the line */
+/** @throws MALFORMED_TRUST_FILE with the line number */
 export function parsePolicy(text: string): Policy {
   const draft: Draft = { logs: [], witnesses: [], urls: new Map(), names: new Map(), grouped: new Set() };
   readLines(text, (line) => {
@@ -119,7 +119,10 @@ function isSameKey(a: VerifierKey, b: VerifierKey): boolean {
   return equalBytes(a.publicKey.bytes, b.publicKey.bytes);
 }
 
-/** A policy file. For a log or witness with both kinds of key, it lists the Ed25519 ones, which every tool reads. */
+/**
+ * A policy file. If a log or witness has both Ed25519 and ML-DSA keys, it lists only the Ed25519 ones, which every tool
+ * reads.
+ */
 export function encodePolicy(policy: Omit<Policy, "urls">): string {
   const logs = [...Map.groupBy(policy.logs, ({ name }) => name).values()].flatMap(preferEd25519);
   // A successor has its predecessor's key, and a policy may have each key once: only the last log with that key is

@@ -32,8 +32,8 @@ export function encodeTlogProof({ extra, index, path, checkpoint }: TlogProof): 
  */
 export function parseTlogProof(saved: string): TlogProof {
   const all = saved.trim().split(/\r\n?|\n/);
-  // A checkpoint's line may end with a space, but the header may not. If it does, a program padded every line, so trim
-  // them all.
+  // A checkpoint's lines may end with a space, so they are normally not trimmed. But if the header has trailing spaces,
+  // a program has padded every line, so all lines are trimmed.
   const text = `${(all[0] === tlogProofHeader ? all : all.map((line) => line.trimEnd())).join("\n")}\n`;
   const blank = text.indexOf("\n\n");
   const [header, ...lines] = text.slice(0, blank).split("\n");

@@ -87,7 +87,10 @@ function doubtAnchor(error: unknown, bytes: Uint8Array): Finding & { readonly st
   return { status: "unknown", detail: `The anchor cannot be checked here: ${error.message}`, trust: "nothing" };
 }
 
-/** A block does not name its chain, so the message lists the trusted ledgers. */
+/**
+ * Lists the trusted ledgers for a message. A block does not name its chain, so the reader needs the list to notice an
+ * anchor that is labelled with a wrong chain.
+ */
 function describeLedgers(ledgers: readonly TrustedLedger[]): string {
   const named = new Set(ledgers.map(describeLedger));
   return named.size === 0 ? "" : ` Trusted ledgers: ${[...named].join("; ")}.`;

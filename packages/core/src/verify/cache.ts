@@ -83,7 +83,7 @@ function createRecent<T>(): Recent<T> {
   };
 }
 
-/** As `equalBytes`, four bytes at a time, since a note has thousands. */
+/** Like `equalBytes`, but compares four bytes at a time, since a note has thousands of bytes. */
 function isSame(a: Uint8Array, b: Uint8Array): boolean {
   if (a.length !== b.length || a.length < 256) return equalBytes(a, b);
   const [left, right] = [new DataView(a.buffer, a.byteOffset), new DataView(b.buffer, b.byteOffset)];

@@ -89,7 +89,7 @@ export async function examineLater(
   const counted = new Map(proven.map(({ entry, statement }) => [entry, statement]));
   const later = [...counted.values()];
   const open = candidates.find(({ verification }) => verification.status !== "proven");
-  // If the answer contains an invalid statement, it does not show that there is no later statement.
+  // If the notary's answer contains an invalid statement, it does not show that there is no later statement.
   const answered = others.some(({ broken }) => broken !== undefined) ? undefined : asked;
   const damaged = own.find(({ broken }) => broken !== undefined)?.broken;
   const check = {
@@ -153,7 +153,8 @@ function weigh(
     const detail = `Nothing confirms that the log ${verification.origin} succeeds ${earlier.origin}. Ask the agency for its newest trust file.`;
     return { ...found, verification: { ...verification, status: "open", detail } };
   }
-  // A proof file must prove the later statements that it contains, so a refuted one in it is not ignored.
+  // A proof file must prove the later statements that it contains, so a refuted one in it is not ignored: it keeps the
+  // verdict from being `verified`.
   if (verification.status === "refuted") return earlier.from === "carried" ? found : `one by ${issuer} is not proven`;
   if (!isSameIssuer(candidate, verification, earlier))
     return `one is in the log ${verification.origin}, which cannot identify ${issuer} for ${earlier.origin}`;

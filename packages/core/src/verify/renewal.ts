@@ -75,8 +75,8 @@ async function follow(
     const outer = last[0]?.renewal;
     for (const renewal of chain.slice(outer === undefined ? 0 : chain.indexOf(outer))) {
       const dated = fits(renewal, rule) ? await datesOf(renewal, rule, timeStampRoots) : [];
-      // A renewal does not protect its own seal. So if one renewal is used for two rules, only those of its signatures
-      // and tokens count that also met the later rule.
+      // A renewal does not protect its own seal. So if one renewal is used for two rules, its signatures and tokens
+      // count for the earlier rule only if they also met the later rule.
       const good = dated.filter(({ by }) => renewal !== outer || last.some((one) => one.by === by));
       if (good[0] === undefined) continue;
       last = good;
@@ -116,8 +116,8 @@ async function coveredState(proof: ProofFile, met: readonly Dated[], context: Re
   const trust = withoutWeakRoots(context.trust, unmet(context.trust.renewals ?? [], met));
   // A proof that was renewed before the log's keys were stolen cannot have been made by the thief.
   const logs = trust.logs.map((log) => (time < (log.stolenSince ?? 0) ? { ...log, stolenSince: undefined } : log));
-  // Later statements are taken from the current proof, since they count whenever they were made. So are segments and
-  // hardware evidence, since the statement binds them by their hashes.
+  // Later statements are taken from the current proof, since they count even if they were made after the renewal.
+  // Segments and hardware evidence are taken from it too, since the statement binds them by their hashes.
   const { hardware, collateral, status } = proof.evidence;
   const evidence = { ...covered.evidence, ...(hardware && { hardware }), ...(collateral && { collateral }), status };
   return {

@@ -28,8 +28,7 @@ export function examineTime(issuedAt: number | undefined, { earliest, notBefore,
 }
 
 /**
- * The earliest independent time from any receipt. If there is none, the earliest time on the clock of the log that the
- * verdict is about.
+ * The earliest independent time from any receipt. If there is none, the earliest time on the own clock of `tree`'s log.
  */
 export function earliestTime(trees: readonly TreeFinding[], tree: TreeFinding | undefined): TimeBound | undefined {
   const [first] = trees.flatMap(({ times }) => times).sort(byTime);

@@ -1,7 +1,7 @@
 /**
- * Is the entry in the log's tree, and who vouches for that tree? For one receipt: the inclusion proof leads to a root, the log
- * signed that root (receipt), the log's checkpoint names the same root and size, the log is a trusted one, and enough
- * trusted witnesses have cosigned.
+ * Is the entry in the log's tree, and who vouches for that tree? Checks, for one receipt, that the inclusion proof
+ * leads to a root, the log signed that root (receipt), the log's checkpoint names the same root and size, the log is a
+ * trusted one, and enough trusted witnesses have cosigned.
  */
 
 import { encodeHex, equalBytes } from "../bytes.ts";
@@ -72,7 +72,8 @@ export async function examineTree(
     sound: checks.every(passed),
     anchorChecks: anchors.checks,
     times: included ? times : [],
-    // A thief with the log's keys can sign a genuine tree again with another time, so the log's clock does not count.
+    // A thief with the log's keys can sign a genuine tree again with another time, so the log's clock does not count if
+    // its keys were stolen.
     ownClock: included && log?.stolenSince === undefined ? ownClock(receipt, origin) : undefined,
   };
 }

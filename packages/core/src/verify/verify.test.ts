@@ -76,7 +76,7 @@ test("a warm cache does not affect reports, even for other entries, changed byte
   await compare({ proof, trust: testLog("log.example.gov/1", time).trust }, "other keys");
   log.append(await signStatement({ ...claimsOf(issuer), subject: "next" }, issuer));
   await compare({ proof: await log.proof(index), trust }, "another head");
-  // The step of 31 bytes is shorter than any hash or signature, so each of them is hit.
+  // Changes every 31st byte. Every hash and signature is longer than that, so each of them is hit.
   for (let at = 0; at < proof.length; at += 31)
     await compare({ proof: proof.with(at, (proof[at] as number) ^ 1), trust }, `byte ${at}`);
 });

@@ -117,8 +117,8 @@ const essential: readonly CheckName[] = [
   "status",
 ];
 /**
- * Error codes of those checks that only mean that no trusted party vouches for the proof, for example because a key has
- * changed since. They give `untrusted`, not `invalid`.
+ * Error codes of essential checks that mean only that no trusted party vouches for the proof, for example because a key
+ * has changed since. They give `untrusted`, not `invalid`.
  */
 const unvouched: readonly string[] = [
   "VERIFY_UNTRUSTED",
@@ -234,7 +234,7 @@ async function conclude(
   };
 }
 
-/** A redacted file is current only up to the time at which its original recording is known to be current. */
+/** The report's `currentAsOf`. For a redacted file, it is the earlier of the file's own time and its recording's. */
 function currencyOf([status]: readonly Check[], source: Source | undefined): Pick<Report, "currentAsOf"> {
   const times = [status?.facts?.["asOf"], ...(source ? [source.report.currentAsOf] : [])];
   return times.every((time) => typeof time === "number") ? { currentAsOf: Math.min(...times) } : {};
@@ -293,7 +293,10 @@ async function verifyOtherProof(later: ProofFile, trust: Trust): Promise<LaterSt
   return { status: failed.length === 0 ? "open" : "unvouched", detail, ...common };
 }
 
-/** Every failed check refutes the statement, except one: that no trusted party confirms who owns the issuer's key. */
+/**
+ * Whether a failed check refutes the statement. All do, unless the failure is only that no trusted party confirms who
+ * owns the issuer's key.
+ */
 function isRefuting({ name, code }: Check): boolean {
   return name !== "issuer" || code === "VERIFY_ISSUER";
 }

@@ -80,7 +80,7 @@ function agreesWithNode(certificate: Certificate): void {
   assert.deepEqual(certificate.subjectKey.spki, Uint8Array.from(spki));
 }
 
-/** OpenSSL requires the parts of a name to be strings; X.501 does not. */
+/** Whether node:crypto parses the certificate. Its OpenSSL refuses names with non-string parts, which X.501 allows. */
 function nodeReads(der: Uint8Array): boolean {
   try {
     return new X509Certificate(der).publicKey !== undefined;

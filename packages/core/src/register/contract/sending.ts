@@ -12,7 +12,7 @@ export interface LedgerStep {
   readonly change: LedgerChange;
   /** Blocking entries that have expired or were used by their beneficiaries. */
   readonly dropped: readonly bigint[];
-  /** The officer who meets each of the rule's needs, by the need's index. */
+  /** Maps each approving officer to the index of the need that they meet in the rule's `needs`. */
   readonly officers: ReadonlyMap<Party, number>;
 }
 

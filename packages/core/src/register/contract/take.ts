@@ -127,7 +127,7 @@ function entryRule({ entries }: Rules, kind: number): Rules["entries"][string] |
 
 function checkShares({ holders, whole, state }: LedgerRecord, { held, states }: Rules): void {
   if (holders.some(({ party }, at) => party <= (holders[at - 1]?.party ?? nobody))) throw new NotTaken("PARTY");
-  // With a zero denominator, all shares would compare equal.
+  // Shares are compared by cross-multiplying, so a denominator of 0 could hide a change of shares.
   if (whole <= 0n || whole >= maxWhole || holders.some(({ parts }) => parts <= 0n)) throw new NotTaken("SHARES");
   const isWithout = holders.length === 0 && !held.includes(states[state - 1] ?? "");
   if (!isWithout && holders.reduce((sum, { parts }) => sum + parts, 0n) !== whole) throw new NotTaken("SHARES");

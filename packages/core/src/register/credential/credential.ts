@@ -10,7 +10,10 @@ import { type PublicKey, type Signer, sha256, verifySignature } from "../../cryp
 import { AttestryError } from "../../errors.ts";
 import { jwkOf, keyOfJwk } from "./jwk.ts";
 
-/** A part that its holder can show or hide, by a name such as "name", "parcel 02-022-003" or "date-of-birth before 2008". */
+/**
+ * A claim that the holder can show or hide. It has a name such as "name", "parcel 02-022-003" or "date-of-birth before
+ * 2008".
+ */
 export interface CredentialClaim {
   readonly name: string;
   readonly value: string | number | boolean;
@@ -41,7 +44,7 @@ export interface ShownCredential extends Omit<CredentialContent, "holderKey"> {
 export const credentialContentType = "application/dc+sd-jwt";
 
 const type = "dc+sd-jwt";
-/** A credential is stored in a wallet or printed as a QR code, so longer texts are refused. */
+/** The limit on a credential's length, in characters. Real ones fit in a wallet or a QR code. */
 const maxLength = 1_000_000;
 
 type Payload = Record<string, unknown>;

@@ -12,7 +12,7 @@ import type { Step } from "../step.ts";
 import { type LedgerRecord, ledgerRecord, nobody, recordWords } from "./record.ts";
 
 export interface LedgerChange {
-  /** The terms of the step's rule file (`Rules.terms`), which do not depend on who is in office. */
+  /** The hash of the step's rule file without its officials (`Rules.terms`). */
   readonly rules: Hash;
   /** The step's index in the rules. */
   readonly step: number;

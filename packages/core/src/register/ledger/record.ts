@@ -1,7 +1,7 @@
 /**
  * A ledger's view of a record: its holders, their shares, and other rights on it. The ledger stores only one hash (the
  * "head") for each version, at `roots[sha256(subject)][version]`. The anchor contract stores a log's root hashes in the
- * same slot, so `checkEvmAnchor` proves both.
+ * same slot, so `checkEvmAnchor` checks proofs from either contract.
  */
 import { encodeHex, encodeUtf8 } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
@@ -22,13 +22,13 @@ export interface LedgerHolder {
 export interface LedgerEntry {
   /** `nobody` if the entry has no holder. */
   readonly party: Party;
-  /** The application's number; the last 16 bits are the entry's index in that application. */
+  /** The low 16 bits are the entry's index in its application; the bits above are the application's number. */
   readonly id: bigint;
   /** Index into the rules' entry kinds. */
   readonly kind: number;
   /** 0 if the entry is not a charge. */
   readonly rank: number;
-  /** The last 64 bits are the amount, preceded by the three letters of its currency. */
+  /** The low 64 bits are the amount; the bits above are the three letters of its currency. */
   readonly amount: bigint;
   /** 0 if the entry does not expire. */
   readonly until: number;
@@ -48,7 +48,7 @@ export interface LedgerRecord extends Pick<LedgerRecordState, "version" | "made"
   readonly stops: readonly LedgerEntry[];
 }
 
-/** Placeholder for a missing hash. */
+/** Placeholder for a missing party or hash. */
 export const nobody: Party = "0".repeat(64);
 /** Marks a charge whose amount is not public. */
 export const unknownAmount: bigint = 2n ** 64n - 1n;

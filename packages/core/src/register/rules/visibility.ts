@@ -19,7 +19,7 @@ export const birthVisibility: object = {
     ...["record", "state", "holders", "entries", "parcels", "links", "field names"],
     ...["step take-over", "step notify", "step declare", "step register", "step register-late", "step certify"],
     ...["step declare-on-paper", "step certify-on-paper"],
-    "application revoke", // they may object to it
+    "application revoke", // the record's parties may object to a revocation, so they see the application
   ],
   offices: { clerk: withoutValues, officer: withoutValues, senior: withoutValues, court: withoutValues },
   ...staff,
