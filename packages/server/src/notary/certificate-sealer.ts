@@ -8,12 +8,12 @@ export interface CertificateIssuer {
   register(file: Uint8Array, about: { contentType: string; subject: string }): Promise<{ readonly index: number }>;
 }
 
-/** Each seal adds a permanent entry to the log, so there are at most 600 an hour, for all accounts together. */
+/** Each seal adds a permanent entry to the log, so seals are limited to 600 an hour, for all accounts together. */
 const allowance: RateLimit = { perSecond: 1 / 6, burst: 600 };
 
 /**
- * A notary that cannot sign or register now, or has used up its allowance, still issues certificates, but without a
- * seal.
+ * Returns a function that signs, registers and seals a certificate. If the notary cannot sign or register now, or has
+ * used up its allowance, the function returns the certificate without a seal.
  */
 export function createCertificateSealer(
   notary: Pick<Notary, "proofFile" | "signPdf">,

@@ -28,7 +28,7 @@ import type { WitnessStatus } from "../witness/client.ts";
 import type { Registered } from "./registration.ts";
 
 export interface WitnessOption {
-  /** Submission prefix of the witness. */
+  /** The witness's base URL (its "submission prefix" in C2SP tlog-witness). */
   readonly url: string;
   /** C2SP verifier keys of its cosignatures (types 04 and 06). */
   readonly verifierKeys: readonly string[];
@@ -68,8 +68,8 @@ export interface NotaryOptions {
   readonly clock?: () => number;
   /**
    * Set when the operator confirms that this machine's clock is right. If the last checkpoint is dated in the future,
-   * an entry then records the correction, and the log continues. The confirmation is refused if another clock that the
-   * notary can read contradicts it.
+   * an entry then records the correction, and the log continues. The confirmation is refused if the notary can read
+   * other clocks and none of them agrees.
    */
   readonly clockIsRight?: boolean;
   /** Serves the log, even if it has lost entries, and registers nothing. */
@@ -120,7 +120,7 @@ export interface Notary
    * it does. While it is set, the notary never reports anything as current.
    */
   readonly behind: string | undefined;
-  /** Asks the ledgers and reads a shared database's newest head, then returns `behind`. Never rejects. */
+  /** Waits for `awaitAsked` and reads a shared database's newest head, then returns `behind`. Never rejects. */
   checkBehind(): Promise<string | undefined>;
   /**
    * Sets the function that lists the registers whose steps always name their records in the log. The statements that

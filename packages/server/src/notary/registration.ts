@@ -49,7 +49,7 @@ export function createRegistration(
     if (isNew < sequenced.length) metrics.registrations.inc({ outcome: "known" }, sequenced.length - isNew);
   }
 
-  /** The newest of the entries' heads covers them all. A cosigned head that covers them is preferred. */
+  /** Returns a head that covers all these entries: a cosigned one if it comes in time, or else the newest of theirs. */
   async function headOver(sequenced: readonly Sequenced[]): Promise<CurrentHead> {
     const [first, ...rest] = sequenced;
     if (first === undefined) return sequencer.head;

@@ -50,7 +50,7 @@ export function groupStatements(
 
   function start(group: readonly Request[]): void {
     answer(group).catch((error: unknown) => {
-      // The damage may concern only one of the statements, and must not refuse other clients' statements.
+      // Damaged storage may concern only one of the statements, so each is retried alone and the others still succeed.
       const mayConcernOne = group.length > 1 && isAttestryError(error) && error.code === "FATAL_CORRUPT";
       for (const request of group) {
         if (mayConcernOne) start([request]);

@@ -59,7 +59,7 @@ export function witnessKeysOf({ witnesses = [] }: NotaryOptions): VerifierKey[] 
   return witnesses.flatMap(({ verifierKeys }) => verifierKeys.map(parseVerifierKey));
 }
 
-/** By default, a majority of the witnesses. */
+/** How many witnesses must cosign. By default, a majority. */
 export function quorumOf({ witnesses = [], witnessQuorum }: NotaryOptions): number {
   return witnessQuorum ?? (witnesses.length === 0 ? 0 : Math.floor(witnesses.length / 2) + 1);
 }

@@ -57,7 +57,7 @@ test("a notice survives a mail server outage, and a restart", async (t) => {
   assert.match((await smtp.mail(1)).body, /^- before\n- after\n/);
 });
 
-test("users' text adds no header, line or recipient", async (t) => {
+test("users' text cannot add a header, a line or a recipient to a mail", async (t) => {
   const [smtp, data] = [await startMailServer(t), temporaryFolder(t)];
   smtp.configure(data);
   const notices = await open(data);

@@ -15,7 +15,7 @@ export interface Additions {
 
 /**
  * Whether `addToPdf` has made these additions before, so that a repeated run can skip the file. It only searches the
- * bytes, and checks nothing. The beginning of the address is enough.
+ * bytes, and checks nothing. `address` may be just the beginning of the printed address.
  * @param from the length of the original, if it is known
  */
 export function hasAdditions(pdf: Uint8Array, { signer, address }: Additions, from: number = 0): boolean {
@@ -32,7 +32,8 @@ export function hasAdditions(pdf: Uint8Array, { signer, address }: Additions, fr
 }
 
 /**
- * The PDF, byte for byte, followed by the additions. Call `checkSealable` first: a certified PDF must not be signed.
+ * Returns the PDF, byte for byte, followed by the additions. Call `checkSealable` first: a PDF with a certification
+ * signature must not be signed again.
  * @throws USAGE_FILE with the reason `damaged` or `encrypted`; as `PdfSigner.sign`
  */
 export async function addToPdf(

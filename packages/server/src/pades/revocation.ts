@@ -25,7 +25,7 @@ export type FindRevocationData = (
 ) => Promise<RevocationData>;
 
 const distributionPoints = "2.5.29.31";
-/** Seconds after which newer data is asked for, and after which that is tried again if it failed. */
+/** Seconds until cached data is refreshed, and until a failed refresh is tried again. */
 const [refreshAfter, retryAfter] = [3600, 300];
 
 /** While no source answers, the last data is used until it expires. @param now seconds since the epoch */

@@ -97,7 +97,10 @@ export function createPdfSigner(
   };
 }
 
-/** The key's certificate, and the chain from it to the root. Revocation data cannot be checked without each issuer. */
+/**
+ * The key's certificate, and the chain from it to the root. The chain must be complete, since a certificate's
+ * revocation data is checked with its issuer's key.
+ */
 function wholeChain(key: Signer, certificates: readonly Uint8Array[]): [Certificate, Certificate[]] {
   const chain = orderChain(certificates.map(parseCertificate), key.publicKey);
   const [first, last] = [chain[0], chain.at(-1)];

@@ -15,7 +15,7 @@ export interface Stamper {
   readonly lists: readonly ListSource[];
 }
 
-/** A notary's token has about 1.5 kB; with a long chain of RSA certificates a token has up to 10 kB. */
+/** Bytes reserved for a time stamp token. A notary's has about 1.5 kB; one with a long RSA chain has up to 10 kB. */
 const [notaryRoom, otherRoom] = [4096, 12_288];
 
 export function stamperAt({ url, roots }: { readonly url: string; readonly roots: readonly Uint8Array[] }): Stamper {

@@ -21,8 +21,8 @@ export interface Peers {
   /** Offers to do a duty, from the next beat on. */
   offer(duty: string): void;
   /**
-   * Whether the duty falls to this notary now. False while it cannot write its row, unless no notary has led for long:
-   * otherwise a lock on that table would stop all periodic work.
+   * Whether the duty falls to this notary now. False while it cannot write its row. But if there has been no leader for
+   * a long time, every notary that offers the duty has it, so that a lock on the table cannot stop all periodic work.
    */
   has(duty: string): boolean;
   /**
@@ -37,8 +37,9 @@ export interface Peers {
   /** The values that the other running notaries publish. */
   heard<T>(topic: string): T[];
   /**
-   * Called on the leader with the last value of each notary that has ended. A notary that was only cut off may still act
-   * on the value, and a leader that has just started may get one that an earlier leader got.
+   * On the leader, calls `take` with the last value that each ended notary published under the topic. A value may be
+   * handled twice: a notary that was only cut off may still act on it, and a leader that has just started may get one
+   * that an earlier leader got.
    */
   inherit<T>(topic: string, take: (value: T | undefined) => unknown): void;
   /** Runs the task after each beat, even a failed one, unless it is still running. A failure is logged. */
@@ -57,7 +58,7 @@ export interface PeersStatus {
 /** The heartbeat's timing, in milliseconds. */
 export interface PeerTimes {
   readonly beat: number;
-  /** A notary whose row has not changed for this long has ended. It gives up its duties one beat earlier. */
+  /** A notary whose row has not changed for this long counts as ended. It drops its duties one beat before that. */
   readonly lease: number;
 }
 
@@ -82,7 +83,10 @@ interface Beat {
   /** When the beat was written, in milliseconds of Unix time. It grows with each beat. */
   readonly time: number;
   readonly duties: readonly string[];
-  /** Whether the notary knows that it leads. With delayed beats, each notary could take another for the leader. */
+  /**
+   * Whether the notary knows that it leads. It is stated explicitly, because with delayed beats each notary could take
+   * another for the leader, and nobody would notice that none leads.
+   */
   readonly leads: boolean;
   readonly topics: Readonly<Record<string, unknown>>;
   readonly hasLeft?: true;
@@ -101,7 +105,8 @@ const usualTimes: PeerTimes = { beat: 1000, lease: 6000 };
  */
 const oldestBeat = 120_000;
 /**
- * How many lease periods may pass without a leader: a minute, which is twice as long as a database failover may take.
+ * How many lease periods may pass without a leader. By default that is a minute, twice as long as a database failover
+ * may take.
  */
 const longestVacancy = 10;
 /** The longest that a notary waits for the database when it stops, in milliseconds. */

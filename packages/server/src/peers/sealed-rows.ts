@@ -19,7 +19,7 @@ export interface SealedRows {
 
 export interface SealedRowsParts extends Sql<PeerTables> {
   readonly signer: Signer;
-  /** The log's replaced keys. Their rows are ignored, but are no sign of an edit. */
+  /** The log's replaced keys. Rows that they sealed are ignored, but are not reported as edited. */
   readonly earlierKeys?: readonly PublicKey[];
   /** Called for each row that none of the log's keys has sealed. */
   readonly onEdited?: () => void;
@@ -36,7 +36,7 @@ export function isRowSealed(isSealed: IsSealed, table: Table, row: SealedRow): P
 export function sealedRows(table: Table, parts: SealedRowsParts): SealedRows {
   const { db, dialect, signer, earlierKeys = [], onEdited } = parts;
   const [isSealed, wasSealed] = [createSealCheck([signer.publicKey]), createSealCheck(earlierKeys)];
-  /** A value that is polled is fetched and checked only when its seal has changed. */
+  /** Cache for `read`: a row is fetched and checked again only when its seal has changed. */
   const known = new Map<string, { readonly seal: string; readonly value: unknown }>();
 
   async function open<T>(row: SealedRow): Promise<T | undefined> {

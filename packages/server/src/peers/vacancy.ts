@@ -11,7 +11,7 @@ export interface Vacancy {
  * Time with a leader is subtracted from time without one, so a leader who appears for a moment now and then does not
  * hide a vacancy. It has a timer of its own, since the database may block a heartbeat.
  * @param every milliseconds between two checks
- * @param limit milliseconds
+ * @param limit milliseconds without a leader after which the vacancy counts as long
  */
 export function watchVacancy(isVacant: () => boolean, every: number, limit: number): Vacancy {
   let vacant = 0;

@@ -4,8 +4,8 @@ import type { FastifyInstance, FastifyReply } from "fastify";
 import type { Notary } from "../notary.ts";
 
 /**
- * An empty result is taken as proof of absence, so a search first waits until the ledgers have been asked for their
- * newest head.
+ * The search routes. Clients take an empty result as proof of absence, so a search first waits until the ledgers have
+ * been asked for their newest head.
  */
 const searches: ReadonlySet<string | undefined> = new Set(["/v1/entries", "/v1/search"]);
 
@@ -13,8 +13,9 @@ export function addBehindHook(app: FastifyInstance, notary: Pick<Notary, "behind
   app.addHook("onRequest", (request, reply, done) => {
     if (request.method !== "GET" && request.method !== "HEAD") return done();
     const { method, url, headers, routeOptions } = request;
-    // Older verifiers ask for the list of issuers without credentials. If that request fails, they report the revocations
-    // that they received and say that others were not checked. So failing it is the only way to make them warn.
+    // Older verifiers do not know the header `x-attestry-behind`, but they ask for the list of issuers, without
+    // credentials. If that request fails, they report the revocations that they received and say that others were not
+    // checked. So failing it is the only way to make them warn.
     const isOlderVerifier = url === "/v1/issuers" && method === "GET" && headers.authorization === undefined;
     function answer(behind: string | undefined): void {
       if (behind !== undefined) sayBehind(reply, behind);

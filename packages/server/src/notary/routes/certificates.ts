@@ -32,14 +32,15 @@ export async function certificateRoutes(
     async handler(request, reply) {
       const { index } = request.params;
       const base = publicUrl ?? addressOf(request);
-      // A client counts as a stranger only where rate limits apply, as on a notary that others can reach.
+      // `stranger` is set for an anonymous client, but only where rate limits apply, as on a notary that others can
+      // reach.
       const stranger = registering !== undefined && request.principal === undefined ? networkOf(request.ip) : undefined;
       const pdf = await notary.certificate(index, { language: request.query.lang ?? "en", base }, stranger);
       reply.type("application/pdf").header("cache-control", "no-cache");
       reply.header("content-disposition", `inline; filename="certificate-${index}.pdf"`);
       // The client chooses the Host header, and the notary must not sign a link to somebody else's site.
       const isOwnAddress = publicUrl !== undefined || isLoopback(new URL(base).hostname.replace(/^\[|\]$/g, ""));
-      // Sealing the PDF adds an entry to the log, which an anonymous client must not be able to do.
+      // Sealing the PDF adds an entry to the log, so it is not done for a stranger or for a HEAD request.
       const isSealed = isOwnAddress && stranger === undefined && request.method === "GET";
       return seal !== undefined && isSealed ? seal(pdf, index) : pdf;
     },

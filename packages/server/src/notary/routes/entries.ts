@@ -95,7 +95,7 @@ export async function scrapiRoutes(app: FastifyInstance, { notary }: NotaryRoute
     },
   });
 
-  // Third-party verifiers trust every key of the set, so stolen keys are left out.
+  // Third-party verifiers trust every key of the set, so stolen keys, and all keys before them, are left out.
   const { keyChanges } = notary;
   const planned = keyChanges.slice(keyChanges.findLastIndex(({ stolenSince }) => stolenSince !== undefined) + 1);
   const receiptKeys = [notary.receiptKey, ...planned.map(({ from }) => from.es256)];
@@ -139,7 +139,10 @@ export function toJson({ index, leafHash, statement, registeredAt }: FoundEntry)
   };
 }
 
-/** Whole seconds of Unix time, rounded up: an entry registered within a second has that second's time. */
+/**
+ * Parses a bound of a search into whole seconds of Unix time. Entries' times are whole seconds, so rounding up keeps
+ * the comparison exact.
+ */
 export function parseTime(text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
   const milliseconds = /^\d{4}-\d\d-\d\d(T\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d))?$/.test(text)

@@ -49,7 +49,7 @@ export async function logRoutes(app: FastifyInstance, { notary, intake }: Notary
     handler: ({ params }, reply) => sendTile(params["*"], reply),
   });
 
-  // OpenAPI has no wildcards, and generated clients escape the slashes in a parameter.
+  // The same tiles, for generated clients: OpenAPI has no wildcards, and such clients escape a parameter's slashes.
   app.get<{ Params: { level: string; index: string } }>("/log/tile/:level/:index", {
     schema: {
       ...tile,

@@ -162,7 +162,7 @@ test("SCRAPI: refusals are concise problem documents in CBOR (RFC 9290)", async 
   }
 });
 
-test("every curve that statements may be signed with registers", async (t) => {
+test("statements signed with each supported curve are registered", async (t) => {
   const server = await startTestServer(t);
   for (const kind of ["P-256", "P-384", "ed25519"] as const) {
     const issuer = createIssuer(kind);

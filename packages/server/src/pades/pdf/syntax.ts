@@ -10,7 +10,7 @@ export interface Reference {
 /** Keys begin with their slash. */
 export type Dictionary = Map<string, Value>;
 
-/** Names, numbers, strings, booleans and null stay source text, for writing them back. Names are partly decoded. */
+/** Names, numbers, strings, booleans and null are kept as source text, to be written back. Names are partly decoded. */
 export type Value = string | Reference | Value[] | Dictionary;
 
 export interface Cursor {

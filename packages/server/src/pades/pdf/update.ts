@@ -15,7 +15,7 @@ export interface Revision {
   /** Where its last cross-reference section starts, and whether that is a stream. */
   readonly offset: number;
   readonly isStream: boolean;
-  /** The first object number that is free, after those of the new objects. */
+  /** The next free object number. It already counts the objects that are about to be written. */
   readonly size: number;
 }
 
@@ -23,7 +23,9 @@ interface Row extends Reference {
   readonly offset: number;
 }
 
-/** The keys that describe the previous cross-reference section itself (tables 5, 15, 17 and 19). */
+/**
+ * Trailer keys that are not copied, since they describe the previous cross-reference section (tables 5, 15, 17, 19).
+ */
 const ofSection = new Set(
   "/XRefStm /Type /Index /W /Length /Filter /DecodeParms /F /FFilter /FDecodeParms /DL".split(" "),
 );

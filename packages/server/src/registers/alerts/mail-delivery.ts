@@ -35,7 +35,7 @@ interface DeliveryParts {
   readonly logger: Logger;
 }
 
-/** The address of a page below `/registers/`, on the origin where passkeys work. */
+/** The URL of a page below `/registers/`, on the web origin where the register's passkeys work. */
 export function pageOf(
   { rules }: ReadContext,
   base: string,

@@ -59,7 +59,7 @@ export interface MailAlertParts {
 
 /** Seconds for which a confirmation link is valid. */
 const linkLifetime = 24 * 3600;
-/** A reserved subscription id. The key that encrypts confirmation links is derived from its secret. */
+/** A reserved subscription id. The key that encrypts confirmation links is derived from this id's secret. */
 const linkId = "confirmation";
 
 /** Hashes an address so that variants for the same inbox are equal: with other dots, or a tag after "+" (RFC 5233). */
@@ -121,7 +121,7 @@ export function createMailAlerts(parts: MailAlertParts): MailAlerts {
       if (number !== undefined) checkSeesAllNews(viewFor(context, register, anybody));
       if (number !== undefined && (await reader.readRecord(register, number)) === undefined)
         throw noRecord(register, number);
-      // A holder or official is counted separately, so that a stranger cannot use up their requests.
+      // A holder or an official has a separate limit for the address, so that a stranger cannot use it up.
       const known = (await findKnown(context, register, parties)) ?? "";
       ofAddress.take(known + inboxOf(address), 1);
       if (!context.allowance.admitMail(network))

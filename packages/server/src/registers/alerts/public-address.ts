@@ -1,6 +1,6 @@
 /**
  * Requests to URLs supplied by untrusted users: only over HTTPS and only to the public internet, to prevent server-side
- * request forgery. The IP address is chosen once, when the name is resolved.
+ * request forgery. The name is resolved only once, so the connection goes to an IP address that was checked.
  */
 import { lookup as lookUp } from "node:dns";
 import { BlockList, isIP, type LookupFunction } from "node:net";
@@ -60,7 +60,7 @@ function isAllowed(address: string, own: OwnNetworks, isEncrypted: boolean): boo
 
 export interface Posted {
   readonly status: number;
-  /** The first 4,096 bytes. */
+  /** The first 4,096 characters of the response's body. */
   readonly text: string;
 }
 

@@ -16,7 +16,7 @@ export interface QueueCheck {
   run(): Promise<void>;
 }
 
-/** Seconds from the start to the first check of all recent applications, and between two such checks. */
+/** Seconds from start-up to the first check of all recent applications. Later ones are `checkInterval` apart. */
 export const firstCheckAfter = 60;
 const checkInterval = 24 * 3600;
 const pageLength = 200;

@@ -61,9 +61,9 @@ const longestPause = 3600;
 /** A subscription is ended once an alert has failed `leastAttempts` times and is `retriedFor` seconds old. */
 const [leastAttempts, retriedFor] = [10, 3 * 24 * 3600];
 const timeout = 10_000;
-/** Timeout of one delivery, in seconds. */
+/** Seconds for which a delivery is reserved for one attempt. After that it is due again. */
 const longestTry = 30;
-/** Concurrent deliveries. An unanswered one occupies its slot until the timeout. */
+/** The most concurrent deliveries. An unanswered one occupies its slot until the timeout. */
 const atOnce = 256;
 
 export function createAlerts({ context, store, own, base, mail, logger }: AlertsContext): Alerts {
@@ -159,7 +159,7 @@ export function createAlerts({ context, store, own, base, mail, logger }: Alerts
     logger.error({ err: error }, "register webhooks could not be sent");
   }
 
-  /** Fills the free slots without waiting for responses. */
+  /** Starts due deliveries until `atOnce` are under way. Does not wait for their responses. */
   async function sendDue(): Promise<void> {
     if (stopping.signal.aborted || underway.size >= atOnce) return;
     for (const delivery of await store.listDue(now(), atOnce - underway.size, longestPause + longestTry)) {

@@ -30,7 +30,7 @@ export interface Outcome {
   readonly application: Application;
   /** Why the application waits or is refused, if the rules have just decided that. */
   readonly decision?: Decision;
-  /** See `Committed`; only for an application that has just arrived. */
+  /** See `Committed.buildsOn`. Set only for an application that has just arrived. */
   readonly buildsOn?: string;
 }
 
@@ -141,8 +141,9 @@ async function registerStep(tx: Transaction, rules: Rules, application: Applicat
 }
 
 /**
- * For a ledger that has newer rules than the register: registers the steps that it accepted under the old rules before
- * the new ones take effect here. All other submitted steps are decided under the new rules.
+ * Call this when the ledger has newer rules than the register, before they take effect here. It registers the steps
+ * that the ledger accepted under the old rules. All other submitted steps go back to waiting, to be decided under the
+ * new rules.
  */
 export async function concludeSubmitted(tx: Transaction, register: string): Promise<void> {
   const { rules } = tx.rules.current(register);
@@ -192,8 +193,8 @@ async function carryNames(context: ReadContext, rules: Rules, step: Step): Promi
   if (rules.steps[name]?.replaces !== true) return [];
   const secrets = await context.secrets();
   const moves = change.filter((one) => one.verb === "move");
-  // Given the records, `secrets.open` throws if a name was deleted from storage. Otherwise the step would be registered
-  // without the name, and the loss would go unnoticed.
+  // The records are passed to `secrets.open`, so that it throws if a name was deleted from storage. Otherwise the step
+  // would be registered without the name, and the loss would go unnoticed.
   const records = await context.reader.readRecords(register, recordsOf(step));
   const opened = await secrets.open(
     moves.map(({ from }) => from.party),

@@ -142,9 +142,9 @@ async function listStrangersObjections(
 }
 
 /**
- * Whether a stranger's objection is within the limits. Anybody can use up the usual limits with new keys, so each IP
- * network's first objection is accepted until `objectionsInAll` is reached. Objections that a registrar files are
- * exempt.
+ * Whether a stranger's objection is within the limits. Anybody can use up the usual limits with new keys, so even then
+ * each IP network's first objection is accepted, until `objectionsInAll` is reached. Objections that a registrar files
+ * are exempt.
  */
 function hasRoom(
   context: ReadContext,

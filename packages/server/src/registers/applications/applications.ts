@@ -50,9 +50,9 @@ const longestWait = 3000;
 
 /**
  * Accepts and numbers an application; the applicant signs the returned step.
- * @param draft a step from `encodeStep`; its arrival is filled in here
- * @param values the values behind its hashes; stored encrypted
- * @param address the IP address that it came from
+ * @param draft a step from `encodeStep`; its number and time of arrival (`at`) are filled in here
+ * @param values the values whose hashes are in the step; they are stored encrypted
+ * @param address the IP address that the application came from
  * @param assign whether to assign a number to each record that the draft calls `new`; if not, `new` is taken literally
  * @throws MALFORMED_STEP, NOT_FOUND for an unknown register, or an unknown record in a court order
  */
@@ -126,7 +126,9 @@ async function receive(
   });
 }
 
-/** Encrypts the values whose hashes are in the step. Other values are dropped, since nobody signs them. */
+/**
+ * Encrypts the values. One whose hash is not in the step is refused with MALFORMED_STEP, since nobody would sign it.
+ */
 async function sealValues(context: ReadContext, step: Step, values: readonly RegisterValue[]): Promise<Secret[]> {
   if (values.length === 0) return [];
   const secrets = await context.secrets();

@@ -53,7 +53,7 @@ test("strangers' signatures on an application do not prevent others from signing
   assert.equal((await approve(sale, buyer, officer)).state, "registered");
 });
 
-/** `heard`: the log accepts the entry but its answer is lost. Otherwise the request never reaches the log. */
+/** With `heard`, the log accepts the entry but its answer is lost. Without it, the request never reaches the log. */
 for (const heard of [false, true]) {
   test(`a sale that was interrupted ${heard ? "after" : "before"} the log accepted it is registered once, and announced once`, async (t) => {
     const data = temporaryFolder(t);

@@ -13,7 +13,7 @@ import { signedBy, signersOf } from "./approvals.ts";
 import { createEvaluator } from "./evaluator.ts";
 import { findDuplicates, findWarnings, type WarningCode } from "./warnings.ts";
 
-/** The fields that do not depend on the current time. */
+/** The fields of an application's status that do not depend on the current time. */
 function stateOf({ number, record, time, state, message, step, bytes, approvals }: Application): ApplicationState {
   return {
     application: number,

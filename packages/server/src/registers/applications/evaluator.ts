@@ -26,8 +26,8 @@ import { type Signed, signersOf } from "./approvals.ts";
 import { ordersOn } from "./orders-in-force.ts";
 
 /**
- * Caches state on first read, and decides each step on the result of the previous ones, so that a batch can be recorded
- * together.
+ * Asks the rules engine about steps. It caches records on first read, and `decide` updates that cache, so that a batch
+ * of steps can be decided in sequence and then recorded together.
  */
 export interface Evaluator {
   read(record: string): Promise<RecordState | undefined>;
@@ -180,7 +180,9 @@ export function createEvaluator(
   };
 }
 
-/** The keys that the cache lacks, each once. In an import there are none, so that case is quick. */
+/**
+ * The keys that the cache lacks, without duplicates. In an import it lacks none, so short lists skip building a Set.
+ */
 function unread(keys: readonly string[], cache: ReadonlyMap<string, unknown>): readonly string[] {
   const lacking = keys.filter((key) => !cache.has(key));
   return lacking.length < 2 ? lacking : [...new Set(lacking)];
@@ -192,8 +194,9 @@ export function isUnsigned(decision: Decision): boolean {
 }
 
 /**
- * An application by an office holder, or by somebody with a right in the record, goes on the officers' work list even
- * if the applicant's own approval does not count, as when an owner asks for a correction.
+ * Decides an application that no required approver has signed yet. If an office holder, or somebody with a right in the
+ * record, has signed it, it waits on the officers' work list, as when an owner asks for a correction. Otherwise the
+ * result is undefined.
  */
 function waitingForOthers(asked: Question): Decision | undefined {
   const { rules, record, step, approvals, now, objections = [] } = asked;
