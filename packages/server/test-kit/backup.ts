@@ -17,12 +17,12 @@ export interface Stored {
 
 export interface FullNotary extends RegisterStage {
   readonly vault: VaultClient;
-  /** The content of a stored record with two segments. */
+  /** The content of a vault object with two segments. */
   readonly deed: Stored;
   store(length?: number): Promise<Stored>;
 }
 
-/** Starts a notary that has a stored record, the title T-1 of A. Moreau, and the device "camera-1". */
+/** Starts a notary that has a vault object, the title T-1 of A. Moreau, and the device "camera-1". */
 export async function startFullNotary(t: TestContext, options: Partial<ServerOptions> = {}): Promise<FullNotary> {
   const stage = await startRegister(t, options);
   const { url, token, issuer } = stage.server;

@@ -13,7 +13,7 @@ export interface BundledProgram {
   readonly env: NodeJS.ProcessEnv;
 }
 
-/** The bundle is removed after the test file. @param source The program's path below `test-kit/`. */
+/** The bundle is removed when the test file ends. @param source The program's path below `test-kit/`. */
 export async function bundled(source: string): Promise<BundledProgram> {
   const folder = mkdtempSync(join(tmpdir(), "attestry-bundle-"));
   after(() => rmSync(folder, { recursive: true, force: true }));

@@ -1,4 +1,6 @@
-/** A certificate authority for agencies, with a root and an issuing certificate, that serves its lists and OCSP. */
+/**
+ * A certificate authority for agencies, with a root and an issuing certificate. It serves revocation lists and OCSP.
+ */
 import { execFileSync } from "node:child_process";
 import { KeyObject, X509Certificate } from "node:crypto";
 import { once } from "node:events";
@@ -40,7 +42,7 @@ export interface TestCertificateAuthority {
   readonly issuing: Issued;
   /** The serial numbers of revoked certificates; a test may add to the set. */
   readonly revoked: Set<string>;
-  /** Replaces every answer; an empty one has the status 503. */
+  /** If set, it replaces every answer. An empty one is sent with the status 503. */
   answer: Uint8Array | undefined;
   /** The common name is `name`, and its files are named after it. */
   certify(name: string, options?: CertifyOptions): Promise<AgencyCertificate>;

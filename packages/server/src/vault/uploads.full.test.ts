@@ -414,7 +414,7 @@ test("an invalid upload is refused before anything is written", async (t) => {
   await assert.rejects(vault.object("ab".repeat(32)), refusal("NOT_FOUND"));
 });
 
-test("retention counts from when a record is stored, however long its registration takes", async (t) => {
+test("retention counts from when an object is stored, however long its registration takes", async (t) => {
   const vault = await openTestVault(t, { recordClasses: new Map([["deed", 1000]]) });
   const { register } = vault.notary;
   Object.assign(vault.notary, {

@@ -40,7 +40,8 @@ export interface UploadParts extends Pick<VaultOptions, "objects" | "keys" | "is
 
 export type Uploads = Pick<Vault, "begin" | "uploader" | "upload" | "append" | "complete" | "cancel" | "commit"> & {
   /**
-   * Removes an upload that was last changed before that time, unless somebody is writing it. Returns whether it did.
+   * Removes an upload that was last changed before that time, unless somebody is writing it. Returns whether it was
+   * removed.
    */
   abandon(upload: Pick<UploadRow, "id" | "touchedAt">, before: number): Promise<boolean>;
   /** Drops the state in memory. */

@@ -193,7 +193,7 @@ const recordClasses = new Map<string, number | "forever">([
   ["deed", "forever"],
 ]);
 
-test("a record is kept as long as its class requires, and a new class cannot shorten that", async (t) => {
+test("an object is retained as long as its class requires, and a new class cannot shorten that", async (t) => {
   const vault = await openTestVault(t, { recordClasses });
   const { id } = await vault.store(sampleContent(10), { recordClass: "footage" });
   await assert.rejects(vault.erase(id, "order 99", access), refusal("POLICY_RETAINED"));

@@ -16,7 +16,7 @@ import type { ObjectStore } from "./objects/object-store.ts";
 import type { RecordClasses, Retention } from "./retention.ts";
 import type { Rotation } from "./rotation.ts";
 
-/** Who acts and why, for the record: 1 to 512 characters each, without control characters. */
+/** Who acts and why, for the custody event: 1 to 512 characters each, without control characters. */
 export interface Actor {
   readonly who: string;
   readonly purpose: string;
@@ -90,7 +90,10 @@ export interface FoundObjects {
 export interface SweepSummary {
   /** Number of removed, abandoned uploads. */
   readonly uploads: number;
-  /** Number of removed segments that belonged to no upload and no object, or to an erased object. */
+  /**
+   * Number of storage ids whose segments were removed, since they belonged to no upload or object, or to an erased
+   * object.
+   */
   readonly orphans: number;
 }
 
@@ -106,8 +109,8 @@ export interface SweepSummary {
 export interface Vault extends Labels {
   recordClasses(): RecordClasses;
   /**
-   * Adds a record class, or changes its retention for objects that are stored or moved there from now on; stored
-   * objects keep theirs. Durable when it resolves.
+   * Adds a record class, or changes its retention for objects that are stored or moved there from now on; objects that
+   * are already there keep their retention. Durable when it resolves.
    * @throws USAGE, USAGE_FILE, UNAVAILABLE_STORAGE
    */
   setRecordClass(name: string, retention: Retention): Promise<void>;

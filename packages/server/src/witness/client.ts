@@ -1,6 +1,6 @@
 /**
  * Requests cosignatures of the log's heads: C2SP tlog-witness v1.0.0 (https://c2sp.org/tlog-witness@v1.0.0). It works
- * in rounds of one head each, so that fast and slow witnesses sign the same one and reach a quorum. Registration never
+ * in rounds of one head each, so that fast and slow witnesses sign the same head and reach a quorum. Registration never
  * waits here, except for callers that ask for a cosigned head, up to a time limit.
  */
 
@@ -41,7 +41,10 @@ export interface WitnessClientOptions {
   readonly keyChanges?: readonly Uint8Array[] | undefined;
   /** Stores a cosigned checkpoint durably. */
   readonly save: (size: number, note: Uint8Array) => Promise<void>;
-  /** Called when a witness has seen another history of the log; `size`: its size there, if known. Must not throw. */
+  /**
+   * Called when a witness has seen another history of the log; `size` is the log's size in that history, if known. Must
+   * not throw.
+   */
   readonly onRefusal?: (target: WitnessTarget, size: number | undefined) => Promise<void>;
   readonly logger: Logger;
   /** Time-out of a request in milliseconds. Default 5,000. */
@@ -229,7 +232,7 @@ export function createWitnessClient(options: WitnessClientOptions): WitnessClien
   };
 }
 
-/** Stores cosigned checkpoints, at most one in each `saveEvery`, and always the latest in the end. */
+/** Stores cosigned checkpoints, at most one per `saveEvery`. The latest one is always stored eventually. */
 function createCosignedSaver({ save, saveEvery = 10_000, logger }: WitnessClientOptions): {
   save(head: CurrentHead): void;
   close(): Promise<void>;

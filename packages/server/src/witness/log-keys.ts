@@ -13,7 +13,7 @@ export function currentLogKeys(named: readonly VerifierKey[], history: KeyHistor
   return isFollowed ? history.verifierKeys.map(parseVerifierKey) : [];
 }
 
-/** Whether one of these keys signed the changes. */
+/** Whether one of these keys belongs to a generation in the history, and so signed the changes. */
 export function isSignedByOneOf(history: KeyHistory, keys: readonly VerifierKey[]): boolean {
   return generationsOf(history).some(({ verifierKeys }) => keys.some(({ text }) => verifierKeys.includes(text)));
 }

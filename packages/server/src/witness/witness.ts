@@ -54,7 +54,7 @@ export interface Witness {
 }
 
 export interface WitnessOptions {
-  /** The key name in its signature lines: a schema-less URL that the witness's operator controls. */
+  /** The key name in the witness's signature lines: a schema-less URL that the witness's operator controls. */
   readonly name: string;
   readonly keys: { readonly ed25519: Signer; readonly mlDsa44: Signer };
   /** C2SP verifier keys of the logs. A log's name is its origin; a log with several keys needs one good signature. */

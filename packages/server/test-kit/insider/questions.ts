@@ -147,7 +147,8 @@ export function listForbidden(
 }
 
 /**
- * Reads each stored record, and returns the results. This changes the notary's data, since the log records each read.
+ * Reads the two vault objects that are not erased, and returns the results. This changes the notary's data, since the
+ * log records each read.
  */
 export async function readContent({ vault }: Scene, server: RunningCopy): Promise<("right" | "refused" | "false")[]> {
   const results: ("right" | "refused" | "false")[] = [];

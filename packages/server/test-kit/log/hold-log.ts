@@ -5,7 +5,7 @@
 import { openSqliteStore } from "../../src/log/store/sqlite/log-store.ts";
 
 openSqliteStore({ folder: String(process.argv[2]) });
-// Objects referenced in this turn of the event loop are not collected.
+// Waits a turn of the event loop, since objects that were referenced in this turn are not collected.
 await new Promise((resolve) => setImmediate(resolve));
 globalThis.gc?.();
 process.stdout.write("open\n");

@@ -38,7 +38,9 @@ const sequencer = await openSequencer(tellSteps(store), {
   },
 });
 
-/** New entries, and now and then one that this process has submitted before. Ends by itself if it is not killed. */
+/**
+ * Submits new entries, and now and then one that this process has submitted before. Ends by itself if it is not killed.
+ */
 async function submitUntilKilled(submitter: number): Promise<void> {
   for (let made = 0; made < 5000; ) {
     const width = 1 + Math.floor(Math.random() * 12);

@@ -1,4 +1,7 @@
-/** A log for tests: small entries, real keys and signatures, and the checks that an audit takes from its caller. */
+/**
+ * A log for tests: small entries, real keys and signatures, and the check functions that `auditLog` needs from its
+ * caller.
+ */
 
 import { createPrivateKey, createPublicKey, type KeyObject, sign, verify } from "node:crypto";
 import { AttestryError, concatBytes, decodeUtf8, encodeHex, encodeUtf8, leafHash, sha256 } from "@attestry/core";
@@ -73,7 +76,7 @@ export async function checkNote(note: Uint8Array): Promise<{ size: number; rootH
   return { size: Number(size), rootHash: new Uint8Array(Buffer.from(root, "hex")) };
 }
 
-/** A clock that a test moves, beginning at an hour of 2023. */
+/** A clock that a test moves, starting in November 2023. */
 export function testClock(): { now: number; read(): number } {
   const clock = { now: 1_700_000_000_000, read: () => clock.now };
   return clock;

@@ -214,7 +214,7 @@ async function run(cluster: Cluster): Promise<Running> {
   };
 }
 
-/** PostgreSQL refuses to run as root. */
+/** The user to run PostgreSQL as, since it refuses to run as root. Undefined if this process is not root. */
 export function unprivilegedUser(): { uid: number; gid: number } | undefined {
   if (process.getuid?.() !== 0) return undefined;
   const id = (flag: string, name: string): number => Number(execFileSync("id", [flag, name], { stdio: "pipe" }));

@@ -1,7 +1,7 @@
 /**
- * A process that registers entries in a log that others write to as well, and prints each answer and each head that it serves,
- * until its parent kills it or closes its input. It begins at the first line of input.
- * Arguments: the database's address, and a word for new names.
+ * A process that registers entries in a log that others write to as well, and prints each answer and each head that it
+ * serves, until its parent kills it or closes its input. It begins at the first line of input. Arguments: the
+ * database's address, and a prefix for the names of new entries.
  */
 
 import { once } from "node:events";
@@ -24,7 +24,7 @@ const sequencer = await openSequencer(store, {
   onHead: ({ size, rootHash }) => void writeSync(1, `head ${size} ${encodeHex(rootHash)}\n`),
 });
 
-/** New entries; and now and then one that every process submits, which one of them registers first. */
+/** Submits new entries, and now and then one that the other processes may submit too. */
 async function submitUntilEnd(submitter: number): Promise<void> {
   for (let made = 0; !isEnding; ) {
     const width = 1 + Math.floor(Math.random() * 12);

@@ -1,4 +1,7 @@
-/** Two notaries that keep one register in one database, whatever its kind. A driver's test file calls `testSharedRegisters` once. */
+/**
+ * Two notaries that share one register in one database, whatever its kind. A driver's test file calls
+ * `testSharedRegisters` once.
+ */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sha256, verify } from "@attestry/core";
@@ -13,7 +16,7 @@ import { hashOf, person, startRegister } from "../register.ts";
 export function testSharedRegisters(kind: string, createDatabase: () => Promise<string>, reason?: string): void {
   const skip = { skip: reason ?? false };
 
-  test(`${kind}: two notaries keep one register: a title is sold once, and found at both`, skip, async (t) => {
+  test(`${kind}: two notaries share one register: a title is sold once, and found at both`, skip, async (t) => {
     const database = await createDatabase();
     const { server, apply, ownTitle, officer, anybody } = await startRegister(t, { database });
     const [owner, buyer, rival] = [person(), person(), person()];

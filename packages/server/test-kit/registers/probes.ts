@@ -114,7 +114,7 @@ export interface Signing {
   readonly drafts: readonly Uint8Array[];
 }
 
-/** Junk, a well-formed body, and whatever a stranger can sign or apply for on that route. */
+/** The request bodies to try: junk, a well-formed body, and whatever a stranger can sign or apply for on that route. */
 export async function bodiesFor(
   { method, path, schema }: Probe,
   { who, hash, drafts }: Signing,

@@ -191,7 +191,7 @@ export function testRegisterStore(
       await store.purge();
     });
 
-  /** Marks the items as registered in the log, starting at that entry. */
+  /** Marks the pending entries as registered in the log, starting at that entry. */
   const settle = async (store: RegisterStore, entry: number, ...pending: NewPending[]): Promise<readonly Pending[]> => {
     const added = await store.addPending(pending, []);
     await store.settle(added, added.map((_, at) => entry + at)); // biome-ignore format: one line

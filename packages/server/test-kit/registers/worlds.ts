@@ -31,7 +31,7 @@ export interface Secret {
   readonly order: string;
 }
 
-/** Two secrets that differ in everything, with words of other lengths for each seed. */
+/** Two secrets that differ in everything, and whose words' lengths depend on the seed. */
 export function drawSecrets(seed: string): [Secret, Secret] {
   const word = (label: string): string => {
     const [length = 0, ...letters] = sha256(encodeUtf8(`${seed} ${label}`));

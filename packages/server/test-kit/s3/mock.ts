@@ -24,7 +24,7 @@ export interface MockAnswer {
   readonly body?: string | Uint8Array;
 }
 
-/** A test may change them at any time. */
+/** A test may change these settings at any time. */
 export interface MockSettings {
   hasVersions: boolean;
   /** Object Lock with a default retention: new versions are locked. */

@@ -1,6 +1,6 @@
 /**
  * The vault's maintenance, for administrators: record classes, keys and their rotation, and the clean-up. Nothing here
- * concerns a single record.
+ * concerns a single object.
  */
 import { isAttestryError } from "@attestry/core";
 import { recordClassName } from "@attestry/core/client";

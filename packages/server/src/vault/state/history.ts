@@ -1,8 +1,8 @@
 /**
- * Derives the objects of a record number from the log. The map lists all custody statements for that number. Each has
- * only its event's hash, and the catalogue supplies the event's bytes. If those are lost, the statement's facts still
- * say which object the event was about. Statements of the first releases have no facts, so their lost event may have
- * been a hold on any object of that record number.
+ * Derives the objects of one subject from the log. The map lists all custody statements with that subject. A statement
+ * has only its event's hash, and the catalogue supplies the event's bytes. If those are lost, the statement's facts
+ * still say which object the event was about. Statements of the first releases have no facts, so their lost event may
+ * have been a hold on any object of that subject.
  */
 import { custodyContentType, equalBytes, isAttestryError, parseCustodyEvent, sha256 } from "@attestry/core";
 import { createKeyedLock } from "@attestry/core/lock";
@@ -27,7 +27,7 @@ export interface Histories {
    */
   of(subject: string): Promise<ReadonlyMap<string, ObjectHistory>>;
   /**
-   * Undefined when that record number has no such object.
+   * Undefined when that subject has no such object.
    * @param known the bytes of an event that may be among the newest, so that it need not be looked up
    * @throws UNAVAILABLE_MISMATCH if an event that may belong to this object is missing or changed; as `LogState.read`
    */
@@ -40,13 +40,13 @@ export interface HistoryParts {
 }
 
 interface Folded {
-  /** How many of the record number's statements have been applied, and the entry of the last one. */
+  /** How many of the subject's statements have been applied, and the entry of the last one. */
   count: number;
   last: number | undefined;
   readonly objects: Map<string, ObjectHistory & { readonly entries: number[] }>;
 }
 
-/** Objects that stay in memory, some 2 kB each. */
+/** How many objects are cached in memory, at about 2 kB each. */
 const cacheSize = 20_000;
 /** The most pending events that are read; far more than are ever recorded at once. */
 const maxPending = 10_000;
@@ -100,7 +100,7 @@ export function createHistories({ catalogue, issuer }: HistoryParts): Histories 
     }
   }
 
-  /** Applies all events of a record number. A result with lost events is not cached, since they may be restored. */
+  /** Applies all events of a subject. A result with lost events is not cached, since they may be restored. */
   async function fold(subject: string, known?: Uint8Array) {
     const { mismatches, entry } = issuer.state.log;
     const what = `the custody events of ${JSON.stringify(subject)}`;

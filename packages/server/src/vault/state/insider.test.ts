@@ -1,4 +1,4 @@
-// An insider edits the vault's tables while the notary runs. Each edit makes one record unavailable, and has no other
+// An insider edits the vault's tables while the notary runs. Each edit makes one object unavailable, and has no other
 // effect.
 import assert from "node:assert/strict";
 import { join } from "node:path";
@@ -9,7 +9,7 @@ import { access, collect, openTestVault, sampleContent } from "../../../test-kit
 
 const mismatch = { code: "UNAVAILABLE_MISMATCH" };
 
-/** A held record and another one. The tables `old_*` have the rows from before the hold. */
+/** An object under a hold, and another object. The tables `old_*` have the rows from before the hold. */
 async function setScene(t: TestContext) {
   const vault = await openTestVault(t);
   const held = await vault.store(sampleContent(100, 1), { subject: "record A" });
@@ -29,7 +29,7 @@ async function setScene(t: TestContext) {
   return { vault, held, other, db, setBack, undo: snapshot("right") };
 }
 
-test("no edit of a held record's rows is trusted, while the notary runs or after a restart", async (t) => {
+test("no edit of a held object's rows is trusted, while the notary runs or after a restart", async (t) => {
   const scene = await setScene(t);
   const { held, other, db, setBack, undo } = scene;
   let { vault } = scene;
@@ -72,7 +72,7 @@ test("no edit of a held record's rows is trusted, while the notary runs or after
   assert.deepEqual(await collect((await vault.export(held.id, access)).content), sampleContent(100, 1));
 });
 
-test("a lost event makes its object unavailable, but no other with the same record number", async (t) => {
+test("a lost event makes its object unavailable, but no other with the same subject", async (t) => {
   const scene = await setScene(t);
   const { held, db } = scene;
   const sibling = await scene.vault.store(sampleContent(100, 3), { subject: "record A" });
@@ -101,7 +101,7 @@ test("a forged event releases no hold, whether it is pending or claims a log ent
   assert.equal((await vault.custodyOf(objectId)).length, 2);
 });
 
-test("cancelling an upload that names a record's ciphertext does not remove it", async (t) => {
+test("cancelling an upload that names an object's ciphertext does not remove it", async (t) => {
   const { vault, held, db } = await setScene(t);
   const { id } = await vault.begin({ who: access.who });
   db.exec(`UPDATE vault_upload SET place = '${held.id}'`);
@@ -109,7 +109,7 @@ test("cancelling an upload that names a record's ciphertext does not remove it",
   assert.deepEqual(await collect((await vault.read(held.id, access)).content), sampleContent(100, 1));
 });
 
-test("labels that were swapped are refused, and an erased record stays erased", async (t) => {
+test("labels that were swapped are refused, and an erased object stays erased", async (t) => {
   const { vault, held, other, db, undo } = await setScene(t);
   for (const { id } of [held, other]) await vault.addLabel(id, { file: { name: id } });
   db.exec(`UPDATE vault_label SET sealed = (SELECT sealed FROM vault_label WHERE object_id = '${other.id}')`);

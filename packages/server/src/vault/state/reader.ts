@@ -153,7 +153,7 @@ export function isCurrent(own: OwnState, row: StoredObject, { facts, stated }: O
   );
 }
 
-/** The record number that the first readable event names. */
+/** The subject that the first readable event names. */
 function subjectOf(events: readonly CustodyRow[]): string | undefined {
   for (const { event } of events) {
     try {

@@ -1,7 +1,7 @@
 /**
  * The facts that custody statements add to the map of current state (docs/format/custody.md). They give an object's
- * record number from its id without trusting a row, and ensure that only one event counts for each sequence number.
- * Events of the first releases have none.
+ * subject from its id without trusting a row, and ensure that only one event counts for each sequence number. Events of
+ * the first releases have none.
  */
 import { equalBytes, sha256 } from "@attestry/core";
 import type { StatedFact } from "@attestry/core/map";

@@ -1,4 +1,7 @@
-/** Audits a witness's folder: each stored checkpoint against the witness's own signatures, and all against its mark. */
+/**
+ * Audits a witness's folder: checks each stored checkpoint against the witness's own signatures, and the database
+ * against `witness.mark`.
+ */
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -116,7 +119,7 @@ async function problemOf(origin: string, head: WitnessedHead, own: OwnKeys): Pro
   return undefined;
 }
 
-/** Undefined when they cannot be read. */
+/** The fingerprint of a log's stored keys; undefined if they cannot be read. */
 function storedKeys(origin: string, state: WitnessState): string | undefined {
   try {
     return fingerprintOf(state.readKeys(origin));
