@@ -191,7 +191,9 @@ function sellBits(owners: readonly Signer[], buyer: Signer): Change[] {
   return owners.map(({ publicKey }) => ({ verb: "move", from: { party: partyOf(publicKey) }, to, share }));
 }
 
-/** Times the rules engine alone, without a notary, on one thread. It is the baseline for the ledgers' contracts. */
+/**
+ * Times the rules engine alone, without a notary, on one thread. Every ledger's contract is compared with this engine.
+ */
 async function benchEngine(
   registers: Registers,
   path: string,

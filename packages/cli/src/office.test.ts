@@ -48,7 +48,7 @@ test("nothing is registered if its proof cannot be written, or if the clock is t
   assert.deepEqual([slow.code, await treeSize()], [2, before]);
 });
 
-test("a folder: .git and exclusions are skipped and named, and the output is fit for a case file", async () => {
+test("in a folder, .git and exclusions are skipped and listed, and the output can go into a case file", async () => {
   const here = folder("case", ["s/a", "s/in/b", "s/.git/HEAD", "s/in/.c.TMP", "s/drafts/d"]);
   const exclude = ["--exclude", "*.tmp", "--exclude", "s/drafts/"];
   const made = await runJson(["notarize", "s", ...exclude, ...notaryArgs], here);

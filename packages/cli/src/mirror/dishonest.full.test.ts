@@ -23,7 +23,7 @@ async function ask(url: string, send: typeof fetch, question: Question, trust: T
   return judge(question, { trust, pins: { list: () => [], add() {} }, reach: () => reach({ url, fetch: send }) });
 }
 
-/** The outcome, or "unchecked" for a valid proof whose revocation stays open. */
+/** The outcome, or "unchecked" if the proof is valid but it is unknown whether it was revoked. */
 function told({ outcome, report }: Answer): string {
   const isOpen = report?.checks.some(({ name, status }) => name === "later" && status === "unknown");
   return isOpen && outcome === "verified" ? "unchecked" : outcome;
@@ -55,7 +55,7 @@ async function startScene(t: TestContext) {
   return { server, admin, trust: trustIn(server.notary), good, revoked, before, after, again };
 }
 
-test("a server that claims to be the notary must have the log's signature on its answers, or prove them", async (t) => {
+test("the answers of a server that claims to be the notary count only if signed by the log, or proved", async (t) => {
   const { server, admin, trust, good, revoked, before, after } = await startScene(t);
   const through =
     (lie: Lie): typeof fetch =>

@@ -136,7 +136,7 @@ test("a mirror gives the notary's verdicts, and no wrong verdict if a file is mi
     }
   assert.equal(told(await ask(store, { digest: randomDigest() }, trust)), "not_found");
 
-  await t.test("each file that is read is removed, changed, and replaced by a web page", async () => {
+  await t.test("removing, changing or replacing any file that is read never gives a wrong verdict", async () => {
     const questions = [
       [revoked, "revoked"],
       [{ digest: annulled.digest }, "revoked"],

@@ -1,4 +1,4 @@
-/** The verifying page of a mirror. It comes from this program's own portal, never from the notary. */
+/** A mirror's web page for verifying files. It comes from this program's own portal, never from the notary. */
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { encodeUtf8, equalBytes } from "@attestry/core";
@@ -27,7 +27,7 @@ const policy = [
 const unused = /\.(br|gz)$|^assets\/(import-|sql-wasm)/;
 
 /**
- * Writes the page unless the mirror has this build already. Earlier builds' assets stay, for pages that are open.
+ * Writes the page unless the mirror has this build already. Earlier builds' assets stay, since open tabs need them.
  * @param portal the folder of the built portal
  * @param isAnew writes the page even if the mirror has this build, since the mirror's files may be damaged
  * @returns false if there is no built portal

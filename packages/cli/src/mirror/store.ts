@@ -31,7 +31,7 @@ function headersOf(name: string): WebHeaders {
   };
 }
 
-/** Creates nothing. @throws USAGE for an address that cannot be used */
+/** Opens the location without creating anything there. @throws USAGE for an address that cannot be used */
 export async function openMirrorStore(location: string, env: NodeJS.ProcessEnv = process.env): Promise<MirrorStore> {
   if (!/^[a-z][a-z0-9+.-]+:\/\//i.test(location)) return folderStore(resolve(location));
   return /^s3:/i.test(location) ? bucketStore(location, env) : blobStore(location, env);

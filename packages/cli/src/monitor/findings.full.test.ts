@@ -1,4 +1,4 @@
-/** A monitor's findings at real notaries, and at logs that misbehave. */
+/** Tests what a monitor finds when it checks real notaries, and logs that misbehave. */
 import assert from "node:assert/strict";
 import { cpSync } from "node:fs";
 import { type TestContext, test } from "node:test";

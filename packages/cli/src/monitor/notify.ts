@@ -2,7 +2,7 @@
 import { AttestryError, encodeNote } from "@attestry/core";
 import { readNote, reportIn } from "./report.ts";
 
-/** A webhook's address is often its secret, so no message repeats it. @throws USAGE */
+/** Parses the webhook's address. It often contains a secret, so the error does not repeat it. @throws USAGE */
 export function webhookUrl(option: string | undefined): URL | undefined {
   const text = option || process.env["ATTESTRY_NOTIFY"];
   if (!text) return undefined;
@@ -23,7 +23,7 @@ export async function postReport(webhook: URL, path: string): Promise<void> {
   const report = reportIn(note);
   if (report === undefined) throw new AttestryError("USAGE_FILE", `${path} is not a report.`);
   const { url, verdict, findings, entries } = report;
-  // Chat programs show `text` with markup, so it has nothing that the notary or an issuer wrote.
+  // Chat programs render markup in `text`, so it must contain nothing that the notary or an issuer wrote.
   const kinds = [...new Set(findings.map(({ kind }) => kind))].join(", ") || "none";
   const text = `Monitor of ${url}: ${verdict}. Findings: ${kinds}. Entries under watched names: ${entries.length}. Report: ${path}`;
   const body = JSON.stringify({ text, report, signed: encodeNote(note) });

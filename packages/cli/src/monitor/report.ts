@@ -53,7 +53,7 @@ export async function signReport(report: MonitorReport, signer: NoteSigner): Pro
   return encodeUtf8(encodeNote(await signNote(`${JSON.stringify(report, null, 2)}\n`, [signer])));
 }
 
-/** A signed note in a file, with the line ends that it was signed with. @throws MALFORMED_NOTE, USAGE_FILE */
+/** Reads a signed note, restoring the LF line ends that it was signed with. @throws MALFORMED_NOTE, USAGE_FILE */
 export function readNote(path: string): Note {
   return parseNote(`${readText(path).replace(/\r\n?/g, "\n").trim()}\n`);
 }

@@ -19,7 +19,7 @@ export interface Saved {
 
 const format = "attestry-monitor-state/1";
 
-/** @throws USAGE_FILE for a file that cannot be used: starting again silently would accept any history */
+/** @throws USAGE_FILE for a file that cannot be used, since a silent fresh start would accept any history */
 export function readState(path: string): Saved {
   if (!existsSync(path)) return { unsent: [] };
   const text = readText(path);

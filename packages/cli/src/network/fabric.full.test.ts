@@ -222,7 +222,7 @@ describe("a Fabric network", { skip: lacksFabric, timeout: 900_000 }, () => {
     assert.deepEqual(verdicts, ["revoked", "revoked", "OK"]);
   });
 
-  test("status asks for a renewal 60 days ahead", {
+  test("status asks for a renewal 60 days before certificates expire", {
     skip: real !== undefined && "real peers refuse another clock",
   }, async (t) => {
     t.mock.method(Date, "now", () => performance.timeOrigin + 3600 * 86_400_000);

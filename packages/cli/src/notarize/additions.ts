@@ -39,7 +39,8 @@ export async function openAdditions(
     async addTo(original, given) {
       if (portal === undefined)
         return { ...(await addToPdf(original, { signer })), subject: given, hasAddress: undefined };
-      // The page cannot name its own entry or hash, since it is part of what is registered.
+      // The address searches by record number. It cannot name the PDF's own entry or hash, since the printed address is
+      // part of what is registered.
       const subject = given ?? numberOf(original);
       const address = `${portal}/search?${new URLSearchParams({ subject })}`;
       if (address.length > longestAddress)
@@ -55,7 +56,7 @@ function portalAddress(text: string): string {
   throw new AttestryError("USAGE", "--print-address takes the portal's address, such as https://deeds.example.gov.");
 }
 
-/** The beginning of the file's hash, in groups that can be typed. */
+/** A default record number: the beginning of the file's hash, in groups of four digits for easy typing. */
 function numberOf(pdf: Uint8Array): string {
   return encodeHex(sha256(pdf).subarray(0, 8)).replaceAll(/.{4}(?=.)/g, "$&-");
 }

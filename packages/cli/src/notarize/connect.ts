@@ -22,7 +22,10 @@ interface Claims {
   readonly recordClass?: string | undefined;
 }
 
-/** Time-out for one part on a slow connection, in milliseconds. Bytes that arrived by then are not sent again. */
+/**
+ * The time-out for uploading one part of a file, in milliseconds; it allows for a slow connection. After a time-out,
+ * the bytes that had arrived are not sent again.
+ */
 const vaultTimeout = 120_000;
 
 /** @throws as `contactNotary` and `checkClock`; USAGE or MALFORMED_STATEMENT for claims that would be refused */

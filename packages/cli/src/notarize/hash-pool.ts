@@ -127,7 +127,10 @@ interface Pool {
   /** How many files the next group should have: small files go in large groups, large ones alone. */
   groupSize(): number;
   hash(files: readonly FoundFile[]): Promise<readonly HashOutcome[]>;
-  /** Doubles the threads, up to one per core. One is enough for small files: registering them takes longer. */
+  /**
+   * Doubles the number of threads, up to one per core. The pool starts with one, which is enough for small files, since
+   * registering them takes longer than hashing them.
+   */
   widen(): void;
   close(): Promise<unknown>;
 }
@@ -201,13 +204,13 @@ async function endThread(worker: Worker): Promise<void> {
 }
 
 function startThread(all: Worker[], signing?: Promise<SigningContext | undefined>): Worker {
-  const { Worker } = process.getBuiltinModule("node:worker_threads"); // a few files need no thread
+  const { Worker } = process.getBuiltinModule("node:worker_threads"); // loaded late: a few files need no thread
   const workerData: WorkerData = { states: signing !== undefined };
   const worker = new Worker(new URL("./hash-worker.ts", import.meta.url), { workerData });
   all.push(worker);
   signing?.then(
     (opened) => send(worker, { signing: opened }),
-    () => {}, // the groups themselves report the error
+    () => {}, // `hashFiles` awaits `signing` and throws this error
   );
   return worker;
 }

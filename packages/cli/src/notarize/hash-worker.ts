@@ -19,7 +19,7 @@ export interface SigningContext {
   readonly options: StatementOptions;
 }
 
-/** A thread's result for a group; between groups it posts numbers: the bytes read since the last message. */
+/** A thread's result for a group. While it reads a large file, it also posts numbers: the bytes newly read. */
 export interface GroupResult {
   /** 32 bytes per file. */
   readonly digests: Uint8Array;

@@ -30,7 +30,7 @@ export function mergeProofs(old: ProofFile, fresh: ProofFile): Uint8Array {
     evidence: { ...old.evidence, ...fresh.evidence, renewals: mergeRenewals(old, fresh), laterUnknown: undefined },
     receipts: [...fresh.receipts, ...kept].slice(0, room).map((receipt) => withTreeEvidence(receipt, {})),
     later: [...fresh.later, ...later].slice(0, room),
-    recording: old.recording, // the notary has only the statement
+    recording: old.recording, // from the old proof, since the notary has only the statement
     frames: old.frames,
     source: old.source,
   });
@@ -70,7 +70,7 @@ function withInner(renewal: Uint8Array): Uint8Array[] {
   return [renewal, ...(parseProofFile(covered).evidence.renewals ?? []).flatMap(withInner)];
 }
 
-/** Whether the log's keys were replaced between the two. */
+/** Whether the log's keys were replaced after the old proof was made and before the fresh one. */
 export function hasNewerKeys(fresh: ProofFile, old: ProofFile): boolean {
   const isSameLog = ({ claims }: Receipt): boolean => claims.iss === fresh.receipts[0]?.claims.iss;
   const changes = ({ receipts }: ProofFile): number =>
@@ -91,7 +91,7 @@ function evidenceOf({ evidence, claims }: Receipt): string[] {
   ];
 }
 
-/** Whether this receipt has an earlier time by the log's own clock than all others. */
+/** Whether this receipt has an earlier time, by the log's own clock, than all the other receipts of the same log. */
 function isEarlier({ claims }: Receipt, others: readonly Receipt[]): boolean {
   const { iss, iat = Number.POSITIVE_INFINITY } = claims;
   return others.every((other) => other.claims.iss !== iss || iat < (other.claims.iat ?? Number.POSITIVE_INFINITY));

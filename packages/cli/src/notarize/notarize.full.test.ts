@@ -64,7 +64,7 @@ describe("notarize", () => {
     );
   });
 
-  test("files with a proof are skipped; --force renews the proof and keeps the earlier one", async () => {
+  test("files with a proof are skipped; --force makes a new proof and keeps the earlier one", async () => {
     const at = folder("again", { "a.pdf": "again a", "b.pdf": "again b" });
     await run(["notarize", "a.pdf", ...notaryArgs], at);
     const second = await runJson(["notarize", ".", "--data", notary.data, "--server", notary.url], { home: at.home });
@@ -155,7 +155,7 @@ describe("notarize", () => {
     assert.match(stderr, new RegExp(`Wrote the proof of entry ${index} `));
   });
 
-  test("unusable files are reported, the others are notarized, and the exit code is 1", async () => {
+  test("unusable files are reported, the others are notarized, and the exit code is 2", async () => {
     const at = folder("partly", { "a.pdf": "partly a", "in/b.pdf": "partly b" });
     spawnSync("mkfifo", [join(at.home, "pipe")]);
     const { code, values } = await runJson(

@@ -60,7 +60,7 @@ export type Outcome =
   | { status: "left"; error: AttestryError };
 
 export interface NotarizeEvents {
-  /** Called with bytes as they are read. */
+  /** Called with the number of newly read bytes. */
   onBytes(count: number): void;
   onOutcome(file: FoundFile, outcome: Outcome): void;
 }
@@ -73,13 +73,15 @@ interface Signed {
   readonly statement: Uint8Array;
 }
 
-// A request of 512 raw-key statements has about 200 kB; with long certificate chains the limit in bytes applies first.
+// The limits of one request: 512 statements without certificates have about 200 kB. With long certificate chains, the
+// limit in bytes is reached first.
 const batchCount = 512;
 const batchBytes = 1024 * 1024;
 const batchesUnderWay = 2;
 
 /**
- * Every file gets exactly one result. Resolves with the error that stopped the run early, if any.
+ * Notarizes the files, and reports exactly one result for each. Resolves with the error that stopped the run early, if
+ * any.
  * @throws the connection's error
  */
 export async function notarizeFiles(
@@ -218,7 +220,7 @@ function createBatches(options: NotarizeOptions, settle: Settle): Batches {
   };
 }
 
-/** Writes the proof, and keeps an earlier one. */
+/** Writes the proof. An earlier proof at that path is first saved under a numbered name. */
 export function writeProof(
   file: FoundFile,
   out: string | undefined,

@@ -15,7 +15,10 @@ export interface RunSummary {
 
 type Tally = Record<Outcome["status"] | "skipped", number>;
 
-/** @param shown the most lines of each kind for people; files' own errors are always shown, and JSON has everything */
+/**
+ * @param shown the most lines that are printed for each kind of result. Files that failed or changed are always shown,
+ * and JSON output has every file.
+ */
 export function createRunSummary(
   output: Output,
   progress: Progress,
@@ -30,7 +33,7 @@ export function createRunSummary(
     progress.clear();
     print(tally[kind] === shown + 1 && kind !== "failed" ? "  … and more like this" : line());
   };
-  const atEnd: string[] = []; // repeated at the end: a line among thousands is not noticed
+  const atEnd: string[] = []; // printed at the end, since one line among thousands would be overlooked
   const onOutcome = ({ path }: FoundFile, outcome: Outcome): void => {
     progress.addFiles(1);
     output.value(outcomeJson(path, outcome));

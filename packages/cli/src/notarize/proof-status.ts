@@ -23,7 +23,7 @@ export interface Wanted {
 
 /**
  * `proven`: the file has a proof of this content with the requested claims. `differs`: its proof has other claims.
- * `changed`: its proof is of other content. `open`: there is no proof.
+ * `changed`: its proof is of other content. `open`: its proof is missing, damaged or without a receipt.
  */
 export type ProofStatus = "proven" | "differs" | "changed" | "open";
 
@@ -35,7 +35,7 @@ export function proofStatus(proofPath: string, digest: Uint8Array, wanted: Wante
   return differences(statement, wanted).length === 0 ? "proven" : "differs";
 }
 
-/** Why a file is not registered again, and how to do it anyway. */
+/** The error that says why a file is not registered again, and how to register it anyway. */
 export function refusal(
   status: "differs" | "changed",
   file: { readonly path: string },
@@ -77,7 +77,7 @@ function describeSubject({ subject, digest }: Statement): string {
 }
 
 function statementAt(proofPath: string): Statement | undefined {
-  if (!existsSync(proofPath)) return undefined; // the usual case, and creating an error for it would be slow
+  if (!existsSync(proofPath)) return undefined; // the usual case, so avoid the cost of an exception
   try {
     const { statement, receipts } = parseProofFile(decodeSavedProof(readFileSync(proofPath)));
     return receipts.length > 0 ? statement : undefined;

@@ -31,7 +31,7 @@ const treeSize = async (): Promise<number> => (await createNotaryClient({ url: n
 const printing = ["--print-address", "https://deeds.example.gov"];
 const skip = noOpenssl;
 
-test("a signed seal verifies alone, is made once, and keeps its signature through a refresh", { skip }, async () => {
+test("a signed, sealed PDF verifies alone, is made once, and stays signed after a refresh", { skip }, async () => {
   const deed = testPdf("Deed");
   writeFileSync(at("deed.pdf"), deed);
   const sealing = async (file: string, ...more: string[]): Promise<Json> =>

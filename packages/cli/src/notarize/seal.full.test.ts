@@ -41,7 +41,7 @@ test("in a folder each PDF is sealed once, and nothing is registered for one tha
   );
 });
 
-test("--force replaces an earlier copy, but no original, by whatever path it is named", async () => {
+test("--force replaces an earlier sealed copy, but never an original, by whatever path that is named", async () => {
   const originals = ["desk/a.pdf", "desk/a.sealed.pdf", "desk/old/a.pdf"];
   mkdirSync(at("desk/old"), { recursive: true });
   for (const name of originals) writeFileSync(at(name), testPdf(name));

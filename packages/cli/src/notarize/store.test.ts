@@ -17,8 +17,8 @@ let { notary, notaryArgs } = started;
 const hashOf = (content: string | Uint8Array): string => createHash("sha256").update(content).digest("hex");
 
 /**
- * A proxy between the command and the notary that cuts the connection after this many uploaded bytes, the given number
- * of times.
+ * A proxy between the command and the notary. For each number in `cuts`, it cuts one connection after that many
+ * uploaded bytes.
  */
 async function startCuttingProxy(
   t: { after(done: () => void): void },

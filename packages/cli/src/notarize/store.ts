@@ -42,7 +42,10 @@ export interface StoreOptions extends Omit<NotarizeOptions, "connection"> {
   readonly purpose: string;
 }
 
-/** Concurrent uploads: small files wait for the server's disk, not for the network. */
+/**
+ * How many files are uploaded at once. More than one helps with small files, which spend their time waiting for the
+ * server's disk.
+ */
 const filesAtOnce = 3;
 /**
  * Seconds before each retry. Their sum exceeds both a server's start-up time and the lifetime of a dead writer's lock.
@@ -187,7 +190,10 @@ async function upload(storing: Storing, known: JournalEntry | undefined): Promis
   }
 }
 
-/** An upload's state; "committed" when it may be an object already; undefined when it does not exist any more. */
+/**
+ * An upload's state. If the vault no longer has the upload, returns "committed" if its statement was already signed,
+ * since it may be an object by now, and otherwise undefined.
+ */
 async function uploadState(vault: VaultClient, known: JournalEntry): Promise<UploadState | "committed" | undefined> {
   try {
     return await patiently(() => vault.upload(known.id));
@@ -265,7 +271,10 @@ async function statementFor(
   return { statement: await signDigest(digest, connection, claims), isProven: false };
 }
 
-/** Whether a retry may succeed. A lock may be left from a writer whose connection broke. */
+/**
+ * Whether a retry may succeed. That includes a locked upload: the lock may be left from a writer whose connection
+ * broke.
+ */
 function mayPass({ facts, code }: AttestryError): boolean {
   return facts.retry || code === "CONFLICT_LOCKED";
 }

@@ -20,7 +20,7 @@ export interface StatementContext {
   readonly after?: QuotedCheckpoint;
 }
 
-/** The claims besides the hash, and the files to notarize. */
+/** The claims besides the hash, where the proofs go, and whether files that have a proof are notarized again. */
 export interface StatementOptions {
   /** Folder for the proofs, with the same structure as the files; default: beside each file. */
   readonly out?: string;

@@ -14,7 +14,7 @@ export interface JournalEntry {
   /** The file's absolute path. */
   readonly path: string;
   readonly size: number;
-  /** Nanoseconds of Unix time. */
+  /** The file's modification time, in nanoseconds of Unix time. */
   readonly mtime: string;
   /** The id of the upload, and later of the object. */
   readonly id: string;
@@ -49,7 +49,7 @@ export function openJournal(dataFolder: string, server: string): Journal {
   };
 }
 
-/** If the journal cannot be read, the file is sent again. */
+/** Returns undefined if the entry is missing or cannot be read. The file is then uploaded again. */
 function readEntry(file: string): JournalEntry | undefined {
   try {
     const entry = JSON.parse(readFileSync(file, "utf8")) as JournalEntry;

@@ -38,7 +38,8 @@ interface Scan {
   readonly waiting: boolean;
 }
 
-// In milliseconds. The folder is searched at least this often: not every system reports events in subfolders.
+// In milliseconds. The folder is searched at this interval even without file events, since not every system reports
+// events in subfolders. A folder that is slow to search gets a longer interval.
 const rescanEvery = 5000;
 const gatherFor = 200;
 const longestWait = 60_000;
@@ -96,8 +97,8 @@ function createScanner({ folder, out, quiet, exclude }: WatchOptions, walkEvents
   const isNew = (file: FoundFile, look: FileStamp): boolean => {
     const key = lookKey(look);
     looks.set(file.path, key);
-    // Rely on the proof's time only for a file that has no result yet. Afterwards, a proof may have been signed after a
-    // change that it does not cover.
+    // Rely on the proof's time only for a file that has no result in this run yet. A file that has one may have changed
+    // between hashing and signing, so its proof can be newer than a change that it does not cover.
     if (!finished.has(file.path) && isProvenSince(proofPathFor(file, out), look)) finished.set(file.path, key);
     return finished.get(file.path) !== key;
   };
