@@ -21,7 +21,7 @@ export interface SealedPdfs {
   readonly signed: string;
   /** A copy of a signed PDF in which a byte of the original was changed. */
   readonly changed: string;
-  /** PEM: the roots of the judge, the agency and the time stamp authority. */
+  /** PEM files with the root certificates of the agency, the time stamp authority, and a judge who signed some PDFs. */
   readonly roots: readonly string[];
 }
 

@@ -21,7 +21,10 @@ export interface RunOptions {
 export interface Started {
   /** The first line of standard output, as JSON. */
   readonly hello: unknown;
-  /** Stops the program in the given way, kills it after 30 seconds, and returns the rest of its standard output. */
+  /**
+   * Stops the program in the given way, kills it if it has not ended after 30 seconds, and returns the rest of its
+   * standard output.
+   */
   stop(how: "SIGTERM" | "end of input"): Promise<string>;
 }
 

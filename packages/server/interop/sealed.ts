@@ -1,4 +1,7 @@
-/** Checks sealed PDFs with third-party validators and readers. Each validator is started once, for all files. */
+/**
+ * Checks sealed PDFs with third-party validators and readers. The Python and Java validators are started once, for all
+ * files.
+ */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { filesIn, portal, type SealedPdfs, sealPdfs, subject } from "./pdfs.ts";
@@ -64,7 +67,10 @@ function expectedOf({ sealed, signed }: SealedPdfs, words: { ours: string; judge
   ];
 }
 
-/** Runs a validator that prints `FILE: VERDICT` for each file. @param expected each verdict, or its start and "…" */
+/**
+ * Runs a validator that prints `FILE: VERDICT` for each file.
+ * @param expected each file with its verdict; a verdict that ends in "…" is matched as a prefix
+ */
 async function ask(command: readonly string[], expected: readonly (readonly [string, string])[]): Promise<void> {
   const lines = printed(await run([...command, ...expected.map(([file]) => file)])).split("\n");
   const wrong = expected.flatMap(([file, verdict]) => {
@@ -118,7 +124,7 @@ const askPdfsig: Look = async (pdfs) => {
   return `${expected.length} files; one with a changed byte is refused`;
 };
 
-/** A printed address makes a page taller, so only the original page's area, from the top, is compared. */
+/** A printed address makes a page taller, so only a fixed area at the top left of the first page is compared. */
 const comparePixels: Look = async ({ originals, sealed, signed }) => {
   const area = ["-r", "36", "-gray", "-l", "1", "-W", "300", "-H", "300"];
   const pixels = async (file: string): Promise<Buffer> => {

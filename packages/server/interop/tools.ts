@@ -11,10 +11,13 @@ export type Toolset = { readonly commandOf: CommandOf } | { readonly missing: st
 const here = import.meta.dirname;
 /** These programs end before Java's optimizing compiler pays for itself. */
 const javaOptions = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"];
-/** The same holds for Go's optimizer, and nobody debugs these programs. */
+/** Builds without optimization and debug information, since these programs run briefly and nobody debugs them. */
 const goOptions = ["-gcflags=all=-N -l -dwarf=false", "-ldflags=-s -w"];
 
-/** fsck and posix-oneshot of Tessera, and `interop` (go/main.go). Modules come from Go's module proxy, checked against go.sum. */
+/**
+ * Builds Tessera's fsck and posix-oneshot, and `interop` (go/main.go). Modules come from Go's module proxy, and are
+ * checked against go.sum.
+ */
 export async function goTools(folder: string): Promise<Toolset> {
   const env = { GOFLAGS: "-mod=readonly", GOWORK: "off", GOGC: "400", CGO_ENABLED: "0" };
   const options = { cwd: join(here, "go"), env, seconds: 600 };

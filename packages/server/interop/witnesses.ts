@@ -55,9 +55,9 @@ export async function checkTheirWitness(
 }
 
 /**
- * Tessera publishes a checkpoint only with the cosignatures that its witness policy asks for; a log that grows shows
- * our witness a consistency proof. Its policy allows one key per address, so the first run asks for Ed25519 and the
- * second for ML-DSA-44.
+ * Tessera publishes a checkpoint only with the cosignatures that its witness policy asks for. The log grows between two
+ * runs, so our witness also gets a consistency proof. The policy allows one key per address, so the first run asks for
+ * Ed25519 and the second for ML-DSA-44.
  */
 export async function checkOurWitness(report: Report, go: Toolset, work: string): Promise<void> {
   await report.check(`${tessera} posix-oneshot`, "a Tessera log asks attestry witness", go, async (commandOf) => {

@@ -56,9 +56,9 @@ export interface Access {
   /** Whether `start` has anything to record right away. */
   readonly hasUnrecorded: boolean;
   /**
-   * Records the actions that an earlier version or an interrupted run left unrecorded, and finishes the move of
-   * `access.db`. Call it only after the ledgers' check for lost entries has started, since nothing may be registered on
-   * an older copy of the log. Never rejects; a failure is logged.
+   * Records the actions that an earlier version or an interrupted run left unrecorded, and finishes moving `access.db`
+   * into the shared database. Call it only after the ledgers' check for lost entries has started, since nothing may be
+   * registered on an older copy of the log. Never rejects; a failure is logged.
    */
   start(): Promise<void>;
   /** Warnings for the operator about this start. */
@@ -121,8 +121,9 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
     logger.error({ err }, "the log is damaged, so no token and no issuer can be checked");
   });
   const isAbandoned = createAbandonedTest();
-  // A notary that seems to be alone may just not have seen another notary's row yet. Completing that notary's action
-  // early is harmless, but dropping an action that is about to reach the log would lose its event for good.
+  // A notary that seems to be alone may just not have seen another notary's heartbeat yet. So being alone is enough
+  // only to complete an action that is in the log, which is harmless if done early. Dropping an action that is about to
+  // reach the log would lose its event for good.
   const isOver: typeof isAbandoned = (pending, isLogged) =>
     peers === undefined || (isLogged && peers.status().running === 1) || isAbandoned(pending, isLogged);
   const interrupted = first ? await findInterrupted(store, history, isOver) : [];

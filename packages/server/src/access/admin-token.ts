@@ -33,13 +33,17 @@ export interface AdminTokens {
 const topic = "admin token";
 const endOf = (token: string): Ended => `admin ${hashSecret(token)}`;
 
-/** The action that ends a token. @param time whole seconds of Unix time */
+/** The action that revokes an admin token. @param time whole seconds of Unix time */
 export function adminTokenEnding(token: string, time: number): LateEnding {
   const { name, kind } = localPrincipal;
   return { what: endOf(token), action: "admin-token-replaced", who: { name, kind }, facts: {}, time };
 }
 
-/** If the folder's token was replaced elsewhere, now or later, the folder gets a new one. @throws UNAVAILABLE_STORAGE */
+/**
+ * If the folder's token was replaced through another copy of it, writes a new token into the folder. This is checked
+ * now and at each heartbeat.
+ * @throws UNAVAILABLE_STORAGE
+ */
 export async function openAdminTokens(parts: AdminTokenParts): Promise<AdminTokens> {
   const { path, issuer, late, catchUp, peers, logger } = parts;
   const warning = `The token in ${path} had been replaced, so the file has a new one.`;

@@ -4,7 +4,7 @@
  */
 import type { FastifyReply, FastifyRequest } from "fastify";
 
-/** The notary's public origin, for proxies and providers: `https://notary.example.gov`. */
+/** The notary's public origin, which reverse proxies and sign-in providers use: `https://notary.example.gov`. */
 export interface PublicAddress {
   readonly publicUrl?: string | undefined;
 }
@@ -20,7 +20,7 @@ export function originOf(request: FastifyRequest, { publicUrl }: PublicAddress):
 
 /**
  * Whether another site's page caused the request. Credentials that browsers send by themselves (cookies and client
- * certificates) must not count then. Programs other than browsers send neither header.
+ * certificates) must not count then. Programs other than browsers send neither `Sec-Fetch-Site` nor `Origin`.
  */
 export function isForeign(request: FastifyRequest, address: PublicAddress): boolean {
   const site = request.headers["sec-fetch-site"];

@@ -1,4 +1,7 @@
-/** Enrolls and revokes issuers as administrative actions. Only issuers that are proved may register statements. */
+/**
+ * Enrolls and revokes issuers as administrative actions. An issuer may register statements only if its row is proved
+ * against the log.
+ */
 import { AttestryError, encodeBase64Url, isAttestryError, keyThumbprint, type PublicKey, sha256 } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
@@ -75,8 +78,8 @@ export async function guardIssuers(parts: GuardParts, interrupted: Set<string>):
       if (proved === undefined) continue;
       all.push(proved);
       if (row !== "edited") intact.push(proved);
-      // Other notaries of the database can prove this enrollment only by its seal, so one is added. A failed write is
-      // only logged: a full disk must not prevent the start.
+      // Adds a missing seal, since other notaries of the database can prove this enrollment only by its seal. A failed
+      // write is only logged: a full disk must not prevent the start.
       if (row === "unsealed") await replace({ ...proved, seal: await seal(proved) }).catch(warn);
     }
     await parts.noteEnrollments(intact);

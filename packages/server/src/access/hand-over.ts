@@ -30,7 +30,7 @@ export interface HandOverParts {
 
 /**
  * Saves the list of the notary's keys. The first release had no such list, so in its folders the first custody event
- * may be signed by an earlier key whose file is gone.
+ * may be signed by an earlier key whose file is gone. That key is then added to the list.
  * @param findFirst Returns the entry of that event.
  */
 export async function adoptFirstSigner(
@@ -68,7 +68,7 @@ export async function handOver({
         ({ statement }) =>
           equalBytes(statement.digest, thumbprint) && !equalBytes(statement.key.thumbprint, thumbprint),
       );
-      // This key never signed anything.
+      // Skips a key that never signed anything.
       if (logged === undefined && notary.issuers.publicKey(thumbprint) === undefined) continue;
       earlier.push({
         issuer: name,

@@ -34,7 +34,8 @@ export interface LateEndings {
   /** Whether any ending waits for the log. */
   readonly isWaiting: boolean;
   /**
-   * Records the ending in the log, or keeps it for later. Resolves to false if the log had it already. Never rejects.
+   * Records the ending in the log, or stores it to record later. Resolves to false if it was already in the log or
+   * already waiting. Never rejects.
    */
   end(ending: LateEnding): Promise<boolean>;
   /** Starts recording the waiting endings, and any that are added later. Never rejects. */
@@ -81,7 +82,7 @@ export async function openLateEndings({
       });
   }
 
-  /** Tries to record the waiting endings. It backs off after a failure, since each one leaves a pending action. */
+  /** Tries to record the waiting endings. It backs off after a failure, since each failure leaves a pending action. */
   async function recordWaiting(): Promise<void> {
     if (waiting.size === 0 || performance.now() < nextTry) return;
     try {

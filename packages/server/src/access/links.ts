@@ -34,7 +34,8 @@ export interface SharedLinksParts {
 
 /**
  * Links on a shared database. They are stored and ended like the enrollment codes of devices, so that a row that is put
- * back does not make a link work again. Their keys are derived differently, so neither code can serve as the other.
+ * back does not make a link work again. The lookup keys are derived differently, so a link's code cannot enroll a
+ * device, nor a device's code sign in.
  */
 export function createSharedLinks({ invitations, late, now, logger }: SharedLinksParts): Links {
   const keyOf = (code: string): string => deriveSecret(code, "link");
@@ -56,7 +57,7 @@ export function createSharedLinks({ invitations, late, now, logger }: SharedLink
       if (link === undefined || link.expiresAt <= now()) return false;
       const what = `code ${link.key}` as const;
       if (late.has(what) || !(await invitations.remove(link))) return false;
-      // The operator must be able to sign in even while the log refuses entries.
+      // The use may be logged later, since the operator must be able to sign in even while the log refuses entries.
       return late.end({ what, action: "link-used", who: { name, kind }, facts: {}, time: now() });
     },
   };

@@ -1,6 +1,6 @@
 /**
- * Moves the `access.db` that an earlier version left in a data folder into the shared database: first the rows, then a
- * record of them in the log, and last the file is removed. Each step is safe to repeat after a crash.
+ * Moves the `access.db` that an earlier version left in a data folder into the shared database: it copies the rows,
+ * then records the move in the log, and last removes the file. Each step is safe to repeat after a crash.
  */
 import { encodeHex, isAttestryError, sha256 } from "@attestry/core";
 import { hasFile, removeFile } from "../db/left-file.ts";
@@ -56,7 +56,8 @@ async function copyRows({ db: from }: Sql<AccessTables>, on: Sql<AccessTables>, 
     const other = known.get(row.id);
     if (other === undefined) await db.insertInto("credentials").values(row).execute();
     if (other === undefined || !fitting.has(row.id)) continue;
-    // The database's row came from a copy of this folder, or was planted. Only its revocation and last use are kept.
+    // The database's row came from a copy of this folder, or was planted. So it is overwritten with the file's row,
+    // except for its revocation and last use.
     const later = { revoked_at: other.revokedAt ?? row.revoked_at, last_used_at: other.lastUsedAt ?? row.last_used_at };
     await db
       .updateTable("credentials")
@@ -80,7 +81,7 @@ export async function findUnshared({ actions, lost }: History, own: OwnState): P
   return unrecorded;
 }
 
-/** The most actions that one statement lists. Each takes 64 bytes. */
+/** The maximum number of moved actions that one statement lists. Each adds 64 bytes to the statement. */
 const sharedAtOnce = 100;
 
 /**

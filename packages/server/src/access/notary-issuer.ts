@@ -81,7 +81,7 @@ export interface NotaryIssuerParts {
 
 /**
  * Opens the key, or creates it. It is enrolled with the first event, so a notary without events has no extra issuer.
- * With a revoked key it cannot register; to get a new key, move the file away.
+ * If the key is revoked, the notary cannot register events; to get a new key, move the key's file away.
  * @throws as `openOrCreateSigner`
  */
 export async function openNotaryIssuer(parts: NotaryIssuerParts): Promise<NotaryIssuer> {

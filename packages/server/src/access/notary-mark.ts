@@ -1,8 +1,8 @@
 /**
- * `DIR/notary.mark`: data that the notary stores beside its log and that no entry covers, signed with its own key: the
- * issuers that it enrolled, the number of final anchors, the newest cosigned size, the number of heads. So changes to
- * the databases can be detected. The file is deterministic CBOR (RFC 8949 §4.2.1): the data, and a signed statement
- * with the data's hash. That statement is not registered in any log.
+ * `DIR/notary.mark` summarizes data that the notary stores beside its log and that no entry covers: the issuers that it
+ * enrolled, the number of final anchors, the newest cosigned size, the number of heads. The notary signs the file with
+ * its own key, so that changes to that data in the databases can be detected. The file is deterministic CBOR (RFC 8949
+ * §4.2.1): the data, and a signed statement with the data's hash. That statement is not registered in any log.
  */
 import { readFile } from "node:fs/promises";
 import {
@@ -48,7 +48,7 @@ export interface MarkedIssuer {
 
 export const markContentType = "application/vnd.attestry.mark+cbor";
 
-/** Encodes the counts, which administrative events contain too. */
+/** Encodes the counts, for `notary.mark` and for the event of each administrative action. */
 export function encodeCounts({ isWhole, anchors, cosigned, heads }: MarkCounts): CborMap {
   return new Map<string, CborValue>([
     ["whole", isWhole],

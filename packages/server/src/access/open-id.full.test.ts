@@ -28,7 +28,7 @@ interface Session {
 const secret = "a-secret-that-only-the-two-know";
 
 interface SceneOptions extends Partial<ServeOptions> {
-  /** Changes to the notary's configuration, and to the provider's. */
+  /** `provider` changes the notary's settings for the provider; `client` changes the provider's for the notary. */
   readonly provider?: object;
   readonly client?: object;
   /** More providers, at the same issuer. */
@@ -37,7 +37,7 @@ interface SceneOptions extends Partial<ServeOptions> {
   readonly clock?: () => number;
 }
 
-/** A notary whose one provider is `agency`. */
+/** Starts a notary with the provider `agency`, and with any providers in `more`. */
 async function createScene(
   t: TestContext,
   { provider = {}, client = {}, more = [], keyPem = "", clock = Date.now, ...serve }: SceneOptions = {},

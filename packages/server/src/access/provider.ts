@@ -1,7 +1,8 @@
 /**
  * One OpenID provider (OpenID Connect Core 1.0, Discovery 1.0): redirects users to sign in, and reads their identity
- * when they return. Authorization code flow with PKCE (RFC 7636), state, nonce and the provider's `iss` (RFC 9207). It
- * is contacted only when somebody signs in, so an unreachable provider affects nothing else.
+ * when they return. It uses the authorization code flow with PKCE (RFC 7636), state, nonce and the provider's `iss`
+ * (RFC 9207). The provider is contacted only when somebody signs in or out, so an unreachable provider affects nothing
+ * else.
  */
 import { createPrivateKey } from "node:crypto";
 import { resolve } from "node:path";
@@ -11,7 +12,7 @@ import { readPrivateFile } from "../system/private-file.ts";
 import type { Role } from "./roles.ts";
 import { isLocal, type ProviderConfig } from "./sign-in-config.ts";
 
-/** The state stored between the redirect to the provider and the return. */
+/** The values that are sent with the redirect to the provider, or derived for it, and checked when the user returns. */
 export interface Checks {
   readonly nonce: string;
   readonly verifier: string;
@@ -209,8 +210,8 @@ function refused(why: string, cause?: unknown): AttestryError {
 type Claims = Readonly<Record<string, unknown>> & { readonly sub: string };
 
 /**
- * Prefixes the name with the provider's id, so that it cannot collide with a user of another provider or with a token's
- * name.
+ * Returns the user's name and roles. The name is prefixed with the provider's id, so that it cannot collide with a user
+ * of another provider or with a token's name.
  */
 function whoIs(claims: Claims, config: ProviderConfig): SignedIn {
   const claim = (name: string): unknown =>

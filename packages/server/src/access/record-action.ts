@@ -71,8 +71,8 @@ export function createActionLog({ store, issuer, history, isShared, now, kept }:
     const known = await history();
     const event = encodeAction({ action, who, time, facts, details, kept: kept() });
     const sequence = await store.addAction(event);
-    // Every action states at least one fact, a random one if need be. So even if an event is lost, the log shows
-    // whether its action revoked anything.
+    // Every action states at least one fact, a random one if need be. That distinguishes it from the actions of the
+    // first releases, which stated none. So even if its event is lost, the log shows whether it revoked anything.
     const stated = isShared ? [...states, stateEnding(sharedEnding(event), time)] : states;
     const about = { contentType: actionContentType, subject: actionSubject, facts: padFacts(stated, 1) };
     const { index } = await issuer.register(event, about);

@@ -1,6 +1,6 @@
 /**
- * Completes the administrative actions that a crash left between the log and their rows, or that an earlier version
- * recorded only in part. Such a difference is not tampering.
+ * Completes the administrative actions that were logged but, because of a crash, not applied to their rows, and those
+ * that an earlier version recorded only in part. Such a difference between log and rows is not tampering.
  */
 import { equalBytes, isAttestryError } from "@attestry/core";
 import type { OwnState } from "../log/map/own-state.ts";
@@ -44,7 +44,7 @@ export async function findInterrupted(
 }
 
 /**
- * Carries out an interrupted action. `guardIssuers` does this for the rows of issuers.
+ * Carries out an interrupted action. The rows of issuers are not changed here, but by `guardIssuers`.
  * @throws as `ActionLog.record`
  */
 export async function completeAction(parts: RecoveryParts, interrupted: RecordedAction): Promise<void> {
@@ -54,7 +54,7 @@ export async function completeAction(parts: RecoveryParts, interrupted: Recorded
   const id = String(facts["id"]);
   if (action === "token-revoked") await store.revokeCredential(id, time).catch(unlessGone);
   if (action === "token-added" && history.expected.tokens.get(id)?.revokedBy === undefined) {
-    // A token that was recorded but not stored was never returned to anybody, and never will be.
+    // A token that was recorded but not stored was never returned to anybody, so it is revoked.
     const isLost = !(await store.listCredentials()).some((token) => token.id === id);
     const states = [stateEnding(`token ${id}`, now())];
     if (isLost)

@@ -97,7 +97,10 @@ async function repairActions(repair: Repair, access: Access, older: Access | und
   }
 }
 
-/** Whether the log has the event, signed by a key that is not known as the notary's any more. */
+/**
+ * Whether the entry at `index` has the event's hash. Called for events that none of the notary's known keys signed, so
+ * a match means that an unknown key did, such as a lost earlier one.
+ */
 async function isForeign({ issuer }: Repair, index: number | null, event: Uint8Array): Promise<boolean> {
   const entry = index === null ? undefined : await issuer.state.log.entry(index).catch(() => undefined);
   return entry !== undefined && equalBytes(entry.statement.digest, sha256(event));

@@ -85,7 +85,7 @@ export function can(principal: Pick<Principal, "roles">, permission: Permission)
   return [...principal.roles].some((role) => allowed[role].has(permission));
 }
 
-/** All permissions of a principal, in the table's order. */
+/** All permissions of a principal, in the order of `permissions`. */
 export function permissionsOf(principal: Pick<Principal, "roles">): Permission[] {
   return permissions.filter((permission) => can(principal, permission));
 }

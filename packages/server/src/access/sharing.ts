@@ -10,7 +10,7 @@ import { type History, readHistory } from "./state/history.ts";
 import type { AccessStore, Action } from "./store.ts";
 
 /**
- * Returns the history with every action that any notary has acknowledged so far.
+ * Returns a function that reads the history, with every action that any notary has acknowledged so far.
  * @param own is read at each call, since the notary's list of its own keys may grow
  * @param marked as for `readHistory`
  */
@@ -24,8 +24,8 @@ export function followHistory(
   let history: History | undefined;
   let size = -1;
   return async () => {
-    // Refreshing the log's head can cost a write to the standby, so do it only if the store has an action that lies
-    // beyond the head that this notary knows.
+    // Refreshing the log's head can cost a write that waits for the standby database, so do it only if the store has
+    // an action that lies beyond the head that this notary knows.
     if ((await store.newestActionEntry()) >= notary.status.head.size) await notary.state.refresh();
     if (history !== undefined && size === notary.status.head.size) return history;
     return lock.run(async () => {
@@ -59,8 +59,8 @@ export function createBehindCheck(
 const keyNote = "own key";
 
 /**
- * Refuses a folder whose own key another notary has replaced, as after joining with an old file. Such a notary would not
- * see what the new key records, revocations included.
+ * Throws if another notary of the database has replaced this folder's own key (`custody.pem`), as when this notary
+ * joined with an old join file. This notary would not see what the new key records, revocations included.
  * @param keys the folder's own keys, including earlier ones
  * @throws USAGE, UNAVAILABLE_STORAGE
  */

@@ -62,7 +62,7 @@ const schema: TSchema = Type.Object(
   { additionalProperties: false },
 );
 
-/** Ids that would collide with other addresses. */
+/** Provider ids that would collide with the routes `/auth/local` and `/auth/logout`. */
 const reserved = new Set(["local", "logout"]);
 /** Parameters that the protocol itself sets. They cannot be configured, since that could weaken the sign-in. */
 const fixedParameters =
@@ -114,7 +114,7 @@ function isTrustworthy(issuer: string): boolean {
   return url.protocol === "https:" || isLocal(url);
 }
 
-/** Whether the provider is reached without TLS. */
+/** Whether the URL is plain HTTP on this machine. */
 export function isLocal({ protocol, hostname }: URL): boolean {
   return protocol === "http:" && /^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname);
 }

@@ -58,7 +58,7 @@ export interface SignInParts {
   readonly now: () => number;
 }
 
-/** Derives the sign-in's checks from a secret that only the browser that began it has. */
+/** Derives the nonce and the PKCE verifier from the secret of the browser that began the sign-in. */
 const checksOf = (browser: string, { id }: PendingSignIn) => ({
   nonce: deriveSecret(browser, `nonce ${id}`),
   verifier: deriveSecret(browser, `verifier ${id}`),

@@ -21,7 +21,10 @@ export async function openSqliteAccessStore(path: string, options?: OpenOptions)
   return accessStore(await openSqliteTables(path, accessSchema, options));
 }
 
-/** Opens the store that the folder's notary uses now, without moving it. @throws as `openTables` */
+/**
+ * Opens the store that the folder's notary uses now. An `access.db` is not moved into the shared database.
+ * @throws as `openTables`
+ */
 export async function openAccessStore(storage: Storage, options?: OpenOptions): Promise<AccessStore> {
   return accessStore(await openTables(currentStorage(storage, accessSchema), accessSchema, options));
 }

@@ -147,7 +147,7 @@ for (const [driver, open] of [
   });
 }
 
-test("a damaged access store, and one of a newer version, are refused by their own codes", async (t) => {
+test("a damaged access store and one of a newer version are refused with different error codes", async (t) => {
   const path = join(temporaryFolder(t), "access.db");
   writeFileSync(path, "not a database, but long enough to be read as the header of one".repeat(20));
   await assert.rejects(openSqliteAccessStore(path), refusal("FATAL_CORRUPT"));

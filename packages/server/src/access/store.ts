@@ -84,7 +84,7 @@ export interface AccessStore {
   listSessions(): Promise<Session[]>;
   /** Removes a session. Idempotent; durable when it resolves. */
   removeSession(key: string): Promise<void>;
-  /** Removes the sessions that were last used, or started, before these times. */
+  /** Removes the sessions that were last used before `seenBefore`, or that started before `startedBefore`. */
   removeOldSessions(seenBefore: number, startedBefore: number): Promise<void>;
 
   /** Stores the invitation durably, and removes the invitations that expired before `now`. */

@@ -112,7 +112,7 @@ async function readTargets(server: TestServer): Promise<LedgerJson[]> {
   return anchoring.places;
 }
 
-/** Waits until `holds` is true of the n-th ledger or authority, and returns its status. */
+/** Waits until `holds` is true of the ledger or authority at index `at`, and returns its status. */
 const targetOnce = (server: TestServer, at: number, holds: (target: LedgerJson) => boolean): Promise<LedgerJson> =>
   eventually(
     async () => (await readTargets(server))[at] as LedgerJson,

@@ -45,7 +45,7 @@ export interface AnchoringOptions extends AnchorStoreOptions {
 
 export interface AnchoringStatus {
   readonly places: readonly LedgerStatus[];
-  /** Why there are no ledgers although some are configured. */
+  /** Why anchoring could not be started. `places` is then empty, even if ledgers are configured. */
   readonly problem?: string;
 }
 
@@ -66,7 +66,10 @@ const closeTimeout = 3000;
 /** The longest that a start waits for ledgers that may have seen more of the log, in milliseconds. */
 const longestAsking = 3000;
 
-/** A broken anchor store does not stop the notary: `status` reports it. */
+/**
+ * A broken anchor store does not stop the notary: `status` reports it. The exception is a shared database that is
+ * unavailable or misconfigured.
+ */
 export async function createAnchoring(options: AnchoringOptions): Promise<Anchoring> {
   const { origin, signer, logger } = options;
   try {

@@ -1,4 +1,4 @@
-/** Audits the stored anchors and time stamps: each is sealed, valid by itself, and of a tree that the log had. */
+/** Audits the stored anchors and time stamps: each must be sealed, valid by itself, and for a head that the log had. */
 import { encodeHex, equalBytes, isAttestryError } from "@attestry/core";
 import { type AnchorRecord, type AnchorStore, openSqliteAnchorStore } from "@attestry/ledger";
 import { currentStorage, hasFile } from "../db/left-file.ts";
@@ -22,7 +22,7 @@ export interface AnchorAuditOptions {
 }
 
 /**
- * Stored final anchors and time stamps, by the name of their ledger or authority; undefined when they cannot be read.
+ * The number of final anchors or time stamps for each ledger or authority; undefined when they cannot be read.
  */
 export type AnchorCounts = ReadonlyMap<string, number> | undefined;
 

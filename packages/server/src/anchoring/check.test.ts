@@ -17,7 +17,7 @@ async function stamp(): Promise<StoredProof> {
   return { ...checkpoint, ledger: "tsa tsa.example/", kind: "authority", proof, place: { block: 0, id, time } };
 }
 
-// The ledger has no validators here, because seals can be checked only against a trusted list of validators.
+// The ledger has no validators here, because their signatures can be checked only against a trusted list of them.
 for (const [what, make] of [
   ["anchor", () => storedAnchor(checkpoint, undefined, testLedger("qbft", 0))],
   ["time stamp", stamp],

@@ -53,7 +53,10 @@ async function checkToken({ origin, size, rootHash, place }: StoredProof, token:
     throw new AttestryError("VERIFY_TIME_STAMP", "The time stamp's time or serial number is not the recorded one.");
 }
 
-/** The topmost certificates of the token serve as its roots. @throws as `checkTimeStamp` */
+/**
+ * Checks a time stamp token without a trust file: its own topmost certificates serve as the roots.
+ * @throws as `checkTimeStamp`
+ */
 export async function checkTokenByItself(token: Uint8Array, imprint: Imprint): Promise<TimeStamp> {
   const { checkTimeStamp, parseCertificate, parseTimeStampToken } = await import("@attestry/core/timestamp");
   const certificates = parseTimeStampToken(token).certificates.map(parseCertificate);

@@ -30,7 +30,7 @@ export interface LedgerConfig extends Schedule {
   readonly kind: LedgerKind;
   /** Milliseconds beyond `everyMs` after which a missing anchor is reported. Default: an hour. */
   readonly overdueAfterMs?: number;
-  /** The address of the ledger's node, with whose clock the notary's can be compared. */
+  /** The address of the ledger's node. It is used to compare the notary's clock with the node's. */
   readonly url?: string;
   /**
    * True if the ledger is stored in the data folder. It then cannot know a newer head of the log than `anchors.db`
@@ -47,7 +47,7 @@ export interface LedgerConfig extends Schedule {
 export interface RegisterHost {
   /**
    * @param known The register's current contract. Without it, or if that contract is gone, a new one is deployed.
-   * @param log The party whose key admits steps.
+   * @param log The log as a party. The contract accepts only steps that its key has signed.
    * @throws UNAVAILABLE_LEDGER, POLICY_LEDGER
    */
   openRegister(known: LedgerAddress | undefined, log: Party): Promise<RegisterLedger>;

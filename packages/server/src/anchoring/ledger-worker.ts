@@ -190,8 +190,9 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
 }
 
 /**
- * An unfinished anchor from before a key change may have been sealed by a thief of the old key, with any root hash. It
- * is completed if the ledger has it, but the new key never signs it. The next anchor covers its entries.
+ * Wraps the ledger so that it refuses to send anchors from before the last key change. Such an unfinished anchor may
+ * have been sealed by a thief of the old key, with any root hash. It is completed if the ledger has it, but the new key
+ * never signs it. The next anchor covers its entries.
  */
 function sendingOnlyAfter(change: KeyChange | undefined, ledger: Ledger): Ledger {
   return {

@@ -14,7 +14,8 @@ export interface AnchorStoreOptions extends AnchorAdoption {
 }
 
 /**
- * Copies the anchors that an earlier version left in the folder into a shared database.
+ * Opens the anchor store. With a shared database, first copies in the anchors that an earlier version left in the
+ * folder.
  * @param compare compares the folder's anchors with the log. It reads the file, since the database could hide the
  * copied rows.
  * @throws as `openTables`
@@ -36,8 +37,8 @@ export async function openAnchorStore(
   }
   opening.move();
   const store = sharedAnchors(tables);
-  // The mark file is synced before an anchor is stored. Restoring an older database would remove the anchor too, and
-  // then only the mark file shows that the log had been longer.
+  // `log.mark` is synced before an anchor is stored. Restoring an older database would remove the anchor too, and then
+  // only `log.mark` shows that the log had been longer.
   return { ...store, put: (record) => syncHighWaterMark(storage.folder.folder).then(() => store.put(record)) };
 }
 
@@ -62,8 +63,9 @@ async function openFile(options: AnchorAdoption): Promise<AnchorStore> {
 }
 
 /**
- * Safe to repeat after a crash. Edited anchors are copied as they are, so that the audit still finds them. Of two
- * anchors of one size on one ledger, the sealed one is kept, and if both are sealed, the first final one.
+ * Copies the file's anchors into the database. Safe to repeat after a crash. Edited anchors are copied as they are, so
+ * that the audit still finds them. Of two anchors of one size on one ledger, the sealed one is kept, and if both are
+ * sealed, the first final one.
  */
 async function copyAnchors(
   file: AnchorStore,

@@ -16,7 +16,7 @@ export interface OverdueParts extends Pick<LedgerConfig, "everyMs" | "overdueAft
 }
 
 const hour = 3_600_000;
-/** How many times longer an anchor may take once it is in a block: operators may ask for very deep finality. */
+/** Once an anchor is in a block, `overdueAfterMs` is multiplied by this: operators may require many confirmations. */
 const forFinality = 24;
 /** The longest pause between two checks, in milliseconds. */
 const longestPoll = 10_000;
@@ -25,7 +25,10 @@ const longestPoll = 10_000;
 export function watchOverdue(parts: OverdueParts): () => AnchorerStatus["problem"] {
   const { everyMs, overdueAfterMs = hour, size, signal } = parts;
   const readNewest = (state: AnchorState): Promise<number> => parts.readNewest(state).catch(() => 0);
-  /** A size that the log had, and when: by the monotonic clock, and in milliseconds of Unix time. */
+  /**
+   * The log size that waits for a final anchor, and when it was first seen: `at` by the monotonic clock, `since` in
+   * milliseconds of Unix time.
+   */
   let awaited: { readonly size: number; readonly at: number; readonly since: number } | undefined;
   let problem: AnchorerStatus["problem"];
   let covered = 0;

@@ -59,7 +59,8 @@ export async function repairAnchors(parts: AnchorRepairParts): Promise<Repaired>
     mended.add(`${nameOf(at)}, which is removed`);
   }
   if (source === undefined) return { mended: [...mended], needsBackup: [] };
-  // An earlier version's backup has no seals. They are added once every other anchor without a seal has been removed.
+  // An earlier version's backup has no seals. Its anchors are sealed only now, after the notary's own unsealed anchors
+  // were removed above, so that a planted anchor cannot get a seal.
   if (!isSourceSealed && storage.isShared) await sealAll(source, parts);
   const invalid = new Set(flaws.map(({ at }) => nameOf(at)));
   for (const row of await rowsOf(closing(await openTables(source, anchorsSchema, { readOnly: true })))) {

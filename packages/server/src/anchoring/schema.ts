@@ -26,7 +26,10 @@ export interface AnchorTables {
   };
 }
 
-/** Creates the table in a shared database. It starts at version 3, since the first two existed only in `anchors.db`. */
+/**
+ * Creates the table in a shared database. It has the columns of version 3 from the start, since versions 1 and 2
+ * existed only in `anchors.db`.
+ */
 async function createSharedTable({ createTable }: Migrator): Promise<void> {
   await createTable("anchor", {
     columns: {

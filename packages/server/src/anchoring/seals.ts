@@ -33,7 +33,7 @@ export function createAnchorSealCheck(key: PublicKey, changes: readonly KeyChang
   };
 }
 
-/** The most records with an invalid seal that one query skips. */
+/** `list` stops looking past records with an invalid seal once it has read at least this many extra rows. */
 const maxSkipped = 64;
 
 /** Wraps the store so that it seals each anchor that it writes, and lists only anchors with a valid seal. */

@@ -2,7 +2,7 @@
 import { AttestryError } from "@attestry/core";
 import type { Schedule } from "./ledger-config.ts";
 
-/** Some 1,400 anchors on a busy day; on a consortium's own chain they cost only storage. */
+/** This gives some 1,400 anchors on a busy day. On a consortium's own chain they cost only storage. */
 export const defaultSchedule: Schedule = { everyMs: 60_000, everyEntries: 1_000_000 };
 
 export function scheduleOf({ everyMs, everyEntries }: Partial<Schedule>): Schedule {

@@ -26,9 +26,9 @@ export interface StoredAnchors {
   list(limit: number): Promise<AnchorRecord[]>;
 }
 
-/** A proof file holds at most 16 receipts. */
+/** How many anchored heads a proof may use. Each needs a receipt, and a proof file holds 16, including its own. */
 const maxHeads = 15;
-/** The most damaged anchors in a row that are skipped. */
+/** After this many damaged anchors in a row, the search for a valid one on that ledger stops. */
 const maxDamaged = 8;
 
 export function storedAnchors({ store, origin, ledgers, mismatches, logger }: StoredAnchorsOptions): StoredAnchors {

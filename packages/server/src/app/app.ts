@@ -86,7 +86,7 @@ export interface AppOptions extends HttpOptions {
   readonly maxBatchBytes?: number;
   /** Statements in one batch. Default 8,192. */
   readonly maxBatchStatements?: number;
-  /** The most bytes of all request bodies in memory, before 503. Default 128 MiB. */
+  /** The limit on the total bytes of request bodies in memory. Beyond it, requests get 503. Default 128 MiB. */
   readonly maxIntakeBytes?: number;
   /** Plans ledger networks; without it its routes do not exist. */
   readonly networks?: Networks | undefined;

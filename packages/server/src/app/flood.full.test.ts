@@ -68,7 +68,7 @@ async function repeat(count: number, act: (at: number) => Promise<unknown>): Pro
   return results;
 }
 
-/** Sends a body that is already encoded, since a client would encode it for every request. @throws the answer's code */
+/** Sends an encoded body directly, since a client would encode it again each time. @throws the answer's code */
 async function post(url: string, body: Buffer, address: number): Promise<void> {
   const headers = { "content-type": "application/json", "x-forwarded-for": `192.0.2.${address}` };
   const answered = await exchange(url, { method: "POST", headers }, body);
@@ -90,7 +90,7 @@ test("during a flood the owner can still follow and object, within the bounds of
   const { hash: rules } = await stage.anybody.rules("land");
   await stage.server.close();
   using database = new DatabaseSync(join(data, "registers.db"), { timeout: 10_000 });
-  // Simulates a day of requests from many addresses: a table of webhooks that is nearly full.
+  // Fills the table of webhooks almost to its limit, as a day of requests from many addresses would.
   database.exec(`
     WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ${strangerLimits.follows - 10})
     INSERT INTO follows (id, url, time) SELECT i, 'unused', 0 FROM n`);

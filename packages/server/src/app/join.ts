@@ -31,8 +31,8 @@ const [nonceLength, tagLength] = [12, 16];
 /** This file is written last, so a folder that has it has joined completely. */
 const logKey = "keys/log-es256.pem";
 /**
- * Files left out of a join file: those of one notary process, and data that is in the database. All other files are
- * included, also those that the settings name.
+ * Files left out of a join file: those of one notary process, and data that is in the database. All other files that
+ * `listFiles` returns are included, such as those that the settings name.
  */
 const staysHere =
   /^([a-z-]+\.db|(alarms|audit|latency|guard-reports)\.json|security\.log.*|(ledger|evidence)\/.*|.*\.join)$/;

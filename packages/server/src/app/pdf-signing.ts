@@ -10,7 +10,7 @@ export interface PdfSigning {
   /** When the certificate expires, in seconds of Unix time. */
   readonly expiry: number;
   /**
-   * Warnings that say why PDFs cannot be signed at start-up. They are not errors: the log must run even with an expired
+   * Start-up warnings that say why PDFs cannot be signed. They are not errors: the log must run even with an expired
    * certificate.
    */
   readonly warnings: readonly string[];

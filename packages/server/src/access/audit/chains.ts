@@ -1,4 +1,4 @@
-/** Audits the stored certificate chains: each is valid, and none that an entry needs is missing. */
+/** Audits the stored certificate chains: each must be valid, and none that an entry needs may be missing. */
 import { decodeHex, encodeHex } from "@attestry/core";
 import type { Tables } from "../../db/sql/schema.ts";
 import type { Storage } from "../../db/storage.ts";

@@ -25,7 +25,7 @@ export interface IssuerAuditParts {
   readonly location: string;
 }
 
-/** The cure for a row whose key is lost or wrong. */
+/** The advice for an issuer whose row is missing or has the wrong key. */
 const repairFromBackup = "Run attestry repair --from BACKUP";
 
 /** Adds inconsistencies to `found`, and returns the issuers that cannot be checked against anything. */
@@ -58,7 +58,7 @@ export function checkIssuers(parts: IssuerAuditParts, found: Finding[]): string[
 }
 
 /**
- * Returns the issuer's expected state. It comes from the logged actions or, if no action names the issuer, from
+ * Returns the issuer's expected state. It comes from the logged actions or, if no action enrolled the issuer, from
  * `notary.mark` or the notary's own keys.
  */
 function expectedOf(

@@ -1,4 +1,7 @@
-/** Filters a recorded action for its reader: administrators see no register content, and auditors no free text. */
+/**
+ * Filters a recorded action for its reader: in the actions listed in `casework`, administrators see only the register's
+ * name, and auditors everything but the free-text reason.
+ */
 import { encodeBase64Url } from "@attestry/core";
 import { isoTime } from "../../system/iso-time.ts";
 import type { ActionName, RecordedAction } from "../action-event.ts";

@@ -93,7 +93,7 @@ function unrecorded(issuers: Issuers): Enrollment {
   };
 }
 
-/** Whole seconds of Unix time. @throws MALFORMED_REQUEST */
+/** Parses a time that is not in the future, into whole seconds of Unix time. @throws MALFORMED_REQUEST */
 function pastTime(text: string): number {
   const time = Math.floor(Date.parse(text) / 1000);
   if (time >= 0 && time <= Date.now() / 1000) return time;

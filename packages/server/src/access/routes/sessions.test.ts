@@ -54,7 +54,7 @@ function change(server: TestServer, browser: Browser, headers: Record<string, st
   return browser.fetch(`${server.url}/v1/tokens`, { method: "POST", headers: { ...type, ...headers }, body });
 }
 
-test("the link opens the portal once, as an administrator who may do everything", async (t) => {
+test("the one-time link signs in once, as an administrator who may do everything", async (t) => {
   const server = await startTestServer(t);
   const link = server.makePortalLink();
   assert.match(link, new RegExp(`^${server.url}/auth/local\\?code=[\\w-]{43}$`));

@@ -132,7 +132,7 @@ async function describeSession(request: FastifyRequest, access: Access): Promise
   };
 }
 
-/** Browsers get a page that says what to do; programs a problem document. */
+/** Browsers get a page that says what to do; programs get a problem document. */
 function refuse(
   error: unknown,
   request: FastifyRequest,

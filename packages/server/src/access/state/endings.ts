@@ -11,9 +11,9 @@ import { nextFact, type OwnState } from "../../log/map/own-state.ts";
 /**
  * The things that can be revoked or ended. Tokens, certificates and issuers are identified by their ids; sessions and
  * enrollment codes by their keys; an `admin.token` by its hash. `unrecorded ID` is for a token whose hash was not in
- * the log at first. This state ends when the notary records the hash (`adoptTokens`), and the hash is stored as the
- * ending's reason. `unshared DIGEST` is for an action whose event may be only in one notary's folder. This state ends
- * when the event is in the shared database.
+ * the log at first. It ends when the notary records the hash (`adoptTokens`), and the hash is stored as the ending's
+ * reason. `unshared DIGEST` is for an action whose event may be only in one notary's folder. It ends when the event is
+ * in the shared database.
  */
 export type Ended = `${"token" | "issuer" | "session" | "code" | "admin" | "unrecorded" | "unshared"} ${string}`;
 

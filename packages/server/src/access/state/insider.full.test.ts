@@ -137,7 +137,7 @@ test("edits cannot add or rename an issuer, and restoring all files does not und
   assert.deepEqual(revoked, [[idOf(former), Date.parse(since)]]);
 });
 
-test("an issuer's time of enrollment cannot be changed, even together with its seal", async (t) => {
+test("an issuer's time of enrollment cannot be changed, even if the row's seal is removed", async (t) => {
   const { data, sql, asAdministrator, whileStopped, mismatches } = await setScene(t);
   await asAdministrator("/v1/issuers", { key: keyOf(createIssuer()) });
   const list = async () => (await asAdministrator<{ issuers: unknown[] }>("/v1/issuers")).issuers;

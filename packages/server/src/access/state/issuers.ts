@@ -102,7 +102,8 @@ async function isRecent({ issuer }: IssuerProofParts, id: string, now: number): 
 }
 
 /**
- * Prefers the row's time if it is close to the action's, because the first releases read the clock separately for each.
+ * Prefers the row's time if it is close to the action's, because the first releases read the clock once for the action
+ * and again for the row.
  */
 function near(stored: number, logged: number | undefined): number {
   return logged === undefined || Math.abs(stored - logged) <= actionDelay ? stored : logged;

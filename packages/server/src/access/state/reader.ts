@@ -45,7 +45,7 @@ export interface AccessReaderParts {
 
 export function createAccessReader({ store, issuer, history, checkCurrent }: AccessReaderParts): AccessReader {
   const report = (what: string): AttestryError => issuer.state.log.mismatches.report("access", what);
-  // A replaced key may have been stolen, so the sessions and codes that it sealed have ended with it.
+  // Only the current key's seals count for sessions and codes, since a replaced key may have been stolen.
   const isSealedNow = createSealCheck([issuer.publicKey]);
 
   async function logged(id: string, token: ExpectedToken, row: Credential | undefined): Promise<Proved<Credential>> {

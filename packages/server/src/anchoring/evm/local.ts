@@ -15,8 +15,8 @@ export interface LocalLedgerSettings {
   /** Folder of the chain. */
   readonly folder: string;
   /**
-   * Milliseconds between anchors. Default: 30,000. The first anchor is made at once; each later one takes some 8 kB of
-   * disk and memory permanently.
+   * Milliseconds between anchors. Default: 30,000. The first anchor is made at once. Each anchor permanently takes some
+   * 8 kB of disk and memory.
    */
   readonly everyMs?: number;
 }

@@ -1,4 +1,7 @@
-/** Each notary has a local chain of its own, so the notaries of a database cannot share a register's contract there. */
+/**
+ * Refuses a register whose contract is on another notary's local chain. Each notary has a local chain of its own, so
+ * the notaries of a database cannot share a contract there.
+ */
 import { AttestryError } from "@attestry/core";
 import { isSameAddress } from "@attestry/core/register";
 import type { Peers } from "../../peers/peers.ts";

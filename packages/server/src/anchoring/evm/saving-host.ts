@@ -1,6 +1,6 @@
 /**
- * Hosts registers on the local chain. The chain's only node holds new blocks in memory, so a register's change does not
- * count as being on the chain before the chain is on disk.
+ * Hosts registers on the local chain. The chain's only node holds new blocks in memory, so each call that changes a
+ * register resolves only after the chain has been saved to disk.
  */
 import type { RegisterHost } from "../ledger-config.ts";
 

@@ -1,4 +1,5 @@
-// A mismatch or a failed audit shows everywhere, is sent once to the people on duty, and lasts until it is repaired.
+// A mismatch or a failed audit shows in the status, the metrics and the doctor, is sent once to the people on duty, and
+// lasts until it is repaired.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";

@@ -1,6 +1,6 @@
 /**
- * Stores mismatches and failed audits until they are repaired, notifies the people on duty, and counts them for
- * Prometheus.
+ * Stores mismatches and failed audits until they are repaired, notifies the people on duty, and tells Prometheus
+ * whether there are any.
  */
 import type { Alarm, NotaryStatus } from "@attestry/core/client";
 import type { Logger } from "pino";
@@ -23,7 +23,7 @@ export interface Alarms {
   /** Administrators and auditors see the list. Others learn only that there is an alarm, never what it concerns. */
   show(who: Principal | undefined): Pick<NotaryStatus, "repairNeeded" | "alarms">;
   /**
-   * An audit without findings ends the alarms from before its start.
+   * An audit that finishes without findings ends the alarms from before its start, except those about a ledger.
    * @param report undefined if a repair has fixed the last audit's findings
    * @param isTold whether another notary ran the audit, and so has notified the people on duty
    */
@@ -99,7 +99,8 @@ export function openAlarms(parts: AlarmParts): Alarms {
   lookAtAudits();
   const timer = setInterval(lookAtAudits, lookEvery).unref();
   if (peers !== undefined) shareMismatches(peers, mismatches, save);
-  // `attestry audit` may only read the database, so it notes its failure in one notary's folder.
+  // `attestry audit` may only read the database, so it notes its failure in one notary's folder. That notary tells the
+  // others.
   peers?.tell("failed audit", () => auditAlarms(folder, undefined));
   const others = (): Alarm[] => [
     ...(peers?.heard<Alarm[]>("failed audit").flat() ?? []),

@@ -40,7 +40,8 @@ export function shareMismatches(peers: Peers, mismatches: Mismatches, onChange: 
     const added = shared.open.filter((one) => !isOver(one) && !before.has(keyOf(one)));
     if (added.length > 0) mismatches.restore(added);
     if (added.length > 0) onChange();
-    // Two notaries may have found the same mismatch at different times. The later time is shared, and is the one cleared.
+    // Two notaries may have found the same mismatch at different times. The later time is shared, so that clearing the
+    // mismatch ends it for both.
     const known = byKey(mismatches.list());
     const all = [...known.values(), ...shared.open.filter((one) => known.has(keyOf(one)))];
     listed = [...byKey(all.sort(oldestFirst)).values()].sort(oldestFirst);

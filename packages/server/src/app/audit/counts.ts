@@ -33,7 +33,10 @@ export async function readMark(
 export interface CountsAuditOptions {
   readonly folder: DataFolder;
   readonly log: LogStore;
-  /** Whether the log's own audit passed. If it failed, it has already reported the heads that are obviously missing. */
+  /**
+   * Whether the log's own audit passed. If it failed, heads are not counted, since that audit has already reported the
+   * ones that are obviously missing.
+   */
   readonly isLogWhole: boolean;
   /** Whether the log is in the data folder. */
   readonly isEmbedded: boolean;

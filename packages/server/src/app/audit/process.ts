@@ -1,6 +1,7 @@
 /**
- * The process that runs one audit: the same as `attestry audit` beside the notary, controlled by messages. A process
- * instead of a thread, since it needs its own storage, keys and memory, and runs at a lower priority than the notary.
+ * The process that runs one audit: the same as `attestry audit` beside the notary, controlled by messages. It is a
+ * process instead of a thread, since it needs its own storage, keys and memory, and runs at a lower priority than the
+ * notary.
  */
 import { encodeHex, errorCatalogue, isAttestryError } from "@attestry/core";
 import type { Finding } from "../../log/audit/finding.ts";

@@ -17,7 +17,7 @@ export interface AuditScope {
   readonly vault?: Pick<VaultAuditSummary, "objects" | "events" | "bytes">;
 }
 
-/** The report of one audit. `ok` is true only if there is no finding and no problem. */
+/** The report of one audit. The audit has passed only if there is no finding and no problem. */
 export interface AuditReport {
   readonly startedAt: string;
   readonly endedAt: string;
@@ -40,7 +40,7 @@ export interface AuditReport {
   readonly problem?: { readonly code: string; readonly message: string };
 }
 
-/** The most findings in a report. */
+/** The maximum number of findings that a report lists. */
 export const maxNamed = 1000;
 
 const text = Type.String();

@@ -63,8 +63,8 @@ const patience = 600;
  */
 const longestWait = 3_600_000;
 /**
- * Seconds after which any notary starts an audit that is overdue. Otherwise anybody who can edit the database could
- * stop all audits, by keeping every notary from leading.
+ * If an audit is overdue by this many seconds, any notary starts it, not only the leader. Otherwise anybody who can
+ * edit the database could stop all audits, by keeping every notary from leading.
  */
 const leadersTime = 3600;
 const lastAuditNote = "last audit";
@@ -88,7 +88,7 @@ export function openAuditing({ task, path, actions, now, logger, every, peers, o
     timer = setTimeout(look, Math.min(longestWait, Math.max(0, due + delay - now()) * 1000)).unref();
   }
 
-  /** Starts the next audit if it is due. */
+  /** Starts the next audit if it has been due for at least `late` seconds. */
   function look(late = delay): void {
     if (due === undefined) return;
     if (now() < due + late) {

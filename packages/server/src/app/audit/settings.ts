@@ -116,7 +116,8 @@ async function compare(options: SettingsAuditOptions): Promise<SettingsAudit> {
         `Whether these tokens still have their original secrets (an earlier version created them): ${names(untold)}.`,
       );
   }
-  // On a shared database the log's classes override the file, which lags behind while its notary is stopped.
+  // On a shared database, differences in vault.json are not findings: the classes in the log override the file, which
+  // lags behind while its notary is stopped.
   const { recordClasses } = readVaultConfig(folder.vaultConfig);
   const written = checkClasses(recordClasses, expected.classes, isInDatabase ? [] : findings);
   if (written.length > 0)

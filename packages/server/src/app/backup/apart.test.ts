@@ -15,7 +15,7 @@ function refused(objects: ObjectsConfig | undefined, locations: readonly string[
   });
 }
 
-test("a backup is refused where its files would be among the stored records, and nowhere else", () => {
+test("a backup is refused where its files would be among the vault's objects, and nowhere else", () => {
   const inside = ["s3://records/vault", "S3://records//vault/", "s3://records/vault/backup"];
   const all = [...inside, "s3://records", "s3://records/vault2", "s3://records2/vault", "/mnt/records/vault"];
   const vault = { kind: "s3", url: "s3://records/vault" } as const;

@@ -26,7 +26,7 @@ export function checkApart(location: string, objects: ObjectsConfig | undefined,
   throw new AttestryError("USAGE", message);
 }
 
-/** Undefined where the settings have no address to compare. */
+/** The address prefix of the vault's objects; undefined where the settings have no address to compare. */
 function placeOfRecords(objects: ObjectsConfig): string | undefined {
   if (objects.kind === "s3") return placeOnS3(objects.url, objects.endpoint);
   if (objects.kind !== "azure-blob" || !("endpoint" in objects)) return undefined;

@@ -51,7 +51,7 @@ test("the backups of one notary", async (t) => {
     assert.deepEqual(await findingsOf({ data: at("busy") }), []);
   });
 
-  await t.test("a copy has records, registers, devices and unknown files, and no unfinished upload", async (t) => {
+  await t.test("a copy has vault objects, registers, devices and unknown files, but no partial upload", async (t) => {
     mkdirSync(join(data, "notes"));
     writeFileSync(join(data, "notes", "für später.txt"), "kept");
     const upload = await vault.beginUpload({ size: 10 });

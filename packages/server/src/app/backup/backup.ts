@@ -39,7 +39,7 @@ export interface BackupOptions extends BackupLocation {
   readonly reread?: boolean | undefined;
   /** Marks the last backup of a stopped notary, which must never register from this folder again. */
   readonly isFinal?: boolean | undefined;
-  /** Called after each stored record. */
+  /** Called after each vault object. */
   readonly onRecord?: (() => void) | undefined;
 }
 
@@ -51,8 +51,8 @@ export interface BackupResult {
   /** False when the passphrase is stored next to the keys. */
   readonly isProtected: boolean;
   /**
-   * Erased records and old snapshots that the storage's policy did not allow to be deleted. A later backup removes
-   * them.
+   * The numbers of erased vault objects and of old snapshots that the storage's policy did not allow to be deleted. A
+   * later backup removes them.
    */
   readonly keptByStorage: { readonly erased: number; readonly snapshots: number };
 }
@@ -61,7 +61,7 @@ const needsRepair = "An audit failed, or stored data differed from the log, and 
 const moved = "This notary was moved";
 
 /**
- * Damaged entries, damaged records and alarms do not prevent the backup: the snapshot lists them, and no earlier
+ * Damaged entries, damaged vault objects and alarms do not prevent the backup: the snapshot lists them, and no earlier
  * snapshot is removed.
  * @throws CONFLICT_EXISTS when the location has another log's backup; VERIFY_CONSISTENCY when it has entries that this
  * log lacks; CONFLICT_LOCKED, USAGE_*, UNAVAILABLE_*, FATAL_*
@@ -170,8 +170,9 @@ interface Copied extends Pick<Snapshot, "time" | "records"> {
 }
 
 /**
- * A record may be erased after the catalogue was copied but before its own content is. It counts as lost only if the
- * next copy of the catalogue still lists it.
+ * Copies the data folder, and stores the vault's objects in the backup. An object may be erased after the catalogue was
+ * copied but before its own content is. So if one is missing, the folder is copied again, and the object counts as lost
+ * only if the new copy of the catalogue still lists it.
  */
 async function copyWithRecords(options: BackupOptions, copy: string, writer: Writer): Promise<Copied> {
   const { data, database, passphrase } = options;

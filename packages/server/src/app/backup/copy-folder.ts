@@ -117,7 +117,7 @@ function copyFile(from: string, to: string): void {
   }
 }
 
-/** Bytes that stay free, since the notary may be writing to the same disk. */
+/** Bytes of disk space that must stay free beside the copy, since the notary may be writing to the same disk. */
 const reserve = 100e6;
 
 function checkSpace(data: string, paths: readonly string[], scratch: string): void {

@@ -21,7 +21,7 @@ export function listErasures(copy: string): Erasures {
   };
 }
 
-/** Destroys the keys of stored records, and with them their labels. */
+/** Destroys the keys of these vault objects, which makes their labels unreadable too. */
 export function eraseKeysAgain(folder: string, ids: readonly string[]): void {
   if (ids.length === 0) return;
   using db = new DatabaseSync(join(folder, "vault.db"));
@@ -32,7 +32,7 @@ export function eraseKeysAgain(folder: string, ids: readonly string[]): void {
   }
 }
 
-/** Removes the names and values of registers that were erased after the log had that size. */
+/** Removes from the restored registers the names and values that were erased after the log had `treeSize` entries. */
 export function eraseValuesAgain(folder: string, { values }: Erasures, treeSize: number): LaterErasure[] {
   const later = values.filter(({ entry }) => entry >= treeSize).map(({ body }) => parseErasure(decodeBase64(body)));
   const path = join(folder, "registers.db");

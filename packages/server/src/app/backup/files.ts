@@ -13,8 +13,8 @@ import { chunkName, type Writer } from "./repository/writer.ts";
 import { together } from "./together.ts";
 
 /**
- * Files and folders that are not backed up as files. `objects` is copied record by record, from the catalogue; the
- * caches can be rebuilt from the log; the others are specific to this machine or this run.
+ * Files and folders that are not backed up as files. `objects` is copied object by object, as the vault's catalogue
+ * lists them; the caches can be rebuilt from the log; the others are specific to this machine or this run.
  */
 const leftOut = new Set([
   "objects",
@@ -30,7 +30,10 @@ const leftOut = new Set([
 ]);
 const temporary = /(\.(tmp|keeper)|^lock-journal|\.(db|sqlite)-(wal|shm|journal))$/;
 
-/** Lists all files except those in `leftOut`, known or not: sorted paths with "/". Symbolic links are followed. */
+/**
+ * Lists all files, even ones that Attestry did not create, except temporary ones and those in `leftOut`. The paths are
+ * sorted and use "/". Symbolic links are followed.
+ */
 export function listFiles(folder: string, below = ""): string[] {
   const paths = readdirSync(join(folder, below)).map((name) => below + name);
   return paths.sort().flatMap((path) => {
@@ -41,7 +44,10 @@ export function listFiles(folder: string, below = ""): string[] {
   });
 }
 
-/** Decides by the file's name, because opening and closing the file would release this process's SQLite locks on it. */
+/**
+ * Whether the file is a SQLite database. Decides by file names alone, because opening and closing the file would
+ * release this process's SQLite locks on it.
+ */
 export function isDatabase(folder: string, path: string): boolean {
   return /^[a-z-]+\.db$/.test(path) || existsSync(join(folder, `${path}-wal`));
 }

@@ -26,7 +26,7 @@ test("the last snapshot that has a lost database or renewal is never pruned", as
   assert.equal(readFileSync(join(home, "new/renewals/2.db"), "utf8"), "sealed");
 });
 
-test("the last snapshot that has the lost vault keyring is retained, even if no new record needs it", async (t) => {
+test("the last snapshot that has the lost vault keyring is retained, even if no new object needs it", async (t) => {
   const { data, url, store } = await startVaultServer(t);
   await store(randomContent(100));
   const options = { data, location: join(temporaryFolder(t), "backup"), keep: 1 };

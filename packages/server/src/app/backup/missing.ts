@@ -81,7 +81,7 @@ export async function findMissing(log: StoredLog, data: string, newest: Snapshot
 
 function ownQuestions(log: StoredLog, data: string, newest: Snapshot): Question[] {
   const note = encodeUtf8(newest.lastCheckpoint);
-  // The backup vouches for this head, even if the log's keys have changed since.
+  // The signature is not checked: the backup vouches for this head, and the log's keys may have changed since.
   const questions: Question[] = [["the backup", async () => ({ ...parseCheckpoint(parseNote(note).text), note })]];
   const { missingCheckpoint } = dataFolder(data);
   if (existsSync(missingCheckpoint))

@@ -1,4 +1,4 @@
-/** Copies stored records into a backup and back. They stay encrypted, and each is copied once. */
+/** Copies vault objects (called records here) into a backup and back. They stay encrypted, and each is copied once. */
 
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
@@ -31,10 +31,10 @@ export interface RecordRow {
 
 export const storageIdOf = ({ id, place }: RecordRow): string => place ?? id;
 
-/** Selects the uploads that already have a custody event. Each becomes a record when the notary starts. */
+/** Selects the uploads that already have a custody event. Each becomes an object when the notary starts. */
 const isCommitted = "id IN (SELECT object_id FROM vault_custody)";
 
-/** The records of a copy that have content. */
+/** The vault objects in a copied data folder that have content. */
 export function* wholeRecords(folder: string): Generator<RecordRow> {
   yield* rowsOf<RecordRow>(folder, "vault.db", "vault_object", "state = 'whole'");
   yield* rowsOf<RecordRow>(folder, "vault.db", "vault_upload", isCommitted);
@@ -72,7 +72,10 @@ export interface RecordSource {
   keys(): Promise<Pick<KeyWrapper, "unwrap">>;
 }
 
-/** Copies a record that the backup lacks. Each segment is decrypted first, so damage never replaces a good copy. */
+/**
+ * Copies a vault object's segments that the backup lacks. Each segment is first decrypted as a check, so a damaged one
+ * never gets into the backup.
+ */
 export async function storeRecord(
   row: RecordRow,
   { objects, keys }: RecordSource,
@@ -101,7 +104,10 @@ export async function storeRecord(
   }
 }
 
-/** Copies a record into the object store, unless it is there. @returns false when the backup lacks a part of it */
+/**
+ * Copies a vault object into the object store, unless it is there.
+ * @returns false when the backup lacks a part of it
+ */
 export async function restoreRecord(row: RecordRow, repository: Repository, objects: ObjectStore): Promise<boolean> {
   const storageId = storageIdOf(row);
   if ((await objects.stat(storageId))?.sealed !== undefined) return true;

@@ -34,9 +34,12 @@ export interface RestoreOptions extends BackupLocation, Sources {
   readonly successor?: string | undefined;
   /** Keeps the object store that `vault.json` names, and writes nothing to it. */
   readonly keepObjectStore?: boolean | undefined;
-  /** Only copies stored records, so that the next restore into this folder has less to do. */
+  /**
+   * Leaves the restore unfinished once files and vault objects are copied. The next restore into this folder reuses the
+   * objects, and so has less to do.
+   */
   readonly prepare?: boolean | undefined;
-  /** Called after each stored record. */
+  /** Called after each vault object. */
   readonly onRecord?: (() => void) | undefined;
 }
 
@@ -131,7 +134,7 @@ async function choose(repository: Repository, options: RestoreOptions): Promise<
   return { snapshot, newest, unread };
 }
 
-/** Marks the folder as unfinished. Only the stored records of an earlier attempt are kept. */
+/** Marks the folder as unfinished. Of an earlier attempt, only the vault objects are kept. */
 function claimFolder(data: string, held: DisposableStack): void {
   createDataFolder(data);
   const names = readdirSync(data).filter((name) => name !== "lost+found");

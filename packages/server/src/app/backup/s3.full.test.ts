@@ -48,7 +48,7 @@ async function place(bucket: "plain" | "versioned" | "locked"): Promise<BucketOp
   return { url: `s3://${bucket}/${++folders}`, env: (await starting).env };
 }
 
-// The cases alternate between the two kinds of bucket.
+// The cases alternate between a versioned bucket and a plain one.
 testObjectStore(
   "S3",
   async (t) => {

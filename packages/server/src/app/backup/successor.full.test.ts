@@ -12,7 +12,7 @@ import type { RunningServer } from "../server.ts";
 import { backUp } from "./backup.ts";
 import { restore } from "./restore.ts";
 
-test("a log whose keys were replaced has a successor, and no other notary can pose as the successor", async (t) => {
+test("a log can get a successor after a key change, and no other notary can pose as the successor", async (t) => {
   const first = await startTestServer(t);
   const { data, issuer } = first;
   const digest = randomDigest();

@@ -1,6 +1,6 @@
 /**
  * Turns a restored copy into a successor log (docs/format/backup.md). The successor has a new origin, so that it is not
- * a fork of the old log. It has the same entries at the same indexes, so that stored records, registers and
+ * a fork of the old log. It has the same entries at the same indexes, so that vault objects, registers and
  * administrative actions stay valid.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from "node:fs";
@@ -148,7 +148,7 @@ function announce({ store, verifier, head }: StoredLog, successor: string, last:
   return encodeUtf8(`${JSON.stringify(facts, undefined, 2)}\n`);
 }
 
-/** The successor has no anchors and no cosignatures yet. */
+/** Resets the counts in `notary.mark`, since the successor has no anchors and no cosignatures yet. */
 async function resetMark(folder: DataFolder, issuer: NotaryIssuer): Promise<void> {
   const mark = await readNotaryMark(folder.mark, await readOwnKeys(folder));
   if (mark === undefined) return;

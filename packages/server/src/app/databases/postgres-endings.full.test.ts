@@ -42,7 +42,7 @@ async function setScene(t: TestContext) {
       await joinWith({ ...joining, data: joined });
       return { ...(await startCopy(t, { data: joined, database })), data: joined };
     },
-    /** Returns a function that puts the table's present rows back. */
+    /** Copies the table's rows, and returns a function that puts them back. */
     async keep(table: string) {
       await sql(`CREATE TABLE public.${table} AS SELECT * FROM attestry.${table}`);
       return () => sql(`INSERT INTO attestry.${table} SELECT * FROM public.${table} ON CONFLICT DO NOTHING`);

@@ -84,7 +84,7 @@ test("after failover to a lagging standby every notary refuses to write", skip, 
 });
 
 test(
-  "no receipt before the synchronous standby has the entry, also when it is found stored already",
+  "a receipt waits until the synchronous standby has the entry, even if the primary had it already",
   skip,
   async (t) => {
     const primary = await startPrimary(t);

@@ -28,7 +28,10 @@ const filesIn = (data: string): string[] => files.filter((name) => existsSync(jo
 const statusWith = async ({ url }: { readonly url: string }, token: string): Promise<number> =>
   (await fetch(`${url}/v1/tokens`, { headers: { authorization: `Bearer ${token}` } })).status;
 
-/** Stops the notary, and returns a folder and a database with its data, divided as an earlier version divided it. */
+/**
+ * Stops the notary, and returns a folder and a database with its data. As in an earlier version, `access.db` and
+ * `anchors.db` are in the folder, and the other tables in the database.
+ */
 async function asEarlierVersion(t: TestContext, old: TestServer) {
   await old.close();
   const [server, home] = [await postgres.server(), temporaryFolder(t)];
@@ -123,7 +126,7 @@ test("the folder keeps its files while its anchors show that the database is an 
   assert.deepEqual(filesIn(where.data), files);
 });
 
-test("the move neither registers nor deletes before the ledgers are asked, or if the start fails", {
+test("the move logs nothing and deletes no file before the ledgers are asked, or if the start fails", {
   skip,
 }, async (t) => {
   const old = await startAnchored(t);

@@ -36,7 +36,7 @@ async function setScene(t: TestContext) {
   const stamping = timeStampAuthority({ url, roots: [certificates.root], everyMs: 100 });
   const times = { noticeTimes: { gather: 1, quiet: 1, retry: 200 }, peerTimes: { beat: 50, lease: 300 } };
   const sql = (text: string) => server.sql(database, text);
-  /** Makes each insertion or update in the table end with that statement. */
+  /** Adds a trigger that runs the statement before each insertion or update in the table. */
   const onWrite = (table: string, statement: string) =>
     sql(`CREATE FUNCTION public.edit() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN ${statement}; END $$;
       CREATE TRIGGER edit BEFORE INSERT OR UPDATE ON attestry.${table} FOR EACH ROW EXECUTE FUNCTION public.edit()`);
@@ -107,7 +107,7 @@ test("a stolen, replaced log key cannot end alarms, stop anchoring or trigger an
   assert.equal(await stateOfForged(), "lost");
 });
 
-test("a starting notary that sees no other notary keeps their pending actions", wanted, async (t) => {
+test("a starting notary does not drop a pending action, even if it sees no other notary", wanted, async (t) => {
   const { options, sql } = await setScene(t);
   const first = await startTestServer(t, options);
   await first.close();

@@ -24,7 +24,7 @@ interface Answer {
   readonly isNew: boolean;
 }
 
-/** The answers that a process printed before it was killed. */
+/** A writing process, and the answers and heads that it has printed. */
 interface Writer {
   readonly process: ChildProcess;
   readonly answers: Answer[];

@@ -1,4 +1,4 @@
-/** The results of `attestry doctor`. Its limits are those of the alerts in `deploy/prometheus/rules.yml`. */
+/** The results of `attestry doctor`. Its thresholds are those of the alerts in `deploy/prometheus/rules.yml`. */
 
 export interface Result {
   /** `warn`: it works today, but needs attention. `unknown`: it could not be checked. */

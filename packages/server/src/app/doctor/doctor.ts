@@ -67,7 +67,7 @@ async function examineStorage(
   }
 }
 
-/** @param The origin of the data folder's log. */
+/** @param origin The origin of the data folder's log. */
 async function examineRunning(url: string, timeout: number, origin?: string): Promise<Diagnosis[]> {
   const client = createNotaryClient({ url, timeout });
   const absent = (message: string) => [

@@ -53,7 +53,7 @@ export const runningChecks: Checks<RunningNotary> = {
     const time = Date.parse((await ask(`${url}/healthz`, timeout)).headers.date ?? "");
     if (Number.isNaN(time)) throw new Error("The response has no Date header.");
     const seconds = Math.round(Math.max(before - time, time - Date.now()) / 1000);
-    // Matching clocks are not reported as a pass, because on one machine both sides read the same clock.
+    // Matching clocks are not reported as a pass: if the doctor runs on the notary's machine, they match anyway.
     return seconds > 30
       ? warn(`The notary's clock and this machine's differ by ${seconds} seconds.`, "Synchronize both by NTP.")
       : [];

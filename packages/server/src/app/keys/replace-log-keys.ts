@@ -130,7 +130,7 @@ async function appendChange({ keys }: DataFolder, store: LogStore, options: Repl
   return size;
 }
 
-/** The new keys are encrypted if the old ones are: the notary starts as it did before. */
+/** Creates the new keys. They are encrypted only if the old ones are, so that the notary starts as it did before. */
 async function prepareKeys(folder: string, given: string | undefined): Promise<LogKeys> {
   await discardPrepared(folder);
   const old = (await listKeyFiles(folder)).find(({ path }) => path === join(folder, keyFiles.es256));

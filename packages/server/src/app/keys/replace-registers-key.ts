@@ -43,7 +43,8 @@ export async function replaceRegistersKey({ data, database, passphrase }: Replac
 const asOwner = "This database user may not replace the key, so the names have the old one. Run it as the owner.";
 
 /**
- * Detects a missing privilege by the error codes of PostgreSQL and SQL Server. A notary's role is not meant to have it.
+ * Detects a missing privilege by the error codes of PostgreSQL and SQL Server. The notary's own database role is not
+ * meant to have the privilege to replace the key.
  */
 function lacksPrivilege(error: unknown): boolean {
   return isAttestryError(error) && (error.data["sqlState"] === "42501" || error.data["sqlError"] === 229);

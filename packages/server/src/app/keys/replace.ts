@@ -1,5 +1,6 @@
 /**
- * Replaces a stopped notary's keys of the kinds that it generates itself at the next start if their files are missing.
+ * Replaces a stopped notary's own key, its time stamp keys and its admin token. The keys are only deleted here: the
+ * notary generates new ones when their files are missing.
  */
 
 import { existsSync } from "node:fs";
@@ -20,7 +21,7 @@ import { readOwnKeys, saveOwnKeys } from "../../keys/own-keys.ts";
 
 /**
  * Locks the folder, so that no notary starts while keys are replaced.
- * @throws USAGE for a folder without keys, CONFLICT_LOCKED while it runs
+ * @throws USAGE for a folder without keys, CONFLICT_LOCKED while its notary runs
  */
 export function lockKeys({ folder, keys }: DataFolder): Disposable {
   checkRestored(folder);

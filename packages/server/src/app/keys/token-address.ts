@@ -14,7 +14,7 @@ export interface TokenAddress {
 const form =
   "Write it as pkcs11:token=LABEL;object=LABEL?module-path=LIBRARY, with id=%01 beside or in place of object.";
 
-/** Refuses attributes that it does not support, since ignoring it could select another key. @throws USAGE */
+/** Refuses an unsupported attribute, since ignoring it could select another key. @throws USAGE */
 export function parseTokenAddress(uri: string): TokenAddress {
   const parts = uri.slice("pkcs11:".length).split(/[;?&]/).filter(Boolean);
   const attributes = new Map(parts.map((part) => [part.split("=", 1)[0], part.slice(part.indexOf("=") + 1)]));

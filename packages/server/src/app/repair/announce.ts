@@ -1,4 +1,4 @@
-/** Records a write-off among the administrative actions of a stopped notary. */
+/** Records, as an administrative action of a stopped notary, that a register's lost data was written off. */
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import { createActionLog } from "../../access/record-action.ts";
 import type { Principal } from "../../access/roles.ts";

@@ -1,4 +1,4 @@
-/** Repairs data other than rows: code that was put into a SQLite file, renewals, and the content of stored records. */
+/** Repairs data other than rows: code that was put into a SQLite file, renewals, and the content of vault objects. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
@@ -19,7 +19,10 @@ import { schemas } from "../schemas.ts";
 import type { Evidence } from "./evidence.ts";
 import type { Older } from "./older.ts";
 
-/** Drops the triggers and views that the audit names, which could undo a repair. @returns also the damaged files */
+/**
+ * Drops the triggers and views that the audit names, which could undo a repair. Damaged files are skipped.
+ * @returns descriptions of what was dropped, and the names of the damaged files
+ */
 export async function dropPlantedCode(
   storage: Storage,
   { saveRow }: Evidence,
@@ -75,8 +78,8 @@ export interface ContentParts {
 }
 
 /**
- * Restores the content of each of these records from the backup, if the stored content is damaged and the backup's is
- * intact (it decrypts and has the right hash).
+ * Restores the content of each of these vault objects from the backup, if the stored content is damaged and the
+ * backup's is intact (it decrypts and has the right hash).
  */
 export async function restoreContent(parts: ContentParts, ids: ReadonlySet<string>): Promise<string[]> {
   const { storage, older, keys, evidence } = parts;

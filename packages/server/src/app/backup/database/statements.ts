@@ -1,4 +1,7 @@
-/** The statements that copy whole tables, for PostgreSQL and SQL Server. Names come from this program's schema only. */
+/**
+ * The statements that copy whole tables, for PostgreSQL and SQL Server. Names are not escaped, so they must come from
+ * this program's schema.
+ */
 import type { Row, Statement } from "../../../db/shared/database.ts";
 
 export interface Dialect {

@@ -10,7 +10,7 @@ export const moved: readonly (readonly [file: string, schema: Schema])[] = share
   schema.file === undefined ? [] : [[schema.file.name, schema] as const],
 );
 
-/** The files that a folder of an earlier version has even beside a shared database, until its notary starts. */
+/** The files that earlier versions used even with a shared database. They remain until the upgraded notary starts. */
 const leftFiles: readonly string[] = ["access.db", "anchors.db"];
 
 /** The files that are no longer used once the notary has a shared database. */
@@ -22,7 +22,7 @@ export interface Table {
   readonly shared: Shape;
   /** For each column that is written to the shared database, the SQLite expression that gives its value. */
   readonly toShared: Readonly<Record<string, string>>;
-  /** For each embedded column, its value as an expression over "?". */
+  /** For each embedded column, the SQLite expression that converts the shared database's value, bound as "?". */
   readonly toEmbedded: readonly string[];
   /** Whether the shared database numbers its rows itself, so that they must arrive in order. */
   readonly isNumbered: boolean;

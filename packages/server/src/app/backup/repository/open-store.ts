@@ -1,4 +1,7 @@
-/** Opens the location of a backup: a folder, or an address on S3 or in Blob Storage, whose driver is loaded only then. */
+/**
+ * Opens the location of a backup: a folder, or an address on S3 or in Blob Storage. A driver is loaded only when it is
+ * needed.
+ */
 
 import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { dirname, join, relative, resolve, sep } from "node:path";

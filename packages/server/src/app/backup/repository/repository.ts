@@ -108,8 +108,8 @@ function encrypted({ secret, isProtected }: BackupKey, storeOf: (name: string) =
       const salt = randomBytes(saltLength);
       const cipher = createCipheriv("aes-256-gcm", derive(salt, name), nonce);
       const sealed = Buffer.concat([salt, cipher.update(content), cipher.final(), cipher.getAuthTag()]);
-      // Equal content is encrypted differently each time, and a locked file cannot be replaced. If an earlier attempt
-      // or another writer has stored this content, the file is as it should be.
+      // A file under Object Lock cannot be replaced, so the write also succeeds if an earlier attempt or another writer
+      // has stored this content. Decrypted content is compared, since the ciphertext differs each time.
       const isSame = (found: Uint8Array | undefined): boolean => found !== undefined && equalBytes(found, content);
       try {
         await store.put(name, sealed);

@@ -1,6 +1,6 @@
 /**
- * A snapshot: the list of a notary's files and records at one moment. It is written last, so it lists only data that is
- * already in the backup.
+ * A snapshot: the list of a notary's files at one moment, including the vault's catalogue of objects. It is written
+ * last, so it lists only data that is already in the backup.
  */
 import { AttestryError, encodeUtf8 } from "@attestry/core";
 import { Type } from "typebox";
@@ -23,7 +23,7 @@ export interface Snapshot {
   readonly lastCheckpoint: string;
   /** Whether this is the final backup of a retired notary. */
   readonly isFinal: boolean;
-  /** Number of stored records. */
+  /** The number of vault objects whose content is in the backup. */
   readonly records: number;
   /** Each file's path below the data folder (separated by "/"), and the names of its chunks, in order. */
   readonly files: readonly { readonly path: string; readonly chunks: readonly string[] }[];
@@ -34,9 +34,9 @@ export interface Snapshot {
 }
 
 export interface Erasures {
-  /** Ids of stored records. */
+  /** The ids of the erased vault objects. */
   readonly objects: readonly string[];
-  /** Erasures in registers: the log's entry, and its content in base64. */
+  /** Erasures in registers: the index of each one's log entry, and the encoded erasure in base64. */
   readonly values: readonly { readonly entry: number; readonly body: string }[];
 }
 
@@ -71,7 +71,7 @@ export function writeSnapshot(repository: Repository, snapshot: Snapshot): Promi
   return repository.write(snapshotName(snapshot.number), encodeUtf8(JSON.stringify(snapshot)));
 }
 
-/** Undefined if the snapshot is damaged. @throws FATAL_VERSION */
+/** Undefined if the snapshot is missing or damaged. @throws FATAL_VERSION */
 export async function readSnapshot(repository: Repository, number: number): Promise<Snapshot | undefined> {
   const bytes = await repository.read(snapshotName(number));
   if (bytes === undefined) return undefined;

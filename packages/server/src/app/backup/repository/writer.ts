@@ -9,7 +9,7 @@ export interface Writer extends Pick<Repository, "idOf"> {
   has(name: string): Promise<boolean>;
   /** Calls with the same name, as for equal chunks, share one write while it is under way. */
   add(name: string, content: Uint8Array): Promise<void>;
-  /** Removes the segments of the records at these locations. Returns how many records the storage's policy retains. */
+  /** Removes the segments of these vault objects. Returns how many of the objects the storage's policy retains. */
   removeRecords(storageIds: ReadonlySet<string>): Promise<number>;
   /**
    * Removes all but the newest snapshots, and the chunks that only the removed snapshots used. Returns how many of
@@ -25,7 +25,8 @@ export const segmentName = (storageId: string, index: number): string =>
 export const chunkName = (id: string, isKey: boolean): string =>
   isKey ? `keys/chunks/${id}` : `chunks/${id.slice(0, 2)}/${id}`;
 
-// Only names of these forms are ever removed. The leftover of an interrupted write has an extra suffix.
+// Apart from snapshots, only names of these forms are removed. The patterns have no `$`, so that they also match the
+// leftover of an interrupted write, which has an extra suffix.
 const chunkForm = /^(keys\/chunks|chunks\/\w\w)\/[0-9a-f]{64}/;
 const segmentForm = /^objects\/\w\w\/(\w{26})\.\d/;
 
