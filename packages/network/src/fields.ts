@@ -1,4 +1,4 @@
-/** Parses the fields of an untrusted file. All throw USAGE_FILE, and the caller names the file. */
+/** Parses the fields of an untrusted file. These functions throw USAGE_FILE; the caller adds the file's name. */
 import { AttestryError } from "@attestry/core";
 import type { Fields } from "./kind.ts";
 

@@ -1,4 +1,7 @@
-/** Writes the deployment files for real machines: a folder for each member, with only public data of the others. */
+/**
+ * Writes the deployment files for real machines: a folder for each member, which contains only public data about the
+ * other members.
+ */
 import { existsSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { basename, dirname, join, relative, sep } from "node:path";
@@ -15,7 +18,7 @@ export interface WriteOptions extends FileOptions {
   readonly dryRun?: boolean;
 }
 
-/** Paths below the folder. */
+/** Paths relative to the output folder. */
 export interface Changes {
   readonly added: readonly string[];
   readonly changed: readonly string[];

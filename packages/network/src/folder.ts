@@ -38,7 +38,10 @@ export async function listNodeFolders(path: string): Promise<string[]> {
   return (await readdir(join(path, "nodes")).catch(() => [])).sort();
 }
 
-/** The folder of a node's additional program has the node's name plus one word: `county-1-peer`. */
+/**
+ * The node that a folder below `nodes/` belongs to. The folder of a node's additional program has the node's name plus
+ * one word: `county-1-peer`.
+ */
 export function nodeOfFolder(plan: Plan, folder: string): string | undefined {
   const names = nodesOf(plan).map(({ name }) => name);
   return [folder, folder.replace(/[-.][a-z]+$/, "")].find((name) => names.includes(name));
@@ -50,7 +53,7 @@ export async function checkEmpty(path: string): Promise<void> {
   throw new AttestryError("CONFLICT_EXISTS", `${path} is not empty. Name a new folder, or delete what is in it.`);
 }
 
-/** Writes the plan of a new network. @throws CONFLICT_EXISTS if the folder has one */
+/** Writes the plan of a new network. @throws CONFLICT_EXISTS if the folder is not empty */
 export async function createFolder(path: string, plan: Plan): Promise<NetworkFolder> {
   await checkEmpty(path);
   await writeWhole(pathsOf(path).plan, formatPlan(plan));

@@ -152,7 +152,7 @@ export interface StartedNetwork {
 }
 
 export interface Observation {
-  /** The node's address; null if the node does not run on this machine. */
+  /** The node's address; null if it has none that this machine uses, as for another member's node. */
   readonly url: string | null;
   readonly height?: number | undefined;
   /** The hash of the first block of the node's chain. */
@@ -161,7 +161,10 @@ export interface Observation {
   readonly peers?: number | undefined;
   /** The problem and its fix: the node is not running, or does not answer. */
   readonly failure?: string | undefined;
-  /** A message that there has been no new block for a while. It is reported only if there is no other problem. */
+  /**
+   * A lesser problem, such as no new block for a while or certificates that expire soon. It is reported only if there
+   * is no other problem.
+   */
   readonly silence?: string | undefined;
 }
 
@@ -210,7 +213,10 @@ export interface Ballot {
   readonly votes?: readonly VoteCount[] | undefined;
   /** What must be done before the members can vote. */
   readonly next?: string | undefined;
-  /** Where the ledger does not collect votes itself: the signatures so far, as JSON. They go to the next member in a file. */
+  /**
+   * The signatures so far, as JSON, if the ledger does not collect votes itself. A file carries them to the next
+   * member.
+   */
   readonly carry?: unknown;
 }
 

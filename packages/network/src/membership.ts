@@ -1,6 +1,7 @@
 /**
- * Members join and leave by a vote of the others. A newcomer makes its keys on its own machine and sends a request that
- * contains no private key. Both files are untrusted: each kind parses its part of them strictly.
+ * Members join and leave by a vote of the others. A newcomer gets an invitation, makes its keys on its own machine, and
+ * sends a request that contains no private key. The invitation and the request are untrusted: each kind of network
+ * parses its part of them strictly.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -65,7 +66,7 @@ export interface JoinOptions {
 
 /**
  * Makes the newcomer's folder and keys, and the request for the members.
- * @returns its fingerprint
+ * @returns the request's fingerprint
  * @throws USAGE_FILE, CONFLICT_EXISTS, USAGE
  */
 export async function joinNetwork(options: JoinOptions): Promise<string> {
@@ -86,7 +87,7 @@ export async function joinNetwork(options: JoinOptions): Promise<string> {
 
 /**
  * Replaces a lost or expiring node key, and writes the request for the members.
- * @returns its fingerprint
+ * @returns the request's fingerprint
  * @throws USAGE, NOT_FOUND
  */
 export async function replaceNode(path: string, name: string, request: string): Promise<string> {
@@ -100,7 +101,7 @@ export async function replaceNode(path: string, name: string, request: string): 
 
 /**
  * Reissues a member's certificates, and makes the request for the others.
- * @returns its fingerprint
+ * @returns the request's fingerprint
  * @throws USAGE, NOT_FOUND
  */
 export async function renewMember(path: string, name: string, request: string): Promise<string> {

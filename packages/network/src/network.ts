@@ -1,4 +1,4 @@
-/** The operations of `attestry network` for any kind of network: create, start, stop, and add or remove members. */
+/** The operations of `attestry network` for any kind of network: create, open, start and stop. */
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { AttestryError, decodeSavedText } from "@attestry/core";
@@ -38,7 +38,7 @@ export async function startNetwork(path: string): Promise<StartedNetwork> {
   return kindFor(network.plan).start(network);
 }
 
-/** Stops everything that runs from this folder, nodes of former members too. @returns their names */
+/** Stops everything that runs from this folder, nodes of former members too. @returns the stopped programs' names */
 export async function stopNetwork(path: string): Promise<string[]> {
   if (!existsSync(pathsOf(path).plan)) await openFolder(path); // a mistake in the plan must not prevent stopping nodes
   const names = await listNodeFolders(path);

@@ -49,7 +49,7 @@ export interface Plan {
 /** The region name for nodes on this machine. */
 export const thisMachine = "local";
 
-/** One more member, all of its nodes in one region. @throws USAGE */
+/** Builds a new member, with all of its nodes in one region. @throws USAGE */
 export function makeMember(options: {
   readonly member: string;
   readonly nodes: number;

@@ -13,7 +13,7 @@ export interface ProcessRecord {
   readonly pid: number;
   /**
    * The start time according to the operating system, which distinguishes the process from a later process with the
-   * same id.
+   * same id. Only Linux provides it: see `startOf`.
    */
   readonly started: string;
   /** The folder in which the process was started. */
@@ -167,7 +167,10 @@ async function end({ pid, started }: Pick<ProcessRecord, "pid" | "started">, pat
   }
 }
 
-/** A process's start time according to the system; undefined if there is no process with that id. */
+/**
+ * A process's start time on Linux, and the constant "running" on other systems. Undefined if there is no process with
+ * that id.
+ */
 async function startOf(pid: number): Promise<string | undefined> {
   if (process.platform === "linux") {
     const stat = await readFile(`/proc/${pid}/stat`, "utf8").catch(() => undefined);

@@ -34,7 +34,7 @@ export interface PlanOptions {
 
 const planLimits = { nodes: 50, regions: 10, members: 50 } as const;
 
-/** Nodes are spread evenly: one after the other, region by region. @throws USAGE */
+/** Assigns the nodes to the regions round-robin. @throws USAGE */
 export function makePlan(options: PlanOptions): Plan {
   const { nodes = 1, domain } = options;
   const regions = (options.regions ?? [thisMachine]).map((name) => checkName(name, "region"));

@@ -17,7 +17,7 @@ const home = mkdtempSync(join(tmpdir(), "attestry-requests-"));
 after(() => rmSync(home, { recursive: true, force: true }));
 const file = join(home, "request.json");
 
-/** The error of a request that has passed all checks: no node runs in these tests. */
+/** A request that passes all checks fails with this error, since no node runs in these tests. */
 const noNode = /where this machine reaches/;
 
 async function foldersOf(kind: string, name: string) {

@@ -72,8 +72,8 @@ export async function readRequest(file: string): Promise<Request> {
 }
 
 /**
- * A member's request is checked with the card that is known here. An unsigned request cannot change a member. It can
- * add a newcomer, since only the fingerprint authenticates a newcomer's request anyway.
+ * Checks an existing member's request against the card stored in this folder. An unsigned request cannot change a
+ * member. It can add a newcomer, since only the fingerprint authenticates a newcomer's request anyway.
  * @returns whether it is signed
  * @throws USAGE
  */

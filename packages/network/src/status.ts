@@ -12,7 +12,7 @@ export interface NodeStatus {
   readonly name: string;
   readonly member: string;
   readonly region: string;
-  /** The address that the node answers at; null if it does not run on this machine. */
+  /** The address that the node answers at; null if it has none that this machine uses. */
   readonly url: string | null;
   readonly height: number | null;
   /** Blocks behind the highest node. */

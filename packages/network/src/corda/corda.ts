@@ -1,6 +1,6 @@
 /**
  * The kind `corda`: nodes of Corda's open source edition. Each member has a certificate authority of its own, and trusts those of the
- * others. The first member runs the notary beside its own node.
+ * others. The first member runs Corda's notary beside its own node.
  */
 import { existsSync } from "node:fs";
 import { AttestryError } from "@attestry/core";
@@ -41,7 +41,7 @@ export const corda: NetworkKind = {
     return {
       name: `corda ${node.member}`,
       async open({ receiptKey }) {
-        await checkRunning(network, node); // A retrying notary must not start a bridge on a stopped network.
+        await checkRunning(network, node); // A retry must not start a bridge on a stopped network.
         const { url } = await startBridge(await findPrograms(), network, node);
         return connectCorda({ url, token: await readToken(network, node.member), logKey: receiptKey });
       },

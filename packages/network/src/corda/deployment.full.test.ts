@@ -44,7 +44,7 @@ test("the files are the same each time and hold no secret; a key goes only to th
   }
 });
 
-test("other members reach the node and the notary, and nobody reaches RPC", async () => {
+test("other members reach the node and Corda's notary, and nobody reaches RPC", async () => {
   const own = ["127.0.0.1:10203:10203", "127.0.0.1:10204:10204"];
   assert.deepEqual(parse(await read("compose", project)).services["county-1"].ports, [
     "10200:10200/tcp",
@@ -101,7 +101,7 @@ test("the files for Compose and Kubernetes pass their validators", { skip }, asy
   execFileSync(join(validators, "kubernetes-validate"), ["--strict", "ledger.yaml"], { cwd: home });
 });
 
-test("a network on real machines is not started a second time on this one", async () => {
+test("a network that is planned for real machines cannot also be started on this machine", async () => {
   const plan = withNodes(planned, (node) => ({ ...node, host: `${node.name}.example.gov` }));
   await assert.rejects(corda.start({ path, plan }), { code: "USAGE", message: /attestry network files/ });
 });

@@ -1,4 +1,7 @@
-/** Corda on real machines. One service runs a node and its bridge, and on the first member's first machine the notary too. */
+/**
+ * Corda on real machines. One service runs a node and its bridge. On the first member's first machine it also runs
+ * Corda's notary.
+ */
 import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { AttestryError } from "@attestry/core";

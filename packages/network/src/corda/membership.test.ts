@@ -82,7 +82,7 @@ test("a card with a second notary, another notary's key or an address that its n
   await refuses(police, founders, await makeKeys(police, makeMember({ member: "police", nodes: 1 }), new Set(), true));
 });
 
-test("any member but the notary's can leave, and the members who must also remove it are named", async (t) => {
+test("a member can leave unless it runs Corda's notary; the members who must also remove it are named", async (t) => {
   const { police } = await setUp(t);
   await assert.rejects(removeMember(police, "county"), { code: "USAGE", message: /runs the network's only notary/ });
   assert.match(String((await removeMember(police, "court")).next), /These members do the same: county\.$/);

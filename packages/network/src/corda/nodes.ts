@@ -55,8 +55,8 @@ export function formatProperties(values: Readonly<Record<string, string>>): stri
 }
 
 /**
- * Finds a free range of ports for a trial node, and returns its first port. Ports never change, since the node signs
- * its address, so they are below the ephemeral range.
+ * Finds a free range of ports for a trial node, and returns its first port. The node signs its address, so its ports
+ * can never change. They are chosen below the ephemeral range, where outgoing connections do not take them.
  * @param taken The first ports of other nodes; the chosen port is added.
  */
 export async function findPorts(taken: Set<number>): Promise<number> {

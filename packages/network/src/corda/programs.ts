@@ -56,7 +56,7 @@ const jarsIn = (folder: string): Pick<Programs, "cordapps" | "bridge"> => ({
   bridge: join(folder, "attestry-bridge.jar"),
 });
 
-/** Packages that Corda's serialisation accesses, which Java has closed since version 9. */
+/** Options that open the packages that Corda's serialisation accesses. Java has closed them since version 9. */
 export const opened: readonly string[] = [
   "java.management/com.sun.jmx.mbeanserver",
   ...["lang", "lang.reflect", "lang.invoke", "util", "time", "io", "nio"].map((name) => `java.base/java.${name}`),

@@ -39,7 +39,7 @@ export async function startCorda(network: NetworkFolder): Promise<StartedNetwork
   for (const node of nodes) if ((await runningProcess(node.folder)) === undefined) stopped.push(node);
   await checkPorts(stopped);
   await prepareNodes(programs, network, stopped);
-  // Waits for all, so that every node that does start is recorded and can be stopped.
+  // Waits for all starts before it throws, so that every node that does start is recorded and can be stopped.
   const starts = stopped.map((node) => startNode(programs, network, node));
   await Promise.allSettled(starts);
   await Promise.all(starts);

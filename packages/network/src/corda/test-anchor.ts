@@ -11,8 +11,8 @@ import { isHere, secretFile } from "./keys.ts";
 import { localNodes } from "./prepare.ts";
 
 /**
- * How often the request is sent again. The bridge drops a request while it is busy, such as with another log's first
- * anchor.
+ * The interval at which the request is sent again. The bridge drops a request while it is busy, such as with another
+ * log's first anchor.
  */
 const resendMs = 5000;
 
@@ -21,7 +21,7 @@ export async function sendTestAnchor(network: NetworkFolder, node: MemberNode, p
   const bridge = await findBridge(network, node);
   if (bridge === undefined) return false;
   // Every test uses the same log. The bridge reports a log as failing until one of its anchors succeeds, so a log that
-  // was used only once could be reported for ever.
+  // was used only once could be reported as failing forever.
   const signer = testSigner(bridge.token);
   const { ledger } = await connectCorda({ ...bridge, logKey: signer.publicKey });
   const readSize = async (): Promise<number> => (await ledger.readNewest?.(testOrigin))?.size ?? 0;

@@ -89,7 +89,7 @@ function projectOf(
 
 const hasOwnUser = ({ container }: Program): boolean => container.user !== undefined;
 
-/** Compose would read `$x` as a variable of its own. */
+/** Escapes `$`, since Compose would otherwise substitute `$x` as a variable. */
 const literal = (text: string): string => text.replaceAll("$", () => "$$");
 
 function serviceOf(program: Program): object {

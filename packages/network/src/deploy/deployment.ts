@@ -14,7 +14,7 @@ export interface Deployment {
   /** Whether programs connect to one another by name. Each machine must then be able to resolve those names. */
   readonly dialsNames?: boolean;
   readonly metrics: Metrics;
-  /** The registry of each member that has its own copy of Docker Hub. */
+  /** By member: the container registry that it uses in place of Docker Hub, if any. */
   readonly registries?: ReadonlyMap<string, string | undefined>;
   /**
    * More files for the folder that runs these nodes. In a trial, the n-th node's ports are offset by `n * portStep`.
@@ -49,7 +49,10 @@ export interface Program {
    * The product's name, which is the same at every node, such as `fabric-peer`. It names the unit and the data folder.
    */
   readonly product: string;
-  /** `data` is where the disk is mounted. Without `user` the program runs as the image says. The image needs bash. */
+  /**
+   * `data` is where the disk is mounted. Without `user` the program runs as the image's default user. The image needs
+   * bash.
+   */
   readonly container: { readonly image: string; readonly data: string; readonly user?: number };
   /** How the program is installed without containers. */
   readonly installed: {

@@ -1,6 +1,6 @@
 /**
- * The script that installs a node on a machine with systemd. Every step that can fail runs before the first change to
- * the machine.
+ * The script that installs a node on a machine with systemd. It runs its checks and downloads before it stops or
+ * changes anything on the machine.
  */
 import { basename } from "node:path";
 import type { Distribution, Program } from "./deployment.ts";

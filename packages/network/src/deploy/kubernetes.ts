@@ -154,7 +154,10 @@ function objectsOf(program: Program, node: string, isTrial: boolean): object[] {
   ];
 }
 
-/** Who may connect to the other ports: pods in the same namespace, or in a namespace with this label. */
+/**
+ * Who may connect to the ports that are not open to all members: pods in the same namespace, or in a namespace with
+ * this label.
+ */
 const clients = [{ podSelector: {} }, { namespaceSelector: { matchLabels: { "ledger-client": "true" } } }];
 
 function statefulSet(program: Program, configuration: Configuration, labels: object, node: string): object {
@@ -172,7 +175,7 @@ function statefulSet(program: Program, configuration: Configuration, labels: obj
   return {
     serviceName: name,
     replicas: 1, // two pods must never run with the same key
-    // Otherwise a pod that has no peers, and so never becomes ready, would never be restarted.
+    // With the default policy, a pod that has no peers, and so never becomes ready, would never be restarted.
     podManagementPolicy: "Parallel",
     selector: { matchLabels: labels },
     persistentVolumeClaimRetentionPolicy: { whenDeleted: "Retain", whenScaled: "Retain" },

@@ -30,7 +30,7 @@ export function assignMachines(deployment: Deployment, hostOf?: (node: MemberNod
   return nodes.map((node) => ({ ...node, programs: programsAt(deployment, node, nodes) }));
 }
 
-/** A node's programs, with their images in its member's registry. */
+/** A node's programs. Their image names point to the member's registry, if it has one. */
 export function programsAt(deployment: Deployment, node: PlacedNode, all: readonly PlacedNode[]): Program[] {
   const registry = deployment.registries?.get(node.member);
   return deployment

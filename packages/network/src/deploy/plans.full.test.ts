@@ -68,7 +68,7 @@ function allFiles(plan: Plan): Record<string, string> {
 /** The maximum length of a virtual machine's start-up script, in bytes before encoding. */
 const longestStart = 65_535;
 
-test("2 to 50 nodes over 1 to 10 regions", { timeout: 120_000 }, () => {
+test("plans of 2 to 50 nodes in 1 to 10 regions give stable files within Azure's limits", { timeout: 120_000 }, () => {
   const below = random(20261222);
   const plans = Array.from({ length: 12 }, () => {
     const members = 2 + below(9);

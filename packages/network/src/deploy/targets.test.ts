@@ -118,7 +118,7 @@ test("a trial of geth is deployed as Besu, and a member's own folder gives the s
   assert.deepEqual((await writeFiles(own, "systemd", join(home, "ethereum/systemd"), { dryRun: true })).written, []);
 });
 
-test("a member's folder is never reported as unused, and once started is not overwritten from the trial", async () => {
+test("a member's folder is never reported as unused, and is not overwritten once its network has started", async () => {
   const out = join(home, "ethereum/compose");
   writeFileSync(join(out, "court/network/contract.json"), "{}");
   const { left, keep } = await writeFiles(join(out, "court/network"), "compose", out);

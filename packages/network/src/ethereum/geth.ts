@@ -90,7 +90,8 @@ async function startNode(geth: string, { network, member, node }: NodeAt): Promi
     folder,
     program: geth,
     ipc,
-    // geth listens before it can sign; a node asked for a block in between fails, and waits for others forever.
+    // Also waits for the account to be unlocked. geth listens before it can sign; if it is asked to make a block in
+    // between, it fails and then waits for the other nodes forever.
     listening: /HTTP server started\s.*endpoint=(?:http:\/\/)?([0-9.:]+)[\s\S]*Unlocked account/,
   };
   const start = async (httpPort: string, peerPort: string): Promise<ProcessRecord> => {

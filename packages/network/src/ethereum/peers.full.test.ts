@@ -10,7 +10,7 @@ import { acceptMember, joinNetwork, writeInvitation } from "../membership.ts";
 import { createNetwork, openMember, startNetwork, stopNetwork } from "../network.ts";
 import { makePlan } from "../read-plan.ts";
 
-test("members with a folder each", { skip: noGeth, timeout: 300_000 }, async (t) => {
+test("a network whose members each have their own folder", { skip: noGeth, timeout: 300_000 }, async (t) => {
   const home = mkdtempSync(join(tmpdir(), "attestry-peers-"));
   const at = (name: string): string => join(home, name);
   t.after(async () => {

@@ -22,7 +22,7 @@ export async function withAddresses(network: NetworkFolder, request: Fields): Pr
 const idOf = (address: string): string => address.slice("enode://".length, address.indexOf("@"));
 
 /**
- * Connects to the nodes in a join request, and saves the addresses of those that answer.
+ * Connects to the nodes in a join request, and saves their addresses. It stops at the first node that does not answer.
  * @throws USAGE_FILE
  */
 export async function meetPeers(network: NetworkFolder, own: readonly ProcessRecord[], request: Fields): Promise<void> {

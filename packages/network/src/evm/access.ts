@@ -88,7 +88,8 @@ async function registerLog(
   if (first === undefined) return { registered: false };
   const open = proposals.find(({ action }) => action?.kind === "set-log-key" && isThis(action));
   const action = { kind: "set-log-key", origin: log.origin, key } as const;
-  // A notary repeats its request while it waits for the other members, so its own member may have voted already.
+  // A notary repeats its request while it waits for the other members, so its own member may have voted already. If
+  // this folder has only that member's account, an open proposal is reported without another vote.
   const decision =
     open !== undefined && others.length === 0
       ? { ...open, executed: false, members: network.cards.length }

@@ -35,7 +35,7 @@ export interface EvmNetwork extends NetworkFolder {
 export interface EvmPaths {
   readonly genesis: string;
   readonly contract: string;
-  /** Addresses of other members' nodes, as the invitation had them. */
+  /** The file with the addresses of other members' nodes, from the invitation and from join requests. */
   readonly peers: string;
   account(member: string): string;
   nodeKey(member: string, node: string): string;
@@ -84,8 +84,8 @@ export function settingsOf({ settings }: Plan): EvmSettings {
 }
 
 /**
- * These settings cannot change, since the nodes would ignore the change.
- * @param first Their values in the genesis block.
+ * Refuses a plan whose chain id or block period was edited, since the nodes would ignore the change.
+ * @param first The values in the genesis block.
  * @throws USAGE_FILE
  */
 export function checkFixed({ path, plan }: NetworkFolder, first: EvmSettings): void {

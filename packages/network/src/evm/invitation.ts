@@ -24,7 +24,7 @@ export interface JoinRequest {
 }
 
 /**
- * @param plan The plan before the newcomer joins.
+ * @param members The plan's members before the newcomer joins.
  * @throws USAGE_FILE
  */
 export function readInvitation(fields: Fields, members: Plan["members"]): Invitation {

@@ -98,8 +98,8 @@ export async function accept(
   const voting = await open();
   const { access, voters, howToConnect } = voting;
   const connected = new Set((await Promise.all(voters.map((voter) => voter.peers()))).flat());
-  // Validators need not be among the peers: once its nodes are voted in, a newcomer casts the remaining votes itself,
-  // and a node is not its own peer.
+  // A node that is already a validator need not be among the peers. Once its nodes are voted in, the newcomer itself
+  // runs this to cast the remaining votes, and a node is not its own peer.
   const validators = (await voters[0]?.validators()) ?? [];
   const missing = card.nodes.find(
     ({ id, validator }) => !connected.has(id) && !validators.includes(validator.toLowerCase()),

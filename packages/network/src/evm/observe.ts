@@ -9,7 +9,7 @@ import { runningProcess } from "../process.ts";
 import { settingsOf } from "./cards.ts";
 import type { Voter } from "./voter.ts";
 
-/** A node that runs on this machine. */
+/** The status of a node that runs on this machine. */
 export async function observeProcess({ path, plan }: NetworkFolder, { name }: PlannedNode): Promise<Observation> {
   const running = await runningProcess(pathsOf(path).node(name));
   if (running !== undefined) return observeNode(plan, running.url);
@@ -17,7 +17,7 @@ export async function observeProcess({ path, plan }: NetworkFolder, { name }: Pl
 }
 
 /**
- * Another member's node answers only that member, but the blocks that it produces are public.
+ * The status of another member's node. It answers only that member, so it is judged by the blocks that it produces.
  * @param own A node of this machine's member, with its voting interface.
  */
 export async function observeOther(

@@ -2,7 +2,10 @@
 
 export const portNames = ["orderer", "peer", "callback", "admin", "ordererHealth", "peerHealth", "chaincode"] as const;
 
-/** `orderer` and `peer` are for the other members. A peer opens `callback` for chaincode that dials in, which ours does not. */
+/**
+ * `orderer` and `peer` are for the other members. A peer listens on `callback` for chaincode that connects to it; our
+ * chaincode does not use that port.
+ */
 export type Ports = Readonly<Record<(typeof portNames)[number], number>>;
 
 export const usualPorts: Ports = {

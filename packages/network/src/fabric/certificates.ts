@@ -52,7 +52,7 @@ export function issueCertificate(
     notBefore: from,
     notAfter: now + years * 365 * 86_400,
     ...(by === undefined ? { authority: {}, usage: ["keyCertSign", "cRLSign"] } : { usage: ["digitalSignature"] }),
-    // Orderers are clients of each other.
+    // TLS certificates also allow client authentication, since orderers connect to each other.
     ...(hosts !== undefined && { hosts, purposes: ["serverAuth", "clientAuth"] }),
   });
   return { ...subject, certificate: encodePem("CERTIFICATE", attachSignature(content, signLow(content, issuer.key))) };

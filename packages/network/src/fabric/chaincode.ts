@@ -7,7 +7,7 @@ import { writeChaincode } from "@attestry/ledger/fabric";
 export const chaincodeName = "attestry-anchors";
 
 export interface Chaincode {
-  /** The package id: peers identify the package by it, and the program must start with it. */
+  /** The package id: peers identify the package by it, and the program must be started with it. */
   readonly id: string;
   readonly package: Uint8Array;
   /** The program's files, by name. */

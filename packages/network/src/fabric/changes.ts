@@ -57,7 +57,7 @@ export function consentersOf(tree: Group): Consenter[] {
 
 /**
  * Whether peers can submit transactions. A gateway needs answers from a quorum of the organizations' endpoints, and
- * counts those that do not order yet (Fabric's `internal/pkg/gateway/registry.go`).
+ * includes endpoints that do not order yet in the total (Fabric's `internal/pkg/gateway/registry.go`).
  */
 export function takesTransactions(tree: Group): boolean {
   const endpoints = Object.values(ordering(tree).groups).flatMap(({ values }) =>
@@ -84,8 +84,8 @@ function withOrganisation(
 }
 
 /**
- * The changes that make the channel match the member's card. Certificates are revoked last: no orderer may have a
- * revoked one.
+ * The changes that make the channel match the member's card. Certificates are revoked last, since no orderer in the
+ * channel may have a revoked certificate.
  */
 export function changesFor(channel: string, start: Group, card: FabricCard): Change[] {
   const { name, organisation } = card;

@@ -1,6 +1,6 @@
 /**
- * The calls that a member's administrator makes to its node. All throw UNAVAILABLE_LEDGER if it gives no answer, and
- * POLICY_LEDGER if it refuses.
+ * The calls that a member's administrator makes to its node. They throw UNAVAILABLE_LEDGER if the node gives no answer,
+ * and POLICY_LEDGER if it refuses.
  */
 import { X509Certificate } from "node:crypto";
 import { readFile } from "node:fs/promises";
@@ -91,7 +91,7 @@ export async function ask({ peer, administrator }: Client, channel: string, call
 /**
  * Resolves when the call has taken effect on the channel (`gateway/gateway.proto`).
  * @param endorsers The organizations that endorse it; none to let the peer choose.
- * @param timeoutMs For each of its three steps.
+ * @param timeoutMs The time limit for each step: endorsing, submitting, and waiting for the commit.
  */
 export async function transact(
   { peer, administrator, channel }: Client,

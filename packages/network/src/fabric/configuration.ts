@@ -1,4 +1,4 @@
-/** A channel's configuration as a tree, and the update from one to another (`common/configtx.proto`). */
+/** A channel's configuration as a tree, and the update from one configuration to another (`common/configtx.proto`). */
 import { equalBytes } from "@attestry/core";
 import { parseFabricBlock } from "@attestry/core/fabric";
 import { build, common, configtx, decode, encode, policies as policyMessages } from "@attestry/ledger/fabric-messages";

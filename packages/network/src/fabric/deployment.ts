@@ -55,7 +55,7 @@ function extrasOf(network: FabricNetwork, target: Target, nodes: readonly Fabric
 
 /**
  * The folders `admin` and `notary` for the node's member.
- * @param port of the node's peer on its own machine
+ * @param port the port of the node's peer on its own machine
  */
 function peopleFiles(network: FabricNetwork, { name, member }: FabricNode, port: number): MadeFiles {
   const key = (what: string, path: string) => [{ node: name, from: keyPath(member.name, what), path }];

@@ -35,7 +35,7 @@ const namesIn = (...names: readonly string[]): string[] =>
     statSync(join(folder, ...names, name)).isFile(),
   );
 
-test("the channel's first block names every member as an orderer and as an endorser, by BFT", () => {
+test("the channel's first block uses BFT and names every member as an orderer and as an endorser", () => {
   const block = parseFabricBlock(Uint8Array.fromBase64(textOf("network", "first-block.base64")), "MALFORMED_REQUEST");
   const { channel, consensus, consenters, ordering, endorsing } = parseConfiguration(block);
   const all = ["CountyMSP", "CourtMSP", "ClerkMSP", "RecorderMSP"];

@@ -81,7 +81,10 @@ export function consenterOf(id: number, { organisation }: FabricCard, node: Fabr
   return { id, address: `${host}:${port}`, organisation, certificate: node.orderer, message };
 }
 
-/** Orderers refuse a configuration whose policy for blocks does not name exactly them, in their order. */
+/**
+ * The list of orderers, and the policy for validating blocks. Orderers refuse a configuration unless that policy names
+ * exactly the listed orderers, in the same order.
+ */
 export function orderingParts(consenters: readonly Consenter[]): Record<"values" | "policies", Named<Uint8Array>> {
   const identities = consenters.map((one) =>
     principalOf("IDENTITY", encodeIdentity(one.organisation, one.certificate)),
@@ -136,8 +139,8 @@ function channelGroup(members: readonly FabricCard[]): Group {
 }
 
 /**
- * The values of Fabric's sample configuration. `requestMaxBytes` is left out, as there: it then equals the size of a block,
- * and an orderer refuses to join a channel whose limit for requests exceeds that size.
+ * The values of Fabric's sample configuration. As in the sample, `requestMaxBytes` is left out, so that it defaults to
+ * the size of a block. An orderer refuses to join a channel that allows larger requests than that.
  */
 function smartBftOptions(): Uint8Array {
   return encode(smartBft.Options, {

@@ -52,7 +52,10 @@ export async function approveChaincode(
   return undefined;
 }
 
-/** Why this peer endorses no anchors, and who must act, as part of a sentence; undefined if it does. */
+/**
+ * Why this peer endorses no anchors and who must act, as text that the caller completes with a command. Undefined if
+ * the peer endorses anchors.
+ */
 export async function findMissingApproval(client: Client): Promise<string | undefined> {
   const committed = await readDefinition(client);
   if (committed === undefined) return "the chaincode is not committed. More than half of the members run";

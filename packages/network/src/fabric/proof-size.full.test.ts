@@ -50,8 +50,8 @@ interface History {
 }
 
 /**
- * Each function makes one round of changes. The second is the worst case: a proof must include every configuration
- * block.
+ * Each function makes one round of changes. The second function is the worst case, in which a proof must include every
+ * configuration block.
  */
 const histories: Readonly<Record<string, (history: History, round: number) => Promise<void>>> = {
   async "guests come and go, and certificates are renewed"({ folder, names, create, accept, remove }, round) {

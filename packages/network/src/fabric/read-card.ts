@@ -10,7 +10,11 @@ import { type FabricCard, mspIdOf } from "./members.ts";
 const pem = (label: string): RegExp =>
   new RegExp(`^-----BEGIN ${label}-----\n[A-Za-z0-9+/=\n]{1,8000}-----END ${label}-----\n$`);
 
-/** Each certificate has to be from the right one of the member's two authorities, and for its role. @throws USAGE_FILE */
+/**
+ * Checks that each certificate has the right role and was issued by the right one of the member's two authorities (for
+ * identities and for TLS).
+ * @throws USAGE_FILE
+ */
 export function readCard(value: unknown, { name, nodes: planned }: Member, isTrial: boolean): FabricCard {
   const card = asObject(value);
   const issued = (given: unknown, authority: unknown, unit?: string): string => {

@@ -72,7 +72,8 @@ export function peerSettings(
     CORE_LEDGER_SNAPSHOTS_ROOTDIR: `${data}/snapshots`,
     CORE_PEER_GOSSIP_BOOTSTRAP: addressOf("peer", other).join(":"),
     CORE_PEER_GOSSIP_EXTERNALENDPOINT: address, // without it other organizations do not find the peer
-    // The orderers refuse a newcomer's peer until the vote. By default it would then wait up to an hour.
+    // The orderers refuse a newcomer's peer until it is voted in. By default the peer would then wait up to an hour
+    // before it retries.
     CORE_PEER_DELIVERYCLIENT_RECONNECTBACKOFFTHRESHOLD: "30s",
     CORE_PEER_TLS_ENABLED: "true",
     CORE_PEER_TLS_CERT_FILE: `${config}/tls/server.crt`,

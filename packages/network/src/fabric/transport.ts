@@ -73,7 +73,7 @@ export async function callGrpc(
   throw refusal(endpoint, decode(String(headers["grpc-message"] ?? `status ${status}`)));
 }
 
-/** A GET, or a POST of the form. @throws UNAVAILABLE_LEDGER */
+/** Sends a GET, or a POST if `form` is given. @throws UNAVAILABLE_LEDGER */
 export async function callHttps(
   endpoint: Endpoint,
   path: string,

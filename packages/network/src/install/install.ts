@@ -19,7 +19,7 @@ import {
   thisPlatform,
 } from "./releases.ts";
 
-/** `fabric-nodes` is Fabric's programs alone; `attestry install fabric` also installs the notary's driver. */
+/** `fabric-nodes` installs only Fabric's programs; `attestry install fabric` also installs the notary's driver. */
 export type ProgramName = "geth" | "besu" | "fabric-nodes" | "corda";
 
 const installers: Readonly<Record<ProgramName, (options: DownloadOptions) => Promise<string>>> = {

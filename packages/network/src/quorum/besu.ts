@@ -26,7 +26,7 @@ export interface BesuNode {
   readonly genesis: object;
   /** All nodes, including this one, as `enode` URLs. */
   readonly peers: readonly string[];
-  /** The same nodes at the other addresses that their connections come from. */
+  /** Further `enode` URLs to allow: the nodes of `peers` at the other addresses that their connections come from. */
   readonly alsoAdmitted?: readonly string[];
 }
 
@@ -62,7 +62,7 @@ export function besuFiles(node: BesuNode, { config, data, listen, inContainer }:
     "rpc-http-port": ports.rpc,
     "rpc-http-api": ["ETH", "NET", "QBFT", "ADMIN", "PERM"],
     "rpc-http-max-active-connections": 300,
-    "rpc-max-logs-range": 0, // the default, 5,000 blocks, is 83 minutes of this chain
+    "rpc-max-logs-range": 0, // no limit: the default of 5,000 blocks covers only 83 minutes
     "host-allowlist": inContainer ? ["*"] : ["localhost", "127.0.0.1"],
     "metrics-enabled": true,
     "metrics-host": listen,

@@ -3,7 +3,7 @@ import { toRlp } from "viem";
 import { type MemberCard, settingsOf } from "../evm/cards.ts";
 import type { Plan } from "../plan.ts";
 
-/** "Practical Byzantine fault tolerance", in hexadecimal: the mix hash of every QBFT block. */
+/** The mix hash of every QBFT block: the last 32 bytes of "practical byzantine fault tolerance". */
 const mixHash = "0x63746963616c2062797a616e74696e65206661756c7420746f6c6572616e6365";
 
 /**

@@ -42,7 +42,10 @@ export async function openMember(folder: NetworkFolder, member?: string): Promis
   return openAny(await openCards(folder), member);
 }
 
-/** Nodes on real machines are already running, so this only waits for their blocks and deploys the contract. */
+/**
+ * Starts a trial's nodes; those on real machines are already running. Then waits for blocks, and deploys the contract
+ * if there is none.
+ */
 export async function start(folder: NetworkFolder): Promise<StartedNetwork> {
   const network = await openCards(folder);
   await startTrial(network);

@@ -20,7 +20,10 @@ export async function openVoter(url: string): Promise<QbftVoter> {
   throw new AttestryError("UNAVAILABLE_LEDGER", message);
 }
 
-/** Reports an answer that cannot be parsed as the node's fault. It would otherwise be taken for a fault in the request. */
+/**
+ * If an answer cannot be parsed, reports that the node is at fault. The error would otherwise be blamed on the member's
+ * request file.
+ */
 function blamingNode({ node }: Rpc, voter: QbftVoter): QbftVoter {
   const blame = (cause: unknown): never => {
     if (isAttestryError(cause)) throw cause;
@@ -92,10 +95,13 @@ async function readPeers(rpc: Rpc): Promise<string[]> {
   return peers.map(({ enode }) => /^enode:\/\/([0-9a-f]{128})@/.exec(enode)?.[1] ?? "");
 }
 
-/** Besu's default, and that of `genesis.ts`. All votes are reset after each epoch. */
+/** Blocks per epoch, as in Besu's default and in `genesis.ts`. All votes are reset after each epoch. */
 const epoch = 30_000;
 
-/** Besu accepts 80 connections by default, and its notary needs some. */
+/**
+ * How many blocks are requested at once. Besu accepts 80 connections by default, and the notary that uses the node
+ * needs some.
+ */
 const atOnce = 16;
 
 interface BlockVote {
@@ -104,7 +110,7 @@ interface BlockVote {
   readonly vote: { readonly subject: string; readonly join: boolean } | undefined;
 }
 
-/** Besu does not report vote counts, but each vote is in its voter's block. */
+/** Besu does not report vote counts, so this counts the votes that validators put into the blocks they make. */
 async function countInBlocks(
   rpc: Rpc,
   voteIn: (block: number) => Promise<BlockVote>,

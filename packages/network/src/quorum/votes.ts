@@ -1,6 +1,6 @@
 /**
  * A member's votes on validators. Besu keeps them only in memory (VoteProposer), so they lapse when a node restarts, as
- * it does for its daily backup. The folder remembers them, so that `status` can say so.
+ * it does for its daily backup. They are also saved in the folder, so that `status` can report a lapsed vote.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -13,7 +13,7 @@ import { openVoter } from "./voter.ts";
 /** Votes by the address of the validator that they are about. `made` is in milliseconds since 1970. */
 type Votes = Record<string, { readonly isToJoin: boolean; readonly made: number }>;
 
-/** How long a vote is remembered: as long as the contract keeps the proposal that belongs to it. */
+/** How long a vote is remembered: as long as the matching proposal stays open in the anchors' contract. */
 const lifeMs = 30 * 86_400_000;
 
 const fileOf = ({ path }: NetworkFolder): string => join(path, "votes.json");

@@ -1,4 +1,6 @@
-/** Azure, also Azure Government: for each member a template, and the form that the Azure portal shows for it. */
+/**
+ * Files for Azure and Azure Government: a template for each member, and the form that the Azure portal shows for it.
+ */
 import { AttestryError } from "@attestry/core";
 import type { FileOptions, MadeFiles } from "../../kind.ts";
 import type { Plan, PlannedNode } from "../../plan.ts";
@@ -10,7 +12,10 @@ import { makeForm } from "./form.ts";
 import { nodeScript } from "./node-machine.ts";
 import { makeTemplate } from "./template.ts";
 
-/** Nodes with a `host` in the plan run elsewhere. A member gives its keys when it deploys, and they go into its key vault. */
+/**
+ * Nodes with a `host` in the plan do not run on Azure, and get no machine. A member enters its keys when it deploys,
+ * and they are stored in its key vault.
+ */
 export function azureFiles(deployment: Deployment, plan: Plan, { withNotary = false }: FileOptions): MadeFiles {
   const { metrics } = deployment;
   const all = assignMachines(deployment, (node) => nameOnAzure(deployment, node));

@@ -23,7 +23,7 @@ export const marks = {
 export interface NotarySettings {
   /** File contents, by file name in the notary's data folder. */
   readonly files: Readonly<Record<string, string>>;
-  /** The arguments of `attestry`, given the data folder `folder`. */
+  /** The arguments of `attestry`, given its data folder, the folder of its secrets, and whether it anchors. */
   arguments(folder: string, secrets: string, anchors: boolean): readonly string[];
 }
 
@@ -61,7 +61,7 @@ export function notarySettings(access: NotaryAccess): NotarySettings {
   };
 }
 
-/** The script ends when the notary is ready, so that a deployment does not succeed without one. */
+/** The script waits until the notary is ready, so that a deployment cannot succeed without a running notary. */
 export function notaryScript(access: NotaryAccess): string {
   const settings = notarySettings(access);
   const { files } = inFolder("/etc/notary", publicFiles(settings.files));

@@ -12,11 +12,14 @@ export const databaseUrl: string =
   `[if(equals(parameters('database'), 'azure-sql'), format('sqlserver://{0}{1}/attestry', ${name}, environment().suffixes.sqlServerHostname), ` +
   `format('postgres://attestry:{0}@{1}/attestry', uriComponent(parameters('databasePassword')), reference(${postgresId}, '${api.postgres}').fullyQualifiedDomainName))]`;
 
-/** In Azure Government only Virginia is known to have zone-redundant storage. Elsewhere the copy is in the paired region. */
+/**
+ * In Azure Government only Virginia is known to have zone-redundant storage. Its other regions use geo-redundant
+ * storage, with the copy in the paired region.
+ */
 export const redundancyIn = (region: string): string =>
   /^us(gov|dod)/.test(region) && region !== "usgovvirginia" ? "Standard_GRS" : "Standard_ZRS";
 
-/** Reachable only from the notary's subnet. Blobs are not versioned, so that an erasure is final. */
+/** Blob Storage, reachable only from the notary's subnet. Blobs are not versioned, so that an erasure is final. */
 export function storageResources(region: string): object[] {
   const child = { apiVersion: api.storage, dependsOn: [`[${storageId}]`] };
   return [

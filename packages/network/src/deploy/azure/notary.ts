@@ -1,7 +1,7 @@
 /**
- * The whole service beside a member's nodes: a machine with notary and portal, its database (Azure SQL or PostgreSQL),
- * Blob Storage for records, and a Key Vault of its own with the records' key and the notary's secrets. It works in
- * every Azure cloud.
+ * The Azure resources that run Attestry itself beside a member's nodes: a machine with notary and portal, its database
+ * (Azure SQL or PostgreSQL), Blob Storage for records, and a Key Vault of its own with the records' key and the
+ * notary's secrets. It works in every Azure cloud.
  */
 import type { NotaryAccess } from "../deployment.ts";
 import { machineResources } from "./machine.ts";

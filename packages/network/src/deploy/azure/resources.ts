@@ -1,4 +1,7 @@
-/** The template parts that the nodes and the notary share. An `id` is an expression without its brackets. */
+/**
+ * The template parts that the nodes and the notary share. Resource ids are template expressions without the enclosing
+ * `[…]`.
+ */
 
 /** The oldest API versions that Microsoft's checks still accept, because Azure Government gets new versions late. */
 export const api = {
@@ -116,7 +119,7 @@ export const operatorRule: Rule = {
   access: "[if(empty(parameters('operatorAddress')), 'Deny', 'Allow')]",
 };
 
-/** The first matching rule applies. */
+/** A network security group. The first matching rule applies. */
 export function groupResource(name: string, location: string, rules: readonly Rule[]): object {
   const securityRules = rules.map((rule, at) => ({
     name: rule.name,

@@ -1,6 +1,6 @@
 /**
- * An Azure Resource Manager template for one member's nodes, for Azure Government as for the public cloud: a virtual machine each,
- * with a disk of its own, a fixed name that the other members reach, and its key in the member's Key Vault.
+ * An Azure Resource Manager template for one member's nodes, in Azure Government or the public cloud. Each node gets a
+ * virtual machine with its own disk and a fixed DNS name for the other members. Its key is in the member's Key Vault.
  */
 import type { Key, NotaryAccess } from "../deployment.ts";
 import { type Machine, openPorts } from "../machines.ts";
@@ -31,7 +31,7 @@ export interface MemberOnAzure {
   readonly number: number;
   readonly nodes: readonly (Machine & { readonly script: string; readonly privateAddress: string | undefined })[];
   readonly keys: readonly Key[];
-  /** Set to deploy the whole service beside the nodes. It runs in the first node's region. */
+  /** If set, a notary with its portal and storage is deployed too. It runs in the first node's region. */
   readonly notary: NotaryAccess | undefined;
 }
 
@@ -90,7 +90,10 @@ function accessOf(identity: string, { programs }: Machine): object[] {
   ];
 }
 
-/** The identity always exists, since Azure evaluates a reference to it even in a resource whose condition is false. */
+/**
+ * The shared identity is always created, since Azure evaluates a reference to it even in a resource whose condition is
+ * false.
+ */
 function sharedAccess(): object[] {
   const role = roleResource(
     sharedIdentity,
@@ -132,7 +135,7 @@ export function makeTemplate(member: MemberOnAzure): object {
     $schema: "https://schema.management.azure.com/schemas/2019-04-01/deploymentTemplate.json#",
     contentVersion: "1.0.0.0",
     parameters: { ...parameters, ...(notary && notaryParameters(regions[0] ?? "", notary)) },
-    // An expression may have 24,576 characters; the machines' scripts can be longer.
+    // The scripts are variables, since they can be longer than the 24,576 characters that an expression may have.
     variables: {
       firstStart,
       ...Object.fromEntries(nodes.map(({ name, script }) => [name, script])),

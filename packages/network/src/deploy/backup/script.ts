@@ -6,7 +6,7 @@ import { retainedBackups } from "./slots.ts";
 
 /** The shell commands that stop, copy and start one part of a node. They may use that part's `$name` and `$data`. */
 export interface Copier {
-  /** A part is stopped and archived only after the previous one is running again. */
+  /** The parts to back up, in order. A part is stopped and archived only after the previous one is running again. */
   readonly parts: readonly { readonly name: string; readonly data: string }[];
   readonly isRunning: string;
   readonly stop: string;
@@ -49,7 +49,7 @@ export function backupScript(copier: Copier, own: readonly Machine[], others: re
       .slice(0, 1)
       .map(({ number }) => `${host}/${number}`),
   );
-  // Every kind of network tolerates (n - 1) / 3 of its n nodes being down. The node being backed up is one of them.
+  // Every kind of network tolerates (n - 1) / 3 of its n nodes being down. The node being backed up counts as down.
   const mayBeAway = Math.max(0, Math.floor(others.length / 3) - 1);
   return shellScript("backup.sh", {
     KEPT: retainedBackups,

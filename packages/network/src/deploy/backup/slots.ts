@@ -8,7 +8,7 @@ export const retainedBackups = 7;
 export const slotMinutes = 25;
 export const copyMinutes = 20;
 
-/** The number of backup slots in a day, which is more than a plan can have nodes. */
+/** The number of backup slots in a day. It exceeds the largest number of nodes in a plan. */
 const slots = Math.floor((24 * 60) / slotMinutes);
 
 /** A time of day in UTC. */

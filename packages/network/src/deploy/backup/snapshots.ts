@@ -3,7 +3,7 @@ import { imageIn, type Machine } from "../machines.ts";
 import { cronJobOf } from "./alerts.ts";
 import { backupTimeOf, retainedBackups } from "./slots.ts";
 
-/** Kubernetes publishes kubectl without a shell, so the job calls the API directly. */
+/** The job calls the cluster's API from Node, since the official kubectl image has no shell for a script. */
 const nodeImage = "node:26.10.0-slim";
 
 const account = "/var/run/secrets/kubernetes.io/serviceaccount";

@@ -1,4 +1,4 @@
-/** The timer of systemd that runs a machine's backup script every day, also where the nodes are containers. */
+/** The timer of systemd that runs a machine's backup script every day, even if the nodes run in containers. */
 import type { MadeFiles } from "../../kind.ts";
 import { type Machine, publicFiles } from "../machines.ts";
 import { shellScript } from "../shell.ts";
@@ -13,7 +13,7 @@ const installed = "/usr/local/sbin/ledger-backup";
 /**
  * The timer's files, with a `schedule.sh` that installs them.
  * @param own The nodes of this machine; a subset of `all`.
- * @param staysHere If true, the script is installed as a symbolic link to its folder instead of being copied.
+ * @param staysHere If true, the script stays in its folder and is installed as a symbolic link instead of a copy.
  */
 export function timerFiles(
   copier: Copier,

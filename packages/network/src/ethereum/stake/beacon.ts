@@ -30,7 +30,7 @@ interface Identity {
 
 export const readIdentity = (url: string): Promise<Identity> => call(url, "node/identity");
 
-/** Beacon nodes do not use peer discovery. Existing connections are kept. */
+/** Connects every pair of beacon nodes, since they do not use peer discovery. Existing connections are kept. */
 export async function connectBeacons(urls: readonly string[]): Promise<void> {
   const identities = await Promise.all(urls.map(readIdentity));
   await Promise.all(

@@ -1,4 +1,4 @@
-/** Runs Lodestar 1.5.1 beside a node of geth: a beacon node with its validators, whose keys are public. */
+/** Runs Lodestar 1.5.1 beside a node of geth: a beacon node with its validators, which use publicly known test keys. */
 import { existsSync } from "node:fs";
 import { readFile, rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
@@ -49,7 +49,7 @@ const argumentsFile = (folder: string): string => join(folder, "arguments.json")
 
 /**
  * A chain that misses its first eight slots never starts, and loading is slow on a busy machine. So the program loads
- * first, and waits for `runBeacon` to tell it the chain.
+ * first, and waits for `runBeacon` to write the chain's settings.
  */
 export async function loadBeacon(home: string, { folder, ports }: BeaconNode): Promise<ProcessRecord> {
   const module = (name: string): string => JSON.stringify(pathToFileURL(join(packageIn(home), "lib", name)));

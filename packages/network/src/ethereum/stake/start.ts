@@ -63,7 +63,7 @@ export async function start(network: EvmNetwork): Promise<StartedNetwork> {
   return { contract, nodes: started, warning };
 }
 
-/** Every node has the same number of validators, and every slot at least one. */
+/** Gives every node the same number of validators, and enough in total for one per slot of an epoch. */
 async function describeBeacons(network: EvmNetwork): Promise<BeaconNode[]> {
   const own = ownNodes(network);
   const ports = await findPorts(["rest", "peers"], own.length);
@@ -100,7 +100,7 @@ export async function readBlock(url: string, tag: string): Promise<{ number: num
   return block === null ? undefined : { number: Number(block.number), hash: block.hash };
 }
 
-/** The head of the node that has finalized the most, so that every final block is kept. */
+/** The head of the node with the highest finalized block. A chain that builds on it keeps every final block. */
 async function findHead(urls: readonly string[]): Promise<{ final: number; number: number; hash: string }> {
   const heads = await Promise.all(
     urls.map(async (url) => {
