@@ -60,7 +60,7 @@ export interface IssueOptions {
   readonly keys?: CryptoKeyPair;
   /** If absent, the certificate is not a CA's and has no basic constraints. */
   readonly ca?: { readonly pathLength?: number };
-  /** Absent: digitalSignature for leafs, keyCertSign for CAs. `null`: no such extension. */
+  /** Absent: digitalSignature for leaves, keyCertSign for CAs. `null`: no such extension. */
   readonly usage?: number | null;
   readonly notBefore?: number;
   readonly notAfter?: number;

@@ -11,7 +11,7 @@ const real = parseCordaAnchor(Uint8Array.fromBase64(sample.proof));
 /** The origin and size that a checkpoint must have, since they are fixed in the recorded transaction. */
 export const cordaLog: { readonly origin: string; readonly size: number } = { origin: real.origin, size: real.size };
 
-/** The anchor, and the ledger as a trust file names it. @param time whole seconds */
+/** Returns the anchor, and its ledger's entry for a trust file. @param time whole seconds */
 export function cordaAnchor(rootHash: Uint8Array, time: number): { anchor: Uint8Array; trusted: object } {
   const parties = real.transaction.signatures.map((signature) => {
     const { publicKey, privateKey } = generateKeyPairSync("ed25519");

@@ -72,7 +72,7 @@ async function makeStore(binding: Buffer, parts: CredentialParts): Promise<Buffe
   return superbox("c2pa", "c2pa", ...earlier, await makeManifest(binding, parts, "urn:c2pa:test"));
 }
 
-/** The box in an MP4 file that has credentials with that binding to the content. */
+/** The MP4 box that holds the credentials. `binding` is the assertion with the content's hash. */
 export async function credentialsBox(binding: Buffer, parts: CredentialParts): Promise<Buffer> {
   // Pad with zeros to a fixed length, as real signers do, since the length of a time stamp's signature varies.
   return ownBox("manifest", Buffer.alloc(8), Buffer.concat([await makeStore(binding, parts)], 8192));

@@ -1,4 +1,4 @@
-/** Matroska files made by hand (RFC 9559). */
+/** Builds Matroska files for tests, element by element (RFC 9559). */
 import { concatBytes, decodeHex } from "../src/bytes.ts";
 import { numbers } from "../src/media/media.ts";
 

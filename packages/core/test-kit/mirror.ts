@@ -1,4 +1,4 @@
-/** For tests: makes the twin of an ECDSA-signed statement, which needs no key. */
+/** For tests: derives the second valid signature of an ECDSA-signed statement, which needs no key. */
 import { encodeSign1, parseSign1, parseStatement } from "../src/index.ts";
 
 const curveOrders = {

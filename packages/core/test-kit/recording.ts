@@ -1,4 +1,4 @@
-/** For tests: a recording of given content, cut into segments of a length, each a second long. */
+/** For tests: a recording of given content, cut into segments of `length` bytes that last one second each. */
 import {
   type Content,
   createFrontier,

@@ -1,6 +1,6 @@
 /**
  * Forged steps that an attacker with the notary's and the officers' keys could send straight to a ledger, bypassing the
- * rules engine. Every ledger must refuse each for the same reason.
+ * rules engine. Every kind of ledger must refuse each forgery, with the reason in its `refused`.
  */
 import {
   decide,

@@ -14,7 +14,10 @@ export interface Move {
   readonly who: readonly [number, number, number];
   readonly share: readonly [number, number];
   readonly record: number;
-  /** 0: only the applicant signs. Otherwise the officials and all who are asked sign too; with 1 and 5, one refuses. */
+  /**
+   * 0: only the applicant signs. Otherwise the officials and all parties who are asked sign too, except that one party
+   * refuses if the value is 1 or 5.
+   */
   readonly signing: number;
   readonly days: number;
 }

@@ -13,9 +13,9 @@
  */
 
 export interface HistoryStep {
-  /** "T1" when left out. */
+  /** The record's number. Default: "T1". */
   readonly on?: string;
-  /** The day of the step before when left out; 0 for the first. */
+  /** The working day. Default: the previous step's day, or 0 for the first step. */
   readonly day?: number;
   readonly step: string;
   readonly by: string;
@@ -31,7 +31,7 @@ export interface HistoryStep {
   readonly missing?: string;
   /** The holders afterwards: "A 1/3, B 2/3". */
   readonly holders?: string;
-  /** First rank first: "X, Y". */
+  /** The holders of the charges afterwards, in rank order: "X, Y". */
   readonly charges?: string;
 }
 

@@ -1,6 +1,7 @@
 /**
- * Engines that ask a ledger, for the conformance suite. They simulate a compromised log that signs and sends every step
- * it can build, so the ledger alone must refuse, with the same reason as the engine.
+ * Engines that ask a ledger, for the conformance suite. They simulate a compromised log that sends every step it can
+ * build, so the ledger alone must refuse, with the same reason as the engine. The log withholds its signature only from
+ * steps that wait for a reason in `priorityReasons`.
  */
 import { encodeHex, sha256 } from "../src/index.ts";
 import {

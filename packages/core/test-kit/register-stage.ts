@@ -45,7 +45,7 @@ const deedRules = JSON.stringify({
   steps: { record: { from: ["none"], to: "recorded", needs: ["clerk"], change: ["open"], instrument: true } },
 });
 
-/** Gives each office two officials; a senior officer is also a clerk. */
+/** Gives each office two officials. If there are clerks and seniors, the second clerk is the first senior. */
 function staffed(text: string): string {
   const offices = Object.keys(parseRules(text).officials);
   const officials = offices.map((office) => [office, [party(office), party(`${office} 2`)]] as const);

@@ -1,4 +1,6 @@
-/** How often random tests run. `ATTESTRY_TEST_RUNS` scales them all: 0.05 in `npm test`, 1 in `npm run test:full`. */
+/**
+ * How many cases random tests try. `ATTESTRY_TEST_RUNS` scales them all: 0.05 in `npm test`, 1 in `npm run test:full`.
+ */
 
 /** Printed so that the user and the test runner know that the full tier runs more cases in this file. */
 export const shortenedNotice = "Random tests run fewer times here than in npm run test:full.";

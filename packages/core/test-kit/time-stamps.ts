@@ -46,7 +46,7 @@ export const attributeType = {
 const sha1 = derSequence(derOid("1.3.14.3.2.26"), derElement(0x05));
 export const sha1Imprint: Uint8Array = derSequence(sha1, derOctets(new Uint8Array(20)));
 
-/** Each part is DER, and replaces the correct one. */
+/** Overrides for the parts of a valid token. Byte arrays are DER. */
 export interface Parts {
   readonly authority: Issued;
   /** The certificates in the token. Default: only the authority's. */

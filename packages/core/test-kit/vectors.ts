@@ -85,7 +85,7 @@ export interface ProofVector {
   readonly name: string;
   /** Base64. */
   readonly proof: string;
-  /** SHA-256 of the file that is shown beside the proof, hexadecimal; absent when none is. */
+  /** SHA-256 of the file to verify, hexadecimal; absent if the proof is verified without a file. */
   readonly sha256?: string;
   /** A trust file. */
   readonly trust: Record<string, unknown>;

@@ -63,8 +63,8 @@ export function videoOf(frames: readonly Frame[], container: "mp4" | "transport"
 }
 
 /**
- * The pictures as H.265 in a transport stream. Each key frame but the first starts an open group: it precedes two
- * earlier pictures.
+ * The pictures as H.265 in a transport stream. Each key frame but the first starts an open group of pictures (GOP): it
+ * is stored before two pictures that are shown earlier.
  */
 export function openGroupsOf(frames: readonly Frame[]): Uint8Array {
   const unitOf = (type: number, body: Uint8Array): Uint8Array => concatBytes(Uint8Array.of(type << 1, 1), body);

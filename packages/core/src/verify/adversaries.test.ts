@@ -265,7 +265,7 @@ async function anchored(log: TestLog, index: number, block = time): Promise<Uint
   return withBeside(proof, "attestry/anchors", [encodeEvmAnchor(anchor)]);
 }
 
-test("an anchor on an untrusted ledger is ignored", async () => {
+test("an anchor on an unlisted ledger is ignored; an unknown block of a listed one gives untrusted", async () => {
   const { log, index, revoke } = await notarised();
   const { trusted } = testLedger();
   const elsewhere: TrustedLedger = { ...testLedger("qbft", 7).trusted, chainId: 5 };

@@ -147,7 +147,7 @@ test("evidence from a TDX machine that its host can interfere with or migrate is
     ]);
 });
 
-test("a token for a key in Windows' VBS counts only for that very key, and only if it is isolated and not debugged", async () => {
+test("a Windows VBS token counts only for the key that it names, which must be isolated and not debugged", async () => {
   const platform = await testPlatform("sgx", now - 86_400);
   const [service, own] = [
     await issue({ subject: "CN=service", kind: "RSA 2048" }),

@@ -207,7 +207,7 @@ test("a chain that is shuffled, has gaps or contains unrelated certificates is r
   await refuses([intermediate, leaf, root], [root], "unrelated", { askOpenssl: false });
 });
 
-test("a trusted certificate ends the chain, wherever in it: an intermediate, or the leaf itself", async () => {
+test("a chain ends at its first trusted certificate, even if that is an intermediate or the leaf itself", async () => {
   await accepts([leaf, intermediate], [intermediate]);
   await accepts([leaf, intermediate, root], [intermediate]);
   await accepts([leaf], [intermediate]);

@@ -29,9 +29,9 @@ export interface CheckChainOptions {
   /** The time that the chain must have been valid at, in seconds since the epoch. */
   readonly at: number;
   /**
-   * What the leaf certificate must be allowed to sign. `media` also accepts C2PA's key purpose and RSA keys;
-   * `transactions` also accepts the TLS server purpose, which Fabric requires if a certificate lists any purpose.
-   * Default `statements`.
+   * What the leaf certificate must be allowed to sign. `media` also accepts C2PA's key purpose and key types that
+   * cannot sign statements; `transactions` also accepts the TLS server purpose, which Fabric requires if a certificate
+   * lists any purpose. Default `statements`.
    */
   readonly signs?: Signs;
 }
@@ -44,8 +44,8 @@ export interface CheckedChain {
 }
 
 /**
- * Checks a chain whose leaf signs statements. It checks neither revocation nor the leaf's names (see
- * `checkCertificateNames`).
+ * Checks a chain whose leaf signs statements, or what `signs` says. It checks neither revocation nor the leaf's names
+ * (see `checkCertificateNames`).
  * @throws MALFORMED_CERTIFICATE if a certificate does not parse or there is none, VERIFY_CERTIFICATE with a
  * `ChainFault`
  */

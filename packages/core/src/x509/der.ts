@@ -1,6 +1,6 @@
 /**
  * Reads the subset of DER (X.690 §10) that certificates use. Every value has one encoding, and every longer form is
- * refused. (asn1js accepts BER and writes it back unchanged.)
+ * refused. (The library asn1js cannot enforce this: it accepts BER and writes it back unchanged.)
  */
 import { encodeHex } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
@@ -185,8 +185,8 @@ function checkPrimitive({ tag: type, value, whole }: DerElement): void {
   if (first === undefined || isPadded) throw malformed("An integer is empty, or takes more octets than it needs.");
 }
 
-// Object identifiers are limited because decoding an arc takes quadratic time. Real ones have a few dozen octets at
-// most.
+// The length of object identifiers is limited because decoding an arc takes quadratic time. Real ones have a few dozen
+// octets at most.
 const longestOid = 128;
 
 // X.690 §8.19

@@ -20,7 +20,7 @@ export function preferredIssuerName(certificate: Names): string | undefined {
   return certificateNames(certificate)[0];
 }
 
-/** @throws VERIFY_ISSUER if `iss` is not one of the certificate's names; `data` holds both. */
+/** @throws VERIFY_ISSUER if `iss` is not one of the certificate's names; `data` holds `iss` and those names. */
 export function checkCertificateNames(certificate: Names, iss: string): void {
   const names = certificateNames(certificate);
   if (!names.includes(iss)) {

@@ -39,8 +39,8 @@ export function checkNameConstraints(authority: Certificate, below: readonly Cer
 }
 
 /**
- * Bounds the work, since each name is compared with each constraint. It allows a hundred names and five hundred
- * constraints.
+ * The most bytes that are compared for one certificate, since each name is compared with each constraint. It is enough
+ * for about a hundred names and five hundred constraints.
  */
 const mostOctets = 2 ** 21;
 
@@ -108,7 +108,8 @@ function emailsOf(subject: DerElement): DerElement[] {
 }
 
 /**
- * `unclear` is the result for names that cannot be compared; the caller passes the value that refuses the certificate.
+ * Whether the name matches the constraint. If the two cannot be compared, returns `unclear`; the caller passes the
+ * value that refuses the certificate.
  */
 function isWithin(name: DerElement, constraint: DerElement, unclear: boolean): boolean {
   if (name.tag === kind.directoryName) return isBelow(partsOf(name.value), partsOf(constraint.value));

@@ -23,7 +23,7 @@ export interface RevocationList {
 const issuingDistributionPoint = "2.5.29.28";
 const deltaIndicator = "2.5.29.27";
 
-/** Decides by a list's issuing distribution point (§5.2.5), DER, whether it covers the certificate in question. */
+/** Given a list's issuing distribution point (§5.2.5) as DER, says whether the list covers the certificate at hand. */
 type Covers = (scope: Uint8Array) => boolean;
 
 /** @throws MALFORMED_CERTIFICATE, also for a partial list, unless `covers` accepts it */
@@ -50,7 +50,10 @@ export function parseRevocationList(der: Uint8Array, covers?: Covers): Revocatio
   };
 }
 
-/** §5.2: with an unknown critical extension, a certificate that is not on the list may be revoked anyway. */
+/**
+ * Refuses a list that is partial or has an unknown critical extension (§5.2), since a certificate that is not on such a
+ * list may be revoked anyway.
+ */
 function checkExtensions(list: DerReader, covers: Covers | undefined): void {
   while (!list.atEnd) {
     const reader = list.inside();

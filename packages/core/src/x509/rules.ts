@@ -27,8 +27,8 @@ export type ChainFault =
 export const longestPath = 8;
 const rsaBits = { least: 2048, most: 8192 } as const;
 /**
- * CAs use 65537, a few 3 or 17. Windows accepts 32 bits and BoringSSL (Chrome) 33, so no public CA has a longer
- * exponent.
+ * The longest RSA public exponent, in bits. Most CAs use the exponent 65537, a few 3 or 17. Windows accepts 32 bits and
+ * BoringSSL (Chrome) 33, so no public CA has a longer exponent.
  */
 const mostExponentBits = 33;
 

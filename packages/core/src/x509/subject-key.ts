@@ -28,7 +28,8 @@ const kinds = new Map<string, SubjectKey["kind"]>([
 ]);
 
 /**
- * The key's parameters, which may restrict digest and salt (RFC 4055 §3.1), are ignored: each signature states its own.
+ * The object identifier of RSA-PSS keys. Their parameters, which may restrict digest and salt (RFC 4055 §3.1), are
+ * ignored: each signature states its own.
  */
 const rsassaPss = "1.2.840.113549.1.1.10";
 const rsaEncryption = derSequence(derOid("1.2.840.113549.1.1.1"), derNull);
@@ -80,7 +81,7 @@ function rsaNumbers(bytes: Uint8Array): Record<"modulus" | "exponent", Uint8Arra
   const outer = new DerReader(bytes);
   const reader = outer.inside();
   outer.end();
-  // Some old certificates lack the leading zero octet, which makes a number negative.
+  // Some old certificates lack the leading zero octet, which makes a number negative, so the sign is not checked here.
   const [modulus, exponent] = [reader.element(tag.integer), reader.element(tag.integer)];
   reader.end();
   return { modulus: modulus.value, exponent: exponent.value };
