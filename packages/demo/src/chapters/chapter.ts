@@ -19,7 +19,7 @@ export interface Chapter<View = unknown> {
 
 export interface Scene<View> {
   readonly view?: View;
-  /** A step that cannot be taken now is false or left out. */
+  /** The command lines of each step, by name. A step that cannot be taken now is false or left out. */
   readonly steps: Readonly<Record<string, readonly Line[] | false>>;
 }
 

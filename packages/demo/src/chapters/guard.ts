@@ -10,7 +10,7 @@ import { type Chapter, trusted } from "./chapter.ts";
 export interface GuardView {
   /** The first rows of the assessor's table, as they are now. */
   readonly rows: readonly { readonly account: number; readonly owner: string; readonly value: number }[];
-  /** The account that the visitor edits, and (in `value`) its correct value before the edit. */
+  /** The account that the visitor edits. `value` is its correct value, from before the edit. */
   readonly account: number;
   readonly value: number;
 }

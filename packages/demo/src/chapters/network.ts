@@ -1,4 +1,7 @@
-/** Plan a ledger network of several agencies, write its files for Azure Government, and run it if geth is installed. */
+/**
+ * The chapter in which the visitor plans a ledger network of several agencies, writes its files for Azure Government,
+ * and runs it if geth is installed.
+ */
 import { existsSync, rmSync } from "node:fs";
 import { line } from "../stage/stage.ts";
 import { type Chapter, numberFrom } from "./chapter.ts";

@@ -1,4 +1,4 @@
-/** Follow one proof to its witness and its block, then verify it with the notary stopped. */
+/** The chapter in which the visitor follows a proof to its witness and its block, then verifies it offline. */
 import { type Chapter, trusted } from "./chapter.ts";
 
 const file = "files/deed.txt";

@@ -1,4 +1,4 @@
-/** Sell a house, as seller, buyer and registrar in turn. Afterwards the two can change roles. */
+/** The chapter in which the visitor sells a house, acting as seller, buyer and registrar. It can then be sold back. */
 import { writeFileSync } from "node:fs";
 import { createRegisterClient } from "@attestry/core/client";
 import { deedText } from "../county/deeds.ts";

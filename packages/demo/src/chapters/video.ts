@@ -1,4 +1,4 @@
-/** Cut four seconds out of a body camera's video, and see the verdict name the missing seconds. */
+/** The chapter in which the visitor cuts four seconds out of a body camera's video, and the verdict names them. */
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { readHeader } from "@attestry/core/camera";
 import { keyFile } from "../county/people.ts";

@@ -1,4 +1,6 @@
-/** The land register: every parcel is imported, and then sold, mortgaged and paid off by signed applications. */
+/**
+ * The land register: every parcel is imported, and then some are sold, mortgaged or paid off by signed applications.
+ */
 import { randomBytes } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { decodeBase64Url, encodeBase64Url, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
@@ -14,7 +16,7 @@ export const mariasHouse: Parcel = parcelAt("303 River Street");
 export const eleanorsHouse: Parcel = parcelAt("204 Mill Lane");
 export const frozenParcels: readonly Parcel[] = [parcelAt("502 Orchard Street"), parcelAt("104 Maple Street")];
 const awaitingRegistrar = [parcelAt("404 Hill Road"), parcelAt("405 Quarry Road"), parcelAt("106 Orchard Street")];
-/** How many deeds are saved as files. For the other sales only the deed's hash is registered. */
+/** How many deeds are saved as files in `deeds/`, at most. For other sales only the deed's hash is registered. */
 const storedDeeds = 5;
 
 interface Office {
@@ -128,7 +130,10 @@ function salted(field: string, value: string): { value: RegisterValue; digest: s
   return { value: { salt: encodeBase64Url(salt), field, value }, digest: fieldDigest(salt, field, value) };
 }
 
-/** The first party applies, all parties approve, and then the registrar. Returns the application's number. */
+/**
+ * The first party applies, and all parties approve. The registrar then approves too, unless the parcel is in
+ * `awaitingRegistrar`. Returns the application's number.
+ */
 async function take(
   { client, rules, registrar }: Office,
   title: Title,

@@ -100,8 +100,9 @@ function checkHost({ headers }: IncomingMessage): void {
 }
 
 /**
- * Refuses requests from other sites' pages, by the headers Sec-Fetch-Site and Origin (RFC 6454). A change must also be
- * JSON, which a browser sends across sites only after a CORS preflight, and this server grants none.
+ * Refuses requests from other sites' pages, by the headers Sec-Fetch-Site and Origin (RFC 6454). Any request but GET
+ * must also have the JSON content type, which a browser sends across sites only after a CORS preflight, and this server
+ * grants none.
  */
 function checkOwnPage({ method, headers }: IncomingMessage): void {
   const own = `http://${headers.host}`;

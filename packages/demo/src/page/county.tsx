@@ -115,7 +115,10 @@ export function County(): VNode {
   );
 }
 
-/** Colouring the map needs an export of the whole register, so it is reloaded only while the map is on screen. */
+/**
+ * Returns the tour's `changes` counter, but updates it only while the element is on screen. Each update reloads the
+ * map, which needs an export of the whole register.
+ */
 function useChangesInSight(element: RefObject<HTMLElement | null>): number {
   const { changes } = useTour();
   const [seen, setSeen] = useState(changes);

@@ -58,7 +58,7 @@ function notOurs(path: string): AttestryError {
   return new AttestryError("USAGE", `${path} ${what}. The demo needs a folder of its own; name a new one: --data DIR.`);
 }
 
-/** @throws USAGE_FILE for a marker file that the demo did not write, so that such a file never causes a deletion */
+/** @throws USAGE_FILE for a marker file that the demo did not write, so that the folder's content is not deleted */
 function readMark(path: string): Mark | undefined {
   if (!existsSync(path)) return undefined;
   try {

@@ -26,12 +26,12 @@ export interface NotarySettings {
   readonly portal: string;
 }
 
-/** Milliseconds. A visitor should not have to wait for a block. */
+/** Milliseconds between anchors: short, so that a visitor need not wait for a block. */
 const anchorEvery = 3000;
 
 export async function openNotary({ folder, publicUrl, portal }: NotarySettings): Promise<DemoNotary> {
   const log = { data: folder.path, origin: folder.origin };
-  // The witness and the notary each need the other's keys to start.
+  // The witness and the notary each need the other's keys to start, so the notary is first opened just to get its keys.
   const bare = await createNotary(log);
   const logs = bare.verifierKeys;
   await bare.close();

@@ -1,4 +1,7 @@
-/** Plan a ledger network of several agencies, write its files for Azure Government, and run it if geth is installed. */
+/**
+ * The chapter in which the visitor plans a ledger network of several agencies, writes its files for Azure Government,
+ * and runs it if geth is installed.
+ */
 import type { VNode } from "preact";
 import type { RanLine } from "../../stage/protocol.ts";
 import { useWords } from "../parts/language.ts";

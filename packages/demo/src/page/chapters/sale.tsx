@@ -1,4 +1,4 @@
-/** Sell a house, as seller, buyer and registrar in turn. */
+/** The chapter in which the visitor sells a house, acting as seller, buyer and registrar. */
 import type { ApplicationState } from "@attestry/core/client";
 import type { VNode } from "preact";
 import type { SaleView } from "../../chapters/sale.ts";

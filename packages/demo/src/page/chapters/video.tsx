@@ -178,7 +178,7 @@ function useFile(name: string, version: unknown): string | undefined {
     const loaded = fetch(`/tour/api/files/${name}`).then(async (response) =>
       URL.createObjectURL(await response.blob()),
     );
-    loaded.then(setUrl, () => {}); // the page says when the demo does not answer
+    loaded.then(setUrl, () => {}); // errors are ignored: the page already shows when the demo does not answer
     return () => void loaded.then(URL.revokeObjectURL, () => {});
   }, [name, version]);
   return url;

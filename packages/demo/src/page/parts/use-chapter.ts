@@ -7,7 +7,7 @@ import { useSaved } from "./use-saved.ts";
 export interface ChapterControl<View = unknown> extends ChapterState<View> {
   readonly results: Readonly<Record<string, readonly RanLine[]>>;
   readonly running: string | undefined;
-  /** No step can be taken until the last one has ended, and its effect is known. */
+  /** True while no step can be taken, because one is still running or the server's new state has not arrived. */
   readonly isBusy: boolean;
   readonly failure: { readonly step: string; readonly error: unknown } | undefined;
   take(step: string): Promise<void>;
