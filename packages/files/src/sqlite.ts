@@ -1,4 +1,4 @@
-/** Numbered migrations for a SQLite file of a package that works without the server, and so without its SQL layer. */
+/** Numbered migrations of SQLite files, for packages that run without the server and cannot use its SQL layer. */
 import type { DatabaseSync } from "node:sqlite";
 
 /** The number of migrations that the file has had. */

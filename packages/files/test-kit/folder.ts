@@ -9,7 +9,7 @@ process.once("exit", () => ofFile.forEach(remove));
 
 /**
  * A new folder. It is removed after all hooks have run, since they stop the servers that still write into it.
- * @param t A test, or `{ after }` for a folder of the whole file.
+ * @param t A test, or `{ after }` for a folder that the whole test file shares.
  */
 export function temporaryFolder(t: TestContext | { after(hook: () => void): void }): string {
   const path = mkdtempSync(join(tmpdir(), "attestry-test-"));
