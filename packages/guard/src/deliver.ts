@@ -4,7 +4,7 @@ import type { GuardReport, NotaryClient } from "@attestry/core/client";
 import { readScan } from "./state/scans.ts";
 import type { State } from "./state/state.ts";
 
-/** The limits of one request: the number of scans, and the number of characters after which no scan is added. */
+/** The limits of one request: the most scans, and the length in characters beyond which no further scan is added. */
 const [mostScans, enough] = [100, 500_000];
 
 /**

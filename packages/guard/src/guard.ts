@@ -35,7 +35,7 @@ export interface ScanResult extends RowCounts {
   readonly kind: StoredScan["kind"];
   readonly time: string;
   readonly entry: number | undefined;
-  /** `changes` and `alarms` list at most the first thousand. */
+  /** `changes` and `alarms` each list at most their first thousand items. */
   readonly changes: readonly Change[];
   readonly alarms: readonly Alarm[];
   readonly alarmCount: number;

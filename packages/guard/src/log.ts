@@ -18,7 +18,7 @@ export interface Issuer {
   readonly chain?: readonly Uint8Array[] | undefined;
   /** Opens the notary's vault. This needs a token, so it is called only when there are values to store. */
   vault(): VaultClient;
-  /** Warns the user of a failure that leaves the scan valid. The next scan repeats what failed. */
+  /** Warns the user of a failure that leaves the scan valid. The next scan retries what failed. */
   warn(what: string, error: unknown): void;
   /** Adds advice for the user to the error with which the notary refused a statement. */
   explainRefusal?(error: AttestryError): AttestryError;

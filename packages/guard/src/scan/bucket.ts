@@ -24,7 +24,7 @@ export type Hashed = NewRows | ComparedRows;
 
 export interface NewRows {
   readonly rows: Packed;
-  /** The keys in readable form. */
+  /** The rows' keys in readable form. */
   readonly texts: readonly string[];
   /** The values as JSON arrays. The list is empty unless the guard keeps them. */
   readonly kept: readonly string[];

@@ -1,7 +1,7 @@
 /**
  * Hashes a large table's buckets on two threads. The helper thread gets as many buckets as it can handle. The main
- * thread, which also reads and writes the state, hashes the rest. So neither thread waits, whatever the rows and the
- * disk are like.
+ * thread, which also reads and writes the state, hashes the rest. This balances the work, however costly the rows are
+ * and however slow the disk is.
  */
 import { setImmediate } from "node:timers/promises";
 import { Worker } from "node:worker_threads";

@@ -12,7 +12,7 @@ import { release, type Sorter } from "./sorter.ts";
 import { keyPlacesOf, keyReader } from "./spill.ts";
 import type { Step, TableStep } from "./table.ts";
 
-/** A table with fewer rows is hashed in less time than a second thread takes to start. */
+/** The fewest rows for which a second thread is used. A smaller table is hashed faster than a thread starts. */
 const fewestForThread = 30_000;
 
 interface Task {
