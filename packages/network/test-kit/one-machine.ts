@@ -8,7 +8,7 @@ export interface Placement {
   readonly host: string;
   /** An existing Docker network that stands in for the internet. */
   readonly network: string;
-  /** The ports to publish on loopback, each with its number there. */
+  /** Maps each container port to publish to its port on loopback. */
   readonly ports: ReadonlyMap<number, number>;
   /** More variables for the node's programs. */
   readonly environment: Readonly<Record<string, string>>;

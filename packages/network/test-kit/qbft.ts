@@ -1,7 +1,7 @@
 /**
- * Nodes that answer JSON-RPC as Besu's and GoQuorum's documentation describes, for machines without either. Contracts
- * run on anvil; blocks, validators and votes are added here, by QBFT's rules. They have Besu's default limits, as
- * another member's node may.
+ * Simulated nodes that answer JSON-RPC as Besu's and GoQuorum's documentation describes, for machines without either.
+ * Contracts run on anvil; blocks, validators and votes are added here, by QBFT's rules. The nodes have Besu's default
+ * limits, as another member's real node may.
  */
 import { createServer, type IncomingMessage, type Server } from "node:http";
 import type { AddressInfo } from "node:net";

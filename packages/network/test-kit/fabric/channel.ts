@@ -112,7 +112,10 @@ export class Channel {
     return protos().common.Orderers.deserializeBinary(value).getConsenterMappingList();
   }
 
-  /** Fabric 3.1.5, `submitBFT` in `internal/pkg/gateway/submit.go`: the quorum is that of all organizations' endpoints. */
+  /**
+   * Fabric 3.1.5, `submitBFT` in `internal/pkg/gateway/submit.go`: the quorum is computed from the number of all
+   * organizations' endpoints.
+   */
   checkSubmission(): void {
     const endpoints = this.organisations("Orderer").flatMap((name) => {
       const value = this.#parts.get(`/Groups:Orderer/Groups:${name}/Values:Endpoints`).getValue_asU8();

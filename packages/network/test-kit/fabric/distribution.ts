@@ -17,7 +17,7 @@ interface World {
   channel: Channel;
   /** The running peers. */
   readonly peers: Set<Node>;
-  /** For each running peer, resolves if its chaincode runs. */
+  /** For each running peer, a function that resolves if the peer's chaincode runs. */
   readonly chaincodes: WeakMap<Node, () => Promise<unknown>>;
 }
 
