@@ -1,7 +1,7 @@
 /**
  * Builds the portal into `dist/`: `node packages/portal/build.ts`. With `--if-needed` it builds only if the sources
- * have changed since the last build. The new folder replaces the old one atomically, so readers always see a complete
- * one.
+ * have changed since the last build. The new folder is built elsewhere and renamed into place, so readers never see a
+ * partial one.
  */
 import { createHash } from "node:crypto";
 import { existsSync, globSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
@@ -60,7 +60,7 @@ async function build(stamp: string): Promise<void> {
   try {
     await bundle(folder);
     await compressAll(folder);
-    await updateManual(root, folder); // after bundling, so that the service worker does not cache it
+    await updateManual(root, folder); // after bundling, so that the service worker does not cache the manual
     writeFileSync(join(folder, stampFile), stamp);
     replaceDist(folder, stamp);
   } finally {
@@ -116,7 +116,8 @@ async function bundle(outDir: string): Promise<void> {
       assetsInlineLimit: 0,
       modulePreload: { polyfill: false },
       rolldownOptions: {
-        // Core's client loads some register code on demand, which the registers' pages have loaded already.
+        // Turns off the warning about dynamic imports: core's client loads some register code on demand, which the
+        // registers' pages import statically.
         checks: { pluginTimings: false, ineffectiveDynamicImport: false },
         output: { codeSplitting: { groups: chunkGroups } },
       },
@@ -161,7 +162,7 @@ async function bundle(outDir: string): Promise<void> {
   });
 }
 
-/** Compressed variants beside each file that becomes smaller: `.br` and `.gz`. */
+/** Writes compressed variants, `.br` and `.gz`, beside each text file. */
 async function compressAll(folder: string): Promise<void> {
   const names = globSync("**/*.{js,css,html,svg,webmanifest}", { cwd: folder });
   await Promise.all(

@@ -1,12 +1,12 @@
 /**
- * Which of the pages' modules share a file. Left alone, the bundler makes a file for each set of pages that share a
- * module, and a page then takes up to forty small requests, which also compress badly. A group takes its modules'
- * imports along, except those of an earlier group.
+ * Groups the pages' modules into shared files. By default, the bundler makes a file for each set of pages that share a
+ * module, and a page then takes up to forty small requests, which also compress badly. A group also gets the modules
+ * that its modules import, unless they are in an earlier group.
  */
 import type { CodeSplittingGroup } from "rolldown";
 
 const generalPart = /portal[\\/]src[\\/](parts[\\/])?[^\\/]+$/;
-/** Other pages use these too, and must not load the registers' code for them. */
+/** Helpers that the registers share with other pages, which must not have to load the registers' code to get them. */
 const generalHelper = /x509[\\/](der|pem)\.ts$|async[\\/]retry\.ts$/;
 
 export const chunkGroups: CodeSplittingGroup[] = [

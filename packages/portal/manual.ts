@@ -32,7 +32,7 @@ export async function updateManual(root: string, portal: string): Promise<void> 
   write(".stamp", stamp);
 }
 
-/** Relative to `root`, with slashes. */
+/** The paths of the matching files, relative to `root` and with forward slashes. */
 function filesOf(root: string, patterns: readonly string[]): string[] {
   return globSync(patterns, { cwd: root, withFileTypes: true, exclude: ["**/node_modules"] })
     .filter((entry) => entry.isFile())

@@ -1,10 +1,10 @@
-/** The header and the parts of a page each ask for what they show. Those that ask at the same moment share a request. */
+/** The header and the parts of a page each fetch their own data. Identical requests made in one tick are merged. */
 
 const justAsked = new Map<string, Promise<unknown>>();
 
 /**
- * Calls `ask`, unless the code that is running now has already done so with that key. A later caller never joins a
- * request that is under way, since the answer could be older than a change that the caller has made.
+ * Calls `ask`, unless it was already called with this key in the current synchronous run of code. A later caller never
+ * joins a request that is under way, since the answer could be older than a change that the caller has made.
  */
 export function askOnce<T>(key: string, ask: () => Promise<T>): Promise<T> {
   if (!justAsked.has(key)) {

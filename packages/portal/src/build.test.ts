@@ -59,7 +59,7 @@ test("the portal builds, and a notary serves its page with every file that the p
   );
 });
 
-test("a changed document reaches the manual and its search; markup and scripts in it stay text", async (t) => {
+test("a changed document appears in the manual and its search; markup and scripts in it stay text", async (t) => {
   const [root, portal] = [temporaryFolder(t), temporaryFolder(t)];
   mkdirSync(join(root, "docs"));
   const built = async (text: string): Promise<ManualPage[]> => {

@@ -1,4 +1,4 @@
-/** The portal without a network: installed, it opens and checks a proof with the notary gone. */
+/** Once it is installed, the portal opens and checks a proof even if the notary cannot be reached. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { openPage, screenshot, startPortal } from "../test-kit/browser.ts";
@@ -28,7 +28,7 @@ test("once visited, the page works offline, in either language, and verifies a f
   await page.locator('.verdict[data-outcome="altered"]').waitFor();
 });
 
-test("the browser can install it: a manifest with a start page and icons", async (t) => {
+test("the portal can be installed: its manifest has a start page and icons", async (t) => {
   const server = await startPortal(t);
   const manifest = (await (await server.fetch("/manifest.webmanifest")).json()) as {
     start_url: string;

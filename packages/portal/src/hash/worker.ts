@@ -7,14 +7,15 @@ export type HashMessage = { readonly bytes: number } | { readonly hash: string }
 const patience = 200;
 
 /**
- * The size limit for hashing with Web Crypto, which is faster and needs no download, but needs the whole file in
+ * The largest file that is hashed with Web Crypto, which is faster and loads no extra code, but needs the whole file in
  * memory. Pages over plain HTTP have no Web Crypto.
  */
 const longestAtOnce = isSecureContext ? 16 * 1024 * 1024 : -1;
 
 const loadHashInPieces = async (): Promise<typeof hashBlob> => (await import("./hash-blob.ts")).hashBlob;
 
-// Over plain HTTP there is no service worker either, so the code is loaded now to let an open page work offline.
+// Over plain HTTP there is no service worker either, so the hashing code is loaded now to let an open page work
+// offline.
 if (!isSecureContext) loadHashInPieces().catch(reportError);
 
 async function hashAtOnce(blob: Blob): Promise<string> {

@@ -347,7 +347,7 @@ async function store(server: TestServer, subject: string): Promise<void> {
   assert.equal(response.status, 200, await response.text());
 }
 
-test("an audit run from the page passes, and names tampering with log and vault", async (t) => {
+test("an audit started from the page passes, and a later one reports tampering with log and vault", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const { server, page } = await enter(t, { at: "/audit", server: { auditEvery: 86_400 } });
   const subject = "deed <b>4711</b>";
@@ -497,7 +497,7 @@ test("in Spanish, on a phone, by keyboard alone: moving between sections, creati
   await look(page, "admin-audit-done-phone-es");
 });
 
-test("the list of actions has pages", async (t) => {
+test("the list of actions is paginated", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const server = await startPortal(t);
   const access = clientOf(server);

@@ -17,7 +17,7 @@ type Keep = keyof AdminWords["vault"]["keeps"];
 
 const day = 86_400;
 const maxDays = 1_000_000;
-/** The value for a new class: no class can have this name. */
+/** The value of the option for adding a new class. No existing class can have this name. */
 const isNewClass = "";
 
 export function ClassForm({ context, classes, onDone }: ClassFormProps): VNode {

@@ -14,8 +14,8 @@ export interface Judged {
 }
 
 /**
- * Time limits in seconds. A recorder reports every minute; a bus may be in a garage without a connection for some
- * hours.
+ * Limits in seconds: after `fresh` without a report a recorder is shown as away, and after `longWait` as having a
+ * problem. A recorder reports every minute, but one in a bus may be in a garage without a connection for some hours.
  */
 const fresh = 300;
 const longWait = 24 * 3600;

@@ -179,7 +179,7 @@ const units = [
   ["second", 1],
 ] as const;
 
-/** Uses the largest unit that gives at least two, rounded down. */
+/** Converts seconds to the largest unit in which the value is at least 2, rounded down. */
 function inUnits(seconds: number): readonly [value: number, unit: (typeof units)[number][0]] {
   const [unit, length] = units.find(([, one]) => seconds >= 2 * one) ?? units[3];
   return [Math.floor(Math.max(0, seconds) / length), unit];
