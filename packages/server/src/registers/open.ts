@@ -43,7 +43,7 @@ export interface OpenRegistersOptions extends RegistersLocation {
   readonly endPendingApplications?: boolean | undefined;
   /** Private networks that webhooks may be sent to, besides the internet. */
   readonly alertNetworks?: readonly string[] | undefined;
-  /** Sends alerts by mail. Default: there are none. */
+  /** Sends alerts by mail. Default: no alerts are mailed. */
   readonly mail?: PublicMail | undefined;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
@@ -59,7 +59,7 @@ const interval = 15 * 60_000;
 const rulesInterval = 500;
 
 /**
- * Recovers from a crash between the writes to the log and to the registers.
+ * Also recovers from a crash between the writes to the log and to the registers.
  * @throws USAGE, with the reason, when the notary cannot keep registers; USAGE_PENDING, FATAL_CORRUPT,
  * FATAL_VERSION, UNAVAILABLE_STORAGE
  */
@@ -210,7 +210,7 @@ function passkeyPage(publicUrl: string | undefined): string | undefined {
   return protocol === "https:" || hostname === "localhost" ? origin : undefined;
 }
 
-/** The origin for passkeys at the notary's own address. They need a host name, so loopback becomes "localhost". */
+/** The web origin for passkeys, if the notary listens on loopback. They need a host name, so it uses "localhost". */
 function ownPage(url: string): string | undefined {
   const { hostname, protocol, port } = new URL(url);
   if (!isLoopback(hostname.replace(/^\[|\]$/g, ""))) return undefined;

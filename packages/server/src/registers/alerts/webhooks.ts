@@ -55,7 +55,10 @@ export interface AlertsContext {
   readonly logger: Logger;
 }
 
-/** Seconds between attempts. No pause is longer than an hour, so an edited row cannot delay an alert for longer. */
+/**
+ * Seconds between attempts. No pause is longer than an hour, so a row that is due much later must have been edited, and
+ * counts as due now.
+ */
 const pauses = [10, 60, 300, 1800];
 const longestPause = 3600;
 /** A subscription is ended once an alert has failed `leastAttempts` times and is `retriedFor` seconds old. */

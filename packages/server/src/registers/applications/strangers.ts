@@ -76,8 +76,9 @@ export async function withSignature(
 const sizeOf = (approval: WrittenApproval): number => JSON.stringify(approval).length;
 
 /**
- * Keeps a received application out of the lists and the log if only strangers have signed it, and it is refused or
- * exceeds their allowance. Returns undefined if the application may move to the given status instead.
+ * Keeps a received application out of the lists and the log if only strangers have signed it, and it is refused,
+ * exceeds their allowance, or would publish text that they chose. Returns undefined if the application may move to the
+ * given status instead.
  */
 export async function holdBack(
   tx: Transaction,

@@ -1,4 +1,6 @@
-/** Records that a court has made confidential, by the field that the rule file names under `confidentialBy`. */
+/**
+ * Decides whether a court has made a record confidential, by the field that the rule file names under `confidentialBy`.
+ */
 import { courtRegister, type Grants, isGranted, type RecordState } from "@attestry/core/register";
 import type { ReadContext } from "../state/context.ts";
 

@@ -8,7 +8,7 @@ import { skipMismatch } from "../state/mismatch.ts";
 
 /**
  * Reads the step's records to find out who has a right in them. Never use the result to decide the step. In a register
- * that is not public, a damaged record is left out, and so gives nobody a right.
+ * that is not public, the result is empty if any of the records is damaged, so nobody has a right.
  */
 export async function readRights(
   { reader }: Pick<ReadContext, "reader">,

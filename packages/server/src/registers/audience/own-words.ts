@@ -12,7 +12,10 @@ export function knownPartiesOf({ officials }: Rules, records: readonly RecordSta
   return new Set([...Object.values(officials).flat(), ...records.flatMap((record) => [...partiesOf(record)])]);
 }
 
-/** Members of a change that hold a hash or a fixed word. Any other text must be known to the rules or the records. */
+/**
+ * Members of a change that hold a hash or a fixed word. Text in any other member counts as the applicant's own, unless
+ * the rules or the records already have it.
+ */
 const withoutText: ReadonlySet<string> = new Set(["verb", "party", "digest", "currency"]);
 
 /** Whether the step has any text that its applicant chose. @param records the records that the step touches */

@@ -9,8 +9,9 @@ export interface ErasureWatch {
   /** @returns how many values the erasure names */
   add(entry: number, erasure: Uint8Array): Promise<number>;
   /**
-   * Drops the findings about the step's parties with keys, because the step may store a new name under the erased
-   * name's hash. The audit in `tables.ts` checks that the stored name is not the erased one.
+   * Drops the findings about those of the step's parties that have keys. Such a party's name is stored under the
+   * party's hash, so the step may store a new name there. The audit in `tables.ts` checks that the stored name is not
+   * the erased one.
    */
   afterStep(registered: Uint8Array): void;
   findings(): Iterable<Finding>;

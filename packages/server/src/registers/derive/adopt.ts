@@ -51,7 +51,10 @@ const doneSubject = "registers adopted";
 /** Milliseconds between progress messages. */
 const progressInterval = 5000;
 
-/** Whether the log has registers from before it had facts about them. */
+/**
+ * Whether registers must be adopted: the log has registers that are older than its facts, and the upgrade has not
+ * finished.
+ */
 export async function needsAdoption(state: OwnState, rules: RuleFiles): Promise<boolean> {
   if ((await state.indexesOf(stateContentType, doneSubject)).length > 0) return false;
   const [blinded = Number.POSITIVE_INFINITY] = await state.indexesOf(stateContentType, blindingSubject);
@@ -63,7 +66,7 @@ export async function needsAdoption(state: OwnState, rules: RuleFiles): Promise<
 
 /**
  * Call it under the write lock, with nothing pending.
- * @param rules none may be damaged
+ * @param rules the rule files by register; none may be damaged
  * @throws as `RegisterLogWriter.write`, `deriveRegisters`
  */
 export async function adoptRegisters(

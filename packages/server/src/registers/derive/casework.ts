@@ -143,8 +143,8 @@ async function checkOrders(parts: CaseworkParts): Promise<ItemChange[]> {
 }
 
 /**
- * A proposal that needs no approval is the notary's own, and the notary creates it again. A stored one is not trusted,
- * since anybody could have inserted it.
+ * Returns the valid proposals. One that needs no approval is dropped, since anybody could have inserted it. If it was
+ * the notary's own, the notary creates it again.
  */
 async function checkProposals(parts: CaseworkParts): Promise<ItemChange[]> {
   const { store, register, files } = parts;
@@ -164,7 +164,9 @@ async function checkProposals(parts: CaseworkParts): Promise<ItemChange[]> {
   return stored.length === 0 ? [] : [{ ...item, value }];
 }
 
-/** A passkey signs for the origin named by the rules of its time, so the origins of all rule files are tried. */
+/**
+ * A passkey signs for the web origin named by the rules of its time, so the web origins of all rule files are tried.
+ */
 async function areValid({ files }: CaseworkParts, hash: Hash, approvals: readonly WrittenApproval[]): Promise<boolean> {
   if (!Array.isArray(approvals)) return false;
   const pages = [...new Set(files.map(({ rules }) => rules.page))];

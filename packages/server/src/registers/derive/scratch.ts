@@ -21,7 +21,7 @@ export interface Scratch extends Disposable {
   listRecords(register: string): Iterable<DerivedRecord[]>;
   /** The records that have had the parcel. */
   listTitles(register: string, parcel: string): string[];
-  /** Each parcel with its titles, some at a time. */
+  /** Each parcel with its titles, in batches. */
   listParcels(register: string): Iterable<(readonly [parcel: string, titles: string[]])[]>;
   /** @param hash of the step as it was signed */
   putStep(register: string, number: number, hash: string): void;

@@ -91,7 +91,7 @@ async function* examineRecords(on: Examiner, register: string, numbers: readonly
   for (const kind of ["line", "extracts", "erasures"] as const) yield* misfits(on, kind, register, numbers);
   yield* examineFollowers(on, register, numbers);
   const orders = yield* misfits(on, "orders", register, numbers);
-  // Stored orders are checked later.
+  // Only orders without a row are checked here; `findLacking` checks the stored ones.
   const stored = orders.length === 0 ? [] : await on.store.listOrderNumbers(register);
   yield* misfits(on, "order", register, orders.flat().filter((number) => !stored.includes(number))); // biome-ignore format: one line
   yield* misfits(on, "titles", register, records.flatMap(({ parcels }) => parcels.map(({ number }) => number))); // biome-ignore format: one line

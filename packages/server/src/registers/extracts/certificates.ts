@@ -1,6 +1,6 @@
 /**
- * Birth certificates. One is issued for the version of a record that the step `certify` made. Unlike an extract it has
- * no history, because that would tell every reader which corrections were made.
+ * Birth certificates. A certificate is issued for the record's version that results from the step `certify`. Unlike an
+ * extract it has no history, because that would tell every reader which corrections were made.
  */
 import { AttestryError, defaultSubject, sealPdf, sha256 } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";

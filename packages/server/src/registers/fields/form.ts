@@ -1,4 +1,7 @@
-/** Record numbers and values that a new record may not have: the rules forbid them, or they could not be stored or shown. */
+/**
+ * Finds record numbers and values that a step or import must not have: the rules forbid them, or they could not be
+ * stored or shown.
+ */
 import { decodeBase64Url, tidyText } from "@attestry/core";
 import type { RegisterValue } from "@attestry/core/client";
 import {

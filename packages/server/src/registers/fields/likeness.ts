@@ -1,6 +1,6 @@
 /**
- * The values by which two records of people are flagged as possible duplicates. People make the decision: twins look
- * like one child registered twice.
+ * The values by which two records of people are flagged as possible duplicates. An official makes the decision, since
+ * twins look like one child registered twice.
  */
 import type { RecordState } from "@attestry/core/register";
 

@@ -20,7 +20,10 @@ export interface Box {
  */
 const sides = Array.from({ length: 14 }, (_, level) => 32 * 2 ** level);
 const metersPerDegree = 111_320;
-/** If a box needs more squares of one size than this, that size is skipped: such lots are too small to draw. */
+/**
+ * If a box needs more squares of one size than this, that size is skipped: outlines of that size are too small to draw
+ * in such a box.
+ */
 const mostCells = 200;
 
 /** A GeoJSON geometry (RFC 7946); undefined for other text. */
@@ -65,7 +68,7 @@ export function cellOf(text: string): string | undefined {
   return nameOf(box, side, Math.floor((west + east) / 2 / size), Math.floor((south + north) / 2 / size));
 }
 
-/** The squares of all outlines that may reach into the box. */
+/** The squares under which outlines that reach into the box may be indexed. */
 export function cellsIn(box: Box): string[] {
   return sides.flatMap((side) => {
     const size = side * unitOf(box);

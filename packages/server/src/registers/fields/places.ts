@@ -10,7 +10,7 @@ export function isPlaceField(name: string): boolean {
   return name === "place" || name === "address";
 }
 
-/** The name of the record field that contains the outline. */
+/** Whether a field with this name contains the record's outline. */
 export function isOutlineField(name: string | undefined): boolean {
   return name === "outline" || name === "geometry";
 }
@@ -26,7 +26,9 @@ export function isOutline(value: string): boolean {
   );
 }
 
-/** The record's public location fields. In records that are not about land, a location may be somebody's home. */
+/**
+ * The record's public location fields. A record without parcels has none, since its location may be somebody's home.
+ */
 export function placesOf({ parcels, fields }: RecordState): RecordState["fields"] {
   return parcels.length === 0 ? [] : fields.filter(({ name }) => isPlaceField(name));
 }

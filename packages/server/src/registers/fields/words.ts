@@ -41,10 +41,16 @@ const addressForms = otherFormsOf(
   "street st,saint st,road rd,lane ln,avenue ave,drive dr,court ct,place pl,boulevard blvd,highway hwy,square sq,mount mt,apartment apt," +
     "circle cir,parkway pkwy,terrace ter,trail trl,route rte,suite ste,fort ft",
 );
-/** These count only in a value with a number or a word of an address, since in a name "W" is an initial. */
+/**
+ * Compass points. Their other forms are added only if the value has a number or one of the words above, since in a name
+ * "W" is an initial.
+ */
 const compassForms = otherFormsOf("north n,south s,east e,west w,northeast ne,northwest nw,southeast se,southwest sw");
 
-/** Maps an abbreviation to its full words, and a word to its abbreviation, unless a prefix search finds it anyway. */
+/**
+ * Maps an abbreviation to its full words, and a word to its abbreviation, unless the word begins with the abbreviation,
+ * in which case a prefix search finds it anyway.
+ */
 function otherFormsOf(pairs: string): ReadonlyMap<string, readonly string[]> {
   const forms = new Map<string, string[]>();
   for (const [word = "", short = ""] of pairs.split(",").map(wordsOf)) {

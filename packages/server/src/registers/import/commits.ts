@@ -21,8 +21,8 @@ const commitLength = 1000;
 const mostUnfinished = 3;
 
 /**
- * Commits start in the order of the records, and none starts after one has failed. Even after an error, this ends only
- * when no commit is running, since the transaction's lock is released then.
+ * Commits start in the order of the records, and none starts after one has failed. Even after an error, the function
+ * waits for all running commits, since the transaction's lock is released when it ends.
  * @throws the errors of `decided`, `announce` and `RegisterWriter.registerSteps`
  */
 export async function registerOpened(

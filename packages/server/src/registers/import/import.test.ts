@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
 import { startTestServer } from "../../../test-kit/notary.ts";
 
-test("the end of an imported entry is never guessed, and imported fields obey the rule file", async (t) => {
+test("an imported entry needs a valid ISO 8601 end date, and imported fields obey the rule file", async (t) => {
   const { url, token } = await startTestServer(t);
   const registrar = createRegisterClient({ url, token });
   const ends = ["01.03.2090", "01/03/2090", "2090-02-30", "2090-03-01", "2090-02-28T19:00:00.500-05:00"];

@@ -47,8 +47,8 @@ export function oldRecordOf(record: RecordState, names: Names): OldRecord {
 }
 
 /**
- * Whether the register matches the table. The register may have further entries and fields that the table does not
- * mention.
+ * Whether the register's record matches the table's. It may have further fields. Entries are compared only if the
+ * table's record has a list of them, and then all must match.
  */
 export function isSameRecord(given: OldRecord, known: OldRecord): boolean {
   const isAlike = (a: readonly string[], b: readonly string[]): boolean =>
@@ -69,7 +69,10 @@ function personOf({ name, key = "" }: Pick<OldHolder, "name" | "key">): string {
   return name === undefined ? key : tidyText(name);
 }
 
-/** When an entry ends, in seconds of Unix time. NaN unless it is ISO 8601: `Date` reads 01.03.2030 as January 3. */
+/**
+ * When an entry ends, in seconds of Unix time. NaN unless the text is ISO 8601, since `Date` would read 01.03.2030 as
+ * January 3.
+ */
 export function parseEnd(text: string): number {
   const [, day = ""] = /^(\d{4}-\d\d-\d\d)(?:T[\d:.]+(?:Z|[+-]\d\d:\d\d))?$/.exec(text) ?? [];
   return new Date(day).toJSON()?.startsWith(day) ? Math.floor(Date.parse(text) / 1000) : Number.NaN;

@@ -32,7 +32,10 @@ export function createAdmissions({
 }: {
   readonly issuer: NotaryIssuer;
   readonly notary: Pick<Notary, "find">;
-  /** Other notaries may apply for the same step again, so only the log knows the last time. */
+  /**
+   * Whether other notaries share the registers. They may apply for a step again, so the time is then always read from
+   * the log.
+   */
   readonly isShared: boolean;
 }): Admissions {
   const known = new Map<Hash, number>();

@@ -1,4 +1,7 @@
-/** Signed steps on their way to a register's ledger: sends them, polls until they are final, and keeps the refusals. */
+/**
+ * Signed steps on their way to a register's ledger: sends them, polls until they are final, and remembers the ledger's
+ * reasons for refusing.
+ */
 import { isAttestryError, type Signer } from "@attestry/core";
 import type { LedgerRecord, Rules } from "@attestry/core/register";
 import { pause } from "@attestry/core/retry";
@@ -63,8 +66,8 @@ const openFor = 2 * admissionSeconds;
 const waits = { poll: 200, early: 1000, failure: 5000 } as const;
 
 /**
- * How often a step is sent while it may be too early. The contract refuses a step before the time at which it was
- * lodged, and the ledger's clock may be some seconds behind ours.
+ * The maximum number of attempts to send a step that may be too early. The contract refuses a step before the time at
+ * which it was lodged, and the ledger's clock may be some seconds behind ours.
  */
 const mostMisses = 10;
 

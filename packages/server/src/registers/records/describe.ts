@@ -105,7 +105,7 @@ function ordered({ reliances }: RecordState, steps: readonly RegisterStep[], ent
 
 type Open = (digest: string | undefined) => string | undefined;
 
-/** A grant of the field "place" applies only to land. In other records a place may be somebody's home. */
+/** A grant of "place" or "address" applies only to land. In other records such a field may be somebody's home. */
 export function isFieldGranted({ parcels }: RecordState, name: string, grants: Grants): boolean {
   return isGranted(grants, "field", isPlaceField(name) && parcels.length === 0 ? undefined : name);
 }
@@ -120,8 +120,8 @@ async function openFields(context: ReadContext, record: RecordState, grants: Gra
   );
   return (digest) => {
     const opening = digest === undefined ? undefined : opened(digest);
-    // A step can put the hash of a private value into a public field. So the field name that is stored with the value
-    // decides.
+    // A step can put the hash of a private value into a public field. So access depends on the field name that is
+    // stored with the value.
     return opening !== undefined && isFieldGranted(record, opening.field, grants) ? opening.value : undefined;
   };
 }

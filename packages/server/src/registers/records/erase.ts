@@ -23,8 +23,8 @@ export async function eraseValues(
   const { rules } = context.rules.current(register);
   return context.transact(async (tx) => {
     const digests = await findDigests(tx, await tx.secrets(), [register, number], request);
-    // The custodian who erases may not read records, so neither error below tells an unknown record from an unknown
-    // value.
+    // The custodian who erases may lack the right to read records, so neither error below tells an unknown record from
+    // an unknown value.
     if (digests.length === 0 && !isPublicRegister(rules) && isDamaged(tx, register))
       throw new AttestryError("UNAVAILABLE_MISMATCH");
     if (digests.length === 0)
@@ -40,7 +40,7 @@ export async function eraseValues(
 }
 
 /**
- * Whether the register has a known mismatch. An erasure in a damaged record is not done yet, so it must fail with
+ * Whether the register has a known mismatch. An erasure in a damaged record cannot be carried out, so it must fail with
  * UNAVAILABLE_MISMATCH. That error must not reveal which hidden record exists, so until the register is repaired every
  * erasure that finds nothing gets it.
  */

@@ -30,7 +30,7 @@ export function clearLedgerMismatch({ issuer }: ReadContext, record: Named): voi
   issuer.state.log.mismatches.clear(ledgerPart, describe(record));
 }
 
-/** Reports a mismatch, and clears one that has ended. Undefined for a register without a ledger. */
+/** Also reports a mismatch, or clears one that has ended. Undefined for a register without a ledger. */
 export async function compareWithLedger(context: ReadContext, record: RecordState): Promise<Comparison | undefined> {
   if (context.rules.current(record.register).rules.ledger === undefined) return undefined;
   const state = await readState(context, record).catch((): LedgerState => "unreachable");
@@ -73,7 +73,7 @@ export function isConfirmed(state: LedgerState | undefined): boolean {
   return state === undefined || state === "in force" || state === "absent";
 }
 
-/** Checks that the record is current on its ledger; for documents that claim so. */
+/** Checks that the record is current on its ledger. Call it before issuing a document that says so. */
 export async function checkCurrentOnLedger(context: ReadContext, record: RecordState): Promise<void> {
   const { state, isMismatch } = (await compareWithLedger(context, record)) ?? {};
   if (isMismatch === true) throw mismatch(record);

@@ -75,8 +75,8 @@ function termsOf(typed: readonly string[], isBeginning: (word: string) => boolea
 }
 
 /**
- * The records in which these keys have a share or an entry, by number. While `isComplete` is false, the index is still
- * being built, and records in which they have only an entry may be missing.
+ * The records in which these keys have a share or an entry, sorted by number. While `isComplete` is false, the index is
+ * still being built, and records in which they have only an entry may be missing.
  */
 export async function findRecordsOf(
   { reader, words }: ReadContext,

@@ -29,7 +29,7 @@ export async function searchRecords(
 }
 
 /**
- * The records with a holder of that name, by number.
+ * The records with a holder of that name, sorted by number.
  * @param mostValues the most stored copies of the name whose records are looked up; default: all
  */
 export function findByHolder(

@@ -98,8 +98,8 @@ export function createMender(
         if (logged instanceof Error) await store.rows.add(table, { ...row, seal: "" });
       }
       if (table !== "secrets" && table !== "applied_secrets") return;
-      // A value that still decrypts had only its search key changed. The repair's next round checks whether the row is
-      // stray.
+      // A value that still decrypts had only its search key changed, so its row is put back with the right key. The
+      // repair's next round checks again whether the row is stray.
       const resealed = reseal(secrets, row);
       if (resealed === undefined || isEqual(resealed.lookUp ?? new Uint8Array(), row.look_up ?? new Uint8Array()))
         return;
