@@ -159,7 +159,10 @@ function findVersions(state: State, { table, key, scan }: Erasure): Earlier[] {
   );
 }
 
-/** The vault would refuse a held or retained object too, but checking first avoids an erasure that stops halfway. */
+/**
+ * The vault would refuse to erase a held or retained object too, but checking first avoids an erasure that stops
+ * halfway.
+ */
 function checkErasable({ id, holds, retainUntil }: VaultObject): void {
   const isRetained = retainUntil !== undefined && Date.parse(retainUntil) > Date.now();
   if (holds.length === 0 && !isRetained) return;

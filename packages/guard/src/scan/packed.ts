@@ -28,8 +28,8 @@ export function packer({ bytes, length }: Packed): (key: string) => Buffer {
 }
 
 /**
- * A row is damaged if its key is malformed or its length differs from the first row's. Such a row is packed as zeros,
- * so that the bucket's check fails.
+ * Packs the rows. A damaged row (with a malformed key, or another length than the first) is skipped, which leaves a row
+ * of zeros at the end, so that the bucket's check fails.
  */
 export function pack(rows: readonly KeyedCells[]): Packed {
   const packed = allocatePacked(rows.length, rows[0]?.cells.length ?? 0);

@@ -8,8 +8,8 @@ import { join } from "node:path";
 import { digitAt, digitOf, prefixes, prefixLength } from "../state/tree.ts";
 
 /**
- * A line for each text of a bucket, in any order: its key, the text, and a line feed. The array shares its buffer with
- * no other, so it can be transferred to a thread.
+ * A line for each text of a bucket, in any order: its key, the text, and a line feed. The array has a buffer of its
+ * own, so it can be transferred to a thread.
  */
 export type Lines = Uint8Array<ArrayBuffer>;
 
@@ -25,7 +25,7 @@ export interface Sorter {
   count(): number;
   /** Call it after the last `add`: it writes out the buffered texts and frees the buffer. */
   end(): void;
-  /** Every bucket in order. An empty one has no lines. */
+  /** Yields every bucket in order. For an empty one, `lines` is undefined. */
   buckets(): Generator<readonly [prefix: string, lines: Lines | undefined]>;
   close(): void;
 }

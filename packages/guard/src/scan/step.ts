@@ -22,7 +22,7 @@ import { openTableStep, type Step, type TableStep } from "./table.ts";
 export interface StepOptions {
   /** `stream` falls back to a full scan if the stream's changes are not enough to compute the new state. */
   readonly kind: Scan["kind"];
-  /** Seconds between the scans of a service. */
+  /** For a service: the seconds between its scans. It is only written into the report. */
   readonly every?: number | undefined;
   readonly signal?: AbortSignal | undefined;
 }

@@ -59,7 +59,10 @@ export async function openPostgres(
   }
 }
 
-/** Reads the snapshot and the write-ahead log's position. A standby has no such position, and can only be scanned. */
+/**
+ * Reads the snapshot and the write-ahead log's position. A standby has no such position, so it can be scanned but not
+ * streamed.
+ */
 const markQuery = `SELECT pg_current_snapshot(),
   CASE WHEN pg_is_in_recovery() THEN '0/0' ELSE pg_current_wal_insert_lsn() END`;
 

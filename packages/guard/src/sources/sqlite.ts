@@ -94,7 +94,7 @@ function describe(db: DatabaseSync, table: TableSettings): Layout {
   return layoutOf(table, columns, keyNames);
 }
 
-/** The first 100 bytes (https://sqlite.org/fileformat2.html §1.3). @throws USAGE_FILE */
+/** Reads the database header: the first 100 bytes (https://sqlite.org/fileformat2.html §1.3). @throws USAGE_FILE */
 function readHeader(path: string): Buffer {
   const header = Buffer.alloc(100);
   try {

@@ -1,7 +1,7 @@
 /**
  * A row's cells as the guard stores them (docs/format/guard.md): each cell's hash, the hash of the salts, and each salt.
- * A cell keeps its salt until its value changes. This is core's `hashCell` without allocations, since a scan spends most
- * of its time here; for the same reason a hash is a Latin-1 string.
+ * A cell keeps its salt until its value changes. A scan spends most of its time here, so this module reimplements
+ * core's `hashCell` without allocations, and holds hashes as Latin-1 strings.
  */
 import { createHmac, hash, randomBytes } from "node:crypto";
 import { saltLength } from "@attestry/core/row";

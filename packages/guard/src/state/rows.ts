@@ -47,7 +47,7 @@ export interface TableWriter {
   replace(before: Version | undefined, after: Version | undefined): void;
   /** Stores or drops the values of a row that did not change. */
   keep(key: string, kept: string | null): void;
-  /** Stores the bucket's new hash from `hash` if the bucket changed, so that its rows need not be read again. */
+  /** If the bucket changed, calls `hash` and remembers the result, so that `finish` need not read its rows again. */
   settle(prefix: string, hash: () => Hash | undefined): void;
   finish(): Pick<TableDescription, "rows" | "root">;
 }

@@ -1,6 +1,7 @@
 /**
  * The Merkle tree of docs/format/map.md, from a sorted list. A table's rows are grouped into buckets by the first 12
- * bits of their keys. Computing the root or a row's path needs only one bucket in memory, and the others' hashes.
+ * bits of their keys. Computing the root or a row's path needs only one bucket's rows in memory, plus the hashes of the
+ * other buckets.
  */
 import { emptyMapRoot, type MapPath } from "@attestry/core/map";
 import { type Hash, hasOwnSalts, mapValueOf, putHash, sha256 } from "./cells.ts";
@@ -49,7 +50,7 @@ export function hashStoredRows(rows: readonly KeyedCells[]): StoredHash {
   return rows.every(({ cells }) => hasOwnSalts(cells)) && hashRows(rows);
 }
 
-/** The hash of the subtrees from `from` up to `to`, of which there is at least one. */
+/** The root hash over the subtrees with indexes from `from` up to `to`. The range must not be empty. */
 export function hashSubtrees(sorted: readonly Subtree[], from = 0, to: number = sorted.length): Hash {
   if (to - from === 1) return (sorted[from] as Subtree).hash;
   const { position, middle } = split(sorted, from, to);

@@ -1,7 +1,10 @@
 /** The messages of logical replication that a guard needs (PostgreSQL 15, §55.9; protocol version 1). */
 import { unreadable } from "../sources/source.ts";
 
-/** A value for each column of the relation; undefined for a large one that did not change, and is not sent. */
+/**
+ * A value for each column of the relation; undefined for a large (TOASTed) value that did not change, which PostgreSQL
+ * does not send.
+ */
 export type Tuple = readonly (string | null | undefined)[];
 
 export type Message =

@@ -1,4 +1,7 @@
-/** The vouchers that no change has used yet. They have a database of their own, so that no scan makes an application wait. */
+/**
+ * The vouchers that no change has used yet. They have a database of their own, so that a running scan does not block
+ * the application that sends them.
+ */
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import type { Voucher } from "./voucher.ts";

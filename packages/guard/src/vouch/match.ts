@@ -1,4 +1,7 @@
-/** Matches changes with vouchers. A voucher is marked as used in the scan's transaction, so a crash loses none. */
+/**
+ * Matches changes with vouchers. A voucher is marked as used in the scan's transaction, so a crash before the commit
+ * leaves it unused.
+ */
 import type { State } from "../state/state.ts";
 import { openInbox } from "./inbox.ts";
 import { allows } from "./voucher.ts";
