@@ -90,7 +90,7 @@ function chooseEncoding(
   throw new AttestryError("USAGE_FILE", message);
 }
 
-/** Undefined for a code page that is unknown here. */
+/** The `TextDecoder` encoding for a code page's name or number; undefined if it is unknown here. */
 function labelOf(declared: string): string | undefined {
   const name = declared.trim().replace(/^(ANSI|CP|windows)[ -]?/i, "");
   const label = name
