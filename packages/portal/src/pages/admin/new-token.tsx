@@ -26,7 +26,7 @@ interface Typed {
 /** Error messages by the field's name. */
 type Wrong = { readonly [Field in "name" | "certificate" | "roles" | "day"]?: string };
 
-/** The same rules as the notary's, which checks again. */
+/** The notary's rules for names and certificates. The notary checks them again. */
 const nameForm = /^[A-Za-z0-9](?:[A-Za-z0-9._ -]{0,62}[A-Za-z0-9._-])?$/;
 const certificateForm = /^(?:DNS:|URI:|email:|[A-Za-z0-9.]+=)./;
 

@@ -55,7 +55,7 @@ export interface ActProps {
   /** Unique in the page. */
   readonly id: string;
   readonly label: string;
-  /** The object of the action, for screen readers, which may read the button alone. */
+  /** What the action applies to. Screen readers read it with the label, since they may read the button alone. */
   readonly of?: string;
   readonly title: string;
   readonly text: string;

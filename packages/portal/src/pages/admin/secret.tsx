@@ -18,7 +18,7 @@ export function Secret({ words, name, token, onClose }: SecretProps): VNode {
   useEffect(() => heading.current?.focus(), []);
   const copy = async (): Promise<void> => {
     try {
-      await navigator.clipboard.writeText(token); // there is no clipboard without TLS
+      await navigator.clipboard.writeText(token); // throws without TLS, where there is no clipboard API
       setCopied(true);
     } catch {
       setCopied(false);

@@ -54,7 +54,7 @@ function Form({ words, statement, signer, onDone }: AmendProps & { readonly sign
   const [isTried, setTried] = useState(false);
   const [version, setVersion] = useState<Version>();
   const { busy, error, run } = useAction();
-  /** A retry sends the same statements, since the first attempt may have arrived. */
+  /** The signed statements, cached so that a retry sends the same ones: the first attempt may have arrived. */
   const signed = useRef(new Map<string, Uint8Array[]>());
   const copies = useRemote(() => findCopies(statement), "copies").value ?? [];
   const others = copies.filter(({ subject }) => subject !== statement.subject);

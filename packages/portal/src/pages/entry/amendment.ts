@@ -24,7 +24,10 @@ const notary = createSignerClient({
   checkKeys: (shown) => checkKeys(shown, trustFrom(trustInput())),
 });
 
-/** The issuer's other registrations of the same content, unless they are revoked. */
+/**
+ * The issuer's other registrations of the same content, except revocations and the entries that any of these statements
+ * revokes or supersedes.
+ */
 export async function findCopies({ digest, issuer, entry }: Statement): Promise<EntrySummary[]> {
   const { entries } = await collectEntries(notary, { digest, issuer }, maxLookedUp);
   const left = new Set([encodeHex(leafHash(entry)), ...entries.map(({ relation }) => relation?.target)]);

@@ -126,7 +126,7 @@ test("an entry shows its whole chain, verified in the browser, with its proof an
   assert.equal(response.headers.get("content-type"), "application/pdf");
 });
 
-test("a file is compared with the entry: the same, or altered", async (t) => {
+test("a file that is compared with the entry is shown as verified or as altered", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const server = await startPortal(t);
   await server.batch([await server.issuer.statement({ digest: sha256(content) })]);

@@ -94,8 +94,8 @@ function Found({ words, index, state, answer, onFiles }: FoundProps): VNode | nu
   if (report === undefined && answer.outcome === "not_found") return null;
   const { verdicts } = words;
   const relation = isProven(answer) ? report?.statement?.relation : undefined;
-  // A revocation carries the revoked record's number and hash. With the file, `verify()` reports "revoked"; without the
-  // file, the page must too.
+  // A revocation carries the revoked record's number and hash. Given the file, `verify()` reports "revoked". Without
+  // the file it does not, so the page sets that outcome itself.
   const outcome = answer.outcome === "registered" && relation?.kind === "revokes" ? "revoked" : answer.outcome;
   // For a guard's scan, the page offers no file comparison. Users would drop a row's proof, which is not the registered
   // document, and so would show as altered.

@@ -35,7 +35,7 @@ export function Page({ words, route }: PageProps<Words>): VNode {
   useEffect(() => {
     if (page === undefined) return;
     document.title = `${page.title} | ${siteName}`;
-    // The browser looked for the anchor before the text was there.
+    // Scrolls to the URL's anchor here, since the browser looked for it before the text had loaded.
     const heading = document.getElementById(anchorOf(location.hash));
     heading?.setAttribute("tabindex", "-1");
     heading?.scrollIntoView();

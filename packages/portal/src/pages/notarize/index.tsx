@@ -120,7 +120,7 @@ function useDeviceData(): DeviceData | "none" | undefined {
   return stored;
 }
 
-/** The key and the journal are opened once per tab, because work that continues on other pages uses them too. */
+/** The key and the journal are opened once per tab, because notarizing continues while other pages are open. */
 let opened: Promise<DeviceData> | undefined;
 
 async function open(): Promise<DeviceData> {

@@ -226,7 +226,7 @@ function Line({ words, item, decide, mayRead }: LineProps): VNode {
             {words.proof} <span class="usa-sr-only">{words.of(name)}</span>
           </button>
           <SaveSealed words={words.sealed} item={item} />
-          {/* In a new tab: the browser displays it, and this tab may be busy. */}
+          {/* Opens in a new tab: the browser displays the PDF, and this tab may still be processing files. */}
           <a href={`/v1/entries/${item.index}/certificate.pdf?lang=${language}`} target="_blank" rel="noopener">
             {words.certificate} <span class="usa-sr-only">{words.of(name)}</span>
           </a>

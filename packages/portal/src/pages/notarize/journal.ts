@@ -1,13 +1,13 @@
 /**
- * The journal of dropped files. A file is recorded before it is read, its statement before it is sent and its proof
- * before it is shown, so a tab that is closed in between loses nothing. A page cannot store the files themselves: the
- * user must drop them again.
+ * The journal of dropped files. A file is recorded before it is read, its statement is recorded before it is sent, and
+ * its proof before it is shown. So a tab that is closed in between loses nothing. A page cannot store the files
+ * themselves: the user must drop them again.
  */
 import type { ErrorCode } from "@attestry/core";
 import type { EntrySummary } from "@attestry/core/client";
 import type { Database } from "./database.ts";
 
-/** Settings and state of a file that is also stored in the vault. */
+/** The settings for a file that is also to be stored in the vault. */
 export interface StoreRequest {
   /** Default: the vault's default class. */
   readonly recordClass?: string;
@@ -53,7 +53,7 @@ export interface Signed extends Described {
   /** SHA-256. */
   readonly digest: Uint8Array;
   readonly keep?: StoreRequest;
-  /** An entry of the same content. The statement is not sent unless the user says so. */
+  /** An existing log entry with the same content. If it is set, the statement is sent only if the user decides so. */
   readonly earlier?: EntrySummary;
   readonly decision?: Decision;
 }

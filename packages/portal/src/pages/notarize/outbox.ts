@@ -20,7 +20,7 @@ import type { Item, SendBlocker } from "./item.ts";
 import type { Journal, Refused, Registered, Signed } from "./journal.ts";
 import type { Uploader } from "./uploader.ts";
 
-/** Statements in one request. */
+/** The most statements in one request. */
 const batchLength = 100;
 const longestPause = 30_000;
 

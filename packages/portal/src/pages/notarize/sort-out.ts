@@ -5,13 +5,13 @@ export interface FilteredFiles {
   readonly files: readonly File[];
   /** How many proofs were skipped. */
   readonly proofs: number;
-  /** Names of the skipped files of systems and programs. */
+  /** Names of the skipped system files and temporary files, such as `Thumbs.db`. */
   readonly litter: readonly string[];
 }
 
 /**
- * A file counts as a proof if it has a proof's name and either its file is beside it or it begins like a proof.
- * `brochure.proof` may be an ordinary record.
+ * A file counts as a proof if it is named like one, and either the file that it proves was dropped too or its first
+ * bytes are those of a proof. The name alone is not enough: `brochure.proof` may be an ordinary document.
  */
 export async function sortOut(dropped: readonly File[]): Promise<FilteredFiles> {
   const kept = dropped.filter((file) => !isLitter(file));

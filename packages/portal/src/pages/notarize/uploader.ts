@@ -1,7 +1,7 @@
 /**
- * Stores notarized files in the vault: a resumable upload for each (tus 1.0.0), then its signed statement. The journal
- * records the upload before the first byte is sent, so a closed tab loses nothing that the vault has received. A page
- * cannot store the file itself, so the user drops it again and the upload resumes.
+ * Stores notarized files in the vault: each is sent as a resumable upload (tus 1.0.0), then committed with its signed
+ * statement. The journal records the upload before the first byte is sent, so a closed tab loses nothing that the vault
+ * has received. A page cannot store the file itself, so the user drops it again and the upload resumes.
  */
 
 import { type ErrorCode, encodeHex, errorCatalogue, isAttestryError, parseStatement } from "@attestry/core";
@@ -37,7 +37,10 @@ export interface Uploader {
   claim(hash: string, file: File): boolean;
   /** Starts or resumes an entry's upload, at once or when its file is available. */
   store(entry: Registered): void;
-  /** Stores the file with its existing entry. @returns false when that entry is not known yet */
+  /**
+   * Stores a file whose content is already in the list, under that earlier entry.
+   * @returns false if the earlier entry is not registered yet and was not meant to be stored
+   */
   alsoStore(earlier: Entered, wish: StoreRequest, file: File): boolean;
   /** Resumes uploads that were paused because the session had ended. */
   resume(): void;
@@ -52,7 +55,10 @@ export interface Uploader {
 
 type Wanted = Registered & { readonly keep: StoreProgress };
 
-/** Uploads run in parallel, because small files are limited by the server's disk, not by the network. */
+/**
+ * How many uploads run at once. Parallel uploads help, because small files are limited by the server's disk, not by the
+ * network.
+ */
 const filesAtOnce = 3;
 const pieceLength = 4 * 1024 * 1024;
 const purpose = "storing";
