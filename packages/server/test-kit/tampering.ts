@@ -42,7 +42,7 @@ async function audit(data: string): Promise<string> {
   return (await Array.fromAsync(auditData({ data }), ({ message }) => message)).join("\n");
 }
 
-/** Each database file needs at least ten tamperings. @param data of a notary or witness that is stopped */
+/** Each database file needs at least ten tamperings. @param data the data folder of a stopped notary or witness */
 export async function testTamperings(
   t: TestContext,
   data: string,

@@ -8,7 +8,7 @@ import { randomContent, startVaultServer } from "./http/vault.ts";
 import { createIssuer } from "./notary.ts";
 import { person, startRegister } from "./register.ts";
 
-/** Two titles, two stored records, two anchors; the issuers and tokens "clerk" and "former", the latter revoked. */
+/** Two titles, two vault objects, two anchors; the issuers and tokens "clerk" and "former", the latter revoked. */
 export async function usedNotary(t: TestContext): Promise<string> {
   // Backdated, since an audit waits for actions from the last few seconds.
   const clock = (): number => Date.now() - 30_000;

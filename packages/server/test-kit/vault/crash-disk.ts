@@ -26,7 +26,7 @@ export interface CrashDisk {
 
 interface Change {
   readonly kind: "write" | "name";
-  /** The target whose sync makes the change durable: a file's number, or a folder's path. */
+  /** The target whose sync makes the change durable: a file's inode, or a folder's path. */
   readonly target: string;
   undo(): void;
   /** Releases the resources that `undo` needs. */
@@ -50,7 +50,10 @@ export function tapDisk(attic: string): CrashDisk {
   const isTapped = (path: string) =>
     run.root !== "" && (resolve(path).startsWith(run.root) || resolve(path) === dirname(run.root));
 
-  /** Counts a step. Resolves to true if it may run, to false if only half of its write may, and never after the cut. */
+  /**
+   * Counts a step. Resolves to true if it may run, and to false if only half of its write may. After the cut it never
+   * resolves.
+   */
   async function reach(armed: typeof run, canHalve = false): Promise<boolean> {
     if (armed.isDown) return never;
     armed.steps += 1;

@@ -56,7 +56,7 @@ export async function makeCall(store: ObjectStore, call: Call): Promise<void> {
 /** The history's segments by length and fill byte. They are reused, since allocating them is slow. */
 const allocated = new Map<string, Uint8Array>();
 
-/** Every other full segment is in aligned memory, which is written with direct I/O. */
+/** A full segment with an even fill byte is in aligned memory, which is written with direct I/O. */
 function bytesOf(fill: number, length: number): Uint8Array {
   const isAligned = length === segmentLength && fill % 2 === 0;
   const name = `${length} × ${fill}`;

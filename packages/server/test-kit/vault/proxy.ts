@@ -16,7 +16,7 @@ export interface TestProxy {
   close(): Promise<void>;
 }
 
-/** Forwards from a free port of loopback to a server's port there. */
+/** Forwards from a free port of loopback to the server's port on loopback. */
 export async function createProxy(serverPort: number): Promise<TestProxy> {
   const sockets = new Set<Socket>();
   let down = false;

@@ -1,4 +1,4 @@
-/** A vault for tests: a real notary and log, the embedded storages unless others are given, keys in memory. */
+/** A vault for tests: a real notary and log, embedded storage unless another is given, and keys in memory. */
 
 import { createCipheriv, createDecipheriv, createHash, randomBytes } from "node:crypto";
 import { join } from "node:path";

@@ -71,7 +71,7 @@ export function testTampering(driver: string, createFixture: (t: TestContext) =>
   });
 }
 
-/** @param size of record A; record B is a little longer */
+/** @param size the size of record A; record B is a little longer */
 async function setScene(t: TestContext, fixture: TamperFixture, size: number): Promise<Scene> {
   const vault = await openTestVault(t, { location: fixture });
   const db = await fixture.openTables();

@@ -1,7 +1,7 @@
 /**
  * A process that takes an object through its life and prints what was acknowledged, until it kills itself at the step
  * that KILL_AT names, as in "after objects.seal:2": after the second time. Without KILL_AT it prints its steps.
- * Argument: the data folder; an upload to resume, when there is one.
+ * Arguments: the data folder, and optionally an upload to resume.
  */
 import { writeSync } from "node:fs";
 import { flushCompileCache } from "node:module";
