@@ -1,6 +1,6 @@
 /**
- * A drill with real Corda nodes, through the program: members change while a notary anchors on three kinds of ledgers at once.
- * It restarts nodes for some minutes, and needs Corda: `scripts/get-corda.sh`.
+ * A drill with real Corda nodes, run through the CLI: members change while a notary anchors on three kinds of ledgers
+ * at once. It restarts nodes for some minutes, and needs Corda: `scripts/get-corda.sh`.
  */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -70,7 +70,7 @@ test("members join, leave, renew and replace a node while a notary anchors", {
   const { receiptKey } = await readStatus(notary.url);
   const logs = [{ origin: notary.origin, verifierKeys: notary.verifierKeys, receiptKeys: [receiptKey] }];
   const ledgers: Json[] = [];
-  /** Anchors one more deed, and verifies it offline. @returns who is on the network */
+  /** Anchors one more deed, and verifies it offline. @returns the names of the nodes on the network */
   const prove = async (): Promise<string[]> => {
     const deed = await register();
     await awaitAnchors();
@@ -118,7 +118,7 @@ test("members join, leave, renew and replace a node while a notary anchors", {
   await attestry(`proof refresh ${deeds.join(" ")} --server ${notary.url}`);
   await attestry(`verify ${deeds.join(" ")} --offline --trust trust.json`);
 
-  // A new key of the log begins a new chain of anchors, with no step on Corda.
+  // After the log's key is replaced, a new chain of anchors begins. Nothing has to be done on Corda for that.
   await notary.stop();
   const replaced = await run(["key", "replace", "log", "--data", notary.data], { home });
   assert.equal(replaced.code, 0, replaced.stderr);

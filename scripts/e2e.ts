@@ -1,5 +1,5 @@
-// The first quarter of an hour of a new user, on a real installation: clone, install, start a notary, notarize files,
-// verify them with and without the network, detect a forgery. Every step is a command from the README or the help text.
+// Tests a new user's first steps on a real installation: clone, install, start a notary, notarize files, verify them
+// with and without the network, detect a forgery. Every step is a command from the README or the help text.
 // `npm run e2e -- FOLDER` makes the clone there, and leaves it. With `--same-dependencies` the clone gets this
 // repository's installed dependencies, and does not install them again.
 import assert from "node:assert/strict";

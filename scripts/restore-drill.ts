@@ -55,7 +55,8 @@ function newScans(count: number): string {
   return folder;
 }
 
-// The drill uses its own origin: with real keys, the real origin would create a fork.
+// The drill uses its own origin: if it restores a real backup with real keys, registering under the real origin would
+// fork the log.
 const origin = `drill.invalid/${crypto.randomUUID()}`;
 if (given.from !== undefined) {
   const location = (name: string): string => (name.includes("://") ? name : resolve(name));

@@ -1,6 +1,6 @@
 // Runs one of the project's programs on the Node that the lockfile pins, after installing the locked dependencies if
-// they are missing or out of date: `node scripts/run.mjs FILE [ARGUMENT…]`. So a fresh clone needs one command and any
-// Node.
+// they are missing or out of date: `node scripts/run.mjs FILE [ARGUMENT…]`. So a fresh clone needs only one command, on
+// any version of Node.
 import { spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";

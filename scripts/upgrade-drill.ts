@@ -55,8 +55,8 @@ function newScan(name: string): string {
 }
 
 /**
- * Checks that this version works on the folder: proofs verify, the stored record can be read, it registers, and the
- * audit passes.
+ * Checks that this version works on the folder: proofs verify, the stored file can be read, a new file is registered,
+ * and the audit passes.
  */
 async function checkWorks(version: Version, data: string, files: readonly string[]): Promise<void> {
   await serve(version, data, async (at) => {

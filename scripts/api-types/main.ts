@@ -1,4 +1,5 @@
-// Writes the client's types from the server's schemas: `npm run api-types`. A test compares the two.
+// Writes the client's types from the server's schemas: `npm run api-types`. A test checks that the written file is
+// current.
 import { writeFileSync } from "node:fs";
 import { apiTypesFile, generateApiTypes } from "./generate.ts";
 

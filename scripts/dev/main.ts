@@ -8,7 +8,9 @@ import { createDevNotary } from "./notary.ts";
 import { servePortal } from "./portal.ts";
 
 const root = join(import.meta.dirname, "../..");
-/** Milliseconds without a change before the restart: saving or rebasing changes many files at once. */
+/**
+ * Milliseconds to wait after the last change before restarting, since saving or rebasing changes many files at once.
+ */
 const quiet = 200;
 
 const notary = createDevNotary(["--data", join(root, ".tmp/dev"), ...process.argv.slice(2)]);

@@ -1,4 +1,7 @@
-/** The portal from its sources, by Vite's development server. Requests that are not for the portal go to the notary. */
+/**
+ * Serves the portal from its sources with Vite's development server. Requests that are not for the portal go to the
+ * notary.
+ */
 import { readFile } from "node:fs/promises";
 import { type IncomingMessage, request as requestOf, type ServerResponse } from "node:http";
 import { join } from "node:path";
@@ -38,7 +41,7 @@ export async function servePortal(notary: DevNotary): Promise<ViteDevServer> {
   return vite.listen();
 }
 
-/** The Host header stays, since the notary compares a request's origin with it. */
+/** Forwards the request with its Host header unchanged, since the notary compares a request's origin with it. */
 function forward(request: IncomingMessage, response: ServerResponse, target: string): void {
   const { url: path, method, headers } = request;
   const forwarded = requestOf(target, { path, method, headers }, (answer) => {

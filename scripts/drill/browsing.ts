@@ -19,7 +19,7 @@ export async function browsing({ after }: Stage, { url, token }: Site): Promise<
   const signedOut: string[] = [];
   let visits = 0;
 
-  /** Only somebody who is signed in is sent the list of records, and is offered to sign out. */
+  /** Only somebody who is signed in is sent the list of vault objects, and is offered to sign out. */
   async function visit(): Promise<void> {
     const answerTo = (path: string) =>
       page.waitForResponse((response) => new URL(response.url()).pathname === path, { timeout: 20_000 });

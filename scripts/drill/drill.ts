@@ -44,7 +44,7 @@ export async function waitFor<T>(what: string, ask: () => Promise<T | false | un
 /** Returns the number of guarantees that failed. If any did, the folder with the programs' logs is kept. */
 export async function runDrill({ play }: Drill): Promise<number> {
   const folder = mkdtempSync(join(tmpdir(), "attestry-drill-"));
-  chmodSync(folder, 0o711); // for root, PostgreSQL runs as another user
+  chmodSync(folder, 0o711); // if the drill runs as root, PostgreSQL runs as another user
   const ends: (() => void | Promise<void>)[] = [];
   async function end(): Promise<void> {
     for (let next = ends.pop(); next !== undefined; next = ends.pop()) await Promise.try(next).catch(() => {});

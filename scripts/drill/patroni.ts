@@ -1,4 +1,4 @@
-/** Three servers of PostgreSQL under Patroni, and three members of etcd, from deploy/cluster/patroni.yml. */
+/** Starts three PostgreSQL servers under Patroni (configured by deploy/cluster/patroni.yml) and three etcd members. */
 import type { ChildProcess } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { chownSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -59,7 +59,7 @@ async function startEtcd({ folder, after }: Stage): Promise<string[]> {
       ...[`--name=${name}`, `--data-dir=${join(folder, name)}`, `--initial-cluster=${cluster}`],
       ...[`--listen-client-urls=http://${client}`, `--advertise-client-urls=http://${client}`],
       ...[`--listen-peer-urls=http://${peer}`, `--initial-advertise-peer-urls=http://${peer}`],
-      ...["--heartbeat-interval=300", "--election-timeout=3000"], // all processes of the drill share one disk
+      ...["--heartbeat-interval=300", "--election-timeout=3000"], // long, since all processes share one disk
     ]);
     after(() => kill(child));
   }

@@ -37,7 +37,7 @@ export function describeMissing(programs: readonly Program[]): string[] {
   return [...(packages.length > 0 ? [debian] : []), ...(missing.includes("weed") ? [seaweed] : [])];
 }
 
-/** Starts a server with its output in a file, and only the given variables. */
+/** Starts a server with its output in a file. Its environment has only PATH and the given variables. */
 export function startLogged(
   log: string,
   program: Program,

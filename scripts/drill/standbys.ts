@@ -64,7 +64,7 @@ async function refusalOf(scene: Scene, name: string, database: string): Promise<
   }
 }
 
-/** The options for commands that use a notary, as the local user of the first. */
+/** The options for commands that use a notary. The commands run as the first notary's local user. */
 const notaryArgs = ({ folder }: Scene, notary: RunningNotary): string[] => [
   ...["--server", notary.url],
   ...["--data", join(folder, "one/notary")],

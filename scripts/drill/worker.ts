@@ -4,7 +4,7 @@ import { pause, retry } from "../../packages/core/src/async/retry.ts";
 import { isAttestryError } from "../../packages/core/src/index.ts";
 import { messageOf } from "./drill.ts";
 
-/** Retries a call until it succeeds. @throws errors that a client would not retry */
+/** Retries a call for up to two minutes. @throws the last error, or at once an error that a client would not retry */
 export type Insist = <T>(call: () => Promise<T>) => Promise<T>;
 
 export interface Work {
@@ -31,7 +31,7 @@ export interface Worker extends Pick<Work, "name"> {
   abort(): void;
 }
 
-/** A call that takes longer counts as an interruption, although it succeeds. */
+/** Milliseconds. A call that takes longer counts as an interruption, even if it succeeds. */
 const slow = 5000;
 
 export function startWorker(work: Work): Worker {

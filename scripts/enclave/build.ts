@@ -22,7 +22,8 @@ for (const folder of ["sealed", "sources", "recordings"]) mkdirSync(join(out, fo
 
 await bundleRecorder(join(out, "app"));
 if (values.mqtt) {
-  // The recorder finds a library beside itself. The add-on's lockfile fixes its files, and so the measurement.
+  // The recorder finds a library beside itself. The add-on's lockfile pins the library's files, so the measurement is
+  // reproducible.
   for (const name of ["package.json", "package-lock.json"])
     copyFileSync(join(root, "packages/server/add-ons/mqtt", name), join(out, "app", name));
   const flags = ["--ignore-scripts", "--no-bin-links", "--no-audit", "--no-fund"];

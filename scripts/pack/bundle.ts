@@ -31,7 +31,7 @@ export async function bundle({ root, entries, external, folder }: BundleOptions)
       format: "esm",
       entryFileNames: "[name].js",
       chunkFileNames: "[name]-[hash].js",
-      // Comments are a third of the text that each start reads.
+      // JSDoc is left out: comments are a third of the text that each start reads.
       comments: { legal: true, annotation: true, jsdoc: false },
     },
   });

@@ -55,7 +55,10 @@ function attestry(folder: string, args: string[], env = environment(folder)): Sp
   return spawnSync(binary, args, { cwd: folder, encoding: "utf8", env });
 }
 
-/** A separate home folder that shares the machine's cache, which has the pinned Node if this machine's is too old. */
+/**
+ * An environment with a separate home folder. It shares the machine's cache, which has the pinned Node if the machine's
+ * own Node is too old.
+ */
 function environment(folder: string): NodeJS.ProcessEnv {
   const cache = process.env["XDG_CACHE_HOME"] || join(process.env["HOME"] ?? folder, ".cache");
   return { ...outsideNpm(), HOME: folder, XDG_CACHE_HOME: cache, ATTESTRY_DATA: join(folder, "data") };
@@ -169,7 +172,7 @@ function checkTypes(folder: string): void {
   assert.equal(status, 0, stdout);
 }
 
-/** Checks that the driver is missing, that the error names a command, and that this command installs it. */
+/** Checks that the PostgreSQL driver is missing, that the error names a command, and that this command installs it. */
 function asksForAddOns(folder: string): void {
   const up = (): string =>
     attestry(folder, ["up", "--data", "other", "--database", "postgres://nobody@127.0.0.1:1/none"]).stderr;

@@ -8,7 +8,7 @@ export interface DockerOptions {
   readonly signal?: AbortSignal;
 }
 
-/** Long enough to pull an image over a slow connection. */
+/** A timeout for one command, long enough to pull an image over a slow connection. */
 const timeout = 1_800_000;
 
 /** Runs docker, and returns its output. @throws an error with the output, unless it exits with 0 */

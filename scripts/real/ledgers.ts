@@ -19,7 +19,10 @@ const anchoring = ["--network", "founders", "--anchor-every", "1"];
 
 interface Ledger {
   readonly kind: string;
-  /** The ledger's entry in a trust file, if `attestry trust new` cannot know it. @param anchor as `attestry inspect` shows it */
+  /**
+   * Returns the ledger's entry for a trust file. Needed only if `attestry trust new` cannot work it out.
+   * @param anchor as `attestry inspect` shows it
+   */
   trusted?(story: Story, anchor: Json): Promise<object>;
 }
 
@@ -127,8 +130,9 @@ async function prove({ story, ledger }: Scene, running?: Office): Promise<void> 
 }
 
 /**
- * Lengthens the chain quickly, by restarting all nodes with a very short block period that Besu offers for tests.
- * The period is not in the first block's hash, so it can change now, and earlier steps could use real settings.
+ * Lengthens the chain quickly, by restarting all nodes with a very short block period that Besu offers for tests. The
+ * period does not affect the genesis block's hash, so it can be changed now. This lets the earlier steps run with the
+ * real settings.
  */
 async function lengthenChain({ story, machines }: Scene): Promise<void> {
   for (const folder of ["founders", "newcomer"]) {

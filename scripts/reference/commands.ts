@@ -1,4 +1,4 @@
-/** The reference of commands, from their own help. */
+/** Generates the reference page of commands from their help texts. */
 import { Command } from "commander";
 import { commands } from "../../packages/cli/src/program.ts";
 

@@ -1,4 +1,7 @@
-/** The reference of the library, from the declarations and comments of its source as the formatter lays them out. */
+/**
+ * Generates the library's reference page from the declarations and comments in its source. The regular expressions here
+ * rely on the formatter's layout.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import manifest from "../../package.json" with { type: "json" };

@@ -1,4 +1,4 @@
-/** The server's layers: plumbing ← the log ← features ← the app. An import never runs to a higher layer. */
+/** The server's layers: plumbing ← the log ← features ← the app. No file may import from a higher layer. */
 import type { Import } from "./imports.ts";
 
 const plumbing = ["db", "folder", "http", "keys", "s3", "system"];
@@ -16,7 +16,7 @@ function layerOf(path: string): number | undefined {
   return folder === "app" ? 3 : 2;
 }
 
-/** One sentence for each import that runs upward, directly or through files that have no layer. */
+/** One sentence for each import from a higher layer, directly or through files that have no layer. */
 export function findUpwardImports(imports: readonly Import[]): string[] {
   const byFile = Map.groupBy(imports, ({ from }) => from);
   return [...byFile].flatMap(([file, own]) => {

@@ -1,6 +1,6 @@
 /**
  * `npm run structure [-- PACKAGE_FOLDER…]`: fails on an import cycle among the folders of a package (circles.ts), and
- * on an import against the server's layers (layers.ts).
+ * on an import from a higher layer of the server (layers.ts).
  */
 import { globSync } from "node:fs";
 import { basename, dirname, join } from "node:path";

@@ -21,7 +21,8 @@ export function testFiles(tier: Tier): string[] {
 
 export function testEnvironment(tier: Tier): NodeJS.ProcessEnv {
   return {
-    // Without the program's compile cache, each file and each of its threads would strip the types of all imports again.
+    // Tests share the program's compile cache. Without it, each file and each of its threads would strip the types of
+    // all imports again.
     NODE_COMPILE_CACHE: join(process.env["XDG_CACHE_HOME"] || join(homedir(), ".cache"), "attestry"),
     ATTESTRY_TEST_RUNS: tier === "full" ? "1" : "0.05",
     ...process.env,

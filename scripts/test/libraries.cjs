@@ -1,4 +1,5 @@
-// Loaded before every test process: imports the bundles that `libraries.ts` has built in place of those libraries.
+// Loaded before every test process: redirects imports of the libraries below to the bundles that `libraries.ts` has
+// built.
 const { existsSync } = require("node:fs");
 const { registerHooks } = require("node:module");
 const { join } = require("node:path");

@@ -22,7 +22,8 @@ const { values: options, positionals: named } = parseArgs({
     bundle: { type: "boolean", default: false },
     // Writes each file's result to a JSON file.
     report: { type: "string" },
-    // Takes an earlier `--report`: skips the files that it shows as run in full depth, and counts their results.
+    // Takes an earlier `--report`: files that ran there with no skipped or shortened test are not run again, and their
+    // results are counted.
     after: { type: "string" },
     // More files at once than cores: many tests spend half of their time waiting for a disk, a block or a timer.
     jobs: { type: "string", default: String(availableParallelism() + 2) },

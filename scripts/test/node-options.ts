@@ -8,7 +8,7 @@ export const engineOptions: readonly string[] = [
   "--invocation-count-for-turbofan=50000",
   // The other cores are busy with other tests, so helper threads would only add work.
   "--single-threaded-gc",
-  // Most of what a start allocates stays in use, so collecting it early would gain nothing.
+  // Most of what a process allocates at start-up stays in use, so collecting it early would gain nothing.
   "--min-semi-space-size=8",
   "--initial-old-space-size=192",
 ];

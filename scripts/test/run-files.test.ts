@@ -30,7 +30,7 @@ const afterFault = (fault: string): string =>
 
 const shortened = `import { runs } from "${runs}"; test("a", () => void runs(1000))`;
 
-/** A file's source, and its counts: passed, failed, skipped, and whether it ran in less than full depth. */
+/** A file's source, and its counts: passed, failed, skipped, and whether its random tests were shortened. */
 const files: Record<string, readonly [string, number, number, number, boolean]> = {
   "a case passes": ['test("a", () => {})', 1, 0, 0, false],
   "a case fails": ['test("a", () => {}); test("b", () => { throw new Error() })', 1, 1, 0, false],
@@ -68,7 +68,7 @@ test("the runner counts each file correctly, also after another file in the same
   assert.ok(results.some(({ processorSeconds }) => processorSeconds > 0));
 });
 
-test("files share a process, until one of them changes it", async (t) => {
+test("files share a process, until one of them changes the process's state", async (t) => {
   const printing = (change: string) => `test("a", () => { console.log("process", process.pid); ${change} })`;
   const results = await runSources(t, ["", 'process.env.A = "1"', "globalThis.fetch = () => {}", ""].map(printing));
   const processes = results.map(({ output }) => /process (\d+)/.exec(output)?.[1]);

@@ -40,7 +40,10 @@ const endLine = new RegExp(`${endMark}(\\w+) (\\S+)\n`);
 /** The process groups of the running hosts. */
 const groups = new Set<number>();
 
-/** Runs the files in order. They share one process, until one fails or changes it; the rest then get a new one. */
+/**
+ * Runs the files in order. They share one process, until one fails or changes the process's state; the rest then get a
+ * new one.
+ */
 export async function runFiles(files: readonly string[], options: RunOptions): Promise<void> {
   const waiting = [...files];
   while (waiting.length > 0) await runHost(waiting, options);
