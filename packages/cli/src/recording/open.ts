@@ -2,7 +2,10 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 
-/** The note for a recording without a proof; undefined when no recorder has its folder open. */
+/**
+ * The note for a file without a proof that may be an unfinished recording. Undefined unless the spool beside it shows
+ * that its recorder is running, or was interrupted.
+ */
 export function openRecordingNote(path: string): string | undefined {
   const file = basename(path);
   // A recording's file name begins with its recorder's name. The folder is not listed: it may be large or unreadable.

@@ -48,7 +48,7 @@ export function createReport(output: Output): Report {
   };
 }
 
-/** An existing proof of other content is kept as PROOF.1, PROOF.2, … */
+/** Writes the proof. An existing proof of other content is first saved as PROOF.1, PROOF.2, … */
 export function writeRecordingProof(path: string, proof: Uint8Array): void {
   if (existsSync(path) && !isOfSameContent(path, proof)) saveCopy(path);
   writeFileWhole(path, proof, { durable: true });

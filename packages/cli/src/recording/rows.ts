@@ -26,7 +26,7 @@ interface Made {
   readonly previous: string | undefined;
 }
 
-/** Label of the header that only recordings have. */
+/** The label of a statement header that only recordings have. A proof without it need not be parsed. */
 const mark = "attestry/recording";
 
 export function createRows(): Rows {

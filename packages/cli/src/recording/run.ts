@@ -126,7 +126,7 @@ function open(
   });
 }
 
-/** The device is unattended, so a damaged spool is renamed and recording continues. */
+/** Opens the device. A service runs unattended, so a damaged spool is renamed and recording continues. */
 function openOrRecover(openIt: () => Device, output: Output): Device {
   try {
     return openIt();

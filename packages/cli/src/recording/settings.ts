@@ -104,7 +104,7 @@ export function healthAddress(text: string | undefined, option: string): HealthA
   return { host: host?.replace(/^\[|\]$/g, "") ?? "127.0.0.1", port: Number(port) };
 }
 
-/** The allowed members and their types. */
+/** The members that a configuration file may have, and their types. */
 const fileMembers = {
   server: "string",
   data: "string",

@@ -1,4 +1,4 @@
-/** Uploads of recordings to the vault that a power cut interrupts. */
+/** Tests that a recording's upload to the vault resumes after a power cut. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { existsSync, readdirSync, readFileSync } from "node:fs";

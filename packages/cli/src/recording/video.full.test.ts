@@ -1,4 +1,4 @@
-/** A camera's own file, from signing it to releasing a redacted copy, through the commands. */
+/** Tests the commands on a camera's own file, from signing it to releasing a redacted copy. */
 import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -249,7 +249,7 @@ export function checkShown({ application, withheld }: ApplicationState): void {
   throw new AttestryError("POLICY_FORBIDDEN", message);
 }
 
-/** An application, with its step and what that changes. */
+/** Fetches an application, with its step and a description of what the step changes. */
 export async function describeApplication(
   client: RegisterClient,
   register: string,

@@ -1,4 +1,4 @@
-// A birth through the command line, in which each person is told what to do next and has only their own key.
+// Tests registering a birth on the command line. Each person has only their own key, and is told what to do next.
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -113,8 +113,8 @@ export function readChange(given: ChangeOptions, { name, rule, record, others }:
 }
 
 /**
- * Creates parties for recipients and lenders without a key, who are given by name: `--name`, `--for-name`, or `--and
- * =SHARE=NAME`.
+ * Creates parties for recipients and lenders who have no key and are given by name, with `--name`, `--for-name` or
+ * `--and =SHARE=NAME`.
  */
 function withPartiesByName(options: ChangeOptions, byName: (name: string) => Party): ChangeOptions {
   const { name, forName, and = [], ...others } = options;

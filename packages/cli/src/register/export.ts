@@ -66,7 +66,7 @@ export async function exportTable(register: string, options: ExportOptions, outp
 
 /** @throws USAGE */
 function writerFor(out: string | undefined, output: Output): typeof writeTable {
-  // A terminal would obey control characters in the cells, and with --json standard output has the result.
+  // A terminal would obey control characters in the cells, and --json uses standard output for its result.
   if (out === undefined && (output.json || process.stdout.isTTY))
     throw new AttestryError("USAGE", "Name a file: --out FILE.csv. Without --json you can also redirect: > FILE.csv");
   if (out === undefined || /\.csv$/i.test(out)) return writeTable;
@@ -115,7 +115,7 @@ function parseOutline(text: string): unknown {
   }
 }
 
-/** The file appears only when it is complete. */
+/** Writes the file atomically: it appears only when it is complete. */
 function writeWhole(path: string, write: (put: Put) => void): void {
   const inLargePieces = (writePiece: Put): void => {
     let [parts, length]: [string[], number] = [[], 0];

@@ -90,7 +90,7 @@ async function run(context: Context, options: Options, register: string, record?
   return 0;
 }
 
-/** Retries while the notary is temporarily unavailable. */
+/** Polls once and prints the news. A temporary error is only reported, so that polling continues. */
 async function ask(
   client: RegisterClient,
   register: string,

@@ -122,7 +122,7 @@ async function isToBeSigned(
   const asked = drafts.find(({ record }) => record === stored.record);
   if (asked === undefined || stored.ledger === undefined || !missing.some(({ as }) => as === "order")) return false;
   const record = recordStateOf(await client.record(asked.register, asked.record));
-  // The applicant is the notary, in its office of keeper.
+  // The applicant of such a step is the notary, which holds the office "keeper".
   const draft = { ...asked, version: stored.version, applicant: stored.applicant };
   return isAsAsked(stored, { rules, record, others: [], draft });
 }

@@ -39,8 +39,8 @@ export async function readerWithKey(options: ReadingOptions, output: Output): Pr
 }
 
 /**
- * For commands that read and then sign: a client, and the key, which is opened once. The client shows a pass if `--key`
- * was given, or if the register is not public.
+ * For commands that read and then sign: a client, and the key, which is opened once. The client presents a pass if
+ * `--key` was given, or if the register is not public.
  */
 export async function openApplicant(
   register: string,
@@ -62,7 +62,7 @@ export async function readerWithPass(options: ReadingOptions, output: Output): P
   return (await openParty(options, output)).client;
 }
 
-/** The user's key, and a client that shows its pass. */
+/** The user's key, and a client that presents the key's pass. */
 export async function openParty(
   options: ReadingOptions,
   output: Output,
@@ -71,7 +71,7 @@ export async function openParty(
   return { signer, client: reader(options, () => signPass(signer, origin)) };
 }
 
-/** A pass, with which the notary of that log recognizes the key's holder for a short time. */
+/** Signs a pass, with which the notary of the log `origin` recognizes the key's holder for a short time. */
 export async function signPass(signer: Signer, origin: string): Promise<string> {
   const until = Math.floor(Date.now() / 1000) + passSeconds;
   return encodePass(until, [await signApproval(passHash(origin, until), signer)]);

@@ -49,7 +49,7 @@ async function applyAs(
   return last;
 }
 
-test("an office's table becomes a register, and a wrong row is named with its line", async (t) => {
+test("an office's table becomes a register, and an invalid row is reported with its row number", async (t) => {
   const home = temporaryHome(t);
   const table =
     "\ufeffTitles of Kent;;\r\nnumber;holder;share\r\n8001;A. Moreau;1/2\r\n8001;B. Diaz;0,5\r\n8002;C. Wrong;2/3\r\n";

@@ -17,7 +17,7 @@ import { endingOf, isFinished } from "./ending.ts";
 import { type DockedFile, scanFolder } from "./scan.ts";
 import { compareWithSigned } from "./versions.ts";
 
-/** Milliseconds. */
+/** The shortest time from one scan of the folder to the next, in milliseconds. */
 const betweenScans = 500;
 
 /** The cached state of a file. It is valid until the file is written or replaced, which changes its `stamp`. */
@@ -128,7 +128,7 @@ const whyAgain = {
   edited: "changed when it was finished, and is signed again.",
 } as const;
 
-/** One file that cannot be read must not stop the others. */
+/** Handles an error in reading one file, so that it does not stop the others. Any other error is thrown again. */
 function skipUnreadable(seen: Seen, error: unknown, recording: Recording): boolean {
   if (!isAttestryError(error) || (error.code !== "USAGE_FILE" && error.code !== "CONFLICT_FILE_CHANGED")) throw error;
   const isBusy = error.code === "CONFLICT_FILE_CHANGED" || !existsSync(seen.file.path); // retried at the next scan

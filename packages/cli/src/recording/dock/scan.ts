@@ -24,7 +24,7 @@ export interface Scan {
 const temporary = /\.(part|partial|filepart|crdownload|tmp)$/i;
 
 /**
- * @param proofs the folder of the proofs, which may lie within
+ * @param proofs the folder of the proofs, which may be inside the watched folder
  * @throws when the folder itself cannot be listed
  */
 export async function scanFolder(folder: string, proofs: string): Promise<Scan> {
@@ -35,7 +35,7 @@ export async function scanFolder(folder: string, proofs: string): Promise<Scan> 
     const path = join(folder, name);
     const isOurs = isProofFileName(entry.name) || (entry.parentPath === proofs && entry.name.startsWith("."));
     if (isOurs || path === proofs) return;
-    // `verify` skips system files too, so it would report a recording made of one as missing.
+    // System files are skipped. `verify` skips them too, so it would report a signed one as missing.
     const litter = whyLitter(entry.name, entry.isDirectory());
     if (entry.name.startsWith(".")) passedOver.set(name, "it is hidden");
     else if (litter !== undefined) passedOver.set(name, litter);

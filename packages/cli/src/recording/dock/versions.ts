@@ -1,4 +1,4 @@
-/** Compares a file with every version signed under its name. The proofs are the only record of those. */
+/** Compares a file with every version signed under its name. Only the proofs record those versions. */
 import { createHash } from "node:crypto";
 import { createReadStream, existsSync } from "node:fs";
 import { proofPathOf } from "@attestry/agent";

@@ -18,7 +18,7 @@ export function countTracks(path: string, { length }: SegmentMark): Promise<numb
 
 /**
  * Finds the channels whose encoded content differs.
- * @param count channels of the recording
+ * @param count the number of channels in the recording
  * @param named the channels that the user says were changed
  * @throws USAGE if the changed channels cannot be determined, or no channel is unchanged
  */
@@ -99,7 +99,7 @@ function isChosen({ from = 0, to = Number.POSITIVE_INFINITY, without = [] }: Cli
 }
 
 interface ChangedPart {
-  /** Milliseconds. */
+  /** Its start on the recording's timeline, in milliseconds. */
   readonly from: number;
   readonly bytes: Uint8Array;
 }

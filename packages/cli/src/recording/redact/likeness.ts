@@ -1,6 +1,6 @@
 /**
  * Compares an editor's video with the recording, by thumbnails, outside the seconds that were named as changed. It
- * catches a wrong file, and a forgotten range if the change is large. It proves nothing.
+ * catches a wrong file, and a forgotten range if the change is large. It is an aid, not a proof.
  */
 import { AttestryError, type Span } from "@attestry/core";
 import { spanText } from "../../verify/segments.ts";
