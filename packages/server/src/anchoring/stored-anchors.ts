@@ -26,7 +26,7 @@ export interface StoredAnchors {
   list(limit: number): Promise<AnchorRecord[]>;
 }
 
-/** How many anchored heads a proof may use. Each needs a receipt, and a proof file holds 16, including its own. */
+/** How many anchored heads a proof may use. Each needs a receipt, and a proof file holds at most 16. */
 const maxHeads = 15;
 /** After this many damaged anchors in a row, the search for a valid one on that ledger stops. */
 const maxDamaged = 8;

@@ -1,4 +1,7 @@
-/** Every table that a notary has. Backup, moves between storages, the audit of files and the manual's grants follow from it. */
+/**
+ * Every table that a notary has. Backup, moves between storages, the audit of files and the manual's grants are derived
+ * from this list.
+ */
 import { accessSchema } from "../access/schema.ts";
 import { anchorsSchema } from "../anchoring/schema.ts";
 import type { Schema } from "../db/sql/schema.ts";

@@ -71,11 +71,11 @@ export interface ServerOptions
   readonly auditEvery?: number;
   /** How long notices are bundled, and how soon they are sent again. */
   readonly noticeTimes?: OutboxTimes;
-  /** Private networks whose addresses may get alerts of registers, besides the internet: IP addresses or CIDR ranges. */
+  /** Private networks that the registers may send alerts to, besides the internet: IP addresses or CIDR ranges. */
   readonly alertNetworks?: readonly string[];
   /** Limits on the data that strangers may store in the registers; default: docs/limits.md. */
   readonly strangerLimits?: StrangerLimits;
-  /** Registers whose steps the first configured ledger must also accept: "land". */
+  /** Registers, such as "land", whose steps must also be accepted by the first ledger that is set up for registers. */
   readonly ledgerRegisters?: readonly string[] | undefined;
   /**
    * Allows a start with a new public address, or with a register's first ledger, although that ends the pending
@@ -112,7 +112,7 @@ export const defaultRateLimits: NonNullable<AppOptions["rateLimits"]> = {
 
 /**
  * Starts a notary. On a loopback address it enrolls the local user's key (DIR/keys/issuer.pem, created if missing), and
- * applies no rate limits, unless they are configured or a proxy in front names the clients.
+ * applies no rate limits, unless they are configured or `trustProxy` is set.
  * @throws as `createNotary`; USAGE_PASSPHRASE for unencrypted keys on an address that others can reach; USAGE when the
  *   address cannot be listened on; USAGE_PENDING when the settings would end pending applications
  */

@@ -199,7 +199,7 @@ test("after a theft trust does not follow automatically, and old proofs count on
   assert.deepEqual(await findings(data), []);
 });
 
-test("a witness follows a planned change, waits for its operator after a theft, and dates proofs before it", async (t) => {
+test("a witness follows a planned change, waits for its operator after a theft, and dates older proofs", async (t) => {
   const { data, pin, trust: logOnly } = await begin(t);
   const folder = temporaryFolder(t);
   /** Restarts the witness with that log key, and registers one statement. */

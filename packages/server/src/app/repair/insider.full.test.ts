@@ -166,8 +166,8 @@ async function askAll(questions: Iterable<Question>, server: RunningCopy): Promi
 }
 
 /**
- * The questions and acts that read the table, and a few others in case they depend on a cache of it. For a group of
- * edits, all are returned.
+ * The questions and acts that read the table, and a few others in case they depend on a cache of it. If
+ * ATTESTRY_TEST_EDITS selects the edits, all are returned.
  */
 function namesFor({ reads }: Trial, edit: Edit): string[] {
   const all = [...reads.keys()];

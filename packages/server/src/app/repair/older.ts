@@ -19,7 +19,7 @@ export interface Older extends Disposable {
   readonly newer: readonly number[];
   /** The snapshot's tables. */
   readonly storage: Storage;
-  /** The backup itself. The content of stored records is read from it only when needed. */
+  /** The backup itself. The content of vault objects is read from it only when needed. */
   readonly repository: Repository;
 }
 

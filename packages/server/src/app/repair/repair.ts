@@ -137,7 +137,9 @@ function checkFolder({ folder, keys }: DataFolder, database: string | undefined)
   throw new AttestryError("USAGE_FILE", message);
 }
 
-/** Runs one part of the repair, unless its files are damaged. A part that fails on damaged data does not stop the others. */
+/**
+ * Runs one part of the repair, unless its files are damaged. If the part fails on damaged data, the others still run.
+ */
 async function attempt<T>(job: Job, name: string, files: string[], part: () => Promise<T>): Promise<T | undefined> {
   const file = files.find((one) => job.damaged.has(one));
   try {
@@ -213,7 +215,10 @@ async function repairFeatures(job: Job): Promise<Pick<KeyWrapper, "unwrap"> | un
   });
 }
 
-/** Opens the vault's keys. The catalogue's rows say which keys are needed, but may have been tampered with. */
+/**
+ * Opens the vault's keys. The catalogue's rows say which keys are needed. The rows may have been tampered with, so ids
+ * without a key store are ignored.
+ */
 async function openVaultKeys({ storage, passphrase }: Job): Promise<Pick<KeyWrapper, "unwrap">> {
   const { folder } = storage;
   await using opened = new AsyncDisposableStack();

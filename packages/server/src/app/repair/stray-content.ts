@@ -1,4 +1,4 @@
-/** Removes ciphertext that belongs to no stored record: content of an erased record that reappeared, and stray rows. */
+/** Removes ciphertext that belongs to no vault object: content of an erased object that reappeared, and stray rows. */
 import type { Storage } from "../../db/storage.ts";
 import { openTables } from "../../db/tables.ts";
 import type { Finding } from "../../log/audit/finding.ts";
@@ -19,8 +19,8 @@ export interface StrayContentParts {
 const isErasedButStored = ({ record, problem }: Finding): boolean => record === "object" && problem === "older";
 
 /**
- * Call it only after the catalogue is fully repaired. It does nothing while a stored record is damaged, since the stray
- * ciphertext may be that record's only copy.
+ * Call it only after the catalogue is fully repaired. It does nothing while a vault object is damaged, since the stray
+ * ciphertext may be that object's only copy.
  * @param findings what the audit found after all other repairs
  * @returns what was repaired
  */
@@ -44,8 +44,8 @@ export async function removeStrayContent(parts: StrayContentParts, findings: rea
   const tables = opened.adopt(await openTables(storage, objectsSchema), (one) => one.close());
   const { db } = tables;
   const ids = await listWithoutObject(tables);
-  // A complete object may be a record's content under another id, which the notary's sweep would remove without a trace.
-  // An incomplete one is what an interrupted upload or removal leaves, and is left to the sweep.
+  // Complete content may be a vault object's under another id, and the notary's sweep would remove it without a trace.
+  // Incomplete content is what an interrupted upload or removal leaves, and is left to the sweep.
   for await (const { id, sealed } of scanObjects(tables)) if (sealed !== null || !isObjectId(id)) ids.push(id);
   for (const id of ids) {
     if (await catalogue.usesStorageId(id)) continue;

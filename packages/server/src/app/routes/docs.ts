@@ -1,6 +1,6 @@
 /**
- * Documentation of the API: its OpenAPI 3.1 document, the same as a page, and a front page. No scripts, no external
- * assets.
+ * Documentation of the API: its OpenAPI 3.1 document, that document as an HTML page, and a front page. No scripts, no
+ * external assets.
  */
 import { createHash } from "node:crypto";
 import type { FastifyInstance, FastifyReply } from "fastify";

@@ -10,7 +10,7 @@ export interface RouteLimit extends MeterLimits {
   /** A description for the manual. */
   readonly what: string;
   readonly routes: readonly string[];
-  /** The most bytes of one body; 0 where none is read. */
+  /** The largest request body, in bytes; 0 for routes that read none. */
   readonly body: number;
   readonly requests: RateLimit;
   /**

@@ -1,6 +1,7 @@
 /**
  * The OpenAPI 3.1 document, for generators of clients. A route gets its operation id from its method and address, its
- * roles from its permission, and its errors from here. Bodies that are not JSON come from `consumes` and `produces`.
+ * roles from its permission, and its errors from this file. Bodies that are not JSON come from `consumes` and
+ * `produces`.
  */
 import swagger from "@fastify/swagger";
 import type { FastifyInstance, FastifySchema, RouteOptions } from "fastify";

@@ -99,7 +99,7 @@ export function addPortal(app: FastifyInstance, folder: string, agency: Agency |
   const document = withAgency(readFileSync(join(folder, "index.html"), "utf8"), agency);
   const page = agency === undefined ? readAsset(join(folder, "index.html")) : assetOf(html, Buffer.from(document));
   const seal = agency?.seal && assetOf(agency.seal.type, agency.seal.bytes);
-  // The files are read at the first request: reading some hundred of them, with a route for each, would add a tenth to
+  // The files are read at the first request: reading them all at the start, with a route for each, would add a tenth to
   // the start-up time.
   let files: ReadonlyMap<string, Asset> | undefined;
   const serve = (address: string, otherwise?: Asset): void => {

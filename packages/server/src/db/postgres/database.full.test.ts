@@ -65,7 +65,7 @@ test("a server that may lose acknowledged data is refused", skip, async (t) => {
 });
 
 test(
-  "a certificate is verified by its authority and its name, also for this machine when asked for",
+  "a certificate's authority and host name are verified, on localhost too if the address asks for it",
   skip,
   async (t) => {
     const server = await postgres.server();

@@ -16,11 +16,11 @@ import {
 import { errors, isDeadConnection, translateError, translateOpenError } from "./errors.ts";
 import { type DatabaseSettings, parseDatabaseUrl } from "./settings.ts";
 
-/** The most connections of one process: even the smallest cloud server allows several processes. */
+/** Connections per process, at most. Few enough that even the smallest cloud database can serve several processes. */
 const poolSize = 8;
 /**
- * Milliseconds. The client's time-out is longer than the server's, so when the client's expires, the connection is
- * dead.
+ * In milliseconds. The client's time-out (`query`) is longer than the server's (`statement`), so when the client's
+ * expires, the connection is dead.
  */
 const timeouts = { connect: 5000, lock: 3000, statement: 15_000, idleTransaction: 10_000, query: 20_000 };
 
@@ -170,8 +170,8 @@ const unproven = new WeakSet<ClientBase>();
 
 /**
  * PostgreSQL answers a commit with success and a warning when its wait for the synchronous standby was cancelled
- * (src/backend/replication/syncrep.c). The warning's text is translated; the name of the function that issued it is
- * not.
+ * (src/backend/replication/syncrep.c). The warning is recognized by the name of the function that issued it, because
+ * its text may be translated.
  */
 function noteWarning(this: ClientBase, { routine }: { readonly routine?: string | undefined }): void {
   if (routine === "SyncRepWaitForLSN") unproven.add(this);
@@ -191,7 +191,7 @@ async function send(on: ClientBase, query: QueryArrayConfig & { query_timeout?: 
   throw new AttestryError("UNAVAILABLE_STORAGE", "The database's standby did not confirm what was written.");
 }
 
-/** How often one read is retried on a dead connection. After a server's restart, all idle connections are dead. */
+/** How many times a read is retried on a dead connection. After a server's restart, all idle connections are dead. */
 const maxDead = 3;
 
 async function askAgain(query: () => Promise<Row[]>): Promise<Row[]> {

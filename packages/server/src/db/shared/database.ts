@@ -22,12 +22,12 @@ export interface Querier {
 /** One connection of the pool. Its errors are the driver's own: see `DatabaseErrors`. */
 export interface Connection {
   run(text: string, values: readonly unknown[]): Promise<Answer>;
-  /** Runs statements without values, whose settings and transactions persist. */
+  /** Runs statements that have no parameters. Their settings and open transactions stay on the connection. */
   batch(text: string): Promise<unknown>;
   begin(): Promise<unknown>;
   commit(): Promise<unknown>;
   rollBack(): Promise<unknown>;
-  /** Returns the connection to the pool, or closes it if its state is unknown. */
+  /** Returns the connection to the pool, or closes it if `isGood` is false, since its state is then unknown. */
   release(isGood: boolean): void;
 }
 
