@@ -74,8 +74,8 @@ async function findValue<K extends ItemKind>(parts: Restoring, item: ItemId<K>):
   const [fact] = (await on.prover.facts([nameOf(item)])) as [Fact];
   const replayed = kind === "record" ? derived.scratch.readRecord(register, id)?.state : undefined;
   if (replayed !== undefined && equalBytes(fact.value ?? unknown, unknown)) {
-    // The log's fact for this record is "unknown", because one of its steps was missing at the upgrade. The backup has
-    // that step.
+    // The log's fact for this record is "unknown", because one of its steps was missing at the upgrade. That step is
+    // available now, so the record's real fact is written to the log.
     const next = (await blinding.open(issuer)).next(fact, digestOf(replayed));
     await logWriter.write([stateEntry(register, { changes: [], facts: [next] })]);
     return replayed as ItemValues[K];

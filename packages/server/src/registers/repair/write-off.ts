@@ -42,7 +42,8 @@ export async function listLosses(on: Examiner, register: string, lacks: readonly
     if ((kind !== "application" && kind !== "objections") || ordered.includes(Number(id))) continue;
     const application = await on.application(register, Number(id));
     const isClosed = application !== doubtful && (application === undefined || isDecided(application));
-    // A lost objection ends its application; otherwise deleting an objection would let the application through.
+    // Writing off a lost objection also ends its application; otherwise deleting an objection would let the application
+    // through.
     const kinds = isClosed ? (["objections"] as const) : (["application", "objections"] as const);
     // If a decided application is intact, the loss is a value of its registered step, which cannot be written off.
     if (isClosed && kind === "application") continue;
@@ -52,7 +53,7 @@ export async function listLosses(on: Examiner, register: string, lacks: readonly
   return losses;
 }
 
-/** The applications that carry out these orders, unless they have ended. */
+/** The applications that carry out these orders. Orders that have ended or are damaged are skipped. */
 async function listOrdered(on: Examiner, register: string, numbers: readonly string[]): Promise<number[]> {
   const orders = [...(await on.items("order", register, numbers)).values()];
   return orders.flatMap((one) => (one === undefined || one === doubtful || one.ended ? [] : one.applications));

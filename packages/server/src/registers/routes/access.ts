@@ -14,7 +14,7 @@ import type { RegisterParams } from "./values.ts";
 export const tags: string[] = ["registers"];
 export const security: { administrator: string[] }[] = [{ administrator: [] }];
 
-/** The audiences of the caller's account. */
+/** The caller as a viewer, by the roles of their account alone. */
 export function accountOf({ principal }: Pick<FastifyRequest, "principal">): Viewer {
   if (principal === undefined || !can(principal, "register:read")) return anybody;
   const isOfficer = can(principal, "register:decide");
@@ -48,7 +48,7 @@ export async function findKnownSender(registers: Registers, request: FastifyRequ
   }
 }
 
-/** Records what the request's principal is about to do. */
+/** Returns a function that records what the request's principal is about to do. */
 export function announcement(
   access: Access | undefined,
   request: FastifyRequest,

@@ -23,7 +23,7 @@ export async function doubtList({ notary, registers }: BehindParts, register?: s
   return (await notary.checkBehind()) ?? (register === undefined ? undefined : registers.ledgerDoubt(register));
 }
 
-/** Sets the header, and adds `behind` to the JSON answers whose schema has it. */
+/** Sets the header `x-attestry-behind`, and adds `behind` to the JSON answers whose schema has it. */
 export function markWhenBehind(app: FastifyInstance, parts: BehindParts): void {
   app.addHook("preSerialization", async ({ method, params }, reply, answer: object) => {
     if (method !== "GET" || reply.statusCode !== 200) return answer; // writes fail anyway if the log lacks entries

@@ -1,4 +1,7 @@
-/** Routes that require the registrar role: importing records, refusing applications, dismissing objections. */
+/**
+ * Routes for registrars: importing records, refusing applications, dismissing objections. A required approver may also
+ * refuse an application, by signing the refusal.
+ */
 import { AttestryError } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { principalOf } from "../../access/hook.ts";

@@ -1,6 +1,6 @@
 /**
- * Registers: everybody may read what is public and sign applications; importing, refusing and extracts require a
- * registrar.
+ * The routes of registers. Everybody may read what is public and sign applications. Importing and unsigned refusals
+ * require a registrar, and extracts of whole records a registrar or an auditor.
  */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { FastifyInstance } from "fastify";

@@ -4,7 +4,7 @@ import { resource } from "../../http/resource.ts";
 
 export const strict: { readonly additionalProperties: false } = { additionalProperties: false };
 export const name: TSchema = Type.String({ minLength: 1, maxLength: 64 });
-/** Databases cannot store text that contains NUL. */
+/** Forbids NUL, which some databases cannot store in text. */
 const pattern = "^[^\\u0000]*$";
 export const number: TSchema = Type.String({
   minLength: 1,
@@ -25,7 +25,7 @@ export const text: TSchema = Type.String({
   description: "1 to 512 characters, without NUL",
 });
 export const time: TSchema = Type.String({ description: "ISO 8601" });
-/** A field's value; a parcel's outline can be long. */
+/** A field's value. The limit is high, since a parcel's outline can be long. */
 export const fieldValue: TSchema = Type.String({ minLength: 1, maxLength: 65_536 });
 export const parcel: TSchema = resource(
   "RegisterParcel",

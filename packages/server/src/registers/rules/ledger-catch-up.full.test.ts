@@ -22,7 +22,10 @@ async function awaitVersion(client: RegisterClient, version: number): Promise<vo
   while ((await client.record("land", "4711")).version < version) await setTimeout(50);
 }
 
-/** The entries of an extract and a credential that the notary would have issued before it knew of the ledger's steps. */
+/**
+ * Logs an extract and a credential, as the notary would have done before it knew of the ledger's steps. Returns the
+ * indexes of their entries.
+ */
 async function registerDocuments({ notary, data }: TestServer, record: string): Promise<number[]> {
   const issuer = await openNotaryIssuer({ notary, path: dataFolder(data).custodyKey, now });
   const extract = { register: "land", record, version: 2, step: new Uint8Array(32) };

@@ -1,6 +1,6 @@
 /**
  * After a restore, a register's ledger may have steps that the copy lacks. The ledger has each step with its approvals,
- * so they are checked and registered again. It has no names or values, no imports and no rule files.
+ * so they are checked and registered again. The ledger has no names or values, no imports and no rule files.
  */
 import { isAttestryError } from "@attestry/core";
 import {
