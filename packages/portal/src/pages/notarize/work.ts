@@ -37,7 +37,7 @@ export interface Work {
   add(files: readonly File[], subjectOf: (file: File) => string | undefined, keep: StoreRequest | undefined): void;
   /** Applies the user's decision to files whose content is already in the log. */
   decide(ids: readonly number[], decision: Decision): void;
-  /** Removes finished and refused items, and those whose content was registered before. */
+  /** Removes finished and refused items, and those that await the user's decision on an earlier entry. */
   clear(): void;
   /** Removes unfinished items: their files are not needed any more. Registered entries remain. */
   abandon(): void;
@@ -111,7 +111,7 @@ function startWork({ key, issuer, journal, session: own }: WorkContext): Running
     if (notarizer?.isReading === true || uploader?.isBusy === true) event.preventDefault();
   };
   addEventListener("beforeunload", warn);
-  /** The user may have signed in again in another tab, and returned to this one. */
+  /** Resumes uploads when this tab gets the focus, if the user has signed in again in another tab. */
   const look = async (): Promise<void> => {
     if (uploader?.isSignedOut !== true) return;
     const now = await fetchSession().catch(() => undefined);
@@ -190,7 +190,8 @@ const noUploader: NotarizerParts["uploader"] = {
 };
 
 /**
- * Files up to this size, in bytes, are read on the page itself: many small ones are done before a worker has started.
+ * Files up to this size, in bytes, are hashed on the main thread, which finishes many small files before a worker has
+ * even started.
  */
 const smallFile = 4 * 1024 * 1024;
 

@@ -23,7 +23,7 @@ import { askOnce } from "../../ask-once.ts";
 import { fetchAs, type Session } from "../../session.ts";
 import { currentPass } from "./pass.ts";
 
-/** @param session for what only staff may do; reading needs none */
+/** @param session needed for staff actions, but not for reading */
 export function registersAs(session?: Session): RegisterClient {
   return createRegisterClient({
     url: location.origin,

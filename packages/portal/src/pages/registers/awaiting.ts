@@ -3,7 +3,7 @@ import type { Missing, Party, Rules } from "@attestry/core/register";
 
 /**
  * Who can give an approval: the named party, or any holder of the office.
- * @param applicant who applied for the step; an officer cannot approve their own application
+ * @param applicant who applied for the step; in the offices of `apart`, nobody can approve their own application
  */
 export function askedFor(
   { as, party }: Missing,

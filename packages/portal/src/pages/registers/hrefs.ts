@@ -73,7 +73,10 @@ function encodeValues(values: readonly RegisterValue[]): string {
   return new URLSearchParams(values.map(({ salt, field, value }) => [`${salt}.${field}`, value])).toString();
 }
 
-/** The values that the URL supplies for hashes. None is trusted until its hash has been compared. */
+/**
+ * Reads the plain values, such as names, from the URL's fragment. A value is trusted only once its hash matches one in
+ * the step.
+ */
 export function readValues(hash: string): RegisterValue[] {
   return [...new URLSearchParams(hash.slice(1))].flatMap(([name, value]) => {
     const [salt = "", field = ""] = name.split(/\.(.*)/s);

@@ -1,6 +1,6 @@
 /**
- * The page of one application, made for a phone: what would change, who must agree, and the approval with a passkey.
- * The data to sign is computed here, from the same step that the page shows.
+ * The page of one application, designed for phones. It shows what would change and who must agree, and lets the user
+ * approve with a passkey. The data to sign is computed here, from the same step that the page shows.
  */
 
 import { recordStateOf } from "@attestry/core/client";
@@ -287,7 +287,8 @@ function lookAhead(
   const asked = { rules: { ...rules, hash: step.rules }, others: joined.map(recordStateOf), step, approvals, now };
   if (record !== undefined || unseen === undefined)
     return preview({ ...asked, record: record && recordStateOf(record) });
-  // The form has already checked the commitment to a hidden record, with a hash that the notary sends only once.
+  // The record is hidden from this user, so the step is committed anew to an assumed record. The form has already
+  // checked the real commitment, with a hash that the notary sends only once.
   return preview({ ...asked, record: unseen, step: commitStep({ ...asked, record: unseen }) });
 }
 

@@ -1,6 +1,6 @@
 /**
- * The files of an application that was just made in this tab. The notary takes documents only for an application that
- * is listed, so they wait here until the applicant has approved it.
+ * The files of an application that was just made in this tab. The notary accepts documents only once the application is
+ * listed, so the files wait here until the applicant has approved it.
  */
 const waiting = new Map<string, readonly File[]>();
 

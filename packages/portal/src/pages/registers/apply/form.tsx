@@ -200,8 +200,8 @@ function begin({ form, rules, record, from }: ApplyFormProps, own: Party | undef
   const wanted = givers.findIndex(({ party }) => party === (from ?? own));
   const at = wanted >= 0 ? wanted : givers.length === 1 ? 0 : -1;
   const giver = givers[at];
-  // Most steps that can move a share do nothing else, so the move is prefilled. A correction or a representative's
-  // dealing can be anything, so there the move is prefilled only if the URL names the giver.
+  // Most steps that can move a share do nothing else, so the move is prefilled. A correction, or a step that an
+  // official takes for others, can make any change, so there the move is prefilled only if the URL names the giver.
   const isMove = giver !== undefined && (from !== null || !(rule.change.includes("add") || isRepresented(rule)));
   const isEntryAlone = givers.length === 0 && form.ends.length === 0 && form.sets.length === 0 && !form.opens;
   return {

@@ -12,7 +12,7 @@ export interface StepForm {
   readonly holds: boolean;
   /** Whether the step closes the record. */
   readonly closes: boolean;
-  /** The successors of the records that it closes: several from one, or one from several. */
+  /** How closed records get successors: a split makes several from one, and a merge makes one from several. */
   readonly succession: "split" | "merge" | undefined;
   /** Who can give a share. */
   readonly givers: readonly Giver[];
@@ -94,8 +94,8 @@ function about(rule: StepRule, verb: string): string[] {
 }
 
 /**
- * The fields that can be set: those that the record has and, if the step may set any field, those that the register's
- * other steps name.
+ * The fields that can be set: those that the step's rule names. If it may set any field: those that the record has, and
+ * those that the rule file names anywhere.
  */
 function particularsOf(rule: StepRule, rules: Rules, record: RegisterRecord | undefined): string[] {
   // In a register with holders, "name" is a holder's name, which the form asks for beside the share.

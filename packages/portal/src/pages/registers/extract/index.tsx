@@ -27,7 +27,7 @@ type Words = typeof en;
 interface Loaded {
   /** Undefined for a version that the notary does not know. */
   readonly status: VersionStatus | undefined;
-  /** For the status proof, which only a public register has. */
+  /** The record, which is needed for the status proof. Only a public register has such proofs. */
   readonly record?: RegisterRecord | undefined;
   readonly rules: Rules;
 }
