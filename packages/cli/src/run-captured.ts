@@ -7,7 +7,7 @@ import { errorValue, type Output, plain } from "./terminal/output.ts";
 
 export type CommandList = readonly { readonly name: string; load(): Promise<CommandModule> }[];
 
-/** Use it only for commands that end by themselves, since Ctrl-C goes to the outer command. Never rejects. */
+/** Use this only for commands that end by themselves, since Ctrl-C goes to the outer command. Never rejects. */
 export async function runCaptured(commands: CommandList, [name, ...args]: readonly string[]): Promise<Ran> {
   const lines: string[] = [];
   let value: unknown;

@@ -62,7 +62,7 @@ describe("saved files", () => {
     }
   });
 
-  test("up opens its keys with the passphrase file they were created with", { skip }, async (t) => {
+  test("attestry up opens its keys with the passphrase file they were created with", { skip }, async (t) => {
     const own = temporaryHome(t);
     const file = at("keys/passphrase-bom.txt");
     const passphrase = readFileSync(file, "utf8").replace(/\r?\n$/, "");
@@ -82,7 +82,7 @@ describe("saved files", () => {
     assert.equal(await running.stop(), 0);
   });
 
-  test("an encrypted key is imported with the passphrase that it has", { skip }, async () => {
+  test("an encrypted key is imported with its existing passphrase", { skip }, async () => {
     const here = folder("encrypted");
     const [key, right, wrong] = ["encrypted-pkcs8.pem", "passphrase.txt", "passphrase-utf8.txt"].map((name) =>
       at(`keys/${name}`),
@@ -169,7 +169,7 @@ describe("ordinary folders", () => {
     assert.deepEqual([code, values.map(({ verdict }) => verdict)], [0, ["verified", "verified"]]);
   });
 
-  test("system files in folders are skipped, unless they are named", { skip }, async () => {
+  test("system files in folders are skipped, unless given as arguments", { skip }, async () => {
     const here = folder("litter");
     cpSync(at("litter"), here.home, { recursive: true });
     const made = await run(["notarize", ".", ...notaryArgs], here);

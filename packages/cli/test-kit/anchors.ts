@@ -13,7 +13,8 @@ export async function readStatus(url: string): Promise<Json> {
 }
 
 /**
- * Waits until a final anchor on the notary's n-th ledger or authority covers this many entries, and returns its status.
+ * Waits until a final anchor covers this many entries on the notary's ledger or authority at index `at`, and returns
+ * the status of that ledger or authority.
  */
 export async function covered(url: string, entries: number, at = 0): Promise<Json> {
   const targets = await eventually(

@@ -47,7 +47,7 @@ async function cleanUp(): Promise<boolean> {
   return !isRunning && !isWaiting && countOpenFiles() <= filesAtStart;
 }
 
-/** An open database or lock would hinder the next command. */
+/** Counts the regular files that are open. A database or lock that a command left open would hinder the next one. */
 function countOpenFiles(): number {
   return readdirSync("/dev/fd").filter((descriptor) => {
     try {

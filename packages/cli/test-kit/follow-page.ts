@@ -1,4 +1,7 @@
-/** Follows a page of the manual as a reader does: types its `sh` blocks, and compares the `text` block after each. */
+/**
+ * Follows a page of the manual as a reader does: runs each `sh` block, and compares its output with the `text` block
+ * that follows.
+ */
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { readFileSync } from "node:fs";

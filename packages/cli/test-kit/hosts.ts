@@ -38,7 +38,7 @@ process.on("beforeExit", () => {
   if (process.env["NODE_V8_COVERAGE"]) for (const host of idle.splice(0)) endHost(host);
 });
 
-/** Commands that run at the same time get different hosts. */
+/** Runs a command in an idle host, or in a new one. Commands that run at the same time get different hosts. */
 export function runInHost(request: CommandRequest): RunningCommand {
   const isServer = ["up", "demo"].includes(request.args[0] ?? "");
   const fitting = idle.findLastIndex((one) => servers.has(one) === isServer);
@@ -96,7 +96,7 @@ function endHost(host: ChildProcess): void {
   if (host.connected) host.disconnect();
 }
 
-/** An idle host must not keep the tests' process alive. */
+/** Sets whether the host keeps the tests' process alive. An idle host must not. */
 function setAwaited(host: ChildProcess, isAwaited: boolean): void {
   for (const handle of [host, host.channel, host.stdout as Socket, host.stderr as Socket]) {
     if (isAwaited) handle?.ref();

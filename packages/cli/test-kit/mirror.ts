@@ -1,4 +1,4 @@
-/** Shared by the mirror tests: an in-memory location, and static web servers. */
+/** Shared by the mirror tests: an in-memory `MirrorStore`, and static web servers. */
 import { readFile } from "node:fs/promises";
 import { extname, join } from "node:path";
 import type { MirrorStore } from "@attestry/core/mirror";
@@ -27,7 +27,7 @@ const notFound = (): Response => new Response("<h1>Not Found</h1>", { status: 40
 /** The address for `fetchFrom`. Nothing is ever sent there. */
 export const mirrorUrl: string = `https://mirror.invalid${subPath}`;
 
-/** Answers with a location's files, without a network. */
+/** A `fetch` that answers with the store's files, without a network. */
 export function fetchFrom(store: Pick<MirrorStore, "get">): typeof fetch {
   return async (url) => {
     const bytes = await store.get(String(url).replace(mirrorUrl, ""));
@@ -38,7 +38,7 @@ export function fetchFrom(store: Pick<MirrorStore, "get">): typeof fetch {
 /** Only the content types that browsers require. */
 const types: Readonly<Record<string, string>> = { ".css": "text/css", ".html": "text/html", ".js": "text/javascript" };
 
-/** Serves a folder below a path, and returns that address. */
+/** Serves a folder over HTTP under `subPath`, and returns the folder's URL. */
 export async function serveFolder(t: Scope, folder: string, onMissing?: (path: string) => void): Promise<string> {
   const origin = await serve(t, async (path) => {
     const name = path.replace(/\/(\?.*)?$/, "/index.html").slice(subPath.length);

@@ -59,7 +59,7 @@ export function launch(args: readonly string[], options: RunOptions): RunningCom
 
 function needsOwnProcess(args: readonly string[], { ownProcess, program, input, env = {} }: RunOptions): boolean {
   const readsInput = input !== undefined || args.includes("-");
-  // Node reads these variables only at its start.
+  // Other variables than ATTESTRY_* and AZURE_* may configure Node, which reads them only when it starts.
   const configuresNode = Object.keys(env).some((name) => !/^(ATTESTRY_|AZURE_)/.test(name));
   const isWanted = ownProcess === true || Boolean(process.env["ATTESTRY_TEST_OWN_PROCESS"]);
   return isWanted || program !== undefined || readsInput || configuresNode;

@@ -1,6 +1,6 @@
 /**
- * Opens a GeoPackage with Node's SQLite. That reads only files, and the GeoPackage may come out of an archive, so it is
- * written to a private temporary file first.
+ * Opens a GeoPackage with Node's SQLite. SQLite can open only files, and the GeoPackage may come out of an archive, so
+ * its bytes are written to a private temporary file first.
  */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

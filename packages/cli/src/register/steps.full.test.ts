@@ -1,4 +1,4 @@
-// Steps that concern several records, births and courts, by the commands that people type.
+// Tests steps on several records, steps on births, and court orders, with the commands that people type.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";

@@ -1,6 +1,6 @@
 /**
- * The option `--until` of entries and orders. A signature cannot be undone, so ambiguous dates such as 01/03/2027 are
- * refused.
+ * The option `--until` of a record's entries (such as restrictions) and of court orders. A signature cannot be undone,
+ * so ambiguous dates such as 01/03/2027 are refused.
  */
 import { parseTime } from "../settings/time.ts";
 

@@ -1,4 +1,6 @@
-/** Describes an application for its signers, with names where the reader may see them, and key prefixes. */
+/**
+ * Describes an application for its signers. Parties appear with their keys, and with names if the reader may see them.
+ */
 import { decodeBase64Url } from "@attestry/core";
 import type { ApplicationRequest, ApplicationState, RegisterRecord, RegisterValue } from "@attestry/core/client";
 import {
@@ -19,13 +21,13 @@ export interface ApplicationWords {
   readonly changes: readonly string[];
   /** The record's state once the step is registered, where that is not obvious. */
   readonly leaves?: string;
-  /** Why nobody can approve in an office, and what to do; empty if somebody can. */
+  /** If nobody can give an approval that is needed from an office: why, and what to do. Otherwise empty. */
   readonly vacancies?: string;
   /** The step that must follow, and who takes it. */
   readonly next?: string;
   /** The command that writes the certificate which the step grants. */
   readonly certificate?: string;
-  /** Who still has to approve. */
+  /** Describes one missing approval: who has to give it, and why. */
   missing(one: Missing): string;
   /** Whether the two missing approvals are alternatives, so that either is enough. */
   isChoice(one: Missing, other: Missing | undefined): boolean;
@@ -160,12 +162,12 @@ export function requestText({ text, askedAt, answeredAt }: ApplicationRequest): 
   return `asked for on ${askedAt.slice(0, 10)}: ${text || "more"} (${answer})`;
 }
 
-/** What must happen to a birth that has been declared. */
+/** Tells the user how a birth that has been declared is then registered, with the command. */
 export function registrationCommand(record: string): string {
   return `A clerk applies for the registration, and an officer approves it: attestry register apply births ${record} register --key KEY.pem`;
 }
 
-/** The values that say which land or which child a record is about. */
+/** Picks the fields that say which land or which child a record is about, each as "name: value". */
 export function factsOf(fields: readonly { readonly name: string; readonly value?: string | undefined }[]): string[] {
   return ["place", "address", "name", "date-of-birth", "place-of-birth", "sex", "mother", "father", "parent"].flatMap(
     (field) => {

@@ -13,7 +13,7 @@ import { rehashFile } from "./rehash.ts";
 
 export interface RenewEvents {
   onRead(): void;
-  /** The file is skipped; the others continue. */
+  /** Called for a file that cannot be renewed. It is skipped, and the other files are still renewed. */
   onProblem(path: string, error: AttestryError): void;
 }
 
@@ -65,7 +65,10 @@ export async function renewFiles(
   return renewed;
 }
 
-/** Refuses a damaged or changed file now, while it can be fixed. Whom to trust is left to later verifiers. */
+/**
+ * Hashes a file and its proof for the renewal. Throws if the proof is damaged or the file has changed, while that can
+ * still be fixed. Whether the signer and the log are trusted is left to later verifiers.
+ */
 async function collect(file: FoundFile, { hash }: Sealer): Promise<Collected> {
   const path = file.proof ?? besideFile(file);
   const proof = readProofBytes(path);

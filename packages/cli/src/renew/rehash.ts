@@ -27,7 +27,10 @@ export function rehashFile(path: string, hash: RenewalHash): Promise<Rehashed> {
   });
 }
 
-/** For `verify`: reads the file with that SHA-256 again, once for each requested algorithm. */
+/**
+ * Returns a function for `verify` that hashes the file again, once for each requested algorithm. It throws if the
+ * file's SHA-256 is no longer `digest`.
+ */
 export function rehasher(path: string, digest: Uint8Array): (hash: RenewalHash) => Promise<Uint8Array> {
   const known: Partial<Record<RenewalHash, Promise<Rehashed>>> = {};
   return async (hash) => {

@@ -45,7 +45,7 @@ async function until(holds: () => unknown): Promise<void> {
 const statusWith = async (url: string, token: string): Promise<number> =>
   (await fetch(`${url}/v1/record-classes`, { headers: { authorization: `Bearer ${token}` } })).status;
 
-/** Sends each request to the next of the addresses. */
+/** Starts a load balancer that forwards requests to the addresses in rotation. */
 function startBalancer(t: TestContext, urls: readonly string[]): Promise<string> {
   let forwardedCount = 0;
   return serve(t, (incoming, outgoing) => {
@@ -89,7 +89,7 @@ test("three notaries behind a balancer act as one", { skip }, async (t) => {
   const options = { database, anchoring, noticeTimes, publicUrl: url };
 
   // The first notary creates the keys. The notary that joins by `up` runs in a separate process, and leads because it
-  // is the oldest.
+  // has been running the longest.
   await (await startCopy(t, { data, database })).close();
   const env = { ATTESTRY_PASSPHRASE: passphrase, ATTESTRY_DATABASE: database };
   const file = join(home, "notary.join");
@@ -248,7 +248,8 @@ test("folders of an earlier version bring their tokens and anchors into the data
   const server = await postgres.server();
   const [database, home] = [await server.createDatabase(), temporaryFolder(t)];
   const [first, second, third] = [join(home, "first"), join(home, "second"), join(home, "third")];
-  // Each folder gets the files of one run of the same log, and the database gets the rest, as an earlier version left it.
+  // Builds the state that an earlier version left: two folders of one log, each with its own token and anchor in SQLite
+  // files, and the log itself in the shared database.
   const { data } = await startTestServer(t).then(async (made) => made.close().then(() => made));
   const tokens: string[] = [];
   for (const folder of [first, second]) {

@@ -58,7 +58,9 @@ export function addAnchoringOptions(command: Command): Command {
     );
 }
 
-/** @throws USAGE, USAGE_FILE, NOT_FOUND, MALFORMED_*: local errors are reported before anything starts */
+/**
+ * @throws USAGE, USAGE_FILE, NOT_FOUND, MALFORMED_*: errors in options and files are reported before anything starts
+ */
 export async function configureLedgers(options: AnchoringOptions, data: string): Promise<LedgerConfig[]> {
   const nodes = Array.isArray(options.ledger) ? (options.ledger as readonly string[]).map(nodeUrl) : [];
   const contracts = options.contract ?? [];
@@ -119,7 +121,7 @@ export function accountFile(option: string | undefined, data: string): string {
 }
 
 /**
- * The sending account; its key is created if it does not exist and the caller allows it.
+ * Opens the account that sends transactions. A missing key file is created if `mayMake` is set.
  * @throws USAGE_FILE, NOT_FOUND, MALFORMED_KEY
  */
 export async function openAccount(path: string, mayMake: boolean): Promise<EvmAccount> {
@@ -137,7 +139,7 @@ export async function openAccount(path: string, mayMake: boolean): Promise<EvmAc
   }
 }
 
-/** Describes each ledger and authority in a line. */
+/** Describes a ledger or time stamp authority in one line. */
 export function describeLedger({ kind, name }: LedgerConfig): string {
   if (kind === "authority") return `stamps    ${name}`;
   return `ledger    ${name === "local" ? "a local Ethereum chain, in the data folder" : name}`;

@@ -107,7 +107,7 @@ describe("anchors on the command line", () => {
     await assert.rejects(ask(now.about.url, "eth_chainId"), { name: "TypeError" });
   });
 
-  test("--no-ledger anchors nothing; a refresh keeps what a proof already has", async (t) => {
+  test("--no-ledger anchors nothing; a refresh keeps the anchors that a proof already has", async (t) => {
     const home = temporaryHome(t);
     const anchored = await startNotary(t, home, ["--anchor-every", "1"]);
     writeFileSync(join(home, "a.txt"), "a");

@@ -1,4 +1,4 @@
-/** The program's side of Corda, without a node. With real ones: scripts/corda.full.test.ts. */
+/** Tests the commands for Corda without a node. Tests with real nodes are in scripts/corda.full.test.ts. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";

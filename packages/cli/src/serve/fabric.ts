@@ -13,7 +13,7 @@ const howToGet =
   "Write it as docs/fabric.md shows, or use the one that attestry network files writes into MEMBER/notary.";
 
 /**
- * Reads the file and those that it names, which are relative to it.
+ * Reads the file, and the certificates and keys that it names. Relative paths start at the file's folder.
  * @throws NOT_FOUND, USAGE_FILE with what is wrong
  */
 export async function readChannelFile(path: string): Promise<FabricLedgerSettings> {

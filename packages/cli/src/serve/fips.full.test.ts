@@ -25,7 +25,7 @@ test("in FIPS mode a notary with encrypted keys registers and stores; its data o
   assert.match(audit.stdout, /^✓ No inconsistencies.* 1 stored object/);
 });
 
-test("in FIPS mode keys under scrypt are refused, and the suggested remedy works", { skip }, async (t) => {
+test("in FIPS mode keys encrypted with scrypt are refused, and the suggested remedy works", { skip }, async (t) => {
   const home = temporaryHome(t);
   const outside = { ...env, OPENSSL_CONF: "" };
   await (await startNotary(t, home, ["--no-ledger"], outside)).stop();
@@ -37,7 +37,7 @@ test("in FIPS mode keys under scrypt are refused, and the suggested remedy works
   await startNotary(t, home, ["--no-ledger", "--passphrase-file", "next"], env);
 });
 
-test("in FIPS mode without a provider the start says so, and creates nothing", async (t) => {
+test("in FIPS mode without a FIPS provider, attestry up reports that and creates nothing", async (t) => {
   const home = temporaryHome(t);
   const lines = ["nodejs_conf = init", "[init]", "alg_section = algorithms", "random = random"];
   lines.push(

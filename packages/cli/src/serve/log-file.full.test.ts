@@ -9,7 +9,7 @@ import { pino } from "pino";
 import { run, temporaryHome } from "../../test-kit/program.ts";
 import { createLogFile } from "./log-file.ts";
 
-test("a log file that cannot be written loses lines, stops nothing, and later says how many", () => {
+test("if the log file cannot be written, lines are lost without an error, and their number is logged later", () => {
   let [text, room] = ["", 1_000_000];
   const file = createLogFile((bytes) => {
     const taken = Math.min(bytes.length, room);

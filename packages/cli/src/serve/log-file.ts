@@ -39,7 +39,7 @@ function noticeOf(lost: number): string {
   return `${JSON.stringify({ level: warn, time: Date.now(), pid: process.pid, hostname: hostname(), lost, msg })}\n`;
 }
 
-/** A full non-blocking pipe returns EAGAIN: wait a moment for its reader. */
+/** Calls `write`, and retries for about 100 ms on EAGAIN, which means that a non-blocking pipe is full. */
 function patiently(write: Write, bytes: Uint8Array): number {
   for (let left = 10; ; left--) {
     try {

@@ -1,4 +1,4 @@
-/** A trial with proof of stake, as an operator types it. */
+/** Tests a trial network with proof of stake, with the commands that an operator types. */
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

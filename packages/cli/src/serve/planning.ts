@@ -31,8 +31,8 @@ async function make(wish: NetworkRequest): Promise<Uint8Array> {
   try {
     const network = join(made, "network");
     const { target, withNotary = false } = wish;
-    // These two targets need host names, and the form asks for none. The ending .internal is reserved for private
-    // networks.
+    // These two targets need host names, and the portal's form asks for none. The ending .internal is reserved for
+    // private networks.
     const domain = target === "kubernetes" || target === "systemd" ? "ledger.internal" : undefined;
     await createNetwork(network, makePlan({ ...wish, domain }));
     if (target !== undefined) await writeFiles(network, target, join(made, target), { withNotary });

@@ -7,8 +7,8 @@ import type { ServingSettings } from "./serving.ts";
 type Tls = NonNullable<ServingSettings["tls"]>;
 
 /**
- * A signal that arrives while the server starts takes effect once it has started. If the new TLS files cannot be used,
- * the server continues with its current certificate.
+ * Installs the SIGHUP handler. A signal that arrives while the server starts takes effect once it has started. If the
+ * new TLS files cannot be used, the server continues with its current certificate.
  * @returns the promise `starting`, unchanged
  */
 export function reloadOnHangUp<Server extends { replaceTls(tls: Tls): void }>(

@@ -62,7 +62,7 @@ describe("up, witness, audit and key", () => {
     }
   });
 
-  test("a notary continues after a stop and after a crash", async (t) => {
+  test("a notary continues its log after a stop and after a crash", async (t) => {
     const home = temporaryHome(t);
     writeFileSync(join(home, "a.pdf"), "a");
     writeFileSync(join(home, "b.pdf"), "b");
@@ -136,7 +136,7 @@ describe("up, witness, audit and key", () => {
     assert.match(err.message, /^The node at http:\/\/127\.0\.0\.1:1 cannot be reached/);
   });
 
-  test("a second notary on the same data, a port that is taken, and an open address without a passphrase are refused", async (t) => {
+  test("a data folder in use, a port in use, and a public address without a passphrase are refused", async (t) => {
     const home = temporaryHome(t);
     const { url, data, verifierKeys } = await startNotary(t, home);
     const again = await runJson(["up", "--data", data, "--port", "0"], { home });

@@ -68,7 +68,7 @@ export async function servingSettings(options: ServingOptions): Promise<ServingS
   };
 }
 
-/** The TLS files as they are now. @throws USAGE, USAGE_FILE, MALFORMED_CERTIFICATE */
+/** Reads the current contents of the TLS files. @throws USAGE, USAGE_FILE, MALFORMED_CERTIFICATE */
 export function readTls({ tlsCert, tlsKey, clientCa }: ServingOptions): ServingSettings["tls"] {
   if (tlsCert !== undefined && tlsKey !== undefined)
     return {
@@ -107,7 +107,7 @@ function loggedError(error: Error): object {
   return isForeseen ? { code: error.code, message: logged.message } : logged;
 }
 
-/** Starts with the configured passphrase; if the keys need one and there is a terminal, the user is asked. */
+/** Calls `start`. If the keys need a passphrase and none is configured, asks for it on the terminal and tries again. */
 export async function withPassphrase<Settings extends { readonly passphrase?: string }, Running>(
   settings: Settings,
   start: (settings: Settings) => Promise<Running>,

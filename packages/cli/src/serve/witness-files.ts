@@ -11,7 +11,7 @@ interface Options {
   readonly quorum?: string;
 }
 
-/** The notary's settings for `--witness-policy`; none without it. @throws USAGE, USAGE_FILE */
+/** The notary's settings from `--witness-policy`; empty without that option. @throws USAGE, USAGE_FILE */
 export async function policySettings(
   options: Options,
 ): Promise<Pick<ServerOptions, "witnesses" | "witnessQuorum" | "witnessGroup">> {

@@ -19,15 +19,15 @@ export function addAdministratorOptions(command: Command): Command {
     .option("--data <dir>", "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)");
 }
 
-/** @throws POLICY_UNAUTHORISED when there is none */
+/** @throws POLICY_UNAUTHORISED if no token is found */
 export function administratorToken(options: AdministratorOptions): string {
   return bearerToken(options, "the administrator's token");
 }
 
 /**
- * The token that a command sends; default: the one in the data folder.
+ * The token that a command sends: from `--token-file`, else $ATTESTRY_TOKEN, else admin.token in the data folder.
  * @param what describes the required token, for the error message
- * @throws POLICY_UNAUTHORISED when there is none, USAGE_FILE, USAGE
+ * @throws POLICY_UNAUTHORISED if no token is found, USAGE_FILE, USAGE
  */
 export function bearerToken({ tokenFile, data }: AdministratorOptions, what: string): string {
   const variable = process.env["ATTESTRY_TOKEN"];

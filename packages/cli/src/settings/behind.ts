@@ -20,8 +20,8 @@ export function notaryAt(server: string | undefined): Pick<HttpOptions, "url" | 
 }
 
 /**
- * Also prints the warning in the command's output, which may be saved to a file. This is skipped if the output goes to
- * a terminal and the warning was already shown on standard error.
+ * If the answer says that the notary is behind, prints a warning in the command's output, which may be saved to a file.
+ * This is skipped if the output goes to a terminal and the warning was already shown on standard error.
  */
 export function warnIfBehind({ behind }: { readonly behind?: string }, output: Output): void {
   if (behind !== undefined && !(warned.has(output) && process.stdout.isTTY))

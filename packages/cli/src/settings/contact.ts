@@ -11,8 +11,8 @@ export interface Contact {
 
 /**
  * Connects to the notary, and compares its keys with the pinned ones, or pins them at first contact. The returned
- * client repeats this check when the keys change, so a long-running command accepts a signed key change and stops at
- * any other.
+ * client repeats this check when the keys change, so a long-running command accepts a key change that the pinned keys
+ * signed, and stops at any other change.
  * @throws UNAVAILABLE_SERVER, UNAVAILABLE_TIMEOUT, VERIFY_UNTRUSTED when the keys are not the pinned ones
  */
 export async function contactNotary(url: string, dataFolder: string): Promise<Contact> {

@@ -98,7 +98,7 @@ async function openKeyFile(
   return options.key === undefined ? opened : opened.catch(wrongValue(`--key ${path}`));
 }
 
-/** The key with its name: the given one, its certificate's, or the one that it is enrolled under. */
+/** Pairs the key with an issuer name: `issuer` if given, else the certificate's name, else the key's enrolled name. */
 export async function identityOf(
   signer: Signer,
   { issuer, chain }: { readonly issuer?: string | undefined; readonly chain?: string | undefined },

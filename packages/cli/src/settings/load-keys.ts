@@ -1,4 +1,4 @@
-/** Creates and opens key files; loaded only by commands that need a key. */
+/** Imports the module that creates and opens key files, so that only commands that need a key load it. */
 export function loadKeys(): Promise<typeof import("@attestry/server/keys")> {
   return import("@attestry/server/keys");
 }

@@ -48,7 +48,7 @@ export async function openWithPassphrase<T>(
 
 /**
  * The passphrase for existing keys, as `openWithPassphrase` finds it.
- * @param key an existing key in PEM, on which the passphrase is tried; undefined if there is no key yet
+ * @param key the path of an existing key file, on which the passphrase is tried; undefined if there is no key yet
  */
 export async function passphraseOf(file: string | undefined, key: string | undefined): Promise<string | undefined> {
   if (file === undefined || key === undefined) return newPassphraseFrom(file);

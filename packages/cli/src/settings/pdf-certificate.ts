@@ -10,14 +10,14 @@ import { readAuthority } from "./time-stamp-authority.ts";
 
 export interface PdfCertificateOptions {
   readonly pdfCertificate?: string | undefined;
-  /** A program may pass a key that is open already. */
+  /** The key's path or address. Callers of the library may pass an open `Signer` instead. */
   readonly pdfKey?: string | Signer | undefined;
   readonly pdfPassphraseFile?: string | undefined;
   readonly pdfCrl?: readonly string[] | undefined;
   readonly pdfTsa?: string | undefined;
 }
 
-/** @param what the documents that are signed */
+/** @param what names the documents that are signed, for the help text */
 export function addPdfCertificateOptions(command: Command, what: string): Command {
   const another = (file: string, earlier: readonly string[] = []): string[] => [...earlier, file];
   return command
@@ -29,8 +29,8 @@ export function addPdfCertificateOptions(command: Command, what: string): Comman
 }
 
 /**
- * Undefined when no certificate is named. `ATTESTRY_PASSPHRASE` is not tried: it belongs to another key, and a card locks
- * itself after a few wrong PINs.
+ * Opens the certificate and its key; undefined if none of the options is given. `ATTESTRY_PASSPHRASE` is not tried: it
+ * belongs to another key, and a card locks itself after a few wrong PINs.
  * @throws USAGE, USAGE_FILE, USAGE_PASSPHRASE, NOT_FOUND, UNAVAILABLE_KEYS
  */
 export async function openPdfCertificate(options: PdfCertificateOptions): Promise<PdfCertificate | undefined> {

@@ -24,8 +24,8 @@ export interface NotedLogs extends Pins {
   /** Whether these are the keys pinned for their origin; undefined when there are none. */
   matches(keys: LogKeys): boolean | undefined;
   /**
-   * Pins the keys, durably. An existing pin changes only through signed key changes. If it was taken from a proof file
-   * and has these keys, its source is updated.
+   * Pins the keys, durably. An existing pin changes only through signed key changes. If that pin was taken from a proof
+   * file and matches these keys, its source becomes `source`.
    * @throws UNAVAILABLE_STORAGE, USAGE_FILE, MALFORMED_KEY
    */
   add(keys: LogKeys, source: string): void;
@@ -33,7 +33,7 @@ export interface NotedLogs extends Pins {
   replace(keys: LogKeys, source: string): void;
 }
 
-/** @throws USAGE_FILE when the file exists but cannot be used: without it, any keys would be trusted again */
+/** @throws USAGE_FILE when the file exists but cannot be used: ignoring it would let any keys be pinned anew */
 export function openPins(dataFolder: string): NotedLogs {
   const path = join(dataFolder, "known-logs.json");
   let pins = readPins(path);

@@ -18,7 +18,7 @@ function nameOf(command: Command): string {
   return command.parent?.parent ? `${nameOf(command.parent)} ${command.name()}` : command.name();
 }
 
-/** Commands and groups that never contact a notary. Every other command, a new one too, must take both options. */
+/** Commands and groups that never contact a notary. Every other command must take --server and --data. */
 const withoutNotary = [
   ...["demo", "up", "witness"], // these commands are servers
   ...["audit", "backup", "join", "repair", "restore", "key new", "key import", "key list", "key replace"], // these commands open a data folder

@@ -5,7 +5,7 @@ const direct = ["localhost", "127.0.0.1", "0.0.0.0", "[::1]", "::1", "169.254.16
 
 /**
  * Applies to every later `fetch` and `http.request` of the process; does nothing when no proxy is set. A notary must
- * not call this, since it checks the address of each webhook that it connects to.
+ * not call this: it checks the address of each webhook that it connects to, and a proxy would hide that address.
  * @param addresses The addresses that will be contacted. NO_PROXY has no ranges, so each loopback address among them is
  * added to it.
  * @returns a warning if Node cannot use the proxy; requests then go directly
@@ -28,12 +28,12 @@ export function useProxyFromEnvironment(addresses: readonly string[] = []): stri
   }
 }
 
-/** The lower-case name comes first, as in curl. */
+/** Reads an environment variable. Its lower-case name takes precedence over the upper-case one, as in curl. */
 function variable(name: string): string | undefined {
   return process.env[name] || process.env[name.toUpperCase()] || undefined;
 }
 
-/** `proxy:3128` is common, and means HTTP. */
+/** The proxy's URL from a variable. A value without a scheme, such as `proxy:3128`, is common and means HTTP. */
 function proxyUrl(name: string): string | undefined {
   const value = variable(name)?.trim();
   return value === undefined || value.includes("://") ? value : `http://${value}`;

@@ -1,6 +1,6 @@
 /**
- * General settings: the data folder, the notary's address, passphrases. Order of precedence: option, environment,
- * default.
+ * General settings, such as the data folder and the notary's address, and readers of option values and files.
+ * Precedence: option, environment, default.
  */
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -63,8 +63,8 @@ export function nodeUrl(text: string): string {
 }
 
 /**
- * The address as people should open it. Passkeys need a host name, and a session belongs to one host, so this machine is
- * "localhost". With TLS the host stays, since the certificate may not have that name.
+ * The address as people should open it. Passkeys need a host name, and a session belongs to one host, so 127.0.0.1 and
+ * [::1] are replaced by "localhost". An https address is unchanged, since the certificate may not have that name.
  */
 export function forBrowsers(url: string): string {
   return url.replace(/^http:\/\/(127\.0\.0\.1|\[::1\])(?=[:/]|$)/, "http://localhost");
@@ -85,7 +85,7 @@ export function wholeNumber(text: string, name: string, min: number, max: number
 }
 
 /**
- * Parses an option's value with `read`: if it cannot be parsed, the command was called wrongly.
+ * Parses an option's value with `read`. A MALFORMED_* error is rethrown as a USAGE error that names the option.
  * @throws USAGE, and other errors of `read`
  */
 export function optionValue<T>(option: string, read: () => T): T {
@@ -126,7 +126,7 @@ export function checkText(option: string, text: string | undefined): void {
   }
 }
 
-/** Checks that the notary accepts a name from an option or argument, if given. @throws USAGE */
+/** Checks that an option or argument, if given, matches the pattern that the notary requires. @throws USAGE */
 export function checkForm(option: string, text: string | undefined, form: Form): void {
   if (text === undefined || new RegExp(form.pattern, "u").test(text)) return;
   throw new AttestryError("USAGE", `${option} takes ${form.description}, not ${given(text)}.`);

@@ -13,7 +13,7 @@ describe("attestry token", () => {
   const asked = async (path: string, token: string): Promise<number> =>
     (await fetch(notary.url + path, { headers: { authorization: `Bearer ${token}` } })).status;
 
-  test("a token is shown once, has its roles' permissions, and none once it is revoked", async () => {
+  test("a token is shown once, and has its roles' permissions until it is revoked", async () => {
     const added = await run(["token", "add", "camera 7", "--role", "auditor", "creator", ...notaryArgs], { home });
     assert.equal(added.code, 0, added.stderr);
     const token = /^ {2}(atk_[\w-]{43})$/m.exec(added.stdout)?.[1] ?? "";
@@ -96,7 +96,7 @@ describe("attestry token", () => {
     );
   });
 
-  test("the notary shows such a link when it starts on this machine", async (t) => {
+  test("a notary that only this machine can reach shows a sign-in link when it starts", async (t) => {
     const child = start(["up", "--data", "words", "--port", "0", "--no-ledger"], { home });
     t.after(() => void child.kill("SIGKILL"));
     let said = "";
@@ -109,7 +109,7 @@ describe("attestry token", () => {
     assert.match(said, /another link: attestry token link --server .* --data /);
   });
 
-  test("a notary that others can reach does not show the link", async (t) => {
+  test("a notary that others can reach shows no sign-in link", async (t) => {
     const open = [
       ["--host", "0.0.0.0", "--no-passphrase"],
       ["--public-url", "https://notary.example.gov"], // behind a proxy

@@ -33,8 +33,8 @@ export function createOutput(json: boolean): Output {
 }
 
 /**
- * True once the reader has closed its end, as in `attestry … | head`. The work continues, and the exit code is not
- * affected.
+ * True once the reader of standard output has closed the pipe, as in `attestry … | head`. The work continues, and the
+ * exit code is not affected.
  */
 let isUnread = false;
 

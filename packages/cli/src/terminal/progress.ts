@@ -4,7 +4,7 @@ import { stat } from "node:fs/promises";
 import { isAsking } from "./prompt.ts";
 
 export interface Progress {
-  /** Called as work is found; until then the line shows no percentage and no remaining time. */
+  /** Sets the total amount of work. Until this is called, the line shows no percentage and no remaining time. */
   setTotal(files: number, bytes: number): void;
   addFiles(count: number): void;
   addBytes(count: number): void;
@@ -103,7 +103,7 @@ export function duration(seconds: number): string {
   return `${Math.floor(seconds / 3600)} h ${Math.round((seconds % 3600) / 60)} min`;
 }
 
-/** Counts the files of a search in parallel with the work, for the remaining time. */
+/** Counts `files` and their bytes in the background, and then sets the totals from which the time left is estimated. */
 export function followTotals(progress: Progress, files: AsyncIterable<{ readonly path: string }>): void {
   if (progress === silent) return;
   const follow = async (): Promise<void> => {

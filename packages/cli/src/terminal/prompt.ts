@@ -4,7 +4,7 @@ import { AttestryError } from "@attestry/core";
 
 let asking = false;
 
-/** True while the user is being asked: then nothing else is printed on the terminal. */
+/** True while the user is being asked for a passphrase. The progress line is not drawn during that time. */
 export function isAsking(): boolean {
   return asking;
 }

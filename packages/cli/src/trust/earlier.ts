@@ -27,8 +27,8 @@ export function withEarlier(file: Members, earlier: Members): Members {
   const [logs = [], earlierLogs = []] = [file, earlier].map((one) => one["logs"] as LogEntry[] | undefined);
   const shareKey = (a: LogEntry, b: LogEntry): boolean => a.receiptKeys.some((key) => b.receiptKeys.includes(key));
   const kept = earlierLogs.filter((log) => !logs.some((now) => now.origin === log.origin && shareKey(now, log)));
-  // A successor has its predecessor's keys, so a theft concerns both. A theft in the earlier file stays recorded, even
-  // if the notary no longer reports it.
+  // A successor log has its predecessor's keys, so a theft of the keys is recorded for both logs. A theft in the
+  // earlier file stays recorded, even if the notary no longer reports it.
   const withTheft = (log: LogEntry): object => {
     const thefts = [...earlierLogs, ...logs].flatMap((other) => (shareKey(other, log) && other.stolenSince) || []);
     return { ...log, stolenSince: thefts.sort((a, b) => Date.parse(a) - Date.parse(b))[0] };

@@ -33,7 +33,7 @@ test("a Fabric channel is taken from the notary's status; other ledgers are repo
   assert.deepEqual(draft([]), { added: [fromStatus], leftOut: ["chain 7", "Corda"] });
 });
 
-test("a ledger that has an entry is neither added nor reported", () => {
+test("a ledger that the earlier trust file lists is neither added nor reported", () => {
   assert.deepEqual(draft([evm, fabric, corda]), { added: [], leftOut: [] });
 });
 

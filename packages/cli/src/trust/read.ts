@@ -20,7 +20,7 @@ export async function readPolicy(path: string, option: string = "--policy"): Pro
   return optionValue(`${option} ${path}`, () => parsePolicy(readText(path)));
 }
 
-/** The trust of `--trust`, with the witnesses of `--policy`; undefined without either. @throws USAGE, USAGE_FILE */
+/** Reads `--trust` and applies the witnesses of `--policy`; undefined if neither is given. @throws USAGE, USAGE_FILE */
 export async function trustFrom(options: { trust?: string; policy?: string }): Promise<Trust | undefined> {
   const trust = options.trust === undefined ? undefined : readTrust(options.trust);
   if (options.policy === undefined) return trust;

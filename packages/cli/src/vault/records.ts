@@ -1,4 +1,4 @@
-/** Lists, exports and changes the records in a notary's vault. */
+/** Lists, exports and changes the objects in a notary's vault. Messages call them records. */
 import { existsSync } from "node:fs";
 import { AttestryError, decodeHex, isAttestryError, spellingsOf } from "@attestry/core";
 import { type ObjectQuery, recordClassName, type VaultClient, type VaultObject } from "@attestry/core/client";
@@ -10,7 +10,7 @@ import { type Output, plain } from "../terminal/output.ts";
 import { count, createProgress, size } from "../terminal/progress.ts";
 import { openVault, type VaultOptions } from "./vault-options.ts";
 
-/** A change of one record. */
+/** A change of one object, such as a hold or an erasure. */
 export type Change = (vault: VaultClient, ref: string, options: VaultOptions) => Promise<VaultObject>;
 
 export async function listRecords(options: VaultOptions, ref: string | undefined, output: Output): Promise<ExitCode> {
@@ -107,7 +107,7 @@ export const eraseRecord: Change = async (vault, ref, { order, purpose, yes }) =
   throw new AttestryError("USAGE", message);
 };
 
-/** "Forever" is stored as the end of the year 9999, the last time that the notary can write. */
+/** "Forever" is stored as the end of the year 9999, the latest time that the notary can represent. */
 function describeRetention(until: string | undefined): string {
   if (until === undefined) return "";
   return Date.parse(until) >= Date.UTC(9999, 11, 31) ? ", kept forever" : `, kept until ${until}`;

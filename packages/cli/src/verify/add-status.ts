@@ -22,7 +22,7 @@ export interface WithStatus {
 export interface StatusSource {
   readonly notary: NotaryClient;
   readonly trust: Trust;
-  /** Seconds. */
+  /** The greatest age of a status proof that the notary may return, in seconds. */
   readonly maxAge: number;
 }
 
@@ -45,7 +45,7 @@ export async function addStatus(proof: Uint8Array, fresh: ProofFile, source: Sta
   const { checks, currentAsOf } = await verify({ proof: added, trust });
   const failed = checks.find((check) => check.name === "status" && check.status === "fail");
   if (failed !== undefined) return { proof, why: "The notary's is not valid." };
-  // A mirror's status proof may be older than the one in the proof file.
+  // A mirror's status proof may be older than the one in the proof file. In that case the file is left as it is.
   const hasOther = added !== proof && currentAsOf !== undefined && parseProofFile(proof).evidence.status !== undefined;
   const before = hasOther ? (await verify({ proof, trust })).currentAsOf : undefined;
   return (before ?? 0) > (currentAsOf ?? 0) ? { proof, asOf: before } : { proof: added, asOf: currentAsOf };

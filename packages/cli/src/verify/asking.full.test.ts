@@ -60,7 +60,7 @@ function popCount(index: number): number {
 const laterOf = ({ values }: Json): Json => values[0].checks.find(({ name }: Json) => name === "later");
 
 describe("asking the notary", () => {
-  test("questions are about the verified entry, whatever other receipts a proof file has", async () => {
+  test("queries are about the verified entry, whatever other receipts a proof file has", async () => {
     const deed = await entered("decoy", clerk);
     const { home, file, index } = deed;
     await clerk.enter("decoy", { relation: about(deed, "revokes", "forged") });
@@ -82,7 +82,7 @@ describe("asking the notary", () => {
     }
   });
 
-  test("a notary whose keys are not in the trust file is not asked, without a warning", async (t) => {
+  test("a notary whose keys are not in the trust file is not queried, and causes no warning", async (t) => {
     const { home, file } = await entered("other keys", clerk);
     const trust = join(home, "trust.json");
     writeFileSync(trust, await trustFile(notary));
@@ -111,7 +111,7 @@ describe("asking the notary", () => {
     assert.ok(existsSync(pins));
   });
 
-  test("revokers in the trust file are asked for by name, so that many other statements cannot hide theirs", async (t) => {
+  test("a trusted revoker's statement is queried by name, so that a flood of others cannot hide it", async (t) => {
     const deed = await entered("crowded", clerk);
     const { home, file } = deed;
     const trust = join(home, "trust.json");
@@ -133,7 +133,7 @@ describe("asking the notary", () => {
   });
 });
 
-/** A server that gives the listed answers, and otherwise a bare 404 or JSON. */
+/** Starts a server that sends what `answer` returns, or, if that is undefined, a 404 with the body `otherwise`. */
 async function serve(
   t: TestContext,
   answer: (path: string) => Promise<string | Uint8Array | undefined> | string | undefined,

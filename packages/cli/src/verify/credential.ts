@@ -13,7 +13,10 @@ export interface CredentialFile {
   readonly digest: Uint8Array;
 }
 
-/** Undefined for every other file, and for an altered credential, whose file hash then matches no entry. */
+/**
+ * Reads a credential (`.sd-jwt`). Returns undefined for every other file, and for an altered credential: that is then
+ * verified as a plain file, whose hash matches no entry.
+ */
 export async function readCredentialFile(path: string | undefined): Promise<CredentialFile | undefined> {
   if (path === undefined || !/\.sd-jwt$/i.test(path)) return undefined;
   // Imported on demand, since few files need it.
@@ -27,7 +30,10 @@ export async function readCredentialFile(path: string | undefined): Promise<Cred
   }
 }
 
-/** Adds the disclosed claims to the report. The verdict is `invalid` if its signer did not register the credential. */
+/**
+ * Adds the disclosed claims to the report. The verdict is `invalid` if the credential was signed with one key and
+ * registered with another.
+ */
 export function withCredential(report: FileReport, file: CredentialFile | undefined): FileReport {
   if (file === undefined || report.statement === undefined) return report;
   const { register, record, version, claims, hidden, signer } = file.shown;

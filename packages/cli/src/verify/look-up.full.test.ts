@@ -29,7 +29,7 @@ function about({ leaf }: Entered, kind: Relation["kind"]): { readonly relation: 
 }
 
 describe("looking up a file without its proof", () => {
-  test("content revoked by its first issuer stays revoked when others register it, and they are named", async () => {
+  test("content revoked by its first issuer stays revoked if others register it; a warning names them", async () => {
     const deed = await clerk.enter("masked");
     await mallory.enter("masked", { subject: "before the revocation" });
     await clerk.enter("masked", about(deed, "revokes"));

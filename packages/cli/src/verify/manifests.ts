@@ -15,7 +15,7 @@ export interface Manifests {
   addFile(path: string, digest: Uint8Array | undefined): void;
   /** If the file is a manifest in a folder that the user named, saves its report for `finish` and returns true. */
   defer(path: string, report: FileReport): boolean;
-  /** Records a document that was given a verdict. @param isInside whether it is in a mail or archive */
+  /** Records a document that was given a verdict. @param isInside whether the document is in a mail or archive */
   addDocument(name: string, isInside: boolean): void;
   /**
    * Returns the deferred reports. If manifests are required, it adds a report for documents that no manifest covers.

@@ -1,4 +1,4 @@
-/** Missing files: records whose proofs exist, but not the files themselves. */
+/** Finds missing files: those whose proofs exist, although the files themselves do not. */
 import { globSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { encodeHex, type ProofFile } from "@attestry/core";
@@ -44,8 +44,8 @@ export function createInventory(proofs: string | undefined, exclude: readonly st
 }
 
 /**
- * Whether the proof is for a file that this run has not seen; a revocation has no file. Adds the file's hash to
- * `contents`, so that it is reported only once.
+ * Whether the proof is for a file that this run has not seen. False for the proof of a revocation, which has no file.
+ * Adds the file's hash to `contents`, so that the file is reported only once.
  */
 function isRecord(path: string, contents: Set<string>): boolean {
   if (basename(path) === "standard-input.proof") return false;
@@ -67,7 +67,10 @@ export function goneReport(proof: string): FileReport {
   return reportOf("not_found", "fail", summary, proof);
 }
 
-/** An undecided report for a proof without a file: the folder may also hold proofs of files that were not named. */
+/**
+ * The report for an unused proof in the folder of proofs. Its verdict is `incomplete`, since that folder may also hold
+ * proofs of files that the user did not name.
+ */
 function openReport(proof: string): FileReport {
   const summary = `${proof} belongs to none of these files. Either its file is missing, or it is in a folder that was not named.`;
   return reportOf("incomplete", "unknown", summary, proof);

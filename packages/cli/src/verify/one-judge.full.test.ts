@@ -83,7 +83,7 @@ interface Front {
   readonly url: string;
   /** The address to which requests are forwarded from now on. */
   target: string;
-  /** An answer to send in place of the notary's, if it returns one. */
+  /** Returns a body or an HTTP status to send in place of the notary's answer, or undefined to pass that answer on. */
   instead(path: string, body: Buffer): Buffer | number | undefined;
 }
 

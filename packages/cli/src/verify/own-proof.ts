@@ -9,7 +9,8 @@ import { quoted } from "../terminal/output.ts";
 import type { FileReport } from "./verification.ts";
 
 /**
- * Keeps the verdict `altered`, but adds a more likely reason than tampering, and the command that uses the right proof.
+ * If an `altered` file has its own proof or entry elsewhere, adds that to the report, with the command to run next. The
+ * verdict stays `altered`.
  */
 export function withOwnProof(report: FileReport, file: string, proof: string, digest: Uint8Array): FileReport {
   if (report.verdict !== "altered") return report;

@@ -38,7 +38,7 @@ test("a silent notary is waited for once; one that answers other requests is sti
   assert.deepEqual(asked, ["/silent", "/other", "/next", "/silent"]);
 });
 
-test("a wait that the user notices is explained, once", (t) => {
+test("a wait of several seconds is reported to the user, once", (t) => {
   t.mock.timers.enable({ apis: ["setTimeout"] });
   const onSlow = t.mock.fn();
   const ask = patientFetch(onSlow, () => new Promise(() => {}));

@@ -75,7 +75,7 @@ export function hashLines({ hash }: FileReport): string[] {
   return hash === undefined ? [] : [factLine(["SHA-256", encodeHex(hash)])];
 }
 
-/** A line for each file in which a manifest's folder differs from it. */
+/** For a manifest: a line for each file in which the folder differs from the manifest. */
 export function differenceLines({ manifest }: FileReport): string[] {
   return manifest === undefined ? [] : listDifferences(manifest).map(factLine);
 }

@@ -10,8 +10,8 @@ import { readProof } from "../files/proof.ts";
 import type { FileReport, VerifyContext } from "./verification.ts";
 
 /**
- * Returns the path of the proof for the content with this hash: that of a later recording with the same file name, if
- * one is stored beside the proof at `first`; otherwise `first`.
+ * Returns the path of the proof for the content with this hash. Proofs of later recordings with the same file name are
+ * stored as FIRST.1, FIRST.2, and so on. If none of them matches, returns `first`.
  */
 export function proofOfVersion(first: string, digest: Uint8Array): string {
   return laterVersions(first).find(({ statement }) => equalBytes(statement.digest, digest))?.path ?? first;

@@ -70,7 +70,7 @@ export function contentOf(file: FileHandle, size: number): Content {
 
 const remuxed = "It has the same pictures and sound, frame for frame, in another container or with other metadata.";
 
-/** What is wrong with the content, and where; undefined when nothing is. */
+/** Describes how and where the file differs from the recording; undefined if it does not. */
 export function describeSegments(report: SegmentsReport): string | undefined {
   const { missing, altered, moved, repeated, added } = report;
   const list = (spans: readonly Span[]): string => {

@@ -8,7 +8,7 @@ import { mapRootKind } from "@attestry/core/map";
 import { startTestServer, temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { run, runJson } from "../../test-kit/program.ts";
 
-test("a refreshed proof is current offline, monitor and audit report a false root, and a copy that is behind never calls an extract current", async (t) => {
+test("status proofs verify offline; a false map root is detected; a notary that is behind says unknown", async (t) => {
   const home = temporaryFolder(t);
   const server = await startTestServer(t);
   const at = ["--server", server.url, "--data", server.data];

@@ -1,4 +1,6 @@
-/** The closing lines after many files were verified. Clerks copy them into case files, so they repeat the caveats. */
+/**
+ * The closing lines of a run of `verify`. Clerks copy these lines into case files, so the caveats are repeated there.
+ */
 import type { ExitCode } from "../command.ts";
 import { count } from "../terminal/progress.ts";
 import { describeMirror } from "./mirror-age.ts";

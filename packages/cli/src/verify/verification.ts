@@ -72,7 +72,7 @@ export interface FileReport extends Omit<Report, "checks" | "verdict"> {
   readonly manifest?: ManifestReport | undefined;
   /** The camera's own signature in a video. */
   readonly camera?: CameraSignature | undefined;
-  /** Path of the file's own proof, when the expected path has another file's. */
+  /** Path of the file's own proof, if the proof at the expected path belongs to another file. */
   readonly ownProof?: string | undefined;
   /** The file is verified, but the notary did not answer whether its entry was revoked or replaced. */
   readonly unanswered?: true | undefined;
@@ -111,7 +111,7 @@ export async function verifyWithProof(
   return reportOn({ proof, digest, segments }, context, { source });
 }
 
-/** Verifies content without a given proof: the notary is asked for one. @param sought where the proof was expected, if not beside the file */
+/** Verifies content by a proof from the notary. @param sought where a proof was expected, if not beside the file */
 export async function verifyByLookUp(digest: Uint8Array, context: VerifyContext, sought?: string): Promise<FileReport> {
   return reportOn({ digest }, context, { sought });
 }

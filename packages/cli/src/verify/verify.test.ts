@@ -65,7 +65,7 @@ describe("verify", { concurrency: 2 }, () => {
     assert.equal(statement.signedAfter.log, notary.origin, "a revocation is dated from below as well");
   });
 
-  test("a revocation covers all of the issuer's entries of a document; another issuer's record of it needs confirmation", async () => {
+  test("revoke covers all the issuer's entries of a file; if subjects differ it needs --all or --only", async () => {
     const { home, file, proof } = await notarized("document");
     assert.equal((await run(["notarize", file, "--force", ...notaryArgs], { home })).code, 0);
     const revoked = await runJson(["revoke", file, "--reason", "issued in error", ...notaryArgs], { home });
@@ -122,7 +122,7 @@ describe("verify", { concurrency: 2 }, () => {
     }
   });
 
-  test("without a proof file the notary's is used; unknown content is not found; without a notary there is no verdict", async () => {
+  test("without a proof file the notary is asked for one; without a notary the verdict is incomplete", async () => {
     const { home, file, proof } = await notarized("without");
     renameSync(proof, join(home, "aside"));
     const found = await runJson(["verify", file, ...notaryArgs], { home });
@@ -208,7 +208,7 @@ describe("verify", { concurrency: 2 }, () => {
     await other.kill();
   });
 
-  test("a missing or replaced entry is reported as a rewritten log", async () => {
+  test("an entry that the notary has lost or replaced is reported as a rewritten log", async () => {
     const root = join(home, "rewritten");
     mkdirSync(join(root, "copy"), { recursive: true });
     const files = ["a", "b", "c"].map((name) => join(root, `${name}.pdf`));
@@ -238,7 +238,7 @@ describe("verify", { concurrency: 2 }, () => {
     assert.deepEqual(kept.values[0].warnings, []);
   });
 
-  test("several files: a JSON object each, and the worst exit code", async () => {
+  test("with several files, each gets a JSON object, and the exit code is the worst of them", async () => {
     const { home, file } = await notarized("several");
     const bad = join(home, "bad.pdf");
     writeFileSync(bad, "another");
@@ -255,7 +255,7 @@ describe("verify", { concurrency: 2 }, () => {
     assert.match(text.stdout, /2 files: 1 verified, 1 that could not be read\.\n$/);
   });
 
-  test("proofs in a separate folder with the files' structure are found", async () => {
+  test("proofs are found in a separate folder that has the same subfolders as the files", async () => {
     const folder = join(home, "elsewhere");
     mkdirSync(join(folder, "in/a"), { recursive: true });
     writeFileSync(join(folder, "in/a/deed.pdf"), "deed elsewhere");
@@ -404,7 +404,7 @@ describe("verify", { concurrency: 2 }, () => {
     assert.equal((await run(["verify", file, "--offline"], { home })).code, 0);
   });
 
-  test("a damaged proof is restored by the command that verify names, though another issuer registered a copy", async () => {
+  test("the command that verify suggests for a damaged proof restores it, not another issuer's proof", async () => {
     const { home, file, proof } = await notarized("copied");
     const entryOf = () => parseProofFile(readFileSync(proof)).statement.entry;
     const own = entryOf();
@@ -434,7 +434,7 @@ describe("verify", { concurrency: 2 }, () => {
     assert.deepEqual([folder.code, folder.values.length, folder.values[0].error.code], [2, 1, "USAGE_FILE"]);
   });
 
-  test("a closed or full standard output never leads to exit code 0", async (t) => {
+  test("an altered file never gets exit code 0, even if standard output is closed or full", async (t) => {
     const { home, file } = await notarized("unread");
     writeFileSync(file, "another deed");
     const attestry = join(import.meta.dirname, "../../bin/attestry");
@@ -477,7 +477,7 @@ describe("verify", { concurrency: 2 }, () => {
     assert.deepEqual([code, values[0].error.code], [2, "USAGE_FILE"]);
   });
 
-  test("the report dates a signature between the checkpoint that its whole run quotes and its entry", async () => {
+  test("a signature is dated after the checkpoint that its statement quotes, and before its entry", async () => {
     await notarized("interval-before"); // so that the log is not empty
     const { home, file, proof } = await notarized("interval");
     const second = join(home, "map.pdf");
