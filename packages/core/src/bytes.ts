@@ -23,7 +23,7 @@ const utf8Decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 export function encodeUtf8(text: string): Uint8Array {
   if (typeof text !== "string" || text.length > 64) return utf8Encoder.encode(text);
   // V8 allocates arrays of up to 64 bytes on its heap. `TextEncoder` always allocates off the heap, which is several
-  // times slower.
+  // times slower, so short ASCII texts are encoded by hand.
   const bytes = new Uint8Array(text.length);
   for (let at = 0; at < bytes.length; at++) {
     const unit = text.charCodeAt(at);

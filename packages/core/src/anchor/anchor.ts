@@ -36,8 +36,8 @@ export function laterAnchorKind(bytes: Uint8Array): string | undefined {
 }
 
 /**
- * Checks an anchor against the trusted ledgers. An anchor on any other ledger must be consistent in itself, and is
- * `unproven`.
+ * Checks an anchor against the trusted ledgers. An anchor on any other ledger is checked only for internal consistency,
+ * and its finality is `unproven`.
  * @throws MALFORMED_ANCHOR, VERIFY_ANCHOR_*
  */
 export async function checkAnchor(
@@ -89,7 +89,7 @@ export function describeProof(finding: AnchorFinding): string {
 }
 
 /**
- * What a trust file must name, so that an anchor is known to be on that ledger.
+ * Says in words what a trust file must list to prove that an anchor is on that ledger, such as "its members".
  * @param isNamed whether the trust file already names the ledger
  */
 export function neededTrust({ kind }: TrustedLedger, isNamed: boolean): string {

@@ -11,8 +11,8 @@ export interface Finding<Ledger> {
   /** The block's hash as the chain's nodes report it: 32 bytes. */
   readonly blockHash: Uint8Array;
   /**
-   * The evidence that the block is on the chain: the `ledger`'s validators sealed it; or the `ledger` names its hash;
-   * or there is none. `unproven` means only that the proof is self-consistent: anyone can make up such a block.
+   * The evidence that the block is on the chain. `sealed`: the `ledger`'s validators signed it. `pinned`: the `ledger`
+   * lists its hash. `unproven`: there is none, and the proof is only self-consistent; anyone can make up such a block.
    */
   readonly finality: "sealed" | "pinned" | "unproven";
   /** The trusted ledger against which the anchor was verified. */

@@ -29,7 +29,7 @@ export interface KeyedLock<Key> {
   runAlone<T>(task: () => T | Promise<T>): Promise<T>;
 }
 
-/** A key takes no memory once its tasks have ended. */
+/** Creates a lock for each key on demand. A key takes no memory once its tasks have ended. */
 export function createKeyedLock<Key = string>(): KeyedLock<Key> {
   const last = new Map<Key, Promise<void>>();
   let lastAlone: Promise<void> = Promise.resolve();

@@ -8,7 +8,7 @@ export interface NewAccessToken {
   readonly name: string;
   readonly roles: readonly string[];
   readonly expiresAt?: Date;
-  /** Enrolls this certificate instead of making a token. */
+  /** The name of a client certificate to enroll instead of making a token. */
   readonly certificate?: string;
 }
 
@@ -16,7 +16,7 @@ export interface AccessClient {
   listTokens(): Promise<readonly AccessToken[]>;
   /** `token` is the secret; the notary shows it this once. */
   addToken(token: NewAccessToken): Promise<AccessToken & { readonly token?: string }>;
-  /** @throws NOT_FOUND when there is none or it is revoked already */
+  /** @throws NOT_FOUND if there is no such token, or it is revoked already */
   revokeToken(id: string): Promise<AccessToken>;
   /** The users who are signed in at the portal. */
   listSessions(): Promise<readonly PortalSession[]>;
@@ -38,7 +38,7 @@ export interface AccessClient {
 }
 
 /**
- * @throws USAGE for an invalid address; every call POLICY_UNAUTHORISED, POLICY_FORBIDDEN
+ * @throws USAGE for an invalid address; the client's methods throw POLICY_UNAUTHORISED, POLICY_FORBIDDEN
  * @example
  * const access = createAccessClient({ url: "http://127.0.0.1:8080", token });
  * const { token } = await access.addToken({ name: "camera 7", roles: ["creator"] });

@@ -131,7 +131,7 @@ function isBare({ evidence }: Receipt): boolean {
   return Object.keys(evidence).length === 0;
 }
 
-/** Checks what the receipts of a tree share: its checkpoint, and that the log signed the same root for receipts. */
+/** Checks what the receipts of a tree share: the checkpoint, and the receipt key's signature over its root. */
 async function checkTree(receipt: Receipt, position: number, note: Uint8Array, keys: LogKeys): Promise<CheckedTree> {
   const { protectedBytes, signature, size, claims, algorithm, evidence } = receipt;
   const { receiptKey } = keys;
@@ -154,7 +154,10 @@ async function checkTree(receipt: Receipt, position: number, note: Uint8Array, k
   };
 }
 
-/** Makes proof files. The evidence attached to one signer's statements is the same, so it is encoded once. */
+/**
+ * Returns a function that checks an entry's inclusion and makes its proof file. One signer's statements have the same
+ * evidence attached, so it is encoded again only when it changes.
+ */
 function proofWrapper(
   shown: ShownCheckpoint | undefined,
 ): (statement: Uint8Array, receipt: Receipt, tree: CheckedTree) => Uint8Array {

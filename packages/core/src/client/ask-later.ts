@@ -30,7 +30,7 @@ export type News =
   | { readonly kind: "another_log" | "other_keys" }
   | { readonly kind: "failed"; readonly error: AttestryError };
 
-/** Does not throw, whatever the notary answers. */
+/** Fetches the entry's current proof and its later statements. Does not throw, whatever the notary answers. */
 export async function askLater(notary: NotaryClient, status: NotaryStatus, verified: Verified): Promise<News> {
   const { proof, report, trust } = verified;
   const indexes = entryIndexesOf(proof, report, status.origin);
@@ -53,7 +53,9 @@ export async function askLater(notary: NotaryClient, status: NotaryStatus, verif
   }
 }
 
-/** Sends the notary those checkpoints of a proof that are newer than its own, so that it learns that it is behind. */
+/**
+ * If the proof's newest checkpoint is ahead of the notary, sends it, so that the notary learns that it is behind.
+ */
 export async function showNewer(notary: NotaryClient, status: NotaryStatus, proof: ProofFile): Promise<void> {
   const receipts = [...proof.receipts, ...(await statusReceipts(proof))];
   const [newest] = receipts
@@ -74,8 +76,8 @@ async function statusReceipts({ evidence }: ProofFile): Promise<ProofFile["recei
 }
 
 /**
- * A successor log's proof of the same statement. Only a valid proof is returned, since only that shows that the
- * successor has the keys that it claims.
+ * A successor log's proof of the same statement. The proof must verify, since nothing else shows that the successor has
+ * the keys that it claims.
  */
 async function findInSuccessor(
   notary: NotaryClient,
@@ -116,8 +118,8 @@ export function entryIndexesOf({ receipts }: ProofFile, report: Report, origin?:
 }
 
 /**
- * The notary's current proof of the same entry; undefined when it has the entry at none of these indexes. The notary is
- * then sent the proof's checkpoint, which shows it that its copy of the log lacks entries.
+ * The notary's current proof of the same entry; undefined when it has the entry at none of these indexes. In that case
+ * the notary is sent the proof's newest checkpoint, so that it learns that its copy of the log lacks entries.
  * @throws UNAVAILABLE_*, MALFORMED_*
  */
 export async function findProof(
@@ -155,7 +157,7 @@ const maxLater = 16;
 
 /**
  * Fetches the permitted revokers' later statements by issuer. A proof file holds only a limited number of later
- * statements, and anybody could crowd out the revokers' by registering more.
+ * statements, so anybody could crowd out a revoker's statement by registering many others.
  */
 async function askRevokers(
   notary: NotaryClient,

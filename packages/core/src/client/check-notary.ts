@@ -46,7 +46,7 @@ export interface ReachedNotary {
 /** The result of contacting a notary: a connection, or the reason why there is none. */
 export type Reached = ReachedNotary | { readonly url: string; readonly error: AttestryError };
 
-/** Does not throw on a bad address or a bad answer. */
+/** Connects to a notary or mirror, and fetches its status. A bad address or answer is returned as `error`. */
 export function reachNotary(options: NotaryClientOptions): Promise<Reached> {
   return reachWatched(options, watchAnswers(options.fetch));
 }
@@ -164,8 +164,8 @@ export function findChangedKeys(proof: ProofFile, pins: Pins, told: readonly War
 }
 
 /**
- * The keys of logs that only the proof names, used when nothing better is known. None when the proof has a receipt of a
- * known log: a forger could add a receipt of their own log beside it.
+ * Adds to the trust the log keys that the proof itself carries, for logs that are otherwise unknown. Adds none if the
+ * proof has a receipt of a known log, since a forger could add a receipt of their own log beside that one.
  */
 export function trustProofKeys(
   proof: ProofFile,

@@ -5,9 +5,9 @@ import { createStreamingSend, type HttpOptions } from "./http.ts";
 import { createNotaryClient, type NotaryClient, type NotaryClientOptions } from "./notary-client.ts";
 
 /**
- * A notary refuses a statement dated in the future, but not one dated in the past, since recorders register what they
- * signed days ago. So a signer has to detect a slow clock itself. Passes if the notary's answer has no date (RFC 9110
- * §6.6.1).
+ * Checks that this machine's clock is not slow. A notary refuses a statement dated in the future, but not one dated in
+ * the past, since recorders register what they signed days ago. So a signer has to detect a slow clock itself. Passes
+ * if the notary's answer has no date (RFC 9110 §6.6.1).
  * @throws POLICY_CLAIMS when this clock is so slow that every verdict would contradict the statement's time
  */
 export async function checkClock(options: HttpOptions): Promise<void> {

@@ -17,7 +17,7 @@ export interface DeviceClient {
   list(): Promise<readonly DeviceState[]>;
 }
 
-/** @throws USAGE for an invalid address; every call POLICY_UNAUTHORISED, POLICY_FORBIDDEN */
+/** @throws USAGE for an invalid address; the client's methods throw POLICY_UNAUTHORISED, POLICY_FORBIDDEN */
 export function createDeviceClient(options: HttpOptions): DeviceClient {
   const send = createSend(options);
   return {

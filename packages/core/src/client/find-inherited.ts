@@ -1,4 +1,4 @@
-/** Finds a proof's statement in a log that may be the successor of its own (docs/restore.md). */
+/** Finds a proof's statement in a log that may be the successor of the proof's log (docs/restore.md). */
 import { equalBytes } from "../bytes.ts";
 import { isAttestryError } from "../errors.ts";
 import { generationsOf, type KeyHistory } from "../log-keys/history.ts";

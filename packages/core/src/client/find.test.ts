@@ -4,7 +4,7 @@ import { createNotaryClient } from "./index.ts";
 
 const entry = { index: 7, leafHash: "00", hash: "00" };
 
-/** A notary that returns these pages in order and then repeats the last one; also the cursors that it received. */
+/** A notary that returns these pages in order and then repeats the last one. `cursors` records what it was sent. */
 function scripted(pages: readonly object[]) {
   const cursors: (string | null)[] = [];
   const answer: typeof fetch = async (url) => {

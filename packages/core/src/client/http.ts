@@ -10,7 +10,7 @@ export interface HttpOptions {
   readonly timeout?: number;
   /** Instead of the runtime's own `fetch`. */
   readonly fetch?: typeof fetch;
-  /** Called with the reason for each answer of a notary that may lack entries of its log, and so may be out of date. */
+  /** Called for each answer in which the notary says that it is behind, so that the answer may be out of date. */
   readonly onBehind?: (reason: string) => void;
 }
 
@@ -159,7 +159,7 @@ const hints: Readonly<Record<string, string>> = {
   ERR_TLS_CERT_ALTNAME_INVALID: " It was issued for another host name.",
 };
 
-/** Describes why a TLS certificate was refused. `fetch` puts that reason in the `cause` of its error. */
+/** Node's code for why a TLS certificate was refused, if it was. `fetch` puts that code in the `cause` of its error. */
 function certificateProblem(error: unknown): string | undefined {
   const { code, cause } = (error ?? {}) as { readonly code?: unknown; readonly cause?: unknown };
   if (typeof code === "string" && Object.hasOwn(hints, code)) return code;

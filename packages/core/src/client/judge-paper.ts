@@ -28,7 +28,10 @@ export type PaperAnswer =
   | { readonly outcome: "issued"; readonly facts: PaperFacts }
   | { readonly outcome: "not_issued" | "unknown" };
 
-/** Does not throw on bad input from an address or a notary. It does not say whether the extract is still current. */
+/**
+ * Says whether the notary issued an extract with these facts, but not whether the extract is still current. Does not
+ * throw on bad input from an address or a notary.
+ */
 export async function judgePaper(
   question: PaperQuestion,
   context: Pick<JudgeContext, "pins" | "trust">,

@@ -55,7 +55,10 @@ async function judgeAgainstNamed(question: Question, read: ReadPdf, judge: Judge
   return withRevision(answer, [...(seal ? [sealedRevision(seal)] : []), ...((await read(hashRevisions)) ?? [])]);
 }
 
-/** Notarizing a sealed PDF as a whole must not hide that the document in it was revoked or replaced. */
+/**
+ * Returns the answer for the proof inside a sealed PDF, if its entry was revoked or superseded. Notarizing the sealed
+ * PDF as a whole must not hide that.
+ */
 async function withdrawnInside(read: ReadPdf, judge: JudgeContent): Promise<PdfAnswer | undefined> {
   const seal = await read(hashSeal);
   if (seal?.state !== "intact") return undefined;

@@ -66,7 +66,9 @@ export interface JudgeContext {
 
 const nothingBeside = { others: [], withdrawn: [], warnings: [] };
 
-/** Does not throw on bad input from a file, a proof, a notary or a ledger. */
+/**
+ * Verifies by the given proof, or by the notary's. Does not throw on bad input from a file, proof, notary or ledger.
+ */
 export async function judge(question: Question, context: JudgeContext): Promise<Answer> {
   const notary = checkNotary(await context.reach?.(), context.pins, context.trust);
   const answer =
@@ -109,7 +111,7 @@ async function judgeRecord(question: Question, context: JudgeContext, notary: Ch
   }
 }
 
-/** The trust file's `maxStatusAge` also applies to a mirror's answer that it has no such entry. */
+/** Says why, if a mirror is older than the trust file's `maxStatusAge`. Its "no such entry" then does not count. */
 function whyTooOld({ mirror }: ReachedNotary, { maxStatusAge = Number.POSITIVE_INFINITY }: Trust): string | undefined {
   const isTooOld = mirror !== undefined && Date.now() / 1000 - mirror.asOf > maxStatusAge;
   return isTooOld ? `The mirror is older than the ${maxStatusAge} seconds that the trust file allows.` : undefined;
@@ -189,8 +191,8 @@ async function judgeProof(
 }
 
 /**
- * Whether the proof is untrusted and none of its logs is in the trust, so that the notary's proof may replace it. False
- * for a proof that carries later statements, since the notary may lack those.
+ * Whether the verdict is `untrusted` and none of the proof's logs is a trusted one, so that the notary's proof may
+ * replace it. False for a proof that carries later statements, since the notary may lack those.
  */
 function isOfUnknownLog(proof: ProofFile | undefined, { verdict }: Report, { logs }: Trust): boolean {
   if (verdict !== "untrusted" || proof?.later.length !== 0) return false;

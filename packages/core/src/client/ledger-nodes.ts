@@ -1,6 +1,6 @@
 /**
- * Asks ledger nodes for the blocks that a proof's anchors name. The result is trust in those nodes, and the verdict
- * says so; a trust file that names validators or block hashes needs no node.
+ * Asks ledger nodes for the blocks that a proof's anchors name. The verdict then relies on those nodes, and says so. A
+ * trust file that names validators or block hashes needs no node.
  */
 
 import { type EvmAnchor, parseEvmAnchor } from "../anchor/evm/anchor.ts";
@@ -22,7 +22,7 @@ export interface LedgerNode {
 }
 
 export interface AskedLedgers {
-  /** The blocks that the nodes have. Where a node has another block than the anchor, the anchor fails. */
+  /** Ledgers to trust, each with the hash of a node's block. An anchor with a different block then fails. */
   readonly ledgers: readonly TrustedLedger[];
   /** Queries that failed. */
   readonly warnings: readonly string[];

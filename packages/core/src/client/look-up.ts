@@ -36,7 +36,8 @@ const maxBeside = 16;
 export const maxLookedUp = 1024;
 
 /**
- * The earliest proven entry determines the author. Only a later entry of the same issuer can replace a withdrawn one.
+ * Finds the entry that counts for the content with this hash. The issuer of the earliest proven entry is the author. If
+ * that entry is withdrawn, only a later entry of the same issuer can replace it.
  * @throws as `NotaryClient.find`, NOT_FOUND
  */
 export async function lookUp<Answer>(
@@ -66,7 +67,10 @@ export async function lookUp<Answer>(
   return { ...nothing, ...(open && { answer: open.answer }) };
 }
 
-/** An issuer who registered a file twice and revoked one entry may have meant to revoke both. */
+/**
+ * Finds the withdrawn entries among these, for a warning: an issuer who registered a file twice and revoked one entry
+ * may have meant to revoke both.
+ */
 async function findWithdrawn<Answer>(entries: readonly EntrySummary[], judge: Judge<Answer>): Promise<Answer[]> {
   const judged = await Promise.all(entries.slice(0, maxBeside).map(({ index }) => judge(index)));
   return judged.flatMap(({ standing, report, answer }) =>

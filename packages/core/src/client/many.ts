@@ -1,6 +1,6 @@
 /**
- * Asks a notary about many files. Most entries were never superseded or revoked, and one request confirms that for
- * hundreds. The others are asked about one by one, a few at a time, and within the notary's rate limit.
+ * Asks a notary about many files. Most entries were never superseded or revoked, and one request confirms that for up
+ * to 128 of them. The others are asked about one by one, a few at a time, and within the notary's rate limit.
  */
 
 import { createKeyedLock, createLock } from "../async/lock.ts";

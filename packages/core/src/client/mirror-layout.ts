@@ -78,7 +78,7 @@ export const indexKey = {
   list: (name: "issuers" | "anchors"): Uint8Array => named(name),
 };
 
-/** These keys are not hashed, so that an update of the mirror changes only the last few files of the tree. */
+/** A key made of a kind and a number. It is not hashed, so that an update changes only the tree's last few files. */
 function numbered(kind: number, number: number): Uint8Array {
   const key = new Uint8Array(keyLength);
   key.set([kind, ...encodeIndex(number)]);
@@ -141,7 +141,7 @@ export async function readSignedRoot(bytes: Uint8Array, keys: KeyHistory): Promi
   throw new AttestryError("VERIFY_UNTRUSTED", "The log's current keys did not sign the root of its map.");
 }
 
-/** Whether the revoked issuers in this list match the hash in the root statement. True if it has no such hash. */
+/** Whether the revoked issuers in this list match the hash in the root statement. True if the statement has no hash. */
 export function hasAllRevoked(issuers: readonly EnrolledIssuer[], { stated }: SignedRoot): boolean {
   const revoked = issuers.flatMap(({ thumbprint, revokedAt }) =>
     revokedAt === undefined ? [] : [{ thumbprint, at: Date.parse(revokedAt) / 1000 }],

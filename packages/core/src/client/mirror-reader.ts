@@ -193,7 +193,8 @@ export function createMirrorReader(
       return encodeStatusProof({ root: root.proof, entry: undefined, answers });
     },
     async withDigest(digest) {
-      // Every index has this list, so reading it detects an emptied index, which would otherwise answer "no such file".
+      // The tree `index` always has the list of revoked issuers. Reading it detects an emptied tree, which would
+      // otherwise answer "no such file".
       await revokedIssuers();
       return parseNumbers((await index(indexKey.file(digest))).value).reverse();
     },

@@ -60,14 +60,15 @@ export interface NotaryClient {
   /** The key that signs the log's receipts, as the notary shows it. */
   receiptKey(): Promise<PublicKey>;
   /**
-   * The log's newest checkpoint, for statements to quote (`StatementClaims.after`); undefined for an empty log. The proofs of
-   * statements that quote it, and that this client registers, carry it.
+   * The log's newest checkpoint, for statements to quote (`StatementClaims.after`); undefined for an empty log. If this
+   * client then registers a statement that quotes the checkpoint, it adds the signed checkpoint to the proof.
    * @throws VERIFY_CHECKPOINT, VERIFY_SIGNATURE, VERIFY_UNTRUSTED when it is not signed with the keys that the notary shows
    */
   newestCheckpoint(): Promise<QuotedCheckpoint | undefined>;
   /**
    * Sends the notary an earlier checkpoint of its log.
-   * @returns whether its log is consistent with it. If not, the notary stops registering; an older version may not.
+   * @returns whether the notary's log extends the checkpoint. If not, the notary stops registering (older versions may
+   *   continue).
    */
   compareCheckpoint(note: Uint8Array): Promise<boolean>;
   /**
@@ -78,7 +79,7 @@ export interface NotaryClient {
    */
   register(statements: readonly Uint8Array[]): Promise<Registration[]>;
   /**
-   * A page of entries; an empty one is the last. (The server's own pages may be empty before the end; the client skips
+   * A page of entries; an empty page is the last. (The server's own pages may be empty before the end; the client skips
    * them.)
    * @throws UNAVAILABLE_SERVER after too many empty pages
    */
@@ -89,7 +90,7 @@ export interface NotaryClient {
   /**
    * A status proof for `verify`: that nothing had superseded or revoked the entry at a stated time, or which entries
    * had. The notary may have to register the map's root to make this proof.
-   * @param maxAge seconds; the default and minimum is 10
+   * @param maxAge how old the proof may be, in seconds; the default and minimum is 10
    * @throws UNAVAILABLE_LOG from a notary that is behind; NOT_FOUND, also from an older version
    */
   statusProof(index: number, maxAge?: number): Promise<Uint8Array>;
@@ -110,7 +111,7 @@ export interface NotaryClient {
       | { readonly issuer?: string; readonly key: PublicKey }
       | { readonly issuer?: string; readonly certificateRoot: string },
   ): Promise<EnrolledIssuer>;
-  /** @param since when its key may have been compromised; earlier entries stay valid. Default: now. */
+  /** @param since when the issuer's key may have been compromised; earlier entries stay valid. Default: now. */
   revokeIssuer(id: string, reason: string, since?: Date): Promise<EnrolledIssuer>;
 }
 
@@ -210,7 +211,7 @@ async function findEntries(send: Send, query: EntryQuery): Promise<EntryPage> {
   throw new AttestryError("UNAVAILABLE_SERVER", "The notary did not finish the search.");
 }
 
-/** A notary that is behind lists issuers only for clients that say they can handle a stale list. */
+/** Fetches the issuers. A notary that is behind refuses, and is then asked again with `behind=accepted`. */
 async function fetchIssuers(send: Send): Promise<readonly EnrolledIssuer[]> {
   const get = async (path: string): Promise<readonly EnrolledIssuer[]> =>
     (await getJson<{ issuers: EnrolledIssuer[] }>(send, path, ["issuers"])).issuers;

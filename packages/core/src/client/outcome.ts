@@ -16,9 +16,10 @@ import { isBefore } from "./withdrawal.ts";
 export type Outcome = Verdict | "registered" | "other_file" | "issuer_revoked" | "unreachable";
 
 /**
- * Why there is no verdict without a proof file: no notary was asked, or the notary shows untrusted keys, may lack the
- * entry, has too many entries of the content to check, or returns a damaged proof. `issuer_in_doubt`, also
- * with a proof file: a server says that the issuer was revoked before the entry, and does not prove it.
+ * Why no verdict could be reached for a file that came without a proof: no notary was asked, or the notary shows
+ * untrusted keys, may lack the entry, has too many entries of the content to check, or returns a damaged proof.
+ * `issuer_in_doubt` can also occur with a proof file: a server says that the issuer was revoked before the entry, and
+ * does not prove it.
  */
 export type Obstacle = "not_asked" | "other_keys" | "behind" | "too_many" | "damaged_copy" | "issuer_in_doubt";
 
@@ -40,7 +41,7 @@ export interface Answer {
   readonly ended?: Withdrawal | undefined;
   /** Other issuers with valid entries of the same content, when the first entry, which was judged, is withdrawn. */
   readonly others: readonly string[];
-  /** The same issuer's other records of the content, which were withdrawn while this one is valid. */
+  /** The same issuer's other entries of the content, which were withdrawn while this one is valid. */
   readonly withdrawn: readonly Report[];
   readonly warnings: readonly Warning[];
   /** If a mirror answered: the time of its copy, in whole seconds since 1970. The mirror has no later entries. */

@@ -31,7 +31,7 @@ export interface RecordStatus {
   readonly why?: string | undefined;
   /** The notary's current proof of the entry. */
   readonly proof?: Uint8Array | undefined;
-  /** For `verify`. */
+  /** The later statements and the status proof, as options for `verify`. */
   readonly later?: Pick<VerifyOptions, Since> | undefined;
   /** Another log's proof of the same statement. */
   readonly inherited?: Uint8Array | undefined;
@@ -82,7 +82,10 @@ export async function askRecordStatus(
   return { contact: isBehind ? "behind" : "unreachable", why: gap?.message, ...known, ...withdrawal };
 }
 
-/** An answer that there is no later statement counts if the log's key signed it, or if the log's map proves it. */
+/**
+ * Decides whether the notary's list of later statements counts as complete. It does if the log's key signed the answer,
+ * or if a status proof confirms it.
+ */
 async function confirm(
   { proof, later }: Extract<News, { kind: "told" }> | typeof nothingNew,
   ended: Withdrawal | undefined,
@@ -136,8 +139,8 @@ async function askStatus(
 }
 
 /**
- * The notary's log may be a successor that the trust file or pins do not confirm. Finding nothing there proves nothing,
- * but a revocation there must be reported.
+ * Looks for the statement in the notary's log, which differs from the proof's. That log may be a successor that the
+ * trust file or pins do not confirm. Finding nothing there proves nothing, but a revocation there must be reported.
  */
 async function askOtherLog(proof: ProofFile, { notary, status }: ReachedNotary): Promise<Partial<RecordStatus>> {
   try {

@@ -28,8 +28,8 @@ export interface CaseworkClient {
    */
   unidentified(register: string, name: string, isLost?: boolean): Promise<UnidentifiedParties>;
   /**
-   * The record's holders whose names have these whole words, at least two of them. For registrars, and for officials who
-   * act for people without a key and may not read names.
+   * The record's holders whose names have these whole words. At least two words must match, unless the holder's name
+   * has only one. For registrars, and for officials who act for people without a key and may not read names.
    */
   holdersNamed(register: string, number: string, name: string): Promise<readonly Party[]>;
   /** The declared births for whose registration nobody has applied, at most 100. Empty unless the caller is staff. */

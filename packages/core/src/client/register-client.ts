@@ -67,7 +67,7 @@ export interface RegisterClient extends CaseworkClient {
    * registrar is required
    */
   refuse(register: string, application: number, reason: string, approval?: Approval): Promise<ApplicationState>;
-  /** The application waits until the objection is withdrawn, dismissed, or overruled by a court. */
+  /** Objects to an application. It then waits until the objection is withdrawn, dismissed, or overruled by a court. */
   object(register: string, application: number, objection: SignedAnswer): Promise<ApplicationState>;
   /** Dismisses a party's objection, because a registrar finds it groundless or settled. */
   setAside(register: string, application: number, party: Party, reason: string): Promise<ApplicationState>;
@@ -109,7 +109,7 @@ export interface RegisterClient extends CaseworkClient {
    *   every register
    */
   followByMail(register: string, address: string, language?: "en" | "es", record?: string): Promise<void>;
-  /** @param token what follows `#confirm=` in the link that `followByMail` has the notary send */
+  /** @param token what follows `#confirm=` in the link that the notary mails after `followByMail` */
   confirmMail(token: string): Promise<void>;
   /** @param token what follows `#stop=` in the link of every alert */
   stopMail(token: string): Promise<void>;

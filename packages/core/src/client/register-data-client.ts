@@ -20,7 +20,10 @@ export interface RegisterDataClient {
   erase(register: string, number: string, request: ErasureRequest): Promise<ErasureAnswer>;
 }
 
-/** @throws USAGE for an invalid address; every call POLICY_UNAUTHORISED, POLICY_FORBIDDEN, NOT_FOUND, UNAVAILABLE_* */
+/**
+ * @throws USAGE for an invalid address; the client's methods throw POLICY_UNAUTHORISED, POLICY_FORBIDDEN, NOT_FOUND,
+ *   UNAVAILABLE_*
+ */
 export function createRegisterDataClient(options: HttpOptions): RegisterDataClient {
   const send = createSend(options);
   const at = (register: string, rest: string): string => `/v1/registers/${encodeURIComponent(register)}${rest}`;

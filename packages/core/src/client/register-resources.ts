@@ -14,7 +14,7 @@ export interface NewCourtOrder {
   /** Signatures over its `orderHash`; one must be by a key in the office "court". */
   readonly approvals: readonly Approval[];
   /**
-   * Steps as `encodeStep` gives them, whose changes the order names. The notary fills in applicant, version and rules.
+   * The steps, from `encodeStep`. The order names their changes. The notary fills in applicant, version and rules.
    */
   readonly steps: readonly { readonly step: Uint8Array; readonly values?: readonly RegisterValue[] }[];
 }

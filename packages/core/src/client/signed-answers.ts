@@ -1,6 +1,7 @@
 /**
- * A notary signs its answers to a verifier, so that no other server can impersonate it (docs/format/answers.md). Its
- * receipt key may be in a key vault, so that key only certifies an answer key, which the notary keeps in memory.
+ * A notary signs its answers to a verifier, so that no other server can impersonate it (docs/format/answers.md). It
+ * signs them with an answer key that it holds in memory, because its receipt key may be in a key vault. The receipt key
+ * certifies the answer key.
  */
 import { decodeBase64Url, encodeBase64Url, encodeHex, encodeUtf8 } from "../bytes.ts";
 import { keyThumbprint, thumbprintUri } from "../cose/key.ts";

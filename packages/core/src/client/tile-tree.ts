@@ -24,7 +24,7 @@ type Head = Pick<QuotedCheckpoint, "size" | "rootHash">;
 /** Methods throw the error of `refuse` for data that the checkpoint does not cover, and the errors of `Send`. */
 export interface Tree {
   readonly size: number;
-  /** Whether that tree is a prefix of this one. */
+  /** Whether the tree of `head` is a prefix of this one. */
   startsWith(head: Head): Promise<boolean>;
   /** The root hash of the tree of the first `size` entries. */
   rootAt(size: number): Promise<Uint8Array>;
@@ -100,7 +100,10 @@ export async function openTree(
   };
 }
 
-/** Computes the path twice. The first run uses blank nodes and only finds out which tiles must be fetched. */
+/**
+ * Computes an inclusion path, in two runs. The first run uses blank nodes and only finds out which tiles must be
+ * fetched.
+ */
 async function readPath(
   index: number,
   size: number,

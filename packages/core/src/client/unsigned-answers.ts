@@ -1,6 +1,6 @@
 /**
  * Checks a server's unsigned answers against the map that the log signed. Such a server is a mirror, a notary of an
- * older version, or an impostor. They cannot be told apart, so each must prove its answers.
+ * older version, or an impostor. A client cannot tell these three apart, so any such server must prove its answers.
  */
 import { isAttestryError } from "../errors.ts";
 import { parseStatusProof } from "../map/status-proof.ts";
@@ -51,7 +51,7 @@ export async function checkUnsigned(
     if (!isRecent && reached.mirror === undefined && trust.maxStatusAge === undefined)
       return { issuers, why: `The server's status proof is from ${isoTime(root.asOf)}: its copy of the log is old.` };
     if (status === undefined) return { issuers };
-    // The log's signature is enough here, as it is for a notary's answer. `verify` also asks for the witnesses.
+    // The log's signature is enough here, as it is for a notary's answer. The witnesses are checked by `verify`.
     const { logs, revokers } = trust;
     const earlier = { statement, origin: report.entry?.origin, trust: { ...emptyTrust, logs, revokers } };
     const check = await examineStatus(earlier, { carried: undefined, given: status }, now);
@@ -63,7 +63,10 @@ export async function checkUnsigned(
   }
 }
 
-/** A recent root without a hash of the revoked issuers comes from an older notary, which cannot prove that list. */
+/**
+ * What backs the list of revoked issuers. A recent root without a hash of that list comes from an older notary, which
+ * cannot prove the list, so its word counts.
+ */
 function basisOf({ stated }: SignedRoot, mayBeNotary: boolean): IssuersBasis {
   if (stated.revokedIssuers !== undefined) return "root";
   return mayBeNotary ? "notary" : "nothing";

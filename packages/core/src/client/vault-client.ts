@@ -29,7 +29,10 @@ export interface ObjectQuery {
   readonly state?: VaultObject["state"];
   /** Only recordings of this device. Their record numbers begin with its name, like `unit-12`. */
   readonly device?: string;
-  /** Recorded on this day, like `2026-12-18`: by the time in its name or its file's date, or else by when it was stored. */
+  /**
+   * Only objects recorded on this day, like `2026-12-18`. The day comes from the time in the object's name or its
+   * file's date, or else from when it was stored.
+   */
   readonly day?: string;
   /** The time zone of `day`, like `America/Denver`. Default: UTC. */
   readonly timeZone?: string;

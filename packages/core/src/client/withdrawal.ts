@@ -14,9 +14,9 @@ export function isBefore({ registeredAt, notAfter }: Report, { at }: Withdrawal)
 }
 
 /**
- * For a proof whose time is after the revocation: whether it is certain that no earlier proof exists. Every later head
- * also proves an entry, and a mirror may have omitted the first one. That is ruled out if a head ends with the entry,
- * or if the issuer dated the statement after the revocation.
+ * For a proof whose time is after the revocation: whether it is certain that no earlier proof exists. An entry is in
+ * every head from its registration on, and a mirror may have omitted the first such head. That is ruled out if the
+ * entry is the last one of a head in the proof, or if the issuer dated the statement after the revocation.
  */
 export function rulesOutEarlier(proof: Uint8Array, { entry }: Report, { at }: Withdrawal): boolean {
   const { statement, receipts } = parseProofFile(proof);

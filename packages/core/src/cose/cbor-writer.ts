@@ -25,8 +25,8 @@ const maxShortText = 64;
 const textEncoder = new TextEncoder();
 
 /**
- * Writes items one by one, where building a value first would take too much memory or time. The caller must produce one
- * deterministic item.
+ * Writes items one by one, where building a value first would take too much memory or time. The caller must make sure
+ * that the result is one item in deterministic encoding.
  */
 export class CborWriter {
   bytes: Uint8Array;
@@ -154,7 +154,7 @@ export function headLength(argument: number): number {
   return argument < 0x100 ? 2 : argument < 0x10000 ? 3 : argument < 0x100000000 ? 5 : 9;
 }
 
-/** Reused: a buffer of its own for each of the many small values would cost more than writing them. */
+/** The writer that all calls of `encodeCbor` share: allocating a buffer costs more than writing a small value. */
 let writer = new CborWriter(maxReusedBytes);
 
 function sortedKeys(map: CborMap): CborKey[] {

@@ -1,7 +1,8 @@
 /**
  * Deterministic CBOR (RFC 8949 §4.2.1): the subset that COSE uses, read in one pass that refuses every byte string that
  * would not encode back to itself. Integers are safe integers, maps are `Map`s with integer or text keys, and there are no
- * floats, no indefinite lengths, no simple values but false, true and null, at most 16 levels, and at most 131,072 items.
+ * floats, no indefinite lengths, no simple values but false, true and null, at most 16 levels, and at most 131,072
+ * items. `DecodeOptions` relaxes some of these rules.
  */
 import { decodeUtf8 } from "../bytes.ts";
 import { AttestryError, type ErrorCode } from "../errors.ts";
@@ -13,8 +14,8 @@ export * from "./cbor-writer.ts";
 
 const maxDepth = 16;
 /**
- * Limits memory, since a one-byte item takes 200 bytes once decoded. The largest real message, the answer to a batch,
- * has 90,000 items.
+ * The most items in one value. It limits memory, since a one-byte item takes 200 bytes once decoded. The largest real
+ * message, the answer to a batch, has 90,000 items.
  */
 const maxItems = 131_072;
 /**
@@ -127,7 +128,7 @@ class Decoder {
     return width === 8 ? view.getFloat64(0) : width === 4 ? view.getFloat32(0) : halfFloat(view.getUint16(0));
   }
 
-  /** RFC 8949 §3, in the shortest form only (§4.2.1). */
+  /** Reads an item's argument (RFC 8949 §3). It must be in its shortest form (§4.2.1), unless `lengths` is "any". */
   argument(info: number): number {
     if (info < 24) return info;
     if (info > 27) this.refuse("it has an indefinite or reserved length");

@@ -66,7 +66,7 @@ export function encodeCoseKey(key: PublicKey): Uint8Array {
   return encodeCbor(requiredMembers(key));
 }
 
-/** Reads a COSE_Key; an `alg` must go with the curve, and other members are left out. @throws MALFORMED_KEY */
+/** Reads a COSE_Key; an `alg` must go with the curve, and other members are ignored. @throws MALFORMED_KEY */
 export function parseCoseKey(bytes: Uint8Array): PublicKey {
   return coseKeyFromMap(asMap(decodeCbor(bytes, { code: "MALFORMED_KEY" }), "The COSE key", "MALFORMED_KEY"));
 }
@@ -157,7 +157,7 @@ export function encodeKeySet(keys: readonly PublicKey[]): Uint8Array {
   return encodeCbor(keys.map(namedKey));
 }
 
-/** Reads a COSE_KeySet; a key of another kind makes it malformed. @throws MALFORMED_KEY */
+/** Reads a COSE_KeySet; a key of an unsupported kind makes the whole set malformed. @throws MALFORMED_KEY */
 export function parseKeySet(bytes: Uint8Array): PublicKey[] {
   const items = asArray(decodeCbor(bytes, { code: "MALFORMED_KEY", keyOrder: "any" }), "The key set", "MALFORMED_KEY");
   return items.map((item) => coseKeyFromMap(asMap(item, "A key of the set", "MALFORMED_KEY")));

@@ -23,8 +23,8 @@ export function createSha256(): Sha256 {
   return provider.createSha256();
 }
 
-// A cache: proofs of one issuer and one log contain the same few keys, checking a key costs tens of microseconds, and
-// providers cache by key object.
+// Recently checked keys are cached. Proofs of one issuer and one log contain the same few keys, checking a key costs
+// tens of microseconds, and the providers' own caches need the same key object each time.
 const recentKeys = new Map<string, PublicKey>();
 const keyCacheSize = 256;
 

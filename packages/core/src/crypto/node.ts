@@ -61,7 +61,10 @@ function needsNoble(key: PublicKey): boolean {
 // A Buffer's slice() shares memory while a Uint8Array's copies, so never return a Buffer.
 const plain = (buffer: Buffer): Uint8Array => new Uint8Array(buffer.buffer, buffer.byteOffset, buffer.length);
 
-/** Hashes are taken as Latin-1 text, because a Buffer is allocated outside V8's heap and takes twice as long. */
+/**
+ * Converts a hash from Latin-1 text to bytes. Node is asked for text, because a Buffer is allocated outside V8's heap
+ * and takes twice as long.
+ */
 function digestFrom(text: string): Uint8Array {
   const bytes = new Uint8Array(32);
   for (let at = 0; at < bytes.length; at++) bytes[at] = text.charCodeAt(at);

@@ -1,6 +1,6 @@
 /**
  * The cryptography that the formats need, behind one interface: `node:crypto` in Node, Web Crypto or noble in browsers
- * (`#crypto` in package.json picks). Each must pass `crypto.test.ts`.
+ * (`#crypto` in package.json selects one). Each provider must pass `crypto.test.ts`.
  */
 
 /**
@@ -58,9 +58,9 @@ export interface CryptoProvider {
   sha256(data: Uint8Array): Uint8Array;
   createSha256(): Sha256;
   /**
-   * Whether `signature` (raw, r ‖ s for ECDSA; high s is accepted) is the key's over `data`. Garbage in key or
-   * signature is false; it rejects only when a browser cannot download the code.
-   * Ed25519 is checked without the cofactor (RFC 8032 §5.1.7), and a nonce point of small order is refused.
+   * Whether `signature` (raw, r ‖ s for ECDSA; high s is accepted) is the key's over `data`. A malformed key or
+   * signature gives false; the promise rejects only when a browser cannot download the code. Ed25519 is checked without
+   * the cofactor (RFC 8032 §5.1.7), and a nonce point of small order is refused.
    * @param where "background" asks for another thread. That costs a little more, and leaves this thread free.
    */
   verifySignature(key: PublicKey, data: Uint8Array, signature: Uint8Array, where?: "background"): Promise<boolean>;

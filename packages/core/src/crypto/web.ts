@@ -1,6 +1,6 @@
 /**
  * The crypto provider for browsers: ECDSA and Ed25519 by Web Crypto, which is faster than JavaScript and needs no
- * download. noble's curves are loaded where it is missing (pages over plain HTTP) or gives other results than
+ * download. noble's curves are loaded where Web Crypto is missing (pages over plain HTTP) or gives other results than
  * `node:crypto`.
  */
 import { decodeHex } from "../bytes.ts";
@@ -56,8 +56,8 @@ async function choose(): Promise<CryptoProvider> {
   return valid === true && !invalid.includes(true) ? native : (await import("./noble.ts")).provider;
 }
 
-// Loaded immediately, so that an open page works offline. If the download fails, each check throws and does not answer
-// false.
+// The provider is chosen and loaded at once, so that an open page keeps working offline. If the download fails, each
+// check throws and does not answer false.
 const chosen = choose();
 chosen.catch(() => {});
 

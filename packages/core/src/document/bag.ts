@@ -1,7 +1,7 @@
 /**
  * The location of the proofs for a BagIt bag's files (RFC 8493). A further file in the payload would make the bag
- * invalid (§3), and other tools would mistake a proof beside a tag file for a manifest. So proofs have a tag directory
- * of their own (§2.2.4). Paths have "/" between their parts.
+ * invalid (§3), and other tools would mistake a proof beside a tag file for a BagIt manifest. So proofs have a tag
+ * directory of their own (§2.2.4). Paths have "/" between their parts.
  */
 
 const proofsFolder = "attestry-proofs";

@@ -32,8 +32,9 @@ export interface Contained {
 const maxDepth = 3;
 
 /**
- * A mail or archive inside is opened too, unless it has a proof file or a manifest covers it: then it is a document
- * itself. A mail's text, the pictures in that text, and an archive's system files are left out.
+ * Lists the documents in a mail or archive. A mail or archive inside it is opened too, unless it has a proof file or a
+ * manifest covers it: then it is a document itself. A mail's text, the pictures in that text, and an archive's system
+ * files are left out.
  * @param name the file's name, which shows whether it is a mail or an archive
  * @throws USAGE_FILE with a `ContainerRefusal`
  */

@@ -1,4 +1,4 @@
-/** This module is separate from `manifest.ts`, so that the latter is loaded only for a folder with a manifest. */
+/** Recognizes manifests by name. Separate from `manifest.ts`, which is loaded only for a folder with a manifest. */
 
 export const manifestName = "attestry-manifest.txt";
 

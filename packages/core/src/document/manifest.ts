@@ -69,7 +69,10 @@ export interface ManifestQuestion {
   readonly files: Iterable<PresentFile>;
 }
 
-/** Undefined if the statement does not register these bytes as a manifest, or this version cannot parse them as one. */
+/**
+ * Compares the files with the manifest. Undefined if the statement does not register these bytes as a manifest, or this
+ * version cannot parse them as one.
+ */
 export function compareManifest({ path, bytes, statement, files }: ManifestQuestion): ManifestReport | undefined {
   const isStated = statement?.contentType === manifestContentType && equalBytes(statement.digest, sha256(bytes));
   const left = isStated ? parseManifest(bytes) : undefined;
@@ -113,7 +116,7 @@ function parseLine(line: string): ListedFile | undefined {
   return [isEscaped ? path.replaceAll(/\\[\\nr]/g, (escaped) => unescapes.get(escaped) ?? escaped) : path, hash];
 }
 
-/** Systems and archives compose or decompose accented letters, so paths are compared in NFC. @throws USAGE_FILE */
+/** Maps paths, in NFC, to hashes. Systems and archives may compose or decompose accented letters. @throws USAGE_FILE */
 function byPath(files: readonly ListedFile[]): Map<string, string> {
   const hashes = new Map<string, string>();
   for (const [path, hash] of files) {

@@ -1,12 +1,12 @@
 /** Finds and reads the ASCII keywords of a PDF among its bytes. */
 import { encodeUtf8 } from "../bytes.ts";
 
-/** One character for each byte, so that positions in the text are positions in the file. */
+/** Decodes bytes as text with one character for each byte, so that positions in the text are positions in the file. */
 export function textAt(bytes: Uint8Array, start: number, end: number): string {
   return new TextDecoder("latin1").decode(bytes.subarray(Math.max(0, start), end));
 }
 
-/** Where the keyword starts, from the end of the file to its beginning. */
+/** Yields each position at which the keyword starts, from the end of the file to its beginning. */
 export function* findBackwards(bytes: Uint8Array, keyword: string): Generator<number> {
   const sought = encodeUtf8(keyword);
   for (let at = bytes.length; at > 0; ) {

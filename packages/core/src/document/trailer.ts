@@ -8,7 +8,7 @@ export interface Trailer {
   readonly isStream: boolean;
   /** `/Size`: the first object number that is free. */
   readonly size: number;
-  /** In their order; `bytes` has the key and the value as they are written. */
+  /** The trailer dictionary's entries, in order; `bytes` has the key and the value as they are written. */
   readonly entries: readonly { readonly key: string; readonly bytes: Uint8Array }[];
 }
 
@@ -40,7 +40,10 @@ export function parseTrailer(pdf: Uint8Array): Trailer | undefined {
   return { offset, isStream, size: Number(value("/Size")), entries };
 }
 
-/** The position after the keyword `trailer`. A table has only digits, spaces, `f` and `n` (§7.5.4). */
+/**
+ * The position after the keyword `trailer`. It starts at the first `t`, since a table has only digits, spaces, `f` and
+ * `n` (§7.5.4).
+ */
 function afterTable(pdf: Uint8Array, offset: number): number | undefined {
   const at = pdf.indexOf("t".charCodeAt(0), offset);
   return textAt(pdf, at, at + 7) === "trailer" ? at + 7 : undefined;

@@ -1,7 +1,7 @@
 /**
  * The bytes that a seal adds to a PDF (docs/format/sealed-pdf.md): an incremental update (ISO 32000-1 §7.5.6) that
- * changes no object, with the proof in comments. They follow from the original and the proof alone, so a verifier
- * writes them again and compares. The output must never change, or existing sealed files stop verifying.
+ * changes no object, with the proof in comments. These bytes follow from the original and the proof alone, so a
+ * verifier writes them again and compares. The output must never change, or existing sealed files stop verifying.
  */
 import { concatBytes, decodeHex, encodeHex, encodeUtf8 } from "../bytes.ts";
 import { textAt } from "./search.ts";

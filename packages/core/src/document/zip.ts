@@ -63,13 +63,16 @@ export function parseZip(zip: Uint8Array): ZipEntry[] {
   return entries;
 }
 
-/** Names that are not in UTF-8 are in a code page that the archive does not state; they only have to stay distinct. */
+/**
+ * Decodes a name as UTF-8, or else as Latin-1. The archive does not state the real code page, but names only have to
+ * stay distinct.
+ */
 function decodeName(name: Uint8Array): string {
   const text = new TextDecoder().decode(name);
   return (text.includes("\ufffd") ? new TextDecoder("latin1").decode(name) : text).replaceAll("\\", "/");
 }
 
-/** Stops at the first byte beyond the stated length, so a small archive cannot fill the memory. */
+/** Decompresses a file. Throws as soon as it exceeds the stated length, so a small archive cannot fill the memory. */
 async function inflate(data: Uint8Array, length: number): Promise<Uint8Array> {
   const content = new Uint8Array(length);
   let filled = 0;

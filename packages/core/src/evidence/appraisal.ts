@@ -29,7 +29,7 @@ export interface Appraisal {
   readonly isDebug: boolean;
   /** For TDX: whether the host can cause exceptions in the machine by taking pages away (no SEPT_VE_DISABLE). */
   readonly isOpenToHost?: boolean | undefined;
-  /** Where the evidence contains the attested key itself: the modulus of that RSA key. */
+  /** If the evidence contains the attested key itself: the modulus of that RSA key. */
   readonly modulus?: Uint8Array | undefined;
   /** The data that the measured code put into the report; see `evidenceData`. */
   readonly reportData: Uint8Array;

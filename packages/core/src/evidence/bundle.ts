@@ -18,7 +18,7 @@ export interface EvidenceBundle {
   readonly parts: ReadonlyMap<string, Uint8Array>;
 }
 
-/** Bytes; evidence with its collateral takes about 20 to 40 KiB. */
+/** The size limit of a bundle in bytes. Evidence with its collateral takes about 20 to 40 KiB. */
 const maxEvidenceLength: number = 256 * 1024;
 
 const code = "MALFORMED_EVIDENCE";
@@ -40,14 +40,14 @@ export function parseEvidenceBundle(bytes: Uint8Array): EvidenceBundle {
   return { kind, parts };
 }
 
-/** @throws MALFORMED_EVIDENCE when there is none of that name */
+/** @throws MALFORMED_EVIDENCE when there is no part of that name */
 export function partOf(parts: EvidenceBundle["parts"], name: string): Uint8Array {
   const part = parts.get(name);
   if (part === undefined) throw new AttestryError(code, `The evidence has no ${name}.`);
   return part;
 }
 
-/** How a recording's start names its evidence: `sgx:` and the SHA-256 hash, base64url. */
+/** How a recording's start names its evidence: the kind, such as `sgx`, a colon, and the SHA-256 hash in base64url. */
 export function nameEvidence(bytes: Uint8Array): string {
   return `${parseEvidenceBundle(bytes).kind}:${encodeBase64Url(sha256(bytes))}`;
 }
@@ -56,7 +56,7 @@ const domain = encodeUtf8("attestry/evidence\0");
 
 /**
  * The report data that binds a signing key to the evidence: 64 bytes.
- * @param fresh root hash of the checkpoint that the recording quotes, which nobody could know before; undefined without one
+ * @param fresh the root hash of the checkpoint that the recording quotes, if any. Nobody could know it in advance.
  */
 export function evidenceData(key: PublicKey, fresh: Uint8Array | undefined): Uint8Array {
   const data = new Uint8Array(64);

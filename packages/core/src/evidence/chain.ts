@@ -16,8 +16,8 @@ export function keyName({ spki }: SubjectKey): string {
 }
 
 /**
- * Reads a chain in PEM. Between the certificates only line ends are allowed, and at the end the zero byte that Intel's software adds:
- * so every changed byte is noticed.
+ * Reads a chain in PEM. So that every changed byte is noticed, only line ends are allowed between the certificates. The
+ * zero byte that Intel's software adds at the end is allowed too.
  * @throws MALFORMED_CERTIFICATE, MALFORMED_EVIDENCE
  */
 export function parseMakerChain(pem: Uint8Array): Certificate[] {
@@ -53,7 +53,7 @@ export async function checkMakerChain(
   }
 }
 
-/** The same list with a type that has a first element. @throws MALFORMED_EVIDENCE when it is empty */
+/** Returns the list, typed as non-empty. @throws MALFORMED_EVIDENCE when it is empty */
 export function atLeastOne<T>(list: readonly T[], what: string): readonly [T, ...T[]] {
   const [first, ...rest] = list;
   if (first === undefined) throw malformed(`${what} is empty.`);

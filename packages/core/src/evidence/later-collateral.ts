@@ -1,7 +1,7 @@
 /**
  * Later collateral: certificates, revocation lists and the like that a recorder obtained only when it registered a
  * recording, because the collateral from the recording's start was missing or had expired. The signed start mark cannot
- * refer to later collateral, and need not, since its issuers sign it (docs/format/evidence.md).
+ * refer to later collateral, and need not, since the collateral is signed by its own issuers (docs/format/evidence.md).
  */
 import { isAttestryError } from "../errors.ts";
 import type { Appraisal } from "./appraisal.ts";
@@ -36,7 +36,7 @@ export function withCollateral({ kind, parts }: EvidenceBundle, later: EvidenceB
 }
 
 /**
- * Checks the evidence with its own collateral, and with the later one only if its own is missing or not valid then.
+ * Checks the evidence with its own collateral. If that is missing or not valid at `at`, uses the later collateral.
  * @returns the appraisal, or the name of an essential part that is missing from both
  * @throws as `appraise`
  */

@@ -49,8 +49,9 @@ function measuresBoot({ platform, registers = {} }: Appraisal): boolean {
 }
 
 /**
- * Whether the machine's firmware is recent enough for the trust file's entry. A TPM's PCRs measure the firmware too. If
- * a token has no TCB level, the service's policy has checked it.
+ * Whether the machine's firmware is recent enough for the trust file's entry. A TPM always passes here, since its PCRs
+ * measure the firmware too. So does a token without a TCB level or versions, since the service's policy has checked the
+ * firmware.
  */
 function isFirmwareAccepted({ platform, level, firmware, saidBy }: Appraisal, entry: TrustedCode): boolean {
   if (level !== undefined) return level === "UpToDate" || entry.levels.includes(level);

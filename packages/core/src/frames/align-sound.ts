@@ -8,8 +8,8 @@ import { fingerprintOfFrame } from "./hashes.ts";
 import type { SignedFrames } from "./marks.ts";
 
 /**
- * Bytes in one frame of eight channels at 192 kHz. Limited because the search for the first frame is quadratic in this
- * length.
+ * The longest frame, in bytes, that is divided again: enough for eight channels at 192 kHz. There is a limit because
+ * the search for the first frame is quadratic in the frame's length.
  */
 const longestFrame = 65_536;
 

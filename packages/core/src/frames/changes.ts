@@ -18,7 +18,7 @@ import { hasRun, hidesFrames, lastAtMost } from "./place.ts";
 interface Match extends Found {
   /** If a signed run was matched: the offset to add to the file's times to get the recording's times. */
   readonly shift?: number;
-  /** If these frames are a signed run of which the file hides some: that run's position. */
+  /** If these frames match a signed run, but the file hides some of them: that run's index. */
   readonly hidden?: number;
 }
 
@@ -28,7 +28,7 @@ const kinds = ["missing", "altered", "moved", "repeated", "added"] as const;
  * few frames.
  */
 export const drift = 300;
-/** See `toleranceOf`. */
+/** Milliseconds by which a sound frame's time may differ from the signed time. See `toleranceOf`. */
 export const soundTolerance = 50;
 
 /**
@@ -134,7 +134,7 @@ function match(track: HashedTrack, runs: readonly SignedRun[], { duration }: Sig
   const found: Match[] = [];
   // Failed comparisons are bounded, so that a crafted proof cannot take forever.
   let effort = 64 * track.times.length + 100_000;
-  // A remux may begin with a later one of the hidden runs.
+  // A remux may omit the first hidden runs, so matching begins at the hidden run with the track's first time.
   const first = runs.findIndex(({ from }) => from < 0 && Math.abs(from - (track.times[0] as number)) <= 3);
   let [next, shift, strange] = [Math.max(0, first), undefined as number | undefined, 0];
   const shiftFor = (position: number, { times }: SignedRun): number =>
@@ -179,7 +179,7 @@ function match(track: HashedTrack, runs: readonly SignedRun[], { duration }: Sig
   return found.map((one) => (one.hidden === undefined || shown.has(one.hidden) ? one : { ...one, length: 0 }));
 }
 
-/** The runs that follow their predecessor, but earlier or later than in the recording. */
+/** The runs that come right after their predecessor, but are shifted in time against it. */
 function retimed(track: HashedTrack, runs: readonly SignedRun[], found: readonly Match[]): number[] {
   let usual = 0;
   return found.flatMap(({ segment, shift = 0 }, at) => {

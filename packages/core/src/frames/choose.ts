@@ -5,7 +5,7 @@ import type { ClipChoice } from "./choice.ts";
 import { endOf, type Head, type SignedFrames, type SignedRun } from "./marks.ts";
 import { joined } from "./part.ts";
 
-/** Milliseconds of rounding in a run's times. */
+/** The tolerance for rounding errors in a run's times, in milliseconds. */
 const slack = 2;
 
 export function overlaps(a: Interval, b: Interval): boolean {
@@ -62,8 +62,8 @@ function lastStart({ times }: SignedRun): number {
 }
 
 /**
- * Chooses the runs of a picture track. So that they can be decoded, the clip's start moves back to a key frame, and the
- * end of each cut moves forward to one.
+ * Chooses the runs of a picture track. The clip's start moves back to a key frame, and the end of each cut moves
+ * forward to one, so that the runs can be decoded.
  */
 function choosePictures(
   runs: readonly SignedRun[],

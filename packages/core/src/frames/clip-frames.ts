@@ -177,7 +177,7 @@ interface Plan extends Located {
   readonly replacements: ReadonlyMap<SignedRun, Replacement>;
 }
 
-/** The clip's frames at their new times, in the order of the source. Each is valid until the next is asked for. */
+/** The clip's frames at their new times, in the order of the source. A frame is valid until the next is read. */
 async function* clippedFrames(
   video: Source,
   { within, placed, signed, layout, replacements }: Plan,

@@ -1,4 +1,4 @@
-/** Chooses how a file is compared with a recording: by frames, by segments, or by how far its bytes agree. */
+/** Chooses how a file is compared with a recording: by frames, by segments, or by matching prefixes. */
 import { isAttestryError } from "../errors.ts";
 import { openVideo, readerOf } from "../media/open.ts";
 import { compareRecording, compareRedacted } from "../recording/compare.ts";

@@ -25,9 +25,9 @@ export async function findBreak(
   const kind = content.size < length && last !== undefined ? "missing" : "altered";
   const rest = { ...reportOf(signed), [kind]: toSpans([{ from: last?.time ?? 0, to: signed.duration }]) };
   if (last === undefined || content.size === length) return rest;
-  // The damage begins between two milestones. If the original length is restored at the first milestone, the frames
-  // after the damage are where the index expects them. If it is restored at the second, the frames before the damage
-  // are.
+  // The damage begins between the milestones `last` and `next`. The file is resized to its signed length twice. Resized
+  // at `last`, it has the frames after the damage where the index expects them; resized at `next`, those before the
+  // damage. Frames that match in neither version are the lost ones.
   const early = await compare(resized(content, last.length, length));
   if (early === undefined) return rest;
   const late = next && (await compare(resized(content, next.length, length)));

@@ -46,7 +46,7 @@ async function clipOf(proof: ProofFile, bytes: Uint8Array, choice: ClipChoice, r
   return { ...clip, content, parsed: parseProofFile(clip.proof) };
 }
 
-/** The sound as equal frames of ten milliseconds, which uncompressed silence is. */
+/** Replaces the sound with identical frames of ten milliseconds, as in uncompressed silence. */
 function silenced(given: readonly Frame[]): Frame[] {
   const [units, duration] = [[Uint8Array.of(7)], second / 100];
   return given.flatMap((frame) =>
@@ -378,7 +378,7 @@ describe("a redacted file", () => {
     assert.deepEqual(differences(cut), ["altered 1 2.8-3.8"]);
   });
 
-  test("may be any video if all of its pictures were replaced", async () => {
+  test("is reported to have no original picture if all of its pictures were replaced", async () => {
     assert.equal(hasNoOriginalPicture(await redact([{ from: 0, to: 10, channel: 1 }])), true);
     assert.equal(hasNoOriginalPicture(await redact([{ from: 0, to: 10, channel: 2 }])), false);
   });

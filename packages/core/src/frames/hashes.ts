@@ -18,7 +18,7 @@ export interface HashedTrack {
   digestOf(position: number, count: number): Uint8Array;
 }
 
-/** Frames in a page of hashes. */
+/** How many frames' hashes are stored in one buffer (a page). */
 const pageSize = 1024;
 const entries: readonly Entry[] = ["none", "clean", "open"];
 

@@ -10,7 +10,7 @@ import type { FrameTree, Layout } from "../recording/frame-tree.ts";
 export interface Head {
   /** The time in the signed file that corresponds to time 0 of the marks. */
   readonly origin: number;
-  /** Where the last frame that is shown ends. */
+  /** The time at which the last frame that is shown ends. */
   readonly duration: number;
   /** By channel, starting with 1. `view` is the SHA-256 of `Track.view`. */
   readonly tracks: readonly Pick<Track, "kind" | "codec" | "view" | "playback">[];
@@ -121,7 +121,9 @@ function parseTimes(steps: Uint8Array, from: number): number[] {
   return weight === 1 && times.every(Number.isSafeInteger) ? times : refuse();
 }
 
-/** Marks of a kind that is not known here are skipped. @throws MALFORMED_PROOF_FILE */
+/**
+ * Parses the tree's leaves. Marks of a kind that this version does not know are skipped. @throws MALFORMED_PROOF_FILE
+ */
 export function parseFrames({ leaves, layout }: FrameTree): SignedFrames {
   const marks = leaves.map(({ index, bytes }) => ({ index, fields: list(decodeCbor(bytes, { code })) }));
   const [kind, origin, duration, listed] = marks[0]?.fields ?? [];

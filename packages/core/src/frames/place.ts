@@ -13,7 +13,7 @@ export interface PlacedRun {
 /** Milliseconds by which the tracks of a clip may overlap at a cut, since audio and video frames differ in length. */
 const overlap = 25;
 
-/** The most audio frames within that time; the shortest (Opus) last 2.5 milliseconds. */
+/** The most audio frames that can lie within the overlap; the shortest frames (Opus) last 2.5 milliseconds. */
 const mostWithinOverlap = 20;
 
 /** The offset to add to a time in the file to get the time in the recording. */

@@ -102,7 +102,10 @@ function createRepacker(format: SoundFormat, timescale: number, signed: SignedFr
   };
 }
 
-/** The settings that the recording may have for such sound. Only an MP4 has `dac3`, which repeats AC-3's header. */
+/**
+ * The candidate decoder settings with which the recording may have signed this sound. Only an MP4 has `dac3`, which
+ * repeats AC-3's header.
+ */
 function settingsOf(own: Frame["settings"], box: Uint8Array | undefined): Frame["settings"][] {
   return box !== undefined && own.every((one) => equalBytes(one, box)) ? [[], [box]] : [own];
 }

@@ -37,13 +37,13 @@ export interface Prefixes {
 
 /** The longest run in milliseconds, where the frames allow it: a second, also at 29.97 frames a second. */
 const second = 1010;
-/** No encoder reorders more frames than this, so a video that seems to do so has wrong times. */
+/** The most frames that may be out of order. No encoder reorders more, so a video that seems to has wrong times. */
 const maxReordered = 600;
-/** Milliseconds of audio that an encoder hides at the beginning. Remuxers keep them. */
+/** The most audio, in milliseconds, that an encoder hides at the beginning (priming). Remuxers keep that audio. */
 const longestPriming = 200;
 /** How many hidden frames at each end are signed one by one: over two seconds of AAC. ffmpeg keeps about one second. */
 const mostHidden = 128;
-/** How many hidden key frames at the end are signed one by one. ffmpeg ends a track with the first or the second. */
+/** How many hidden key frames at the end are signed one by one. ffmpeg ends a track at the first or second of them. */
 const mostHiddenKeys = 4;
 
 /**

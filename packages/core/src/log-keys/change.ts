@@ -37,7 +37,7 @@ export interface KeyChange extends KeyChangeClaims {
 /** The subject and content type of the log's statement about a key change. */
 export const keyChangeKind = { subject: "log-keys", contentType: "application/vnd.attestry.key-change+cbor" } as const;
 
-/** Limited because each key change adds 8 kB to a proof and needs six signature checks. */
+/** The most key changes that a log may have. Each one adds 8 kB to a proof and needs six signature checks. */
 export const maxKeyChanges = 64;
 
 const context = "attestry/key-change/v1";
@@ -57,7 +57,7 @@ export async function signKeyChange(
 }
 
 /**
- * Reads all key changes of a log, oldest first. Valid signatures do not show who owns the keys.
+ * Parses and checks all key changes of a log, oldest first. The caller decides whether the keys are trusted.
  * @throws MALFORMED_KEY; VERIFY_SIGNATURE when a signature is wrong, or a change is missing before another
  */
 export async function checkKeyChanges(list: readonly Uint8Array[]): Promise<KeyChange[]> {

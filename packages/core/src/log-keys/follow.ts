@@ -1,5 +1,5 @@
 /**
- * Extends trust along a log's key changes. It moves only forwards, only from keys that are not known to be replaced,
+ * Extends trust along a log's key changes. Trust moves only forwards, only from keys that are not known to be replaced,
  * and never from stolen keys, because the thief could have signed the change.
  */
 

@@ -29,7 +29,9 @@ export interface KeyHistory extends Generation {
 // A cache of the last result, since all proofs of one log carry the same key changes.
 let recent: { readonly list: readonly Uint8Array[]; readonly history: Promise<KeyHistory | undefined> } | undefined;
 
-/** Undefined for no changes. @throws as `checkKeyChanges` */
+/**
+ * Checks the encoded key changes, and derives the history; undefined if there are none. @throws as `checkKeyChanges`
+ */
 export function readKeyHistory(list: readonly Uint8Array[]): Promise<KeyHistory | undefined> {
   if (recent?.list.length !== list.length || !recent.list.every((one, at) => equalBytes(one, list[at] as Uint8Array))) {
     const own = list.map((one) => Uint8Array.from(one));
@@ -38,12 +40,12 @@ export function readKeyHistory(list: readonly Uint8Array[]): Promise<KeyHistory 
   return recent.history;
 }
 
-/** Undefined for no changes. */
+/** Derives the history from checked key changes; undefined if there are none. */
 export function keyHistoryOf(changes: readonly KeyChange[]): KeyHistory | undefined {
   const last = changes.at(-1);
   if (last === undefined) return undefined;
   const earlierKeys = changes.map(({ origin, from, size }, at): Generation => {
-    // A thief of a notary's keys may also have its backups, and so its earlier keys.
+    // A theft also counts for all earlier keys: the thief may have the notary's backups too.
     const thefts = changes.slice(at).flatMap(({ stolenSince }) => stolenSince ?? []);
     const stolen = thefts.length > 0 && { stolenSince: new Date(Math.min(...thefts) * 1000).toISOString() };
     return { ...namesOf(origin, from), lastSize: size, ...stolen };

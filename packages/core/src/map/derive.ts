@@ -47,7 +47,8 @@ export function addEntry(map: Writable, index: number, entry: Uint8Array): void 
   if (statement.extract !== undefined) list(eventsKey(key.thumbprint, extractKind, subject));
   if (contentType !== handOverKind.contentType && !contentType?.startsWith(eventPrefix)) return;
   const stated = facts.map(({ name, value }) => ({ key: factKey(key.thumbprint, name), value }));
-  // A fact is stated once. An event that states one again was decided on outdated state, and does not count.
+  // Each fact may be stated only once. An event that repeats a fact's name was decided on outdated state, and is
+  // ignored.
   if (stated.some((fact) => map.get(fact.key) !== undefined)) return;
   for (const fact of stated) map.set(fact.key, encodeLoggedFact({ index, value: fact.value }));
   if (!isWildcard(subject)) list(eventsKey(key.thumbprint, contentType, subject));

@@ -3,18 +3,18 @@ import { concatBytes, encodeUtf8, equalBytes } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
 
-/** Holds the `issuerId` of each issuer that has superseded or revoked the entry with that leaf hash. */
+/** The key that holds the `issuerId` of each issuer that has superseded or revoked the entry with that leaf hash. */
 export function laterIssuersKey(target: Uint8Array): Uint8Array {
   return keyOf(1, target);
 }
 
-/** Lists one issuer's statements that supersede or revoke the entry with that leaf hash. */
+/** The key that lists one issuer's statements that supersede or revoke the entry with that leaf hash. */
 export function laterEntriesKey(target: Uint8Array, issuer: Uint8Array): Uint8Array {
   return keyOf(2, target, issuer);
 }
 
 /**
- * Lists the events of one kind that a key signed about a subject.
+ * The key that lists the events of one kind that a signer signed about a subject.
  * @param signer the key's thumbprint; unlike an issuer's name, no enrollment can give it to somebody else
  * @param kind the statements' content type, `extractKind` or `alsoKind`
  */
@@ -22,7 +22,7 @@ export function eventsKey(signer: Uint8Array, kind: string, subject: string): Ui
   return keyOf(3, signer, encodeUtf8(`${kind}\n${subject}`)); // neither text has control characters
 }
 
-/** Holds the value of a fact that a key signed. */
+/** The key that holds the value of a signer's fact. */
 export function factKey(signer: Uint8Array, name: Uint8Array): Uint8Array {
   return keyOf(4, signer, name);
 }
@@ -36,7 +36,7 @@ export function issuerId(issuer: string): Uint8Array {
   return sha256(encodeUtf8(issuer));
 }
 
-/** Reused: allocating the input of a key would take as long as hashing it. */
+/** A reused buffer for the bytes that `keyOf` hashes: allocating one would take as long as hashing it. */
 const input = new Uint8Array(1024);
 const noBytes = new Uint8Array();
 

@@ -53,7 +53,7 @@ export function nameOf({ generation, hash }: Link): string {
   return `${generation}/${encodeHex(hash)}`;
 }
 
-/** The link to a root's file. Its key is not known. @throws MALFORMED_TILE */
+/** Parses a name from `nameOf` into a link to a root's file. The link's `key` is left empty. @throws MALFORMED_TILE */
 export function parseName(name: string): Link {
   const [, generation, hash] = /^(\d{1,14})\/([0-9a-f]{64})$/.exec(name) ?? [];
   if (hash === undefined) throw new AttestryError("MALFORMED_TILE", "The name of a tree's file is not valid.");

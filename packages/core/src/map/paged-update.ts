@@ -19,11 +19,15 @@ export interface PageWriter {
 }
 
 const keyBits = 8 * keyLength;
-/** Both sides of the forks above this position are changed at once, so that up to 16 files are read at a time. */
+/**
+ * At forks with a bit position below this, both sides are updated concurrently, so that up to 16 files are read at a
+ * time.
+ */
 const parallelBits = 4;
 
 /**
- * Finished subtrees are saved at once, so the memory needed does not depend on the tree's size.
+ * Applies the changes, and returns the new root. Finished subtrees are saved at once, so the memory needed does not
+ * depend on the tree's size.
  * @param changes sorted by key, one for each key
  */
 export async function updateTree(

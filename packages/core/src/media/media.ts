@@ -58,8 +58,8 @@ export function rotationOf(degrees: number, isMirrored: boolean): number {
 }
 
 /**
- * Whether a decoder can begin at a frame. `clean`: anywhere. `open`: at the beginning of a file, where it skips the
- * following frames that refer to earlier ones. `none`: it cannot.
+ * Whether a decoder can begin at a frame. `clean`: it always can. `open`: it can at the beginning of a file, and then
+ * skips the following frames that refer to earlier ones. `none`: it cannot.
  */
 export type Entry = "none" | "clean" | "open";
 

@@ -109,7 +109,7 @@ function createFrameReader(
     const bytes = await read(first.offset, last.offset + last.size, true);
     if (bytes.length > 0) furthest = Math.max(furthest, first.offset + bytes.length);
     total += Math.max(bytes.length, 4096);
-    // A crafted index could name the same bytes again and again.
+    // Limits the total bytes read, since a crafted index could name the same bytes again and again.
     if (total > 64 * (furthest + mebibyte)) throw new Unreadable();
     const frames: Frame[] = [];
     for (const sample of batch) {

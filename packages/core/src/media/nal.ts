@@ -47,7 +47,7 @@ export function parseConfiguration(
   };
 }
 
-/** Undefined if the lengths do not add up to the sample. */
+/** Splits a sample into its length-prefixed NAL units. Undefined if the lengths do not add up to the sample. */
 export function splitByLength(sample: Uint8Array, lengthSize: number): Uint8Array[] | undefined {
   const units: Uint8Array[] = [];
   for (let at = 0; at < sample.length; ) {
@@ -60,7 +60,7 @@ export function splitByLength(sample: Uint8Array, lengthSize: number): Uint8Arra
   return units;
 }
 
-/** Undefined if anything but zeros precedes the first start code. */
+/** Splits a byte stream into NAL units. Undefined if it has no start code, or anything but zeros before the first. */
 export function splitByStartCode(stream: Uint8Array): Uint8Array[] | undefined {
   const units: Uint8Array[] = [];
   let start = -1;
@@ -112,7 +112,9 @@ export function isSameSettings(a: readonly Uint8Array[], b: readonly Uint8Array[
   return a === b || (a.length === b.length && a.every((one, at) => equalBytes(one, b[at] as Uint8Array)));
 }
 
-/** A sequence parameter set together with a picture parameter set replaces all earlier ones. */
+/**
+ * Adds the `given` parameter sets. If they include both a sequence and a picture set, they replace all earlier ones.
+ */
 function merged(codec: NalCodec, before: readonly Uint8Array[], given: readonly Uint8Array[]): Uint8Array[] {
   const has = (type: number): boolean => given.some((unit) => typeOf(codec, unit) === type);
   const all = [...(has(types[codec].sequence) && has(types[codec].picture) ? [] : before), ...given];
@@ -124,7 +126,7 @@ function merged(codec: NalCodec, before: readonly Uint8Array[], given: readonly 
     .sort((a, b) => typeOf(codec, a) - typeOf(codec, b));
 }
 
-/** A byte stream may pad a unit with zeros (H.264 §B.1.1). */
+/** Removes a unit's trailing zeros, with which a byte stream may pad it (H.264 §B.1.1). */
 function trimmed(unit: Uint8Array): Uint8Array {
   let length = unit.length;
   while (length > 0 && unit[length - 1] === 0) length -= 1;
@@ -149,7 +151,7 @@ function hasRecoveryPoint(unit: Uint8Array): boolean {
 
 const x265 = decodeHex("2ca2de09b51747dbbb55a4fe7fc2fc4e");
 
-/** x265 notes its version and options in the header, and remuxers copy that note into each key frame. */
+/** Whether the unit is x265's note of its version and options. Remuxers copy it from the header into each key frame. */
 function isEncoderNote(codec: NalCodec, unit: Uint8Array): boolean {
   if (codec !== "h265" || typeOf(codec, unit) !== 39 || unit[2] !== 5) return false;
   let at = 3;

@@ -6,10 +6,10 @@ import type { Mp4Track } from "./mp4-track.ts";
 import { isSameSettings } from "./nal.ts";
 import { decodingTimes, type Writer } from "./writer.ts";
 
-/** The frames of one track. Each is a chunk of its own. */
+/** The frames of one track. Each frame is written as an MP4 chunk of its own. */
 interface Table {
   readonly source: Mp4Track;
-  /** A coarse timescale is multiplied, so that times can be moved by milliseconds. */
+  /** The factor by which a coarse timescale is multiplied, so that times can be moved by milliseconds. */
   readonly factor: number;
   readonly times: number[];
   readonly sizes: number[];

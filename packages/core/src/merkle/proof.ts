@@ -74,8 +74,8 @@ interface KnownNode {
 }
 
 /**
- * Checks many proofs of one tree, each as `checkInclusion` does. Paths of neighbouring leaves soon merge, and hashing
- * stops at a node that already led to the root by the same hashes.
+ * Checks many proofs of one tree, each as `checkInclusion` does. Paths of neighbouring leaves soon merge, so hashing
+ * stops at a node that an earlier proof led to the root with the same siblings.
  * @throws VERIFY_INCLUSION
  */
 export function inclusionChecker(size: number, root: Uint8Array): (proof: Omit<InclusionProof, "size">) => void {
@@ -180,7 +180,7 @@ function shift(walk: Walk): void {
 }
 
 /**
- * Moves to the parent; true when the sibling just used is to the left. Levels on which the node has none are skipped.
+ * Moves to the parent, and returns whether the sibling is on the left. Skips levels on which the node has no sibling.
  */
 function stepUp(walk: Walk): boolean {
   const siblingIsLeft = walk.fn % 2 === 1 || walk.fn === walk.sn;

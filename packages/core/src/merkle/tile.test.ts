@@ -233,7 +233,7 @@ test("a full tile gives its 511 nodes, a partial one those that are complete", (
       }
     }
     assert.equal(tile.width, width);
-    const above = tile.rows[8] as Uint8Array; // the 511th belongs to the tile above
+    const above = tile.rows[8] as Uint8Array; // the 511th node belongs to the tile above
     assert.equal(encodeHex(above), width === 256 ? encodeHex(naive.root(0, 256)) : "");
     if (width === 256) assert.equal(nodes, 510);
   }

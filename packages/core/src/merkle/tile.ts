@@ -85,7 +85,7 @@ export function parseEntryBundle(bytes: Uint8Array, width: number): Uint8Array[]
   return entries;
 }
 
-/** A tile with the nodes above its hashes, as far as they are complete: 511 of a full one. Make one with `expandTile`. */
+/** A tile's hashes and the complete nodes above them: 511 in all for a full tile. Make one with `expandTile`. */
 export interface ExpandedTile {
   readonly width: number;
   /** For each height in the tile, 0 to 8, its ⌊width / 2^height⌋ nodes side by side. */

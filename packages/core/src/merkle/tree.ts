@@ -6,8 +6,8 @@ import { AttestryError } from "../errors.ts";
 import { emptyRoot, floorLog2, nodeHash } from "./hash.ts";
 
 /**
- * The hash of the complete subtree of 2^level leaves that begins at leaf index · 2^level. Only subtrees that lie wholly within
- * the tree are asked for.
+ * The hash of the complete subtree of 2^level leaves that begins at leaf `index` × 2^level. Only subtrees that lie
+ * wholly within the tree are asked for.
  */
 export type ReadNode = (level: number, index: number) => Uint8Array;
 
@@ -71,7 +71,10 @@ export function proveConsistency(size1: number, size2: number, read: ReadNode): 
 /** Called for each subtree that an appended leaf completes, starting with the leaf itself (level 0). */
 export type OnNode = (level: number, index: number, hash: Uint8Array) => void;
 
-/** The right edge of a growing tree: the log₂ size hashes that are needed to append a leaf and to compute the root. */
+/**
+ * The right edge of a growing tree: the hashes (at most log₂ size + 1) that are needed to append a leaf and to compute
+ * the root.
+ */
 export interface Frontier {
   readonly size: number;
   /** The roots of the complete subtrees, left to right. Together with `size`, enough to resume later. */

@@ -14,7 +14,10 @@ export interface Checkpoint {
   readonly extensions: readonly string[];
 }
 
-/** Far above any real checkpoint. Each signature check reads the whole text, so longer ones would be expensive. */
+/**
+ * The most characters in a checkpoint, far more than any real one has. Each signature check reads the whole text, so
+ * longer ones would be expensive.
+ */
 const maxLength = 16_384;
 
 /** The note text: origin, size, root hash and extensions, a line each. @throws MALFORMED_CHECKPOINT */

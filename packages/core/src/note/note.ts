@@ -128,7 +128,7 @@ export function checkNote(note: Note, keys: readonly VerifierKey[]): Promise<Not
   return checkNoteWith(checkNoteSignature, note, keys);
 }
 
-/** As `checkNote`, with a function that may remember its results. */
+/** As `checkNote`, but checks each signature with `check`, which may cache its results. */
 export async function checkNoteWith(
   check: typeof checkNoteSignature,
   note: Note,
@@ -150,7 +150,7 @@ export async function checkNoteWith(
   };
 }
 
-/** The time that the signature states; 0 for none. */
+/** Checks one signature, and returns the time that it states; 0 for none. */
 export async function checkNoteSignature(text: string, key: VerifierKey, signature: Uint8Array): Promise<number> {
   if (key.type !== signatureType.ed25519) return checkCosignature(text, key, signature);
   if (await verifySignature(key.publicKey, encodeUtf8(text), signature)) return 0;

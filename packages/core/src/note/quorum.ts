@@ -25,7 +25,7 @@ type Named = Pick<VerifierKey, "name" | "keyId">;
 /** Groups are nested no deeper than this. */
 export const maxGroupDepth = 32;
 
-/** `name+keyid`: a group's name for exactly this key. */
+/** `name+keyid`: how a group refers to exactly this key. */
 export function keyLabel({ name, keyId }: Named): string {
   return `${name}+${encodeHex(keyId)}`;
 }

@@ -1,11 +1,14 @@
-/** A log's tree as statements and recordings quote it, to show that they were signed after it was made: `[origin, tree size, root hash]`. */
+/**
+ * A quoted checkpoint, by which a statement or recording shows that it was signed after that checkpoint: `[origin, tree
+ * size, root hash]`.
+ */
 import { asArray, asBytes, asInteger, asText, type CborValue } from "../cose/cbor.ts";
 import { AttestryError, type ErrorCode } from "../errors.ts";
 
 export interface QuotedCheckpoint {
   /** The log's origin; 1 to 512 characters. */
   readonly origin: string;
-  /** At least 1: the root of the empty tree has always been known. */
+  /** At least 1: the root of the empty tree has always been known, so quoting it would prove no time. */
   readonly size: number;
   /** 32 bytes. */
   readonly rootHash: Uint8Array;

@@ -10,8 +10,8 @@ export interface Box {
 export const boxHeader = 16;
 
 /**
- * Type and length of the box that begins here; a length of 0: up to the end of the file. Undefined if there is no valid
- * header.
+ * Reads a box's type and length. A length of 0 means that the box runs to the end of the file. Undefined if there is no
+ * valid header.
  */
 export function readHeader(
   bytes: Uint8Array,

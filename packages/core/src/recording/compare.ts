@@ -9,7 +9,7 @@ import type { Recording } from "./recording.ts";
 /**
  * Reports the positions of what is missing, altered, moved, repeated or added. Reads intact content once, and changed
  * content at most about five times.
- * @param content undefined when all of it is known to be the recording's, by its hash
+ * @param content undefined to treat it as the whole, unchanged recording, as when its hash has shown that
  */
 export async function compareRecording(recording: Recording, content: Content | undefined): Promise<SegmentsReport> {
   const { compareSegments } = await import("./segments.ts");

@@ -137,7 +137,7 @@ function range(from: number, to: number): number[] {
   return Array.from({ length: to - from }, (_, at) => from + at);
 }
 
-/** Numbers in any order as runs of neighbours, `[first, last]` each. */
+/** Groups numbers, given in any order, into runs of consecutive ones: `[first, last]` each. */
 function runsOf(numbers: readonly number[]): [number, number][] {
   const runs: [number, number][] = [];
   for (const one of [...new Set(numbers)].sort((a, b) => a - b)) {

@@ -92,7 +92,7 @@ export class AmqpReader {
     }
   }
 
-  /** @param width of the size and of the count */
+  /** Reads the items of a list or map. @param width the length in bytes of its size field and of its count field */
   #items(width: 1 | 4, depth: number): AmqpValue[] {
     const size = this.#number(width);
     const end = this.offset + size;

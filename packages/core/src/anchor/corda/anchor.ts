@@ -45,8 +45,9 @@ const maxSchemaLength = 64 * 1024;
 const members = ["kind", "groups", "signatures", "schemas"];
 
 /**
- * Deterministic CBOR: a map with a text key for each member. Schemas are most of Corda's serialised data, so each is
- * stored once, apart from its objects, and those in `knownSchemas` only by index.
+ * Encodes the anchor as deterministic CBOR: a map with a text key for each member. Schemas are most of Corda's
+ * serialised data, so each schema is stored once, apart from its objects. A schema in `knownSchemas` is stored as its
+ * index there.
  * @throws MALFORMED_ANCHOR for what `parseCordaAnchor` refuses
  */
 export function encodeCordaAnchor({ groups, signatures }: TornTransaction): Uint8Array {

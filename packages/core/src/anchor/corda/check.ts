@@ -12,8 +12,8 @@ import { readSerialized, splitSerialized } from "./serialized.ts";
 import { signedHash, type TransactionSignature, transactionId } from "./transaction.ts";
 
 /**
- * Checks that the anchor is for that checkpoint, that all signatures cover its transaction, and that those of a trusted
- * ledger's notary and members are among them.
+ * Checks that the anchor is for that checkpoint, that all signatures cover its transaction, and that the signers
+ * include a trusted ledger's notary and a quorum of its members.
  * @throws the first check that fails, in this order: VERIFY_ANCHOR_CHECKPOINT, VERIFY_ANCHOR_LEDGER,
  *   VERIFY_ANCHOR_SIGNATURE, VERIFY_ANCHOR_TRANSACTION, VERIFY_ANCHOR_NOTARY, VERIFY_ANCHOR_MEMBERS
  */
@@ -57,14 +57,14 @@ async function checkSignatures({ notary, transaction }: CordaAnchor, id: Uint8Ar
   return signers;
 }
 
-/** Indexed by Corda's scheme numbers (`Crypto.kt`). Composite keys of clusters have number 6. */
+/** The supported schemes, by Corda's numbers (`Crypto.kt`). Number 6, for clusters' composite keys, is unsupported. */
 const schemes: ReadonlyMap<unknown, SignatureScheme> = new Map<unknown, SignatureScheme>([
   [1, { name: "RSASSA-PKCS1-v1_5", hash: "SHA-256" }],
   [3, { name: "ECDSA", hash: "SHA-256" }],
   [4, { name: "Ed25519" }],
 ]);
 
-/** The error for a signature that cannot be checked here and may be valid. */
+/** The `data` of the error for a signature that cannot be checked here and may be valid. */
 const uncheckable = { reason: "unsupported_algorithm" } as const;
 
 async function checkSignature(signature: TransactionSignature, id: Uint8Array): Promise<void> {

@@ -18,7 +18,7 @@ const proof = Uint8Array.fromBase64(sample.proof);
 const { origin, size, rootHash, transaction } = parseCordaAnchor(proof);
 const { ledgers } = parseTrustFile(JSON.stringify({ ledgers: [trusted] }));
 
-test("a schema that names a type's fields differently from Corda is refused, since the members signed other fields", () => {
+test("a schema that swaps the fields of a known Corda type is refused", () => {
   const window = transaction.groups[5] as ShownComponent;
   const field = "0080c562000000000004";
   const [before = "", from = "", rest = ""] = encodeHex(window.bytes).split(field);
@@ -55,7 +55,7 @@ test("a schema longer than any real one is not read", () => {
   assert.throws(() => encodeCordaAnchor({ ...transaction, groups }), /a schema has more than 65536 bytes/);
 });
 
-test("a trust file names a Corda network strictly", () => {
+test("an invalid entry for a Corda network in a trust file is refused", () => {
   const [county] = (trusted as { members: readonly object[] }).members;
   for (const [change, jsonPath] of [
     [{ quorum: 3 }, "quorum"],

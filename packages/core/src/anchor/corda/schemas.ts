@@ -1,6 +1,6 @@
 /**
  * The constant schemas that Corda appends to each serialised object. A proof refers to them by index, so this list is
- * append-only. A network whose version writes other schemas includes them in its proofs.
+ * append-only. If a network's Corda version writes other schemas, its proofs contain them in full.
  */
 import { decodeBase64 } from "../../bytes.ts";
 

@@ -56,9 +56,10 @@ type Types = ReadonlyMap<AmqpValue, Type>;
 let known: Types | undefined;
 
 /**
- * Corda's nodes rely on the descriptor: once they know a type, they read its fields in their own order and ignore the
- * schema (`DefaultRemoteSerializerFactory`). So a schema with other field names could show something that the members
- * did not sign.
+ * Parses a schema, and refuses it if it describes a known type differently from `knownSchemas`. Corda's nodes rely on
+ * the descriptor: once they know a type, they read its fields in their own order and ignore the schema
+ * (`DefaultRemoteSerializerFactory`). So a schema with other field names could show something that the members did not
+ * sign.
  */
 function readTypes(schema: Uint8Array): Types {
   known ??= new Map(knownSchemas.flatMap((one) => [...parseTypes(one)]));

@@ -1,6 +1,7 @@
 /**
- * Corda's transactions: a Merkle tree over groups of components, whose root is the transaction's id. A torn-off one shows some
- * components and hides the others behind hashes (Corda's documentation, "Transaction tear-offs").
+ * Corda's transactions: a Merkle tree over groups of components, whose root is the transaction's id. A torn-off
+ * transaction shows some components and hides the others behind hashes (Corda's documentation, "Transaction
+ * tear-offs").
  */
 import { concatBytes } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
@@ -8,7 +9,7 @@ import { sha256 } from "../../crypto/index.ts";
 /** Positions of groups among a transaction's groups (`ComponentGroupEnum`). */
 export const componentGroup = { outputs: 1, timeWindow: 5 } as const;
 
-/** The only component of its group, as it was serialised. */
+/** A disclosed component, as it was serialised. It is the only component in its group. */
 export interface ShownComponent {
   /** 32 bytes. Without a nonce, a hidden component could be guessed from its hash. */
   readonly nonce: Uint8Array;

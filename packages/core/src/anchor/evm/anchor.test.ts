@@ -80,7 +80,7 @@ for (const { consensus, chainId, contract, proof } of realAnchors) {
   });
 }
 
-test("an anchor verifies for a pinned block, and without validators or blocks its block is unproven", async () => {
+test("an anchor verifies if its block is pinned, and is unproven if no validators or blocks are trusted", async () => {
   const finality = async (...ledgers: EvmLedger[]): Promise<AnchorFinding["finality"]> =>
     (await checkEvmAnchor(anchor, checkpoint, ledgers)).finality;
   assert.equal(await finality(pinned), "pinned");
@@ -303,7 +303,7 @@ test("an anchor of another shape, or larger than any real one, is refused by bot
 });
 
 test("the contract's slot is where Solidity puts it", async () => {
-  // As viem's keccak256 and encodeAbiParameters give it, from the base 0x0296561a…635a00.
+  // The expected slot was computed with viem's keccak256 and encodeAbiParameters, from the base 0x0296561a…635a00.
   const slot = await anchorStorageSlot("example.org/log", 2 ** 40 + 7);
   assert.equal(slot.toHex(), "9d86538c8d841f8296aff995272c96684480cce0384f7486b06049a2818a1eb1");
   assert.notDeepEqual(await anchorStorageSlot("example.org/log", 1), await anchorStorageSlot("example.org/log", 2));

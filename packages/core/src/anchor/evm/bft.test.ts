@@ -51,7 +51,7 @@ test("extra data without seals and without round matches Besu's own tests", () =
   assert.deepEqual(encodeExtraData(besu, "ibft", "hashed"), encodeRlp(head));
 });
 
-test("no vote and a vote to drop are written as each protocol does", () => {
+test("an absent vote and a vote to remove a validator are encoded as each protocol requires", () => {
   const { vote: _, ...noVote } = { ...besu, validators: [], seals: [], round: 1 };
   const drop = { ...noVote, vote: { recipient: account(1), add: false } };
   const encoded = (data: BftExtraData, kind: BftKind): string => encodeExtraData(data, kind).toHex();

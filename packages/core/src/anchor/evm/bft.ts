@@ -38,8 +38,9 @@ export function blockHash(header: EvmHeader): Uint8Array {
  * `BftCommitSealsValidationRule`): two thirds of the validators, rounded up, each once, and nobody else. While fewer
  * than a third of them are dishonest, no two blocks of one height can both be sealed this way.
  *
- * The header must name exactly the trusted validators, or leave them to a contract: if it named more, two thirds of the
- * trusted validators would not be a quorum of the chain; if fewer, some of the signers might have been voted out.
+ * The header must name exactly the trusted validators, or none (if a contract names them). If it named more, two thirds
+ * of the trusted validators would not be a quorum of the chain; if fewer, some of the signers might have been voted
+ * out.
  * @throws VERIFY_ANCHOR_HEADER when no seal is a trusted validator's: they sealed a different header;
  *   VERIFY_ANCHOR_SEALS when some are, and they do not suffice.
  */

@@ -15,8 +15,8 @@ import { asRlpBytes, asRlpList, asRlpScalar, decodeRlp, encodeScalar } from "./r
 const storageBase: Uint8Array = namespaceSlot("attestry.anchors.v1");
 
 /**
- * Checks that the anchor is for that checkpoint, that its block is on a trusted ledger, and that both proofs lead from
- * the block to the root hash.
+ * Checks that the anchor is for that checkpoint, that its block is on a trusted ledger, and that its account and
+ * storage proofs lead from the block to the root hash.
  * @throws the first check that fails, in this order: VERIFY_ANCHOR_CHECKPOINT, VERIFY_ANCHOR_LEDGER,
  *   VERIFY_ANCHOR_HEADER, VERIFY_ANCHOR_SEALS, VERIFY_ANCHOR_ACCOUNT, VERIFY_ANCHOR_STORAGE
  */
@@ -81,8 +81,8 @@ function checkBlock(
 }
 
 /**
- * A block does not contain its chain id, so an anchor could name any. The anchor is refused when its block is on
- * another trusted ledger with the same contract.
+ * Refuses the anchor if its block is on a trusted ledger with the same contract but another chain id. A block does not
+ * contain its chain id, so an anchor could claim any id.
  */
 function checkNotElsewhere(
   { chainId, contract }: EvmAnchor,

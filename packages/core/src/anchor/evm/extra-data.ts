@@ -30,8 +30,9 @@ export interface BftExtraData {
 const none = new Uint8Array();
 
 /**
- * `whole`: as in the header. `sealed`: without the seals, as the committed seals sign it. `hashed`: without seals and
- * round, as the block hash covers it, since nodes may store different ones for the same block.
+ * Encodes extra data in one of three forms. `whole`: as in the header. `sealed`: without the seals, as the committed
+ * seals sign it. `hashed`: without seals and round, as the block hash covers it, since nodes may store different seals
+ * and rounds for the same block.
  */
 export function encodeExtraData(
   data: BftExtraData,

@@ -20,7 +20,7 @@ export interface EvmHeader {
   readonly fields: readonly RlpItem[];
 }
 
-/** A fixed length in bytes; or the most bytes that a whole number may have; or any length. */
+/** A header field's name and form: a fixed length in bytes, a whole number of at most `most` bytes, or any length. */
 type Field =
   | readonly [name: string, length: number]
   | readonly [name: string, most: number, "scalar"]

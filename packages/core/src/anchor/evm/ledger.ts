@@ -2,8 +2,8 @@
 import type { BftKind } from "./extra-data.ts";
 
 /**
- * A contract on a ledger that may vouch for checkpoints. Two entries with the same chain and contract are two
- * generations, e.g. of its validators: an anchor must pass for one of them.
+ * A contract on a ledger that may vouch for checkpoints. Entries with the same chain and contract describe the ledger
+ * at different times, e.g. before and after its validators changed. An anchor must pass for one of those entries.
  */
 export interface EvmLedger {
   readonly kind: "evm";

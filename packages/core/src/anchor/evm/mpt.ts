@@ -22,7 +22,7 @@ const emptyRoot = keccak_256(Uint8Array.of(0x80));
 /**
  * The key's value, or undefined when the trie has none. Every node of the proof must be on the path, and none may be
  * missing; the empty trie needs no node.
- * @throws the given code, for a proof that shows neither
+ * @throws the given code, for a proof that shows neither the value nor its absence
  */
 export function checkTrieProof({ root, key, proof }: TrieProof, code: ErrorCode): Uint8Array | undefined {
   const nodes = new ProofNodes(proof, code);
@@ -85,7 +85,7 @@ class ProofNodes {
     return decodeRlp(node, this.code);
   }
 
-  /** An empty value counts as absent. */
+  /** Checks that every node of the proof was used, and returns the value. An empty value counts as absent. */
   finish(value: Uint8Array | undefined): Uint8Array | undefined {
     if (this.used !== this.proof.length) throw this.refuse("it has nodes that are not on the key's path");
     return value?.length === 0 ? undefined : value;

@@ -7,7 +7,10 @@ import { AttestryError, type ErrorCode } from "../../errors.ts";
 
 export type RlpItem = Uint8Array | readonly RlpItem[];
 
-/** Protects the stack: real trie nodes nest only a few levels, but an attacker can add a level with one byte. */
+/**
+ * The limit on the nesting of lists, which protects the stack: real trie nodes nest only a few levels, but an attacker
+ * can add a level with one byte.
+ */
 const maxDepth = 16;
 
 /** Decodes `bytes` as exactly one item. Byte strings in the result are views into `bytes`. @throws the given code */
@@ -46,8 +49,8 @@ function decodeAt(
 }
 
 /**
- * The payload's bounds, from its first byte minus 0x80 or 0xc0: up to 55 is the length itself; a larger value gives the
- * size of the length field.
+ * Finds where an item's payload starts and ends. `info` is the item's first byte minus 0x80 (string) or 0xc0 (list). Up
+ * to 55, it is the payload's length; above that, `info` − 55 is the size of a length field that follows.
  */
 function bounds(bytes: Uint8Array, start: number, info: number, code: ErrorCode): { from: number; end: number } {
   const width = info <= 55 ? 0 : info - 55;
@@ -98,7 +101,7 @@ export function asRlpBytes(item: RlpItem | undefined, what: string, code: ErrorC
   throw refuse(code, `${what} is not a byte string${length === undefined ? "" : ` of ${length} bytes`}`);
 }
 
-/** The bytes of a whole number: no leading zero, at most `most` of them. @throws the given code */
+/** The bytes of a whole number: at most `most` bytes, with no leading zero. @throws the given code */
 export function asRlpScalar(item: RlpItem | undefined, what: string, code: ErrorCode, most: number): Uint8Array {
   const bytes = asRlpBytes(item, what, code);
   if (bytes.length <= most && bytes[0] !== 0) return bytes;

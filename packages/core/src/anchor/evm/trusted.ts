@@ -1,4 +1,4 @@
-/** A contract on an Ethereum-family ledger in a trust file. */
+/** Parses a trust file's entry for a contract on an Ethereum-family ledger. */
 import { asHex, asHexes, asObject, asString, refuse } from "../../trust-members.ts";
 import type { EvmLedger } from "./ledger.ts";
 

@@ -113,7 +113,7 @@ test("more than half of the organizations must have endorsed, with certificates 
   await refuses(judge({ sender: await createTestMember("Stranger") }), "VERIFY_ANCHOR_TRANSACTION");
 });
 
-test("a certificate is revoked by its own issuer's list, and not by its serial number on another's", async () => {
+test("a revocation list revokes a certificate only if the certificate's own issuer signed the list", async () => {
   const [county] = members;
   assert.ok(county);
   const second = await issue({ subject: county.authority.subject, ca: {} }); // the same name, another key

@@ -19,7 +19,7 @@ export interface FabricAnchor {
   readonly rootHash: Uint8Array;
   /** Configuration blocks of the channel, oldest first, not necessarily all; the last was in force when the block was made. */
   readonly configurations: readonly FabricBlock[];
-  /** The block with all its transactions, which are needed because the header has one hash over all of them. */
+  /** The block with all its transactions. All are needed, because the header has a single hash over them. */
   readonly block: FabricBlock;
   /** Which of the block's transactions stored the checkpoint, from 0. */
   readonly transaction: number;
@@ -49,8 +49,8 @@ const members = [
 ];
 
 /**
- * Deterministic CBOR: a map with a text key for each member. Above 150 kB its configurations are packed, and its `kind`
- * is "fabric-2".
+ * Encodes the anchor as deterministic CBOR: a map with a text key for each member. Above 150 kB its configurations are
+ * packed, and its `kind` is "fabric-2".
  * @throws MALFORMED_ANCHOR for what `parseFabricAnchor` refuses
  */
 export function encodeFabricAnchor(anchor: FabricAnchor): Uint8Array {

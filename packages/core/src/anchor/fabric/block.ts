@@ -22,7 +22,7 @@ export interface FabricBlock {
 export interface BlockSignature {
   /** With BFT ordering a `common.IdentifierHeader`, with Raft a `common.SignatureHeader`. */
   readonly header: Uint8Array;
-  /** ECDSA in DER. */
+  /** ECDSA in DER, or Ed25519. */
   readonly signature: Uint8Array;
 }
 

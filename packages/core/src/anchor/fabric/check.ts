@@ -90,8 +90,9 @@ async function checkSuccessor(block: FabricBlock, before: ChannelConfiguration, 
 }
 
 /**
- * Finds the trusted ledger for the anchor. It is `sealed` if a ledger lists every configuration that needs vouching
- * for, and `unproven` if a ledger lists the first of them or lists no configurations at all. Otherwise this throws.
+ * Finds the trusted ledger for the anchor. The finality is `sealed` if a ledger lists all the anchor's unsigned
+ * configurations, and `unproven` if a ledger lists the first of them or lists no configurations at all. Otherwise this
+ * throws.
  */
 function findTrust(
   { configurations }: FabricAnchor,

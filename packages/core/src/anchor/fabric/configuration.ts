@@ -27,7 +27,7 @@ export interface Consenter {
 }
 
 export interface Organisation {
-  /** DER certificates of its authorities, intermediate ones included: the configuration names each. */
+  /** DER certificates of its root and intermediate authorities, all of which the configuration lists. */
   readonly authorities: readonly Uint8Array[];
   /** DER. */
   readonly revocationLists: readonly Uint8Array[];
@@ -99,7 +99,10 @@ function readConsenter(bytes: Uint8Array): [number, Consenter] {
   return [consenter.number(1), { organisation: consenter.text(4), certificate }];
 }
 
-/** Limits a verifier's work, since each authority may be tried for each signature. Real channels have far fewer. */
+/**
+ * The most certificate authorities of one organization. This limits a verifier's work, since each authority may be
+ * tried for each signature. Real channels have far fewer.
+ */
 const mostAuthorities = 50;
 
 function readOrganisations(group: ProtoMessage): Map<string, Organisation> {

@@ -11,10 +11,10 @@ export type Piece = Uint8Array | [start: number, length: number];
 
 const code = "MALFORMED_ANCHOR";
 
-/** Bounds the memory and time that a small proof can demand of a verifier. */
+/** The most bytes that may be unpacked. It bounds the memory and time that a small proof can demand of a verifier. */
 const maxUnpackedLength: number = 16 * 1024 * 1024;
 
-/** A copy takes up to nine bytes, so shorter repetitions are left as they are. */
+/** The shortest repetition, in bytes, that is replaced by a reference. A reference itself takes up to nine bytes. */
 const shortestCopy = 16;
 /** How many earlier positions that begin with the same bytes are compared. */
 const mostCandidates = 32;

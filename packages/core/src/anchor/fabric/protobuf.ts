@@ -21,8 +21,8 @@ type ProtoValue = Uint8Array | bigint;
 
 /**
  * Reads a message; byte strings are views into `bytes`.
- * @param only the fields that it may have, in ascending order and each once: for bytes that are concatenated with
- *   others with no length between them. Default: any
+ * @param only the fields that it may have, each once and in ascending order. Set it for bytes that are concatenated
+ *   with others, with no length between them. Default: any
  * @throws the given code
  */
 export function parseProto(bytes: Uint8Array, code: ErrorCode, only?: readonly number[]): ProtoMessage {

@@ -1,8 +1,8 @@
 /**
  * Checks that a transaction stored a checkpoint, and which organizations' peers vouch for that. Orderers sign the order
  * of transactions, not that they took effect, so this checks what peers check
- * (`core/common/validation/msgvalidation.go` of Fabric 3.1). The chaincode reads nothing, so no other transaction can
- * have undone this one.
+ * (`core/common/validation/msgvalidation.go` of Fabric 3.1). The chaincode reads nothing, so peers cannot have
+ * discarded this transaction for a read conflict with another.
  */
 import { concatBytes, decodeHex, decodeUtf8, encodeHex, equalBytes } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
@@ -74,7 +74,7 @@ export function parseCall(envelope: Uint8Array): Call {
   };
 }
 
-/** Looks for the checkpoint among what the chaincode wrote. */
+/** Finds the checkpoint among the chaincode's writes, and returns the time stored with it. */
 function findTime({ chaincode, origin, size, rootHash }: FabricAnchor, result: ProtoMessage): number {
   const action = parseProto(result.bytes(2), code);
   if (parseProto(action.bytes(4), code).text(2) !== chaincode)
@@ -106,7 +106,7 @@ function parseAnchorKey(key: string): Pick<FabricAnchor, "origin" | "size" | "ro
   return { origin, size: mostSize - Number(descending), rootHash: decodeHex(root) };
 }
 
-/** Keys hold this value minus the size, so that the largest size sorts first. */
+/** The chaincode's keys hold this value minus the tree size, so that the largest size sorts first. */
 const mostSize: number = 9_007_199_254_740_991;
 
 function parseTime(value: Uint8Array): number {

@@ -2,7 +2,7 @@
 import { asHexes, asObject, asString } from "../../trust-members.ts";
 import type { FabricLedger } from "./ledger.ts";
 
-/** The entry for a channel that a notary shows in its status. Undefined for other ledgers. */
+/** Builds the trust file's entry for a channel that a notary shows in its status. Undefined for other ledgers. */
 export function fabricEntry(
   name: string,
   { channel, chaincode, configuration }: Readonly<Record<string, unknown>>,

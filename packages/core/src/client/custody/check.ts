@@ -12,10 +12,11 @@ import type { CustodyContext } from "./context.ts";
 import { type CustodyIssuers, isOwnSigner } from "./hand-over.ts";
 
 /**
- * Why an event is not valid: its bytes cannot be parsed (`malformed`) or are about `another_object`; events before it
- * are missing (`gap`), or it is repeated or out of order (`order`); the log has other bytes there (`edited`), its proof
- * is not valid (`proof`) or of `another_entry`, or the entry has `another_signer` or is `another_statement`. `open`:
- * nothing is wrong, but the proof is incomplete.
+ * Why an event is not valid. `malformed`: its bytes cannot be parsed. `another_object`: it is about another object.
+ * `gap`: events before it are missing. `order`: it is repeated or out of order. `edited`: its log entry has another
+ * hash. `proof`: the entry's proof is not valid. `another_entry`: the proof is of another entry. `another_signer`: the
+ * notary's own key did not sign the entry. `another_statement`: the entry is not a custody statement with the event's
+ * subject. `open`: nothing is wrong, but the proof is incomplete.
  */
 export type CustodyProblem =
   | "malformed"
@@ -41,7 +42,7 @@ export interface ReadEvent {
 export interface CheckedEvent extends ReadEvent {
   /** `unknown`: nothing is wrong, but the proof is incomplete. */
   readonly status: "holds" | "broken" | "unknown";
-  /** In one sentence, where `problem` is `proof` or `open`. */
+  /** The verdict's summary sentence, if `problem` is `proof` or `open`. */
   readonly summary?: string;
 }
 
@@ -75,7 +76,7 @@ function checkSequence(ref: string, event: CustodyEvent, next: Map<string, numbe
 
 /**
  * Checks one event against its entry in the log.
- * @param issuer the notary's own key, or `Custody` with its earlier ones too
+ * @param issuer the name of the notary's own key, or a `Custody`, which also lists its earlier keys
  * @throws UNAVAILABLE_*
  */
 export async function checkCustodyEvent(

@@ -26,8 +26,9 @@ const maxSkew = 60;
 const known = new WeakMap<CustodyIssuers, Promise<HandOver[]>>();
 
 /**
- * Whether the notary's own key signed an event: the current key, or an earlier one before it was replaced. The order of
- * the log decides, not the event's time.
+ * Whether the notary's own key signed an event: the current key, or an earlier one before it was replaced. "Before" is
+ * decided by entry index, not by the event's time. An event that comes after a replacement in the log must not be dated
+ * more than `maxSkew` before that replacement.
  * @throws UNAVAILABLE_*
  */
 export async function isOwnSigner(

@@ -19,7 +19,7 @@ export interface Pace {
 
 /** The data that one step has collected. */
 interface Step {
-  /** By key in hexadecimal: the entries of a file, and the evidence of a signer. */
+  /** `files` has each file's entry indexes, and `signers` each signer's key or certificates; by hexadecimal key. */
   readonly files: Map<string, number[]>;
   readonly signers: Changes;
   readonly knownSigners: Set<string>;

@@ -21,7 +21,7 @@ import type { Changes, MirrorWriter } from "./writer.ts";
 type Gathered = Map<number, { readonly from: number; readonly bytes: Uint8Array }>;
 
 const headsInStep = 2000;
-/** After this many heads with the same time, only the last one of that second is copied. It proves the same time. */
+/** After this many heads of the same second, the copy skips to that second's last head, which proves the same time. */
 const headsInSecond = 8;
 
 /** @returns the changes that are still to be committed, with their progress */
@@ -35,7 +35,10 @@ export async function copyHeads(
   let { proved } = writer.progress;
   const vouched = { ...writer.progress.vouched };
 
-  /** Gathers the heads in an entry's proof for the entries from `from` on. They are returned smallest first. */
+  /**
+   * Adds the heads in the proof of entry `index` to `gathered`, to serve the entries from `from` on. Returns those
+   * heads, smallest first.
+   */
   async function gather(index: number, from = index): Promise<[Receipt, ...Receipt[]]> {
     pace.advance(proved);
     if (gathered.size >= headsInStep) {

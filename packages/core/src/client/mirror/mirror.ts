@@ -25,7 +25,7 @@ import { type Changes, type MirrorWriter, openWriter } from "./writer.ts";
 
 export interface MirrorOptions extends Omit<HttpOptions, "token"> {
   readonly store: MirrorStore;
-  /** Names the log's keys. Without it, those of the first pass are followed. */
+  /** The trusted keys of the log. Without it, the keys seen in the first pass and their signed changes are trusted. */
   readonly trust?: Trust | undefined;
   /** Seconds for which replaced files stay, for readers and caches with an earlier status. Default 3,600. */
   readonly keep?: number | undefined;
@@ -63,7 +63,7 @@ const sourceFaults: { readonly [kind in MonitorFinding["kind"]]?: string } = {
 };
 
 /**
- * After any failure, readers still get the earlier copy, whole.
+ * Runs one pass. After any failure, readers still get the earlier copy, whole.
  * @throws VERIFY_UNTRUSTED, VERIFY_CONSISTENCY if the log fails a check; UNAVAILABLE_*, CONFLICT_LOCKED, USAGE_FILE
  */
 export async function mirrorLog(options: MirrorOptions): Promise<MirrorPass> {

@@ -7,7 +7,7 @@ import { withinRate } from "../many.ts";
 import { hasAllRevoked, readSignedRoot, type SignedRoot } from "../mirror-layout.ts";
 import type { Source } from "../monitor/log.ts";
 
-/** A notary reuses a root for ten seconds. */
+/** How many seconds to wait for a root that is new enough. A notary reuses a root for ten seconds. */
 const mostSeconds = 15;
 
 /**
@@ -42,8 +42,8 @@ function explainNoMap(error: unknown): never {
 }
 
 /**
- * The log's size. One notary's status may lag behind the other notaries on its database, but it checks the database
- * before it answers that an entry does not exist.
+ * Finds the log's size by asking which entries exist. A notary's status may lag behind the other notaries on its
+ * database, but the notary checks the database before it answers that an entry does not exist.
  */
 async function findEnd({ notary, status }: Source): Promise<number> {
   const exists = (index: number): Promise<boolean> =>

@@ -28,8 +28,8 @@ export interface Progress {
   /** Generations that were begun and not finished. Nothing uses their files. */
   readonly unfinished: readonly number[];
   /**
-   * Generations that have replaced files, each with the time (in milliseconds) since which readers no longer need those
-   * files.
+   * Generations that made older files obsolete, each with the time (in milliseconds) since which readers no longer need
+   * those files.
    */
   readonly replacing: readonly { readonly generation: number; readonly since?: number }[];
 }

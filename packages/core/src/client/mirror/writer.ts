@@ -1,6 +1,6 @@
 /**
- * Writes a mirror in steps. A step writes new files only, into the folder of its own generation, and then saves the
- * progress. So a step that is killed changes nothing, and readers never see a file of an unfinished step.
+ * Writes a mirror in steps. A step writes the log's new tiles, puts the trees' changed files into a new folder (its
+ * generation), and then saves the progress. So a step that is killed changes nothing that readers use.
  */
 import { decodeHex, encodeUtf8, equalBytes } from "../../bytes.ts";
 import { AttestryError, isAttestryError } from "../../errors.ts";
@@ -28,7 +28,7 @@ export interface MirrorWriter {
   readonly written: number;
   /** A value as of the last finished step. */
   get(tree: TreeName, key: Uint8Array): Promise<Uint8Array | undefined>;
-  /** Resolves before the file is written; the step waits for it. */
+  /** Queues a write, and may resolve before the file is written. `commit` waits for all queued writes. */
   put(name: string, bytes: Uint8Array): Promise<void>;
   /** Schedules a folder's files for deletion once readers no longer need them. */
   retire(folder: string, ending?: string): Promise<void>;
@@ -38,7 +38,7 @@ export interface MirrorWriter {
   abandon(): Promise<void>;
 }
 
-/** Bytes per file. The keys of `map` and `index` are random, so each new key rewrites a file: their files are small. */
+/** Bytes per file. `map` and `index` have small files: their keys are random, so each new key rewrites a file. */
 const pageLengths: Readonly<Record<TreeName, number>> = { map: 32_768, index: 32_768, heads: 262_144 };
 
 /** Only files with such names are ever deleted, even if a list of replaced files names others. */
@@ -55,7 +55,7 @@ export async function openWriter(store: MirrorStore): Promise<MirrorWriter & { b
   let progress = saved === undefined ? await firstProgress(store) : parseProgress(saved);
   let replaced: string[] = [];
   let published = Number.POSITIVE_INFINITY;
-  const neverPublished: string[] = []; // replaced files that no reader was given, as in a first pass of many steps
+  const neverPublished: string[] = []; // files replaced before they were published, as in a long first pass
   let written = 0;
   let open: number | undefined; // the generation being written; the saved progress refers to none of its files
   const queue = createTaskQueue();

@@ -28,7 +28,7 @@ interface AnchorsContext {
   readonly ledgers: readonly LedgerNode[] | undefined;
 }
 
-/** The final anchors since the last pass, and the last one before them, the smallest first. */
+/** Lists each ledger's final anchors, from the last one that was already checked on; the smallest tree first. */
 export async function listAnchors(
   { notary }: Source,
   before: MonitorState["anchored"],
@@ -102,7 +102,8 @@ async function checkOne(
 }
 
 /**
- * A proof contains the first anchors that cover its entry, so the proof of a tree's last entry has that tree's anchors.
+ * Checks the anchors of the tree of that size, taken from the proof of the tree's last entry. That proof has them,
+ * because a proof contains the first anchors that cover its entry.
  */
 async function examine(
   log: ServedLog,

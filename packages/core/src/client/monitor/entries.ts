@@ -87,7 +87,10 @@ export function createEntryReader(log: ServedLog, trust: Trust, observed: Observ
   };
 }
 
-/** False if the name is another key's thumbprint, or the trust file names other keys for it. */
+/**
+ * Whether the key may sign as `issuer`. False if that name is another key's thumbprint, or the trust file lists only
+ * other keys for the name.
+ */
 function mayHaveKey(issuer: string, key: string, { issuers }: Trust): boolean {
   if (issuer.startsWith(thumbprintUri(new Uint8Array()))) return issuer === key;
   const named = issuers.filter((one) => one.issuer === issuer);
@@ -95,8 +98,9 @@ function mayHaveKey(issuer: string, key: string, { issuers }: Trust): boolean {
 }
 
 /**
- * An entry has only the hash of its signer's key, and the key itself is in the entry's proof. So one proof is fetched
- * for each key, one at a time, and none after a fetch has failed.
+ * Returns a function that finds the key of an entry's signer. An entry has only the hash of that key, and the key
+ * itself is in the entry's proof. So one proof is fetched for each key, one at a time, and none after a fetch has
+ * failed.
  */
 function createKeyFinder(log: ServedLog): (statement: Statement, index: number) => Promise<IssuerKey | undefined> {
   const keys = new Map<string, Promise<IssuerKey | undefined>>();

@@ -37,7 +37,7 @@ export interface ServedLog extends Source {
   readonly tree: Tree;
 }
 
-/** Seconds for a notary to catch up with the others that share its log. */
+/** How many seconds to wait for a notary to catch up with the others that share its log. */
 const catchUp = 1;
 
 export async function openSource(options: HttpOptions): Promise<Source> {
@@ -80,12 +80,12 @@ export async function openLog(source: Source, head: SignedHead): Promise<ServedL
   return { ...source, head, tree: await openTree(source.send, head, (message) => new Alarm("tile", message)) };
 }
 
-/** Checks no signature. @throws MALFORMED_NOTE, MALFORMED_CHECKPOINT */
+/** Parses a signed checkpoint, and checks no signature. @throws MALFORMED_NOTE, MALFORMED_CHECKPOINT */
 export function headOf(note: string): SignedHead {
   return { ...parseCheckpoint(parseNote(note).text), note };
 }
 
-/** A checkpoint from elsewhere, which a key of the log must have signed. @throws MALFORMED_*, VERIFY_* */
+/** Parses a checkpoint from any source, and checks that a key of the log signed it. @throws MALFORMED_*, VERIFY_* */
 export async function readSignedHead(note: string, keys: LogKeys): Promise<SignedHead> {
   const head = headOf(note);
   if (head.origin !== keys.origin) throw new AttestryError("VERIFY_UNTRUSTED", `It is of the log ${head.origin}.`);

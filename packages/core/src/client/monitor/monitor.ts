@@ -32,7 +32,7 @@ export interface MonitorOptions extends Omit<HttpOptions, "token"> {
   /** For the first pass: a signed checkpoint that the log must extend. Entries before it are not read. */
   readonly from?: string | undefined;
   readonly trust?: Trust | undefined;
-  /** Its witnesses and quorum replace those of `trust`. Witnesses with an address are asked for their checkpoints. */
+  /** The policy's witnesses and quorum replace those of `trust`. Witnesses with an address are asked directly. */
   readonly policy?: Policy | undefined;
   readonly ledgers?: readonly LedgerNode[] | undefined;
   /** Names, or thumbprint URIs of keys, whose entries are listed. */
@@ -42,7 +42,7 @@ export interface MonitorOptions extends Omit<HttpOptions, "token"> {
    */
   readonly map?: MonitorMap | undefined;
   /**
-   * Once it has this many listed entries and findings, the pass ends after the current entry bundle. Default 10,000.
+   * Once the pass has this many listed entries and findings, it ends after the current entry bundle. Default 10,000.
    */
   readonly mostListed?: number | undefined;
   /** Ends the pass after the current bundle. */
@@ -67,7 +67,7 @@ const mirrorFaults: { readonly [kind in MonitorFinding["kind"]]?: string } = {
   tile: "The mirror's tiles do not fit its checkpoint. Ask the notary, or another mirror.",
 };
 
-/** A bad answer from a notary gives a finding, never an exception. @throws USAGE for a wrong address or `from` */
+/** Runs one pass. A notary's bad answer gives a finding, not an error. @throws USAGE for a wrong address or `from` */
 export async function monitorLog(options: MonitorOptions): Promise<MonitorPass> {
   let { state } = options;
   const observed: Observed = {
@@ -150,7 +150,7 @@ async function* examineLog(options: MonitorOptions, observed: Observed): AsyncGe
   const readBundle = createEntryReader(log, trust, observed);
   const map = mapOf(options, state);
   if (map !== undefined && !(await log.tree.startsWith(map.covered))) map.reset();
-  // The map is behind after an upgrade, or when its file was lost.
+  // The monitor's map may cover fewer entries than `state.next`: after an upgrade, or when its file was lost.
   const done = (): number => Math.min(state.next, map?.covered.size ?? state.next);
   const end = Math.min(head.size, done() + mostRead);
   while (done() < end && !options.signal?.aborted) {

@@ -9,7 +9,7 @@ export interface MonitorState {
   /** The entries with `first` ≤ index < `next` were read. */
   readonly first: number;
   readonly next: number;
-  /** How many of them have a signature that could not be checked. */
+  /** How many of the entries that were read have a signature that could not be checked. */
   readonly unchecked: number;
   /** For each ledger and authority, the tree size of the newest anchor that was checked. */
   readonly anchored: readonly { readonly place: string; readonly size: number }[];
@@ -82,11 +82,11 @@ export interface Observed {
   /** The checkpoint that the results are about, and its size. */
   checkpoint?: string | undefined;
   size?: number | undefined;
-  /** The size of the earlier checkpoint that it was shown to extend. */
+  /** The size of the earlier checkpoint that `checkpoint` was shown to extend. */
   extends?: number | undefined;
-  /** The entries with `from` ≤ index < `to` were read; counts those with a valid signature. */
+  /** The entries with `from` ≤ index < `to` were read; `signatures` counts those with a valid signature. */
   read?: { readonly from: number; to: number; signatures: number } | undefined;
-  /** The map of current state was built up to that size; counts the published roots compared in this pass. */
+  /** The map of current state was built up to `size`; `roots` counts the published roots compared in this pass. */
   map?: { readonly size: number; readonly roots: number } | undefined;
   /** For each witness, the largest tree that it cosigned. */
   readonly cosigned: { readonly witness: string; readonly size: number }[];

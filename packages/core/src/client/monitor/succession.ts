@@ -51,7 +51,10 @@ async function describeSuccession(log: ServedLog, state: MonitorState): Promise<
   return `Its entry ${index} names that log as its predecessor, last known at size ${lastKnown}. ${keys} ${entries}`;
 }
 
-/** The notary's search is trusted only for indexes; the entry itself is read from the checked tree. */
+/**
+ * Finds the entry that names `origin` as this log's predecessor. The notary's search only supplies candidate indexes;
+ * the entry itself is read from the checked tree.
+ */
 async function findSuccession(
   { notary, tree }: ServedLog,
   origin: string,

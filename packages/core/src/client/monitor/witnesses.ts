@@ -19,8 +19,8 @@ export interface SeenHead extends SignedHead {
 
 /**
  * Collects checkpoints that witnesses cosigned: from the witnesses themselves if the policy has their addresses, and
- * from the notary's proofs, since its newest checkpoint may not be cosigned yet. Addresses that the notary names are
- * never contacted.
+ * from the notary's proofs, since the notary's newest checkpoint may not be cosigned yet. Addresses that the notary
+ * names are never contacted.
  */
 export async function gatherCosigned(
   source: Source,

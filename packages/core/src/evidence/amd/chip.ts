@@ -28,7 +28,7 @@ export function chipOf({ raw: { signed } }: Certificate): Chip {
     const value = findExtension(signed, id)?.value;
     return value && new DerReader(value).smallUnsigned();
   };
-  // Turin's firmware has one more component, and another layout.
+  // The firmware of AMD's Turin processors has one more component (FMC), and another layout.
   const fmc = version(parts.fmc);
   const found = [version(parts.bootLoader), version(parts.tee), version(parts.snp), version(parts.microcode)];
   const firmware = fmc === undefined ? found : [fmc, ...found];

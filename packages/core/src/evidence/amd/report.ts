@@ -53,7 +53,10 @@ export function parseSnpReport(bytes: Uint8Array): SnpReport {
   };
 }
 
-/** Both numbers are little-endian in fields of 72 bytes, of which P-384 fills 48; the rest is reserved. */
+/**
+ * Converts the signature to r ‖ s. In the report, r and s are little-endian in fields of 72 bytes, of which P-384 fills
+ * 48; the rest is reserved.
+ */
 function parseSignature(bytes: Uint8Array): Uint8Array {
   const [r, s] = [bytes.subarray(0, 48), bytes.subarray(72, 120)];
   const isPadded = bytes.every((byte, at) => byte === 0 || at < 48 || (at >= 72 && at < 120));

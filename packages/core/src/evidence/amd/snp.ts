@@ -49,7 +49,7 @@ export async function appraiseSnpReport(
   };
 }
 
-/** A VCEK belongs to one chip at one firmware version: those in the report. */
+/** Checks that the certificate is for the report's firmware version and, if it is a VCEK, for the report's chip. */
 function checkChip({ tcb, chipId, signingKey }: SnpReport, { firmware, positions, id }: Chip): void {
   const isSameFirmware = positions.every((position, at) => tcb[position] === firmware[at]);
   const isMasked = chipId.every((byte) => byte === 0);
@@ -61,7 +61,7 @@ function checkChip({ tcb, chipId, signingKey }: SnpReport, { firmware, positions
   );
 }
 
-/** Turin's IDs are shorter than the report's field. */
+/** Whether the report's field is the ID followed by zeros. The IDs of Turin chips are shorter than that field. */
 function isPadded(id: Uint8Array, field: Uint8Array): boolean {
   return equalBytes(id, field.subarray(0, id.length)) && field.subarray(id.length).every((byte) => byte === 0);
 }

@@ -10,7 +10,7 @@ type Said = Omit<Appraisal, "missing" | "saidBy">;
 /** ENCLAVE_FLAG_FULL_DEBUG_ENABLED, _DYNAMIC_DEBUG_ENABLED and _DYNAMIC_DEBUG_ACTIVE */
 export const vbsDebugFlags = 7;
 
-/** @throws MALFORMED_EVIDENCE when a claim is missing: a policy of the service may leave out any */
+/** @throws MALFORMED_EVIDENCE when a claim is missing: the service's policy may leave out any claim */
 export function readClaims(claims: Claims): Said {
   switch (claims["x-ms-attestation-type"]) {
     case "sgx":

@@ -25,7 +25,7 @@ test("a real confidential machine shows its hardware, what it booted, and the ca
   assert.deepEqual(tdx.missing, ["Intel's collateral"]);
 });
 
-test("its evidence is refused if any part is changed or taken from another machine", {
+test("a real machine's evidence is refused if any part is changed or taken from another machine", {
   skip: lacksEvidence,
 }, async () => {
   const options = { at: Date.parse("2026-01-01") / 1000, roots };

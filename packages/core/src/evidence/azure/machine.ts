@@ -20,7 +20,7 @@ export interface AzureMachineEvidence {
   /** SEV-SNP: AMD's collateral. */
   readonly certificates: Uint8Array | undefined;
   readonly revocations: Uint8Array | undefined;
-  /** TDX: the quote of the report in the HCL report, and Intel's collateral. */
+  /** TDX: the quote that was made from the HCL report's hardware report, and Intel's collateral. */
   readonly quote: Uint8Array | undefined;
   readonly collateral: IntelCollateral | undefined;
 }

@@ -14,7 +14,10 @@ import { parseVbsReport } from "./vbs-report.ts";
 
 export interface TokenEvidence {
   readonly token: Uint8Array;
-  /** PEM: the certificate of the service's key, as it was published then, and its chain up to the root where it has one. */
+  /**
+   * PEM: the certificate of the service's key, as published when the token was issued, and its chain up to the root, if
+   * it has one.
+   */
   readonly certificates: Uint8Array;
   /** For a VBS enclave: the report that the service has checked. */
   readonly vbsReport: Uint8Array | undefined;

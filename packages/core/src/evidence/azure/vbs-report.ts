@@ -6,7 +6,7 @@
 import { malformed, StructReader } from "../reader.ts";
 
 export interface VbsReport {
-  /** 64 bytes that the enclave had put in. */
+  /** 64 bytes that the enclave chose to have included in the report. */
   readonly data: Uint8Array;
   /** Identifies the code and its version. */
   readonly uniqueId: Uint8Array;

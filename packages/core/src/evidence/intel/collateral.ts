@@ -97,7 +97,8 @@ async function readSigned(
 ): Promise<{ readonly json: Json; readonly signers: readonly Certificate[] }> {
   const signers = atLeastOne(parseMakerChain(pem), "The chain");
   await checkMakerChain(signers, options);
-  // The root certifies the TCB signing key directly. Machines' keys, which could be stolen, are below an intermediate CA.
+  // The chain must have two certificates, since the root certifies the TCB signing key directly. That excludes
+  // machines' keys, which could be stolen: they are below an intermediate CA.
   if (signers.length !== 2 || signers[0].isCa)
     throw new AttestryError("VERIFY_EVIDENCE_PLATFORM", `Intel's ${what} is not signed by Intel's TCB signing key.`);
   const { publicKey } = signers[0];

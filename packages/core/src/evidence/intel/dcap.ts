@@ -96,7 +96,8 @@ function describe({ body }: Quote): Omit<Appraisal, "missing"> {
   const { mrtd, rtmr, attributes, serviceMachines, reportData } = body.report;
   const registers = Object.fromEntries(rtmr.map((value, at) => [`rtmr${at}`, encodeHex(value)]));
   // The whole first byte is for flags that expose a machine to its host: bit 0 is debugging, the others are reserved.
-  // A machine that can migrate, or has a service machine, can have its memory and keys moved elsewhere.
+  // A machine that can migrate, or is bound to a service machine (service TD), can have its memory and keys moved
+  // elsewhere.
   const [exposing, , , security = 0] = attributes;
   const isDebug = exposing !== 0 || (security & migratable) !== 0 || serviceMachines.some((byte) => byte !== 0);
   const isOpenToHost = (security & septVeDisable) === 0;

@@ -55,14 +55,14 @@ const tee = new Map<number, "sgx" | "tdx">([
 ]);
 const pemChain = 5;
 const nestedReport = 6;
-/** By version 5's body type: its platform and length. TDX 1.5 has 64 bytes more at the end. */
+/** The platform and length of each body type in a version 5 quote. TDX 1.5 has 64 bytes more at the end. */
 const bodies = new Map([
   [1, ["sgx", 384]],
   [2, ["tdx", 584]],
   [3, ["tdx", 648]],
 ] as const);
 
-/** Zero bytes may follow, since some platforms give a buffer of fixed length. @throws MALFORMED_EVIDENCE */
+/** Parses a quote. Trailing zeros are allowed: some platforms give a fixed-length buffer. @throws MALFORMED_EVIDENCE */
 export function parseQuote(bytes: Uint8Array): Quote {
   const reader = new StructReader(bytes, "The quote");
   const version = reader.u16();

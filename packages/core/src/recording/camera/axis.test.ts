@@ -1,4 +1,7 @@
-/** Axis's signed video in both of its formats, written as AxisCommunications/signed-video-framework does, in each container. */
+/**
+ * Axis's signed video in both of its formats, in each container, written the way
+ * AxisCommunications/signed-video-framework writes it.
+ */
 import assert from "node:assert/strict";
 import { createHash, generateKeyPairSync, KeyObject, sign } from "node:crypto";
 import { test } from "node:test";

@@ -91,7 +91,7 @@ export function readFields(unit: Uint8Array, header: number, layout: Layout): Fi
   };
 }
 
-/** The hashes in a field that has a version before them. */
+/** The hashes in a field, which follow one version byte. */
 export function hashesIn(field: Uint8Array | undefined): Uint8Array[] {
   const list = field?.subarray(1) ?? new Uint8Array();
   return Array.from({ length: Math.floor(list.length / hashLength) }, (_, at) =>
@@ -99,13 +99,14 @@ export function hashesIn(field: Uint8Array | undefined): Uint8Array[] {
   );
 }
 
-/** The bytes after a length of two bytes at that position. */
+/** Reads a two-byte length at `at`, and returns that many of the bytes that follow it. */
 export function sizedAt(field: Uint8Array, at: number): Uint8Array {
   return field.subarray(at + 2, at + 2 + (field[at] ?? 0) * 256 + (field[at + 1] ?? 0));
 }
 
 /**
- * Some cameras write the message without the escapes that H.264 §7.4.1 asks for: three zeros in a row reveal that.
+ * Removes the escape bytes of H.264 §7.4.1. Some cameras write none; three zeros in a row reveal that, and the unit is
+ * then returned unchanged.
  * @returns `positionOf` converts an offset in `plain` to the offset in `unit`
  */
 function withoutEscapes(unit: Uint8Array): { plain: Uint8Array; positionOf: (at: number) => number } {

@@ -31,7 +31,7 @@ export function readOnvifMessage(unit: Uint8Array, header: number): Message | un
   if (found === undefined) return undefined;
   const { flags, fields, covered } = found;
   const signature = fields.get(tag.signature);
-  // Such a message carries only certificates, and no later message hashes it.
+  // An unsigned message that carries only certificates is ignored: no later message hashes it.
   if (signature === undefined && (flags & flag.certificate) !== 0) return undefined;
   return {
     standard: "ONVIF Media Signing",

@@ -22,7 +22,7 @@ const mostTries = 1000;
  */
 const mostInVain = 10_000_000;
 
-/** The most messages that are queued until the next slice arrives, which their hashes also cover. */
+/** The most messages that may be held back until the next slice, which they also cover (see `coversNext`). */
 const mostHeld = 16;
 
 export interface SignedVideo {
@@ -36,11 +36,11 @@ export interface SignedVideo {
   readonly frames: number;
   /** The number of slices. Each frame has one or more. */
   readonly slices: number;
-  /** Slices that match a valid signature, in its order. */
+  /** Slices that a valid signature covers, and that are in the signed order. */
   readonly asSigned: number;
   /** Signed slices that are missing, changed or moved. */
   readonly missing: number;
-  /** Slices that are not signed, between others that are. */
+  /** Unsigned slices between signed ones. */
   readonly added: number;
   /** Groups of pictures that are missing entirely between others: the signed numbers skip them. */
   readonly missingGroups: number;

@@ -12,7 +12,7 @@ import { malformed } from "./jumbf.ts";
 import { digestNames, textOf } from "./manifest.ts";
 
 const code = "MALFORMED_EVIDENCE";
-/** Enough for 64 GB in blocks of 64 kB. */
+/** The most fixed-size blocks in one `mdat`: enough for 64 GB in blocks of 64 kB. */
 const mostBlocks = 1_000_000;
 /** How many of a `mdat`'s first bytes go into the hash of the whole file, however long its header is (§A.5.6). */
 export const mdatStart = 16;

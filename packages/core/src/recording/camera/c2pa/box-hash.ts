@@ -10,7 +10,9 @@ import { isOwnBox } from "./store.ts";
 export interface BoxRules {
   readonly digest: DigestName;
   readonly exclusions: CborValue | undefined;
-  /** From version 2 on, each top-level box is hashed after its offset in the file, so that no box can be moved. */
+  /**
+   * From version 2 on, each top-level box's offset in the file is hashed before the box, so that no box can be moved.
+   */
   readonly hasOffsets: boolean;
 }
 
@@ -21,7 +23,7 @@ export interface BoxHash {
   readonly gaps: readonly Gap[];
 }
 
-/** §A.5.6 requires these exclusions, and players ignore free boxes. */
+/** Boxes whose exclusion is not reported: §A.5.6 requires it for the first two, and players ignore the others. */
 const harmless = new Set(["ftyp", "mfra", "free", "skip"]);
 
 /** @throws MALFORMED_EVIDENCE */

@@ -26,7 +26,7 @@ export interface ClaimSignature {
   readonly isGood: boolean | undefined;
   /** The certificates, starting with the signer's; empty when they cannot be read. */
   readonly chain: readonly Certificate[];
-  /** Absent if there is none, or it is not valid. */
+  /** The time stamp; undefined if there is none, or it is not valid. */
   readonly stamp: Stamp | undefined;
 }
 
@@ -116,7 +116,7 @@ function hasUsableKey(certificate: Certificate): boolean {
   }
 }
 
-/** COSE has r ‖ s, X.509 a SEQUENCE of both. */
+/** Converts an ECDSA signature from COSE's r ‖ s to X.509's SEQUENCE of r and s. */
 function derSignature(raw: Uint8Array): Uint8Array {
   const half = raw.length / 2;
   return derSequence(derInteger(raw.subarray(0, half)), derInteger(raw.subarray(half)));

@@ -1,4 +1,4 @@
-/** Content credentials (C2PA 2.2): who signed a file, with what, when, and whether the file still agrees with it. */
+/** Content credentials (C2PA 2.2): who signed a file, with which program, when, and whether the file is unchanged. */
 import { isAttestryError } from "../../../errors.ts";
 import type { Content } from "../../content.ts";
 import { type CameraOptions, type CameraSignature, describeSigner, type Finding } from "../report.ts";

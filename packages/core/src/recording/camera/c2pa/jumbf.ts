@@ -5,7 +5,7 @@ import { type Box, readHeader } from "../../boxes.ts";
 
 export interface Superbox {
   readonly label: string;
-  /** Four letters such as `c2ma`; hexadecimal when the type is not one of these. */
+  /** Four letters such as `c2ma`; the whole UUID in hexadecimal if the type has no four-letter form. */
   readonly type: string;
   /** The boxes after the description. */
   readonly boxes: readonly Box[];

@@ -28,7 +28,7 @@ export interface Manifest {
   /** The program that claims to have made the manifest. */
   readonly program: string | undefined;
   readonly assertions: readonly Assertion[];
-  /** The addresses of its ingredients' assertions that its signer removed. */
+  /** The addresses of the assertions that this manifest's signer removed from ingredients. */
   readonly redacted: readonly string[];
 }
 
@@ -47,7 +47,7 @@ const assertionStore = "c2pa.assertions";
 const mostAssertions = 1000;
 
 /**
- * Other programs write CBOR keys in any order, and pad numbers to fill them in later (§18.5.2).
+ * Decodes CBOR leniently: other programs write keys in any order, and pad numbers to fill them in later (§18.5.2).
  * @throws MALFORMED_EVIDENCE
  */
 export function readCbor(bytes: Uint8Array): CborValue {

@@ -12,7 +12,7 @@ import { boxRangesIn } from "./box-ranges.ts";
 import { isOwnBox } from "./store.ts";
 
 const code = "MALFORMED_EVIDENCE";
-/** After the header: the UUID, version and flags, and "merkle" with a zero. */
+/** The bytes between a box's header and the Merkle path: the UUID, version and flags, and "merkle" with a zero. */
 const pathStart = 16 + 4 + 7;
 const mostPathBytes = 4096;
 

@@ -1,6 +1,6 @@
 /**
- * Finds the manifest store in a file: in MP4 and related formats a box of its own (C2PA 2.2 §A.5), in JPEG the segments
- * APP11 (§A.3.1).
+ * Finds the manifest store in a file: it is in a box of its own in MP4 and related formats (C2PA 2.2 §A.5), and in
+ * APP11 segments in JPEG (§A.3.1).
  */
 import { concatBytes, encodeHex } from "../../../bytes.ts";
 import type { AttestryError } from "../../../errors.ts";
@@ -17,7 +17,10 @@ export interface Store {
   readonly to: number;
 }
 
-/** The size limit is generous because a store includes thumbnails and the manifests of the content's source files. */
+/**
+ * The largest store. It is generous because a store includes thumbnails and the manifests of the content's source
+ * files.
+ */
 const mostBytes = 64 * 1024 * 1024;
 
 /** Undefined when the file has none. @throws MALFORMED_EVIDENCE */

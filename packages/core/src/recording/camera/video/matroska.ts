@@ -1,4 +1,4 @@
-/** The video of a Matroska file (RFC 9559), as Axis's cameras write it onto their cards. */
+/** The video of a Matroska file (RFC 9559), as Axis's cameras write it to their memory cards. */
 import type { Content } from "../../content.ts";
 import { lengthSizeOf, mostBytes, unitsIn, type Video } from "./video.ts";
 

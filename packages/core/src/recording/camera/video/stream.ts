@@ -94,7 +94,7 @@ async function* piecesOf(blocks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint
     }
     rest = bytes.subarray(from);
     if (rest.length > mostBytes) {
-      yield rest; // this unit's hash is wrong, so it counts as changed
+      yield rest; // an oversized unit is cut off here, so its hash is wrong and it counts as changed
       [rest, isInUnit] = [new Uint8Array(), false];
     }
   }

@@ -9,7 +9,7 @@ export interface Video {
 /** The size limit of a table or a frame in bytes. No camera writes a larger one. */
 export const mostBytes: number = 64 * 1024 * 1024;
 
-/** The bytes of the length before each unit, by the decoder's configuration (ISO 14496-15 §5.3.3, §8.3.3). */
+/** The size in bytes of each unit's length prefix, from the decoder's configuration (ISO 14496-15 §5.3.3, §8.3.3). */
 export function lengthSizeOf(codec: Video["codec"], configuration: Uint8Array | undefined): number {
   return ((configuration?.[codec === "H.264" ? 4 : 21] ?? 3) & 3) + 1;
 }
