@@ -9,7 +9,7 @@ const icons: Readonly<Record<Tone, IconName>> = { good: "check", bad: "cross", c
 export interface NoticeProps {
   readonly tone: Tone;
   readonly heading: string;
-  /** Takes the focus when something has been done. */
+  /** A ref to the heading, so that the caller can focus it after an action. */
   readonly focus?: Ref<HTMLHeadingElement>;
   readonly children?: ComponentChildren;
 }

@@ -28,8 +28,8 @@ type Point = readonly [x: number, y: number];
 const mostPoints = 50_000;
 
 /**
- * Undefined if the geometry is not an area. Offices may also use meters of a local grid, recognized by values too large
- * for degrees.
+ * Undefined if the geometry is not an area, or has too many points. Coordinates are degrees or, if they are too large
+ * for that, metres of a local grid.
  */
 export function readOutline(geometry: unknown): Outline | undefined {
   const rings = ringsOf(geometry);

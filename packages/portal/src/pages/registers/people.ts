@@ -16,7 +16,9 @@ export interface People {
   /** The value behind a salted hash of a step or record. */
   valueOf(digest: string | undefined): string | undefined;
   isYou(party: Party): boolean;
-  /** The party's role in the record or step, such as owner or lender. It is shown to a reader who may not see their name. */
+  /**
+   * The party's role in the record or step, such as owner or lender. It is shown if the reader may not see the name.
+   */
   partOf(party: Party): Part | undefined;
 }
 

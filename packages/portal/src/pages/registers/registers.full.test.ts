@@ -94,7 +94,7 @@ test("anybody finds a title by its number or parcel, and sees its current state;
 
 test("an objection gives a reason and blocks the application, and a registrar ends both", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
-  let late = 25 * 86_400_000; // from now on, applications are dated weeks ago
+  let late = 25 * 86_400_000; // until it is reset, applications are dated weeks ago
   const { server, ownTitle, apply, surveyor } = await startRegister(t, { portal: await builtPortal(), clock: () => Date.now() - late }); // biome-ignore format: one line
   const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   const signer = signerOf(privateKey);

@@ -32,7 +32,7 @@ export function searchHref(fields: SearchFields, cursor?: string): string {
   return query.size === 0 ? "/search" : `/search?${query}`;
 }
 
-/** Without spaces and in lower case, since hashes are copied in many forms. */
+/** Removes white space and converts to lower case, since hashes are copied in many forms. */
 export function tidyHash(text: string): string {
   return text.replaceAll(/\s/g, "").toLowerCase();
 }

@@ -14,7 +14,7 @@ import {
 
 const content = new TextEncoder().encode("The deed of lot 17\n");
 
-/** Starts a notary with thirty entries. The tenth registers `content`, and the second to last revokes it. */
+/** Starts a notary with thirty entries. Entry 10 registers `content`, and the second to last revokes it. */
 async function startFilled(t: TestContext): Promise<TestServer> {
   const server = await startPortal(t);
   const statements: Uint8Array[] = [];

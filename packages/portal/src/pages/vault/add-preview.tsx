@@ -1,6 +1,6 @@
 /**
- * Recordings that a program stored have no preview. A custodian's browser can make one; that access is recorded like
- * any other viewing.
+ * Lets a custodian's browser make a preview for a recording that has none, because a program stored it. That access is
+ * recorded like any other viewing.
  */
 import type { ObjectLabel, VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";

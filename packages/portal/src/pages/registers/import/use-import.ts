@@ -8,7 +8,9 @@ import workerUrl from "./worker.ts?worker&url";
 export type Read = Extract<ImportMessage, { type: "read" }>;
 
 export interface ImportState {
-  /** Kept while the same files are read again, so that their columns stay in the page. */
+  /**
+   * The result of reading the files. It is retained while they are read again, so that their columns stay in the page.
+   */
   readonly read?: Read | undefined;
   readonly sent?: { readonly done: number; readonly total: number };
   readonly report?: Report;

@@ -1,4 +1,4 @@
-/** Reads an office's files and sends their records. It runs in a worker, since a county takes a minute. */
+/** Reads an office's files and sends their records. It runs in a worker, since a county's records take a minute. */
 import { AttestryError, encodeHex, isAttestryError, sha256 } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
 import { parseRules } from "@attestry/core/register";

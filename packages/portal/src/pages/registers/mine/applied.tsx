@@ -16,7 +16,10 @@ export interface Declarations {
   readonly applications: readonly ApplicationSummary[];
 }
 
-/** Undefined if there are none. Officials and signed-in staff get none, since the notary lists everybody's for them. */
+/**
+ * Finds the user's pending birth declarations; undefined if there are none. Officials and signed-in staff get
+ * undefined, since the notary would list everybody's declarations for them.
+ */
 export async function findDeclarations(): Promise<Declarations | undefined> {
   const [rules, session] = await Promise.all([fetchRules("births"), fetchSession()]);
   const officials = Object.values(rules.officials).flat();

@@ -145,7 +145,7 @@ function Found({ words, record, rules, isStaff }: FoundProps): VNode {
   );
 }
 
-/** A notice that the record is blocked or closed, which everybody must see first. */
+/** A notice that a court or a holder has blocked the record, which everybody must see first. */
 function Stopped({
   words,
   record,

@@ -7,7 +7,7 @@
 export interface FragmentedHeader {
   /** "video/mp4; codecs=…" */
   readonly type: string;
-  /** Ticks a second, by the number of the track. */
+  /** Each track's timescale in ticks per second, by track ID. */
   readonly scales: ReadonlyMap<number, number>;
 }
 

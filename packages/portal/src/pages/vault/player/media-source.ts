@@ -4,7 +4,10 @@ import { retry } from "@attestry/core/retry";
 const readySeconds = 30;
 const readyBytes = 32 * 1024 * 1024;
 
-/** Seconds to buffer ahead of and behind the playback position; fewer if they exceed the browser's buffer. */
+/**
+ * Seconds to buffer ahead of and behind the playback position; fewer than `readySeconds` if they would take more than
+ * `readyBytes`.
+ */
 export function roomFor(seconds: number, bytes: number): number {
   return Math.min(readySeconds, (readyBytes * seconds) / (bytes || 1));
 }
