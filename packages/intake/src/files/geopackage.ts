@@ -66,7 +66,10 @@ function quote(name: string): string {
   return `"${name.replaceAll('"', '""')}"`;
 }
 
-/** §2.1.3: a header with an optional envelope, then well-known binary. Returns GeoJSON, or the name of another shape. */
+/**
+ * Parses a geometry (§2.1.3): a header with an optional envelope, then well-known binary. Returns GeoJSON, with
+ * coordinates only for a Polygon or MultiPolygon.
+ */
 function readGeometry(blob: Uint8Array): string {
   const view = new DataView(blob.buffer, blob.byteOffset, blob.length);
   const flags = view.getUint8(3);

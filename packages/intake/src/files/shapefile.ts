@@ -6,7 +6,7 @@ import type { Archive } from "./archive.ts";
 import { readDbase } from "./dbase.ts";
 import { damaged } from "./kinds.ts";
 
-/** @param path of the .shp file in the archive @throws USAGE, USAGE_FILE */
+/** @param path the path of the .shp file in the archive @throws USAGE, USAGE_FILE */
 export function readShapefile(archive: Archive, path: string, encoding: string | undefined): Table {
   const nameOf = (ending: string): string | undefined =>
     archive.names.find((name) => name.toLowerCase() === `${path.slice(0, -3)}${ending}`.toLowerCase());

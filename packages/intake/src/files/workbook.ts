@@ -7,7 +7,10 @@ import { hasHead, type Table, tableOf } from "../table/table.ts";
 import type { Archive } from "./archive.ts";
 import { chooseOne, damaged } from "./kinds.ts";
 
-/** The maximum number of cells. Empty cells count too, or one value in a sheet's far corner would fill the memory. */
+/**
+ * The maximum number of cells in a workbook. Empty cells count too, since one value in a sheet's far corner would
+ * otherwise fill the memory.
+ */
 const mostCells = 50_000_000;
 
 interface Numeral {

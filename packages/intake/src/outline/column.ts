@@ -64,7 +64,7 @@ export async function convertOutlines(table: Table, options: OutlineColumn): Pro
 }
 
 /**
- * The conversions that the outlines need, by their coordinate systems.
+ * Loads the conversions that the outlines need, keyed by coordinate system.
  * @throws USAGE for an unknown system, or an outline that should be in degrees and is not
  */
 async function loadConversions(

@@ -34,7 +34,7 @@ export function addressColumns(table: Table, columns: readonly string[]): string
   return likely === undefined ? [] : [...beforeStreet(table, columns, likely), likely];
 }
 
-/** The columns of the house number and the direction, if the column of the address has only streets. */
+/** The columns of the house number and the direction, if most cells of the address column have no house number. */
 function beforeStreet(table: Table, columns: readonly string[], street: string): string[] {
   const cells = cellsOf(table, street);
   const house = findNamed(columns, [

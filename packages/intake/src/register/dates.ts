@@ -1,6 +1,6 @@
 /**
- * Dates as offices write them: 2008-11-10, 10.11.2008, 11/10/2008. With slashes or dashes, the month's position is inferred from
- * the whole column, or else set in the mapping.
+ * Dates as offices write them: 2008-11-10, 10.11.2008, 11/10/2008. With slashes or dashes, the order of day and month
+ * is set in the mapping, or else inferred from the whole column.
  */
 
 export const dayOrders = ["day-month-year", "month-day-year"] as const;
@@ -47,8 +47,9 @@ export function areDays(texts: Iterable<string>): boolean {
 }
 
 /**
- * Whether the column should be read as dates. Cells without digits, such as "unknown", are ignored, however many there
- * are. A column with times of day stays text, so that the times are not lost.
+ * Whether the column should be read as dates. At least half of the cells with digits must be dates. Cells without
+ * digits, such as "unknown", are ignored unless they have many different texts. A column with times of day stays text,
+ * so that the times are not lost.
  */
 export function areMostlyDays(texts: readonly string[]): boolean {
   const filled = texts.filter((text) => /\d/.test(text));
@@ -60,7 +61,7 @@ export function areMostlyDays(texts: readonly string[]): boolean {
   );
 }
 
-/** Undefined if every date is ambiguous, or the column has both orders. */
+/** Infers the order of day and month. Undefined if some date is ambiguous, and the others show no order or both. */
 export function dayOrderOf(texts: Iterable<string>): DayOrder | undefined {
   const shown = new Set<DayOrder>();
   let isUnclear = false;

@@ -10,7 +10,7 @@ const namesOfPeople = new Set(["name", "mother", "father", "parent"]);
 
 /**
  * Returns a function that reads a row's fields, or throws `Unreadable`.
- * @param said reads as `text` does, but takes markers such as NULL as empty
+ * @param said like `text`, but reads placeholders such as NULL as empty
  */
 export function fieldsReader(
   table: Table,

@@ -115,7 +115,7 @@ function shareHeads(columns: readonly string[]): Head[] {
   return headsOf(columns, shareHead).filter(({ column, groups }) => groups["word"] !== "" || isPercentHead(column));
 }
 
-/** Columns that may have a holder's share, such as PCT or "Interest". */
+/** Columns that may contain a holder's share, such as PCT or "Interest". */
 export function shareColumnsOf(columns: readonly string[]): string[] {
   return shareHeads(columns).map(({ column }) => column);
 }

@@ -1,4 +1,4 @@
-/** Column mappings, and how a row's texts are read by them. */
+/** Column mappings, and the functions that read a row's values according to a mapping. */
 import { AttestryError } from "@attestry/core";
 import { isSameName, type Table } from "../table/table.ts";
 import { decodeCell } from "./cell.ts";
@@ -11,7 +11,7 @@ interface DaySource {
   readonly date: string;
   /** The order of day and month in dates with slashes. Needed only if it cannot be inferred from the column. */
   readonly order?: DayOrder | undefined;
-  /** The field that keeps a cell as it is written if it is not a date, such as "?? Mar 1789". Only for a field's source. */
+  /** If a cell is not a date, such as "?? Mar 1789", its text is stored in this field. Applies only in `fields`. */
   readonly otherwise?: string;
 }
 
@@ -28,7 +28,10 @@ export const unanswered = "?";
 
 export interface Mapping {
   readonly number: Source;
-  /** For a table without numbers: a record's number is this text and its row's number. In a file, `"number": {"row": "B-"}`. */
+  /**
+   * For a table without numbers: a record's number is this prefix plus its row number. In a mapping file:
+   * `"number": {"row": "B-"}`.
+   */
   readonly rowPrefix?: string;
   /** The record's status. Only records that are in force are imported. */
   readonly state?: Source;
@@ -47,7 +50,7 @@ export interface Mapping {
   readonly joint?: Source;
   /** The thumbprint of a holder's key. */
   readonly key?: Source;
-  /** The survey's number of the land, and its area with its unit, or in square metres. */
+  /** The parcel's survey number. `area` is its area, with a unit or in square metres. */
   readonly parcel?: Source;
   readonly area?: Source;
   /** The unit of areas that are bare numbers. */
@@ -56,7 +59,10 @@ export interface Mapping {
   readonly entry?: Source;
   readonly entryHolder?: Source;
   readonly entryKey?: Source;
-  /** An entry's amount. With a currency it is read as people write it; a bare integer is in minor units (cents). */
+  /**
+   * An entry's amount. With a currency it is read as people write it. Without one, an integer is in minor units
+   * (cents).
+   */
   readonly amount?: Source;
   /** ISO 4217: "EUR". */
   readonly currency?: Source;
@@ -96,7 +102,7 @@ const parts = [
 const otherMembers = ["furtherHolders", "holderSeparator", "doubtfulNames", "inForce"];
 export type Part = (typeof parts)[number];
 
-/** The text of a mapping file (JSON). @throws USAGE_FILE */
+/** Parses the text of a mapping file (JSON). @throws USAGE_FILE */
 export function parseMapping(text: string, path: string): Mapping {
   const refuse = (what: string): never => {
     throw new AttestryError("USAGE_FILE", `${path}: ${what}`, { data: { path } });
@@ -254,7 +260,7 @@ function dayReader(table: Table, { date, order }: DaySource): (cells: readonly s
   };
 }
 
-/** The form in a mapping file: a single column is just its name. */
+/** Converts a mapping to its form in a mapping file, where a single column is just its name. */
 export function mappingJson({
   fields,
   furtherHolders,

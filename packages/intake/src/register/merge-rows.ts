@@ -96,7 +96,7 @@ function entriesOf(rows: readonly ReadRow[]): OldEntry[] {
 
 /**
  * @param groups the rows of each entry
- * @throws Contradiction if two entries differ only in how the name is written, or in details that one row leaves out
+ * @throws Contradiction if two entries differ only in how the name is spelled, or in details that one row leaves out
  */
 function checkDistinct(groups: readonly (readonly ReadRow[])[]): void {
   const lettersOf = ({ entry }: ReadRow): string => entry?.name?.toLowerCase().replace(/[^\p{L}\p{N}]/gu, "") ?? "";

@@ -20,7 +20,7 @@ const ofCase = /^(case|order|aktenzeichen)/;
 const otherNumber =
   /haus|house|street|addr|phone|owner|company|unit|book|page|numberof|^(object|o|f|g|row|global|uu)id|^(shape|geom|centroid)/;
 
-/** Empty if no column seems to have them. */
+/** The columns that make up the record number; empty if none seems to. */
 export function numberColumns(table: Table, hasHolders: boolean): string[] {
   const columns = table.columns.filter((column) => column !== "" && !otherNumber.test(plainName(column)));
   const wanted = hasHolders ? names.toSorted((a, b) => Number(ofCase.test(a)) - Number(ofCase.test(b))) : names;
@@ -43,7 +43,10 @@ function blockAndLot(columns: readonly string[]): string[] {
   return block === undefined || lot === undefined ? [] : [block, lot, ...(flat === undefined ? [] : [flat])];
 }
 
-/** A title's number is repeated for each holder. A birth's is not, unlike the page of the book that it is on. */
+/**
+ * Whether the cells can be record numbers. A title's number repeats for each holder. Birth numbers must be nearly all
+ * distinct, which rules out a column of page numbers.
+ */
 function mayBeNumbers(cells: readonly string[], hasHolders: boolean): boolean {
   const filled = cells.filter((cell) => cell !== "");
   return !areMostlyDays(filled) && (hasHolders || new Set(filled).size >= 0.9 * filled.length);

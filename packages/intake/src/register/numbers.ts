@@ -9,7 +9,7 @@ export type DecimalMark = "." | ",";
 /** Adds a missing leading zero: tax assessors write .72 for 0.72. */
 const withZero = (text: string): string => text.trim().replace(/^(?=[.,]\d)/, "0");
 
-/** The column's decimal mark; undefined if every number is ambiguous. @param texts its cells */
+/** The column's decimal mark; undefined if every number with a mark is ambiguous. @param texts its cells */
 export function decimalMarkOf(texts: Iterable<string>): DecimalMark | undefined {
   let isUnclear = false;
   for (const text of texts) {

@@ -128,7 +128,7 @@ test("an encoded cell never runs as a formula, and decodes to the original text"
   }
 });
 
-/** The records and the reasons of refusals, by the mapping that a dry run would use. */
+/** Reads the table with the mapping that a dry run would use. Returns the records, and why rows were refused. */
 function gather(text: string, options: GatherOptions = {}) {
   const [table, hasHolders] = [tableOf(text), options.hasHolders ?? true];
   const mapping = usualMapping(table, hasHolders) ?? proposeMapping(table, hasHolders);
@@ -204,7 +204,7 @@ function recordsIn(text: string, hasHolders = true, more: object = {}) {
   return records.map(({ record }) => record);
 }
 
-test("a marker for no value becomes no owner, lender or parent", () => {
+test("a placeholder such as NULL does not become an owner, lender or parent", () => {
   for (const marker of ["NULL", "<Null>", "NA", "N/A", "#N/A", "None", "NaN", "\\N", "-"]) {
     const [title] = recordsIn(`APN,OWNER1,OWNER2,LENDER,AMOUNT\n1-1,Al Ash,${marker},${marker},0`);
     assert.deepEqual([title?.holders, title?.entries], [[{ name: "Al Ash", share: [1, 1] }], undefined], marker);

@@ -1,4 +1,4 @@
-// Tests the habits of tax rolls and of transcribed parish books. The samples are made up.
+// Tests the conventions of tax rolls and of transcribed parish books. The samples are made up.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { wholePlan } from "../../test-kit/whole.ts";
@@ -43,12 +43,12 @@ test("names that run together in one cell are not taken as one holder", async ()
     assert.equal(await refusalOf(name), "imported", name);
 });
 
-test("a life tenant does not become the sole owner unasked", async () => {
+test("a life tenant does not silently become the sole owner", async () => {
   for (const name of ["ASH, AL (LIFE)", "ASH, AL LIFE ESTATE"]) assert.match(await refusalOf(name), /only for life/);
   assert.equal(await refusalOf("NEW LIFE CHURCH"), "imported");
 });
 
-test("a name that is listed only for the mail or as a buyer on contract does not become a holder unasked", async () => {
+test("a name listed only for the mail or as a buyer on contract does not silently become a holder", async () => {
   const rows = [
     "1-1,7,Deed,Al Ash,Deed,Bo Ash",
     "1-2,8,Deed,Al Ash,Mail To,Cy Elm",
@@ -108,7 +108,7 @@ test("a book without numbers is numbered by its rows, and its headings are not r
   assert.deepEqual(mappingJson(parseMapping(JSON.stringify(saved), "saved")), saved);
 });
 
-test("a partial date is refused with the line that keeps it as text, and N/A is no date", async () => {
+test("a partial date is refused with the mapping line that stores it as text, and N/A is read as empty", async () => {
   const book = "number,name,born\n1,Al,20 May 1801\n2,Bo,?? May 1801\n3,Cy,n/a";
   const { refused } = await plan(book, false);
   assert.deepEqual(
@@ -130,7 +130,7 @@ test("a partial date is refused with the line that keeps it as text, and N/A is 
   assert.throws(() => parseMapping(JSON.stringify(clash), "saved"), /a field of its own/);
 });
 
-test("a whole amount is taken as cents only by a person's mapping that has no currency", async () => {
+test("an integer amount is read as cents only if the user's own mapping has no currency", async () => {
   const loans = "number,holder,share,mortgagee,amount\n1,Al,1,Kent Bank,80000";
   const asked = /does not say which currency/;
   assert.match((await plan(loans, true)).refused[0]?.why ?? "imported", asked);

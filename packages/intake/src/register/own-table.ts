@@ -28,7 +28,7 @@ const columns = {
 type Column = (typeof columns)[keyof typeof columns];
 const fieldPrefix = "field: ";
 
-/** A row by its columns; what is empty is left out. */
+/** A row's cells by column name. Empty cells are left out. */
 export type OwnRow = Readonly<Record<string, string>>;
 
 /** The columns of a table whose records have fields of these names. */

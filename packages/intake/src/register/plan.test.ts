@@ -1,4 +1,4 @@
-// Files as GDAL and openpyxl write them (../../samples/make.sh), from their bytes to records.
+// Tests the whole path from a file's bytes to records, with files written by GDAL and openpyxl (../../samples/make.sh).
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

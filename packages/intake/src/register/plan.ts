@@ -82,7 +82,7 @@ export function planOptionsOf({ register, held, fields }: Rules): Pick<PlanOptio
 
 /** A plan that is made in small steps, so that its first records can be sent while the others are still being read. */
 export interface Planning {
-  /** The most records that the plan can have. */
+  /** An upper bound on the number of records in the plan. */
   readonly total: number;
   /** Each step yields the records that it has completed, which are often none. The last one returns the whole plan. */
   readonly steps: Generator<readonly GatheredRecord[], Plan>;

@@ -105,7 +105,10 @@ function proposeArea(columns: readonly string[], table: Table): Partial<Mapping>
   return { area: [column], ...(!isClear && { areaUnit: { text: unanswered } }) };
 }
 
-/** A lot's size is often its frontage and depth, such as 25X100, which does not give the area of an irregular lot. */
+/**
+ * Whether most numeric cells are areas. A lot's size is often its frontage and depth instead, such as 25X100, which
+ * does not give the area of an irregular lot.
+ */
 function areSizes(cells: readonly string[]): boolean {
   const numbers = cells.filter((cell) => /^[.,]?\d/.test(cell));
   return numbers.filter((cell) => /\d ?[x×] ?\d/i.test(cell)).length * 2 < numbers.length;
@@ -117,8 +120,8 @@ function proposeParcel(columns: readonly string[]): Partial<Mapping> {
 }
 
 /**
- * Proposes the columns of an entry. The currency is asked for if amounts are bare whole numbers: they would otherwise
- * be read as cents, which no office's table means.
+ * Proposes the columns of an entry. If an amount is a bare integer, the user is asked for the currency. It would
+ * otherwise be read as cents, and offices do not write amounts in cents.
  */
 function proposeEntry(columns: readonly string[], table: Table): Partial<Mapping> {
   const named = namedColumns(columns);
@@ -161,7 +164,7 @@ function fieldsOf(table: Table, columns: readonly string[], hasHolders: boolean)
   return Object.fromEntries([...fields, ...joined]);
 }
 
-/** The words in a header that say whose name the column holds a part of. */
+/** For each field, the header words that say whose name it is, such as "mother" in MOTHER_SURNAME. */
 const people = {
   name: "child|baby|kind|kindes|enfant|",
   mother: "mother|mutter|mere|madre",

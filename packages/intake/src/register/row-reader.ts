@@ -81,7 +81,7 @@ export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, d
   const read = (given: Row): ReadRow | RefusedRow => {
     const [row, cells] = [given.row, table.converted?.(given) ?? given.cells];
     const named = numberOf({ row, cells });
-    // Without a column of numbers, only a row's first text shows that it is not a record.
+    // If records are numbered by their rows, totals and footers are recognized by the first non-empty cell.
     const first = rowPrefix === undefined ? named : (cells.find((cell) => cell.trim() !== "")?.trim() ?? "");
     if (named === "") return { row, why: hasNumber ? "it has no number" : noNumber };
     if (!/[\p{L}\p{N}]/u.test(named) && !mapping.isOwn) return { row, why: `"${named}" is not the number of a record` };

@@ -5,7 +5,7 @@ import type { Plan, Planning } from "./plan.ts";
 import type { Gathered, GatheredRecord } from "./records.ts";
 import type { RefusedRow } from "./row-reader.ts";
 
-/** The most records in one request, and the most characters that they may have together. */
+/** Limits of one request: the number of records, and their total characters as JSON. */
 const batchLength = 4000;
 const batchSize = 4_000_000;
 /** How many planning steps run before yielding to the event loop: a few milliseconds of work. */
@@ -24,7 +24,7 @@ export interface SendOptions {
   readonly dryRun: boolean;
   /**
    * Called before the first batch and after each answer.
-   * @param total may shrink, as long as rows are still being read and refused
+   * @param total an upper bound until all rows are read, then the exact number of records to send
    */
   onSent(sent: number, total: number): void;
 }

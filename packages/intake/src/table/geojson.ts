@@ -1,4 +1,7 @@
-/** GeoJSON (RFC 7946): each feature is a row, its properties are the columns, and its outline is one more, called "geometry". */
+/**
+ * GeoJSON (RFC 7946): each feature is a row. Its properties are the columns, and its geometry is an extra column called
+ * "geometry".
+ */
 import { AttestryError } from "@attestry/core";
 import type { Row } from "./csv.ts";
 

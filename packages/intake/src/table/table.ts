@@ -23,7 +23,7 @@ export interface Table {
    * needed. It may add the row to `faults`.
    */
   readonly converted?: (row: Row) => readonly string[];
-  /** Why rows cannot be imported, by their numbers. */
+  /** Why rows cannot be imported, by row number. */
   readonly faults?: ReadonlyMap<number, string>;
   /** What a person should know about how the file was read. */
   readonly notes?: readonly string[];
@@ -32,12 +32,12 @@ export interface Table {
 export interface ReadOptions {
   readonly encoding?: string | undefined;
   readonly separator?: string | undefined;
-  /** Required columns. The header is the first row with all of them. */
+  /** Expected columns. The header is the first row with all of them; if no row has them all, it is guessed. */
   readonly wanted: readonly string[];
 }
 
 const separators = [",", ";", "\t", "|"];
-/** How many title lines above the header are searched. */
+/** How many lines are searched for the header, since title lines may come before it. */
 const longestTitle = 50;
 
 /** Maximum bytes of a table: a string holds little more than 500 million characters. */
@@ -88,7 +88,7 @@ function decode(bytes: Uint8Array, encoding: string | undefined): { encoding: st
   }
 }
 
-/** The first line that is not in UTF-8. */
+/** The byte range of the first line that is not valid UTF-8. */
 function lineWithout(bytes: Uint8Array): [from: number, to: number] {
   for (let from = 0; ; ) {
     const end = bytes.indexOf(0x0a, from);
@@ -119,7 +119,10 @@ interface Parsed {
   readonly lines: readonly Row[];
 }
 
-/** The separator that yields a header, or that gives most rows the same number of cells, more than one. */
+/**
+ * Picks the separator that yields the wanted header, or else the one that splits the most rows into the same number of
+ * cells (at least two).
+ */
 function guess(text: string, wanted: readonly string[]): Parsed {
   const beginning = text.slice(0, 100_000);
   const tried = separators.map((separator) => {
@@ -156,7 +159,10 @@ function isHead(cells: readonly string[], wanted: readonly string[]): boolean {
   return wanted.every((name) => cells.some((cell) => isSameName(cell, name)));
 }
 
-/** The index of the header row: the one with the wanted columns, or the first with the most common width. */
+/**
+ * The index of the header row: the one with the wanted columns, or else the first with the most common width and no
+ * empty cell.
+ */
 function headOf(lines: readonly Row[], wanted: readonly string[]): number {
   const named = hasHead(lines, wanted) ? lines.findIndex(({ cells }) => isHead(cells, wanted)) : -1;
   if (named >= 0) return named;
