@@ -1,6 +1,6 @@
 /**
- * The chaincode that stores anchors on a Hyperledger Fabric channel. Every organisation runs it beside its peers; a result
- * counts once the peers of more than half of them have signed it.
+ * The chaincode that stores anchors on a Hyperledger Fabric channel. Every organisation runs it beside its peers. A
+ * result counts once the peers of more than half of them have signed it.
  *
  * `anchor` reads no state, because Fabric invalidates a transaction when another one has changed what it read. Instead
  * each transaction writes its own state key, which includes the log's key and the root hash. So nobody can replace or
@@ -39,10 +39,10 @@ export class Anchors extends Contract {
 
   /**
    * Stores a checkpoint.
-   * @param size whole, in decimal digits
+   * @param size the tree size, in decimal digits
    * @param root 64 hexadecimal digits
    * @param key the log's ES256 key: 04, x and y, in hexadecimal
-   * @param signature the log's, over `anchorMessage`: r and s, in hexadecimal
+   * @param signature the log's signature over `anchorMessage`: r and s, in hexadecimal
    */
   async anchor(
     ctx: Context,
@@ -91,7 +91,10 @@ function anchorMessage(channel: string, origin: string, size: string, root: stri
   return `attestry/fabric-anchor/v1\n${channel}\n${origin}\n${size}\n${root}\n`;
 }
 
-/** The parts of a composite key: the origin, the SHA-256 of the log's key, and a number that is smaller the larger the tree is. */
+/**
+ * The parts of a composite key: the origin, the SHA-256 of the log's key, and the size, inverted so that larger trees
+ * sort first.
+ */
 function keyParts(origin: string, key: string, size: string): string[] {
   if (origin === "" || origin.length > 500 || /[\n\0]/.test(origin)) throw new Error("That is no log's origin.");
   if (!/^04[0-9a-f]{128}$/.test(key)) throw new Error("The key is not 04, x and y of P-256 in hexadecimal.");

@@ -22,7 +22,7 @@ export interface AnchorRecord extends AnchorTarget {
   readonly submittedAt: number;
   /** The state that the ledger's driver saves between its calls for this anchor. */
   readonly journal?: string;
-  /** Set from `included` on. */
+  /** The anchor's block. Set in the states `included` and `final`. */
   readonly place?: BlockPosition;
   /** Set for a final anchor: the proof that core verifies. */
   readonly proof?: Uint8Array;

@@ -18,7 +18,7 @@ after(() => setting.chain.close());
 
 const hour = 3_600_000;
 
-/** A ledger that is final at once, with a contract of its own on the common chain. */
+/** A ledger with its own contract on the shared chain. By default, its anchors are final at once. */
 async function newLedger(finality = 0): Promise<Ledger> {
   const { chain, account, signer } = setting;
   const logs = [{ origin, publicKey: signer.publicKey }];

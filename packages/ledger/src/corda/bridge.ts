@@ -21,7 +21,7 @@ export interface Party {
   readonly key: string;
 }
 
-/** A network's identity, and its node's time. */
+/** A network's notary and members, and the current time on the bridge's node. */
 export interface CordaNetwork {
   readonly notary: Party;
   /** The bridge's own member comes first. */
@@ -48,10 +48,15 @@ export interface LogSignature {
   readonly signature: string;
 }
 
-/** Errors of every method: UNAVAILABLE_LEDGER; POLICY_LEDGER with the reason `token` when the bridge refuses it. */
+/**
+ * Errors of every method: UNAVAILABLE_LEDGER; POLICY_LEDGER with the reason `token` when the bridge refuses the token.
+ */
 export interface Bridge {
   readNetwork(): Promise<CordaNetwork>;
-  /** @param key the log's, as in `LogSignature`. Without it, the anchors of the CorDapp's version 1 are found. */
+  /**
+   * @param key the log's public key, as in `LogSignature`. Without it, the anchors of the CorDapp's version 1 are
+   * found.
+   */
   findAnchors(origin: string, size?: number, key?: string): Promise<FoundAnchors>;
   /**
    * Resolves when the bridge has started to make the anchor. Only version 1 of the CorDapp accepts an anchor without a
