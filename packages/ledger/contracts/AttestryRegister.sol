@@ -9,9 +9,9 @@ import {Consortium, RegisterRules} from "./register/RegisterRules.sol";
 
 /// @title A register (of land, of births, of court orders) whose records change only with the approvals that its rules
 /// require.
-/// @notice The contract stores a head for each version of a record: a hash of its holders and entries. The sender of a
-/// step supplies the record before and after the step; the parties have signed both. Anybody may send it. The log's own
-/// key must sign too, so every step here is also in the log.
+/// @notice For each version of a record the contract stores only its hash, called its head. The sender of a step
+/// supplies the current records, which must match their heads, and the `Change` with the new records, which the parties
+/// have signed. Anybody may send a step. The log's own key must sign too, so every step here is also in the log.
 /// @dev `takeStep` in packages/core/src/register/contract is a model of this contract. One test suite compares both
 /// with the rules engine.
 contract AttestryRegister is Needs {
@@ -30,8 +30,8 @@ contract AttestryRegister is Needs {
 
     /// @notice When a step with a notice period was announced, by `keccak256(abi.encode(name, step))`.
     mapping(bytes32 => uint256) public announced;
-    /// @dev A step that changes only blocking entries (`stops`) leaves `made` unchanged, so its hash is recorded to
-    /// prevent a replay.
+    /// @dev The applied steps that changed only blocking entries (`stops`), to prevent their replay. Any other step
+    /// sets the record's `made` to its own hash, and so no longer matches the record when it is sent again.
     mapping(bytes32 step => bool) private _taken;
 
     event Taken(bytes32 indexed name, uint256 version, bytes32 step, bytes32 head);
@@ -124,13 +124,16 @@ contract AttestryRegister is Needs {
         for (uint256 i = 0; i < names.length; i++) found[i] = _heads().roots[names[i]][versions[i]];
     }
 
-    /// @dev The hash of the step's CBOR encoding: the head of a map of ten, the key "TX", its 60 bytes, and the rest.
+    /// @dev The hash of the step's CBOR encoding, which is rebuilt here. The constant opens a map of ten members, whose
+    /// first has the key "TX" and 60 bytes: chain id (8), contract (20) and the change's hash (32). `rest` is the other
+    /// nine members.
     function _hashOf(bytes32 change, bytes calldata rest) private view returns (bytes32) {
         return sha256(abi.encodePacked(hex"aa625458583c", uint64(block.chainid), address(this), change, rest));
     }
 
-    /// @dev The log signs each admission of a step separately: for these rules, these versions of the records, and a
-    /// limited time. After that time the outcome cannot change, even if somebody sends the same call again.
+    /// @dev Verifies all signatures, and notes the signers in `context`. The log signs an admission: its permission to
+    /// apply this step under these rules, to these versions of the records, until `sent.until`. After that time the
+    /// outcome cannot change, even if somebody sends the same call again.
     function _readApprovals(StepContext memory context, Sent calldata sent, Approval[] calldata approvals, bytes32[] memory heads) private view {
         uint256 count = approvals.length;
         if (sent.log >= count || block.timestamp > sent.until) revert Refused("LOG");
@@ -262,7 +265,7 @@ contract AttestryRegister is Needs {
             last = holders[i].party;
             sum += holders[i].parts;
         }
-        // With a denominator of 0, all shares would be equal.
+        // `whole` is the shares' denominator. `_compareHolders` multiplies by it, so 0 would hide a holder's loss.
         if (record.whole == 0 || record.whole >> 128 != 0) revert Refused("SHARES");
         if (sum != record.whole && (sum != 0 || _isHeld(context, record.state))) revert Refused("SHARES");
     }

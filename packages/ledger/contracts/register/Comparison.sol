@@ -160,7 +160,8 @@ abstract contract Comparison is RegisterRules {
         return currency == MIXED || has > had;
     }
 
-    /// @dev Amounts that are not public, or in different currencies, cannot be compared.
+    /// @dev Returns the common currency plus 1, or MIXED if the amounts cannot be compared: one is not public, or their
+    /// currencies differ.
     /// @param currency The currency of the amounts so far, plus 1; 0 if there were none.
     function _together(uint256 currency, uint256 amount) private pure returns (uint256) {
         uint256 own = (amount >> 64) + 1;
@@ -184,7 +185,7 @@ abstract contract Comparison is RegisterRules {
         }
     }
 
-    /// @dev Whether entry `k` has the number of another entry, or the rank of another charge.
+    /// @dev Whether entry `k` has the id of an earlier entry, or the rank of an earlier charge.
     function _isRepeated(Entry[] memory entries, uint256 k) private pure returns (bool) {
         for (uint256 i = 0; i < k; i++) {
             if (entries[i].id == entries[k].id) return true;

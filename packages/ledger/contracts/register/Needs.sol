@@ -55,7 +55,8 @@ abstract contract Needs is Comparison {
         return true;
     }
 
-    /// @dev An entry without a holder cannot be released by anybody.
+    /// @dev Whether the step ends at least one entry, and the holders of all that it ends have signed. False if one of
+    /// them has no holder.
     function _haveEndedSigned(StepContext memory context) private view returns (bool hasAny) {
         for (uint256 i = 0; i < 2 * context.before.length; i++) {
             Entry[] memory entries = _entries(context.before[i / 2], i % 2 == 0);
@@ -79,8 +80,8 @@ abstract contract Needs is Comparison {
         return false;
     }
 
-    /// @dev Nobody can become an approver through the step itself, except on a new record, which has no earlier
-    /// parties.
+    /// @dev Whether the holder of an entry of that kind has signed. Entries that the step adds do not count, except on
+    /// a new record, which has no earlier parties.
     function _hasHolderSigned(StepContext memory context, uint256 kind) private view returns (bool) {
         bool isNew = context.before.length == 0;
         for (uint256 i = 0; i < (isNew ? 2 : 2 * context.before.length); i++) {

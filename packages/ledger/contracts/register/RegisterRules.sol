@@ -23,9 +23,10 @@ abstract contract RegisterRules {
         Official[] officials;
     }
 
-    // A step's word: 16 bits of states that it starts from (bit 0: none), 8 its next state, 8 the state of records that it opens, 16
-    // kinds of entries that it adds, 16 that it ends, 8 flags, 16 days of notice, 16 of states in which a record has holders, and the court's office
-    // (0: none); from bit 128 on two bytes for each need.
+    // The bits of a step's word. 0-15: the states that it starts from (bit 0: a new record). 16-23: its next state.
+    // 24-31: the state of the records that it opens. 32-47: the kinds of entries that it adds. 48-63: the kinds that it
+    // ends. 64-71: the flags below. 72-87: days of notice. 88-103: the states in which a record has holders. 104-111:
+    // the court's office (0: none). From 128: two bytes for each need.
     uint256 internal constant MOVES = 1 << 64;
     uint256 internal constant RANKS = 1 << 65;
     uint256 internal constant REPLACES = 1 << 66;
