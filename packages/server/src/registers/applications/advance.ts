@@ -5,6 +5,7 @@
 import {
   type Decision,
   encodeRegisteredStep,
+  type Party,
   type Question,
   type Rules,
   readApproval,
@@ -134,7 +135,8 @@ async function registerStep(tx: Transaction, rules: Rules, application: Applicat
   const body = encodeRegisteredStep({ step: bytes, approvals, orders: await ordersBehind(tx.reader, step), entered });
   const followed = await followCourt(tx, { application, approvals, after: decision.record });
   const steps = [{ register, number, body, after, application }, ...followed.flatMap(({ event }) => event ?? [])];
-  await tx.registerSteps(steps, await carryNames(tx, rules, step));
+  const names = await namesToCarry(tx, rules, step);
+  await tx.withNamesLocked([...names.keys()], async () => tx.registerSteps(steps, await sealNames(tx, names)));
   for (const one of followed) await reconsider(tx, one.register, [one.number]);
   const effects = followed.map((one) => one.message).join(" ");
   return { application: transition(application, { state: "registered", code: "ALLOWED", message: effects }) };
@@ -187,10 +189,10 @@ export async function approveAsNotary({ issuer }: ReadContext, application: Appl
   return writeApproval(await signApproval(hashOf(application), issuer.signer));
 }
 
-/** When a holder who was known only by name is identified by a key, stores that name for the key, unless it has one. */
-async function carryNames(context: ReadContext, rules: Rules, step: Step): Promise<Secret[]> {
+/** When holders who were known only by name are identified by keys, returns their names by those keys. */
+async function namesToCarry(context: ReadContext, rules: Rules, step: Step): Promise<Map<Party, string>> {
   const { register, name, change } = step;
-  if (rules.steps[name]?.replaces !== true) return [];
+  if (rules.steps[name]?.replaces !== true) return new Map();
   const secrets = await context.secrets();
   const moves = change.filter((one) => one.verb === "move");
   // The records are passed to `secrets.open`, so that it throws if a name was deleted from storage. Otherwise the step
@@ -205,5 +207,10 @@ async function carryNames(context: ReadContext, rules: Rules, step: Step): Promi
     const known = opened(from.party)?.value;
     return known === undefined ? [] : [[to.party, known] as const];
   });
-  return Promise.all([...new Map(names)].map(([party, known]) => secrets.nameParty(party, known)));
+  return new Map(names);
+}
+
+/** A key that already has a name keeps it. */
+function sealNames(context: ReadContext, names: ReadonlyMap<Party, string>): Promise<Secret[]> {
+  return Promise.all([...names].map(async ([party, name]) => (await context.secrets()).nameParty(party, name)));
 }

@@ -4,10 +4,27 @@ import type { Change } from "@attestry/core/register";
 import { findingsOf } from "../../../test-kit/backup.ts";
 import { type Person, person, startRegister } from "../../../test-kit/register.ts";
 
-test("one person is identified as the owner of several titles at the same moment", async (t) => {
-  const { server, ownTitle } = await startRegister(t);
+test("a person who is identified on several titles at the same moment gets one name, which never changes", async (t) => {
+  const { server, registrar, anybody, apply, approve, officer, senior } = await startRegister(t);
   const owner = person();
-  await Promise.all(Array.from({ length: 8 }, (_, at) => ownTitle(`KT${at}`, owner)));
+  const titles = Array.from({ length: 8 }, (_, at) => `KT${at}`);
+  const records = titles.map((number) => ({ number, holders: [{ name: `Moreau of ${number}`, share: [1, 1] }] }));
+  await registrar.importRecords("land", { records });
+  const waiting = [];
+  for (const record of titles) {
+    const [{ party }] = (await anybody.record("land", record)).holders;
+    const change: Change[] = [{ verb: "move", from: { party }, to: { party: owner.party }, share: [1, 1] }];
+    waiting.push(await apply({ record, name: "identify", change }, owner, officer));
+  }
+  const nameOn = async (record: string) => (await registrar.record("land", record)).holders[0]?.name;
+  // An import locks all records, so the approvals that wait for it start together.
+  const others = Array.from({ length: 500 }, (_, at) => ({ ...records[0], number: `LT${at}` }));
+  const [, ...names] = await Promise.all([
+    registrar.importRecords("land", { records: others }),
+    ...waiting.map(async (one) => nameOn((await approve(one, senior)).record)),
+  ]);
+  assert.match(names[0] ?? "", /^Moreau of KT/);
+  assert.deepEqual(new Set([...names, await nameOn("KT0")]), new Set([names[0]]));
   assert.deepEqual(await findingsOf({ data: server.data }), []);
 });
 

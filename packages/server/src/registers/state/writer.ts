@@ -7,6 +7,7 @@ import type { KeyedLock } from "@attestry/core/lock";
 import {
   erasureContentType,
   logSubjectOf,
+  type Party,
   parseErasure,
   parseOrder,
   parseRules,
@@ -68,6 +69,11 @@ export interface RegisterWriter {
   putObjection(objection: Objection): Promise<void>;
   /** Inserts or replaces the court order. */
   putOrder(order: StoredOrder): Promise<void>;
+  /**
+   * Calls `use` while no other transaction stores a name for these keys. Otherwise two steps could both find a key
+   * without a name, and the second would replace the name that the first has logged.
+   */
+  withNamesLocked<T>(parties: readonly Party[], use: () => Promise<T>): Promise<T>;
   /** Registers steps in the log. They change their records, and their applications become `registered`. */
   registerSteps(steps: readonly NewStep[], secrets?: readonly Secret[]): Promise<void>;
   /** Registers the hash of the erasure (`encodeErasure`), then deletes its values. Returns the log entry. */
@@ -229,6 +235,7 @@ export function createWriter(parts: WriterParts, { prover, seen, reader }: Readi
         for (const id of parseOrder(order.body).records)
           await update(draft, { kind: "orders", register, id }, (all = []) => [...new Set([...all, number])].sort());
       }),
+    withNamesLocked: (parties, use) => marking.run(parties.map((party) => `name of ${party}`), use), // biome-ignore format: one line
     async registerSteps(steps, secrets = []) {
       const status = { state: "registered", code: "ALLOWED", message: "" } as const;
       const closed = steps.map(({ application, ...step }) => ({
