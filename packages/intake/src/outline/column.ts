@@ -17,7 +17,7 @@ export interface OutlineColumn {
   /** The coordinate system that the user chose. It overrides the one that the file names. */
   readonly crs?: string | undefined;
   /** The number of the row's record. */
-  numberOf(cells: readonly string[]): string;
+  numberOf(row: Row): string;
 }
 
 /**
@@ -43,7 +43,7 @@ export async function convertOutlines(table: Table, options: OutlineColumn): Pro
     return writePolygons(polygons);
   }
 
-  const byNumber = Map.groupBy(table.rows, ({ cells }) => numberOf(cells));
+  const byNumber = Map.groupBy(table.rows, numberOf);
   const joined = new Map<string, string>();
 
   function outlineOf(number: string): string {
@@ -52,11 +52,11 @@ export async function convertOutlines(table: Table, options: OutlineColumn): Pro
     return outlines.size === 0 ? "" : joinOutlines([...outlines]);
   }
 
-  function converted({ cells }: Row): string[] {
-    const number = numberOf(cells);
+  function converted(row: Row): string[] {
+    const number = numberOf(row);
     const outline = number === "" ? "" : (joined.get(number) ?? outlineOf(number));
     joined.set(number, outline);
-    return Object.assign([...cells], { [column]: outline });
+    return Object.assign([...row.cells], { [column]: outline });
   }
 
   const lacksShift = [...conversions.values()].some((conversion) => conversion.lacksShift);

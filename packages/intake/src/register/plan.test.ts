@@ -8,6 +8,7 @@ import { strFromU8, strToU8, unzipSync, zipSync } from "fflate";
 import { openDatabase } from "../../../cli/src/register/sqlite.ts";
 import { wholePlan } from "../../test-kit/whole.ts";
 import { readShape } from "../outline/polygons.ts";
+import { parseMapping } from "./mapping.ts";
 import { chooseMapping, type FileOptions, type Plan, type PlanOptions, planOptionsOf, readFiles } from "./plan.ts";
 
 const sample = (name: string): Buffer => readFileSync(join(import.meta.dirname, "../../samples", name));
@@ -251,4 +252,19 @@ test("a birth that is in the file twice gets a warning, and a twin does not", as
     hasHolders: false,
   });
   assert.deepEqual(warnings, [{ code: "duplicate", row: 4, number: "B3", other: "B1" }]);
+});
+
+test("records that are numbered by their rows each keep their own outline", async () => {
+  const mapping = parseMapping(
+    '{"number": {"row": "R"}, "holder": "holder", "fields": {"outline": "outline"}}',
+    "saved",
+  );
+  const table = titles(box(0, 0), box(20, 0));
+  const [numbered, byRow] = [await plan(table), await plan(table, { mapping })];
+  const outlines = ({ records }: Plan) => records.map(({ record }) => cornersOf(record.fields?.["outline"]));
+  assert.deepEqual(
+    byRow.records.map(({ record }) => record.number),
+    ["R2", "R3"],
+  );
+  assert.deepEqual(outlines(byRow), outlines(numbered));
 });

@@ -8,11 +8,12 @@ import { isSameName, type Table } from "../table/table.ts";
 import { addressNotes } from "./address-columns.ts";
 import { childNotes } from "./field-columns.ts";
 import { type Joined, joinParcels } from "./join.ts";
-import { columnsOf, headOf, type Mapping, readerOf, usual } from "./mapping.ts";
+import { columnsOf, headOf, type Mapping, usual } from "./mapping.ts";
 import type { DecimalMark } from "./numbers.ts";
 import { ownMapping } from "./own-table.ts";
 import { proposeMapping, usualMapping } from "./propose-mapping.ts";
 import { type Gathered, type GatheredRecord, startGathering } from "./records.ts";
+import { numberReader } from "./row-reader.ts";
 
 export interface FileOptions extends Omit<OpenOptions, "wanted"> {
   readonly mapping?: Mapping | undefined;
@@ -93,7 +94,7 @@ export async function planImport(read: Joined, mapping: Mapping, options: PlanOp
   const field = ["outline", "geometry"].find((name) => mapping.fields?.[name] !== undefined);
   const head = field === undefined || mapping.isOwn ? "" : headOf(mapping.fields?.[field]);
   const column = head === "" ? -1 : read.table.columns.findIndex((name) => isSameName(name, head));
-  const numberOf = readerOf(read.table, mapping.number) ?? String;
+  const numberOf = numberReader(read.table, mapping);
   const table = column < 0 ? read.table : await convertOutlines(read.table, { column, crs: options.crs, numberOf });
   const gathering = startGathering(table, mapping, options);
   const taken = columnsOf(mapping);

@@ -58,15 +58,22 @@ interface RowReader {
   readonly notes: readonly string[];
 }
 
+function textReader(table: Table, source: Source | undefined): Read {
+  const read = readerOf(table, source);
+  return read === undefined ? () => "" : (cells) => tidyText(withoutControls(read(cells)));
+}
+
+/** Reads the number of a row's record; it is empty if the row has none. */
+export function numberReader(table: Table, { number, rowPrefix }: Mapping): (row: Row) => string {
+  const read = textReader(table, number);
+  return ({ row, cells }) => (rowPrefix === undefined ? read(cells) : `${rowPrefix}${row}`);
+}
+
 /** @throws USAGE for a column that the table does not have */
 export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, decimal }: GatherOptions): RowReader {
-  const text = (source: Source | undefined): Read => {
-    const read = readerOf(table, source);
-    return read === undefined ? () => "" : (cells) => tidyText(withoutControls(read(cells)));
-  };
+  const text = (source: Source | undefined): Read => textReader(table, source);
   const { rowPrefix } = mapping;
-  const number = text(mapping.number);
-  const numberOf = ({ row, cells }: Row): string => (rowPrefix === undefined ? number(cells) : `${rowPrefix}${row}`);
+  const numberOf = numberReader(table, mapping);
   const hasNumber = !Array.isArray(mapping.number) || mapping.number.length > 0;
   const state = stateReader(text, mapping);
   const said = mapping.isOwn ? text : withoutMarkers(text);
