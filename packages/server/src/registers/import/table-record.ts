@@ -1,7 +1,7 @@
 /** A record in tabular form: the format of imports from older registers, and of exports. */
 import { tidyText } from "@attestry/core";
 import type { OldEntry, OldHolder, OldRecord } from "@attestry/core/client";
-import { charges, isByName, isNameField, type Party, type RecordState } from "@attestry/core/register";
+import { charges, isByName, isNameField, type Parcel, type Party, type RecordState } from "@attestry/core/register";
 import { isoTime } from "../../system/iso-time.ts";
 import type { Names } from "../records/describe.ts";
 
@@ -47,8 +47,8 @@ export function oldRecordOf(record: RecordState, names: Names): OldRecord {
 }
 
 /**
- * Whether the register's record matches the table's. It may have further fields. Entries are compared only if the
- * table's record has a list of them, and then all must match.
+ * Whether the register's record matches the table's. What the table leaves out is not compared: a state, a field, an
+ * area, a key, or the list of entries.
  */
 export function isSameRecord(given: OldRecord, known: OldRecord): boolean {
   const isAlike = (a: readonly string[], b: readonly string[]): boolean =>
@@ -57,7 +57,14 @@ export function isSameRecord(given: OldRecord, known: OldRecord): boolean {
   const entry = ({ kind, amount, currency, until, text, ...who }: OldEntry): string =>
     JSON.stringify([kind, amount, currency, until && parseEnd(until), text && tidyText(text), personOf(who)]);
   const numbers = ({ parcels = [] }: OldRecord): string[] => parcels.map(({ number }) => number);
+  const hasArea = ({ number, area }: Parcel): boolean =>
+    area === undefined || known.parcels?.find((one) => one.number === number)?.area === area;
+  const keys = ({ holders, entries = [] }: OldRecord): Set<string> =>
+    new Set([...holders, ...entries].flatMap(({ key }) => key ?? []));
   return (
+    (given.state === undefined || given.state === known.state) &&
+    (given.parcels ?? []).every(hasArea) &&
+    keys(given).isSubsetOf(keys(known)) &&
     isAlike(given.holders.map(holder), known.holders.map(holder)) &&
     isAlike(numbers(given), numbers(known)) &&
     (given.entries === undefined || isAlike(given.entries.map(entry), (known.entries ?? []).map(entry))) &&

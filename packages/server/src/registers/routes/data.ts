@@ -34,13 +34,16 @@ export function addRegisterData(
     await access?.actions.record(principalOf(request), action, facts);
   };
 
+  /** Where each account's export of each register continues. A request for any other page begins a new export. */
+  const nextPages = new Map<string, string>();
+
   app.get<{ Params: RegisterParams; Querystring: ExportQuery }>("/v1/registers/:register/export", {
     config: { permission: "register:read" },
     schema: {
       tags,
       summary: "Export all records, page by page",
       description:
-        "Includes names and values, in the import format. Reading the first page is recorded as an administrative action.",
+        "Includes names and values, in the import format. Each export is recorded as an administrative action, at whichever page it begins.",
       security,
       params: registerParams,
       querystring: exportQuery,
@@ -49,8 +52,13 @@ export function addRegisterData(
     async handler(request) {
       const { register } = request.params;
       const { after } = request.query;
-      if (after === undefined) await announce(request, "records-exported", { register });
-      return registers.exportRecords(register, accountOf(request), request.query);
+      const exporter = `${register} ${principalOf(request).name}`;
+      if (after === undefined || after !== nextPages.get(exporter))
+        await announce(request, "records-exported", { register });
+      const page = await registers.exportRecords(register, accountOf(request), request.query);
+      if (page.next === undefined) nextPages.delete(exporter);
+      else nextPages.set(exporter, page.next);
+      return page;
     },
   });
 
