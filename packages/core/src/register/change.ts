@@ -175,7 +175,7 @@ export function carryOut(input: StepContext): Outcome {
   if (record === undefined && !context.isOpen)
     refuse("CHANGE", `A new record must be opened by the step "${step.name}".`);
   if (rule.change.includes("close") !== context.isClosed)
-    refuse("CHANGE", `The step "${step.name}" closes the record.`);
+    refuse("CHANGE", `The step "${step.name}" must close the record.`);
   if (step.change.length > 0) own.since = own.version;
   if (!context.isClosed && rules.held.includes(own.state)) checkHoldings(context, record);
   const before = [...(record === undefined ? [] : [record]), ...context.closing];

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Change, newVersion, parseRules, rulesContentType, rulesSubject } from "@attestry/core/register";
-import { person, startRegister } from "../../../test-kit/register.ts";
+import { type Person, person, startRegister } from "../../../test-kit/register.ts";
 import { filesIn } from "../../../test-kit/storage.ts";
 import { openNotaryIssuer } from "../../access/notary-issuer.ts";
 import { auditData } from "../../app/audit/data-folder.ts";
@@ -88,4 +88,14 @@ test("the audit reports rules that the notary changed without the office holders
   const found = await Array.fromAsync(auditData({ data }));
   assert.match(found[0]?.message ?? "", /changed against themselves: .* lacks the approval of: officer, senior/);
   assert.equal(found.length, 1);
+});
+
+test("at most 16 changes of the rules are pending, and one of those can be proposed again", async (t) => {
+  const { administrator } = await startRegister(t);
+  const propose = ({ party }: Person) => administrator.proposeOfficials("land", { officer: [party] });
+  const first = person();
+  const { proposal } = await propose(first);
+  for (let count = 1; count < 16; count++) await propose(person());
+  await assert.rejects(propose(person()), { code: "POLICY_TOO_LARGE" });
+  assert.deepEqual((await propose(first)).proposal, proposal);
 });

@@ -163,7 +163,7 @@ async function propose(
     approvals: [],
     time: tx.now(),
   };
-  if (known.length >= maxProposals)
+  if (!known.includes(proposal) && known.length >= maxProposals)
     throw new AttestryError(
       "POLICY_TOO_LARGE",
       `${maxProposals} changes of these rules are already pending. Decide them first.`,
