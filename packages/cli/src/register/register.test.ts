@@ -287,3 +287,11 @@ test("a rule file defines a new kind of register, and a contradictory one is ref
   assert.equal((await register(home, "show", "vehicles", "KT-17")).state, "licensed");
   assert.deepEqual((await register(home, "steps", "vehicles", "sell")).steps[0].needs, [["losers"], ["taker"]]);
 });
+
+test("work refuses a state that does not exist, and names those that do", async () => {
+  const { code, stderr } = await run(["register", "work", "land", "--state", "refuse", ...notaryArgs], {
+    home: keysHome,
+  });
+  assert.equal(code, 2);
+  assert.match(stderr, /waiting, received, registered, refused/);
+});

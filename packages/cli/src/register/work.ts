@@ -1,9 +1,9 @@
 /** `attestry register work`, `object`, `withdraw`: lists pending applications, objects to them and withdraws them. */
 
 import { decodeBase64Url, encodeHex, sha256 } from "@attestry/core";
-import type { ApplicationSummary } from "@attestry/core/client";
+import type { ApplicationQuery, ApplicationSummary, RegisterClient } from "@attestry/core/client";
 import { type AnswerKind, answerHash, signApproval } from "@attestry/core/register";
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { addAdministratorOptions } from "../settings/administrator.ts";
 import { warnIfBehind } from "../settings/behind.ts";
@@ -17,10 +17,15 @@ import { print } from "./print.ts";
 import { whenIndexed } from "./search.ts";
 import { registrationCommand, requestText } from "./words.ts";
 
+const states = ["waiting", "received", "registered", "refused"] as const;
+
+/** The most applications in one state that are listed. */
+const mostListed = 1000;
+
 interface WorkOptions extends ReadingOptions {
   readonly record?: string;
   readonly awaits?: string;
-  readonly state: string;
+  readonly state: (typeof states)[number];
 }
 
 interface AnswerOptions extends SigningOptions {
@@ -35,11 +40,8 @@ export function addWork(command: Command): void {
   );
   work.option("--record <number>", "on one record");
   work.option("--awaits <key>", "those that this key can approve");
-  work.option(
-    "--state <state>",
-    "waiting (for officers, with the unlisted ones), received, registered or refused",
-    "waiting",
-  );
+  const state = new Option("--state <state>", "for officers, waiting includes the unlisted ones");
+  work.addOption(state.choices(states).default("waiting"));
   action<WorkOptions>(work, ({ output }, options, register) => list(register as string, options, output));
 
   for (const [name, kind, what] of [
@@ -78,30 +80,47 @@ export async function answer(
   return 0;
 }
 
-async function list(register: string, options: WorkOptions, output: Output): Promise<ExitCode> {
-  const state =
-    (["received", "waiting", "registered", "refused"] as const).find((one) => one === options.state) ?? "waiting";
-  const query = {
-    state,
-    ...(options.record !== undefined && { record: options.record }),
-    ...(options.awaits !== undefined && { party: partyFrom(options.awaits, "--awaits") }),
-  };
-  const client = await readerWithKey(options, output);
+interface Listed {
+  readonly applications: ApplicationSummary[];
+  /** Whether there are older ones beyond `mostListed`. */
+  readonly more: boolean;
+  readonly behind: string | undefined;
+}
+
+async function readPages(client: RegisterClient, register: string, query: ApplicationQuery): Promise<Listed> {
   const applications: ApplicationSummary[] = [];
   let behind: string | undefined;
-  for (let before: number | undefined; ; ) {
+  let before: number | undefined;
+  do {
     const page = await client.applications(register, { ...query, ...(before !== undefined && { before }) });
     applications.push(...page.applications);
     behind ??= page.behind;
     before = page.next;
-    if (before === undefined || applications.length >= 1000) break;
-  }
-  if (state === "waiting")
-    applications.push(...(await client.applications(register, { ...query, state: "received" })).applications);
+  } while (before !== undefined && applications.length < mostListed);
+  return { applications, more: before !== undefined, behind };
+}
+
+async function list(register: string, options: WorkOptions, output: Output): Promise<ExitCode> {
+  const { state } = options;
+  const query = {
+    ...(options.record !== undefined && { record: options.record }),
+    ...(options.awaits !== undefined && { party: partyFrom(options.awaits, "--awaits") }),
+  };
+  const client = await readerWithKey(options, output);
+  const lists = [await readPages(client, register, { ...query, state })];
+  if (state === "waiting") lists.push(await readPages(client, register, { ...query, state: "received" }));
+  const applications = lists.flatMap((one) => one.applications);
+  const more = lists.some((one) => one.more);
+  const behind = lists[0]?.behind;
   const isWholeList = state === "waiting" && options.awaits === undefined && options.record === undefined;
   const declared =
     isWholeList && register === "births" ? (await whenIndexed(() => client.declared(register), output)).records : [];
-  const answer = { applications, ...(declared.length > 0 && { declared }), ...(behind !== undefined && { behind }) };
+  const answer = {
+    applications,
+    ...(more && { more }),
+    ...(declared.length > 0 && { declared }),
+    ...(behind !== undefined && { behind }),
+  };
   output.value(answer);
   warnIfBehind(answer, output);
   if (applications.length === 0) output.line("No applications found.");
@@ -123,6 +142,7 @@ async function list(register: string, options: WorkOptions, output: Output): Pro
     for (const { reason } of objections)
       output.line(`        ${output.style("red", "objection")}${reason === "" ? "" : `: ${plain(reason)}`}`);
   }
+  if (more) output.line("There are older applications too. Narrow the list with --record or --awaits.");
   if (declared.length > 0) output.line(`Declared, and not yet registered. ${registrationCommand("NUMBER")}`);
   for (const { number, about = [] } of declared) output.line(`        ${plain([number, ...about].join("  "))}`);
   return 0;
