@@ -1,6 +1,6 @@
 /**
  * Sends an account's transactions, one at a time, and makes sure that each is included: dropped ones are sent again,
- * stuck ones replaced with a higher fee, gaps in the nonces filled. Each is stored durably before it is sent.
+ * stuck ones replaced with a higher fee, gaps in the nonces filled. Each is passed to `save` before it is sent.
  */
 
 import { AttestryError } from "@attestry/core";
@@ -42,7 +42,7 @@ export interface Sending {
   readonly gas?: number | undefined;
   /** An earlier transaction for the same purpose. */
   readonly previous?: SentTransaction | undefined;
-  /** Must store the transaction durably before it resolves. The transaction is sent only after that. */
+  /** Is awaited before the transaction is sent. A caller that resumes after a crash must store it durably here. */
   save(sent: SentTransaction): Promise<void>;
   /** A transaction that is still pending after this many blocks is replaced. Default 5. */
   readonly patience?: number;
@@ -59,8 +59,8 @@ export function sendTransaction(sending: Sending): Promise<SentTransaction> {
   return accounts.run([`${sending.chainId} ${sending.account.address}`], async () => {
     await checkChain(sending.rpc, sending.chainId);
     const { previous } = sending;
-    // Look up the transaction before reading the nonces. In the other order, the nonce of a transaction that is dropped
-    // between the two queries would be skipped.
+    // Look up the transaction before reading the nonces. Otherwise, if the node dropped it between the two queries, its
+    // nonce would still look used, and signing with the next one would leave a gap.
     const isKnown = previous !== undefined && (await isAnyKnown(sending.rpc, previous));
     const nonces = await readNonces(sending.rpc, sending.account.address);
     const state = previous === undefined ? "gone" : await readState(sending.rpc, previous, nonces, isKnown);
@@ -90,10 +90,13 @@ async function readNonces(rpc: Rpc, address: Address): Promise<Nonces> {
 }
 
 /**
- * The state of a sent transaction. `done`: it is in a block. `waiting`: a node has it as pending. `dropped`: no node
- * has it, and its nonce is the next one. `gone`: it failed, its nonce is used by another, or there is a permanent gap
- * below it; only another nonce helps. The contract refuses the second of two anchors of one size, so an old transaction
- * that is included after all is harmless.
+ * The state of a sent transaction.
+ * - `done`: it succeeded in a block.
+ * - `waiting`: a node has it as pending.
+ * - `dropped`: no node has it, and its nonce is the next free one.
+ * - `gone`: it reverted, another transaction took its nonce, or a lower nonce is unused. It is signed again with the
+ *   next free nonce. The old one may still be included; for anchors that is harmless, since their contract refuses a
+ *   second anchor for the same size of the log.
  */
 type State = "done" | "waiting" | "dropped" | "gone";
 

@@ -24,11 +24,11 @@ export interface WantedAction {
   readonly action: ActionName;
   /** The details of the action that are shown in the list of administrative actions. */
   readonly facts: Facts;
-  /** For the audit only. */
+  /** Data that the list does not show, such as a token's hash. Stored rows are checked against it. */
   readonly details?: Facts;
   /**
-   * The facts that record what the action ends (see `stateEnding`). If the log already has one of them, the action has
-   * no effect.
+   * Facts for the log's map, each saying that a token, a session or the like has ended (see `stateEnding`). If the log
+   * already has one of them, the action has no effect.
    */
   readonly states?: readonly StatedFact[];
   /** Whole seconds of Unix time; default: now. */
@@ -43,7 +43,7 @@ export interface ActionLog {
    */
   record(who: Principal, action: ActionName, facts: Facts, details?: Facts): Promise<void>;
   /**
-   * Records an action, then calls `apply`. If `apply` is interrupted, the action is completed at the next start.
+   * Records an action, then calls `apply`. If `apply` is interrupted, `recovery.ts` later completes or cancels the action.
    * @throws as `record`; CONFLICT_EXISTS if what it revokes or ends has already ended
    */
   perform<T>(who: Principal, wanted: WantedAction, apply: () => Promise<T>): Promise<T>;
@@ -71,9 +71,9 @@ export function createActionLog({ store, issuer, history, isShared, now, kept }:
     const known = await history();
     const event = encodeAction({ action, who, time, facts, details, kept: kept() });
     const sequence = await store.addAction(event);
-    // Every action states at least one fact, a random one if need be. That distinguishes it from the actions of the
-    // first releases, which stated none. So even if its event is lost, the log shows whether it revoked anything.
     const stated = isShared ? [...states, stateEnding(sharedEnding(event), time)] : states;
+    // State at least one fact, a random one if need be. The first releases stated none, so an entry without facts may
+    // have revoked anything. An entry with facts shows all its revocations, even if its event is lost.
     const about = { contentType: actionContentType, subject: actionSubject, facts: padFacts(stated, 1) };
     const { index } = await issuer.register(event, about);
     if (states.length > 0 && !(await issuer.state.indexesOf(actionContentType, actionSubject)).includes(index)) {

@@ -35,7 +35,7 @@ test("files are put under conditions, read, listed page by page and removed", as
   assert.deepEqual([...s3.files.keys()].sort(), ["a folder/tile/0", "a folder/tile/z", "a folder/tiles", "page"]);
 });
 
-test("a backup store works alike in a folder and in buckets with or without versions or their API", async (t) => {
+test("a backup store works the same in a folder, a plain bucket, a versioned bucket, and a service without versions", async (t) => {
   const folder = temporaryFolder(t);
   await checkBackupStore(() => openStore(folder, {}));
   const withoutApi: MockS3["intercept"] = ({ query }) =>
@@ -60,7 +60,7 @@ test("under Object Lock, an overwritten or deleted file reads as before until it
   await checkLockedBackup({ url: s3.url, env: s3.env });
 });
 
-test("an erasure fails while a version may remain, and succeeds once the versions are listed again", async (t) => {
+test("an erasure fails if the service cannot list versions or ignores the deletion, and succeeds once it works again", async (t) => {
   const s3 = await startMockS3(t, { hasVersions: true });
   const [vault, backup, id] = [await openS3Store(open(s3)), await openStore(s3.url, { env: s3.env }), "a".repeat(26)];
   await vault.writeSegment(id, 0, randomSegment(50));
@@ -116,7 +116,7 @@ test("an object of thousands of segments is listed as one, and one list request 
   assert.equal(lists, 3);
 });
 
-test("throttling, an error after 200 OK and a truncated list are retried; a refusal is not", async (t) => {
+test("throttling, an error in a 200 response and a list whose XML is cut off are retried; a refusal is not", async (t) => {
   const s3 = await startMockS3(t);
   const bucket = open(s3);
   const busy = [refuse(503, "SlowDown"), refuse(200, "InternalError"), refuse(400, "RequestTimeout"), { status: 502 }];

@@ -19,7 +19,8 @@ export function levelOf(
 ): Ranked {
   if (info.fmspc !== machine.fmspc || info.pceId !== machine.pceId || (info.platform === "TDX") !== (tdx !== undefined))
     throw new AttestryError("VERIFY_EVIDENCE_PLATFORM", "Intel's TCB info is for another kind of machine.");
-  // For a TDX module with its own version, the first two components are ignored: its identity decides.
+  // The first two components are the TDX module's security version and version. If the version is not 0, both are
+  // skipped here: `moduleLevel` ranks the module by Intel's separate list for that version.
   const [, moduleVersion = 0] = tdx?.versions ?? [];
   const first = moduleVersion === 0 ? 0 : 2;
   const found = info.levels.find(

@@ -38,9 +38,9 @@ export interface Facts {
   /** Reads these facts, and returns them in the order of the names. @throws as `LogState.read` */
   read(names: readonly string[]): Promise<Fact[]>;
   /**
-   * The fact's next version, for the claim `facts` of an event whose content type begins `application/vnd.attestry.`.
-   * If another event states one of the same fact versions first, the whole event is invalid. `OwnState.hasStated` tells
-   * whether that happened.
+   * Returns the fact's next version. Put it in the `facts` of an event's statement, whose content type must begin with
+   * `application/vnd.attestry.`. If an earlier entry already states any of those versions, the map ignores the whole new
+   * event. `OwnState.hasStated` tells whether that happened.
    * @param value 32 bytes
    */
   next(fact: Pick<Fact, "name" | "version">, value: Uint8Array): StatedFact;
@@ -79,7 +79,7 @@ interface OwnKey {
 
 /**
  * @param keys the notary's own, current and earlier (`readOwnKeys`)
- * @param current the key that signs now; hand-over events never retire it
+ * @param current the key that signs now. It stays valid even if an entry says that another key replaced it.
  */
 export function createOwnState(log: LogState, keys: readonly PublicKey[], current: PublicKey | undefined): OwnState {
   const thumbprints = keys.map(keyThumbprint);
@@ -164,7 +164,7 @@ export function nextFact(secret: Uint8Array, fact: Pick<Fact, "name" | "version"
   return { name: oneTimeName, value: masked(value, mask) };
 }
 
-/** Adds random facts until their number is a multiple of `count`, and sorts all by name. */
+/** Adds random facts until their number is a multiple of `count` other than 0, and sorts all by name. */
 export function padFacts(facts: readonly StatedFact[], count: number): StatedFact[] {
   const missing = Math.max(1, Math.ceil(facts.length / count)) * count - facts.length;
   const random = new Uint8Array(randomBytes(64 * missing));
