@@ -1,15 +1,16 @@
 /** The option `--since` of the commands that revoke a key: the earliest time at which the key may have been lost. */
 import { AttestryError } from "@attestry/core";
+import { parseTime } from "./time.ts";
 
 export const sinceOption = [
   "--since <time>",
   "when the key may have been lost, as 2026-12-18T16:00Z: what was registered before stays good (default: now)",
 ] as const;
 
-/** @throws USAGE if the text is not a time, or is in the future */
+/** @throws USAGE if the text is neither a day nor a time with its zone, or is in the future */
 export function pastTime(text: string | undefined, option = "--since"): Date | undefined {
   if (text === undefined) return undefined;
-  const time = new Date(/^\d{4}-\d{2}-\d{2}/.test(text) ? text : Number.NaN);
+  const time = parseTime(text, option);
   if (time.getTime() >= 0 && time.getTime() <= Date.now()) return time;
   throw new AttestryError("USAGE", `${option} takes a past time such as 2026-12-18T16:00Z, not "${text}".`);
 }

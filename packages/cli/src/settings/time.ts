@@ -1,7 +1,7 @@
 /** Times in options: ISO 8601, or as this program shows them ("2026-11-22 10:41:03 UTC"). */
 import { AttestryError, tidyText } from "@attestry/core";
 
-const form = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|UTC|[+-]\d\d:\d\d))?$/;
+const form = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|UTC|[+-]\d\d:?\d\d))?$/;
 
 /**
  * @param intoDay for a date alone: seconds after its start (UTC)

@@ -4,7 +4,7 @@ import type { EnrolledIssuer as IssuerJson } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
 import { failures } from "../../http/schemas.ts";
 import type { Issuers } from "../../log/issuers/issuers.ts";
-import { isoTime } from "../../system/iso-time.ts";
+import { isoTime, parseIsoTime } from "../../system/iso-time.ts";
 import type { Enrollment, ListedIssuer } from "../enrollment.ts";
 import { principalOf } from "../hook.ts";
 import type { AccessRouteContext } from "./context.ts";
@@ -95,7 +95,7 @@ function unrecorded(issuers: Issuers): Enrollment {
 
 /** Parses a time that is not in the future, into whole seconds of Unix time. @throws MALFORMED_REQUEST */
 function pastTime(text: string): number {
-  const time = Math.floor(Date.parse(text) / 1000);
+  const time = Math.floor(parseIsoTime(text) / 1000);
   if (time >= 0 && time <= Date.now() / 1000) return time;
   throw new AttestryError(
     "MALFORMED_REQUEST",

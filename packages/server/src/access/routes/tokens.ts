@@ -4,7 +4,7 @@ import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { forbidCaching } from "../../http/no-store.ts";
 import { failures } from "../../http/schemas.ts";
-import { isoTime } from "../../system/iso-time.ts";
+import { isoTime, parseIsoTime } from "../../system/iso-time.ts";
 import type { Access } from "../access.ts";
 import { principalOf } from "../hook.ts";
 import { hashSecret } from "../secrets.ts";
@@ -160,8 +160,8 @@ function addActions(app: FastifyInstance, { actions }: Access): void {
 }
 
 function parseTime(text: string): number {
-  const time = Date.parse(text);
-  if (/^\d{4}-\d{2}-\d{2}/.test(text) && Number.isFinite(time)) return Math.floor(time / 1000);
+  const time = parseIsoTime(text);
+  if (Number.isFinite(time)) return Math.floor(time / 1000);
   throw new AttestryError("MALFORMED_REQUEST", "expiresAt must be a time like 2027-01-01T00:00:00Z.");
 }
 

@@ -15,7 +15,7 @@ import type { EntrySummary } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
 import { failures } from "../../http/schemas.ts";
 import type { FoundEntry } from "../../log/search.ts";
-import { isoTime } from "../../system/iso-time.ts";
+import { isoTime, parseIsoTime } from "../../system/iso-time.ts";
 import type { NotaryRouteContext } from "./context.ts";
 import {
   type EntryQueryParams,
@@ -146,7 +146,7 @@ export function toJson({ index, leafHash, statement, registeredAt }: FoundEntry)
 export function parseTime(text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
   const milliseconds = /^\d{4}-\d\d-\d\d(T\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d))?$/.test(text)
-    ? Date.parse(text)
+    ? parseIsoTime(text)
     : Number.NaN;
   if (Number.isNaN(milliseconds))
     throw new AttestryError("MALFORMED_REQUEST", "A time looks like 2026-11-22T10:00:00Z.");
