@@ -100,8 +100,8 @@ async function addDevice(options: Options, name: string, output: Output): Promis
 }
 
 /**
- * Revokes the token before the key. If the second step fails, the device can no longer authenticate, but its key can
- * still register statements until this command is run again.
+ * Revokes the key before the token. A device is listed as revoked once its token is, so after a failure midway the list
+ * shows that this command must be run again.
  */
 async function revokeDevice(options: Options, name: string, output: Output): Promise<ExitCode> {
   const { reason = "" } = options;
@@ -119,8 +119,8 @@ async function revokeDevice(options: Options, name: string, output: Output): Pro
     const message = `${name} was revoked already. What it registered before ${toMinute(earlier)} stays valid, and that time cannot be changed.`;
     throw new AttestryError("CONFLICT_EXISTS", message);
   }
-  for (const { id, revokedAt } of tokens) if (revokedAt === undefined) await access.revokeToken(id);
   for (const { id, revokedAt } of keys) if (revokedAt === undefined) await notary.revokeIssuer(id, reason, since);
+  for (const { id, revokedAt } of tokens) if (revokedAt === undefined) await access.revokeToken(id);
   const end = earlier ?? since?.toISOString();
   output.value({ revoked: name, since: end });
   if (earlier !== undefined && since !== undefined)

@@ -2,6 +2,8 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { readdirSync, statSync } from "node:fs";
+import { createServer, request } from "node:http";
+import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
 import { run, runJson, start, startSuite } from "../../test-kit/program.ts";
@@ -61,4 +63,28 @@ test("a revocation time is not reported as applied if the key was already revoke
   assert.equal(late.code, 0, late.stderr);
   assert.match(late.stderr, /that time cannot be changed: --since has no effect/);
   assert.match(late.stdout, /What it registered before 2026-01-02 00:00 UTC stays valid/);
+});
+
+test("a device is not listed as revoked while its key can still register", async (t) => {
+  const { values } = await runJson(["devices", "add", "cam-9", ...admin], { home });
+  await run(["devices", "enroll", values[0].code, "--server", notary.url, "--data", join(home, "cam-9")], { home });
+  const failsForKeys = createServer((asked, answer) => {
+    const { url = "", method, headers } = asked;
+    if (/^\/v1\/issuers\/.*\/revoke$/.test(url)) return void answer.writeHead(400).end();
+    asked.pipe(
+      request(notary.url + url, { method, headers }, (got) =>
+        got.pipe(answer.writeHead(got.statusCode ?? 500, got.headers)),
+      ),
+    );
+  }).listen(0, "127.0.0.1");
+  t.after(() => void failsForKeys.close().closeAllConnections());
+  await once(failsForKeys, "listening");
+  const server = `http://127.0.0.1:${(failsForKeys.address() as AddressInfo).port}`;
+  assert.notEqual(
+    (await run(["devices", "revoke", "cam-9", "--server", server, "--data", notary.data], { home })).code,
+    0,
+  );
+  assert.match((await run(["devices", ...admin], { home })).stdout, /^cam-9 {2}enrolled/m);
+  assert.equal((await run(["devices", "revoke", "cam-9", ...admin], { home })).code, 0);
+  assert.match((await run(["devices", ...admin], { home })).stdout, /^cam-9 {2}revoked/m);
 });
