@@ -42,7 +42,8 @@ export async function checkContent(audit: VaultAudit, object: DerivedObject, dam
     }
     return report({ record: "object", problem: "older", message: `${name} was erased, but is stored again.` });
   }
-  if (state === undefined && !(await wasErased(audit, facts.id))) {
+  if (state === undefined) {
+    if (await wasErased(audit, facts.id)) return; // erased since the audit read its events
     return report({ record: "object", problem: "missing", message: `${name} is missing from the store.` });
   }
   await checkStatement(audit, facts);
