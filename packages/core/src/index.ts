@@ -109,6 +109,7 @@ export {
 } from "./evidence/bundle.ts";
 export type { TrustedCode } from "./evidence/trusted-code.ts";
 export { compareContent } from "./frames/compare-content.ts";
+export { whereJsonFails } from "./json.ts";
 export { whyLitter } from "./litter.ts";
 export * from "./log-keys/index.ts";
 export { emptyRoot, hashLength, leafHash, nodeHash } from "./merkle/hash.ts";

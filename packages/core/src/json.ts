@@ -15,3 +15,12 @@ export function repeatedMember(text: string): string | undefined {
   }
   return undefined;
 }
+
+/**
+ * Where `JSON.parse` failed, as " at line 3 column 1", or "" if its error does not say. The rest of that error's message
+ * may quote the text, and with it a secret.
+ */
+export function whereJsonFails(error: unknown): string {
+  const position = /line \d+ column \d+/.exec(String(error));
+  return position === null ? "" : ` at ${position[0]}`;
+}

@@ -1,7 +1,7 @@
 /** Reads the members of a trust file strictly; each error names the JSON path. All throw MALFORMED_TRUST_FILE. */
 import { decodeHex } from "./bytes.ts";
 import { AttestryError } from "./errors.ts";
-import { repeatedMember } from "./json.ts";
+import { repeatedMember, whereJsonFails } from "./json.ts";
 
 /** Runs the parser of one member, and adds the member's JSON path to any error that it throws. */
 export function attempt<T>(jsonPath: string, parse: () => T): T {
@@ -17,8 +17,7 @@ export function parseJson(text: string): unknown {
   try {
     value = JSON.parse(text);
   } catch (cause) {
-    const position = /line \d+ column \d+/.exec(String(cause)); // the rest of the message quotes the file
-    const where = position === null ? "" : ` at ${position[0]}`;
+    const where = whereJsonFails(cause);
     refuse("the file", `it is not JSON${where}. Correct it, or get a complete copy from its publisher`, cause);
   }
   const repeated = repeatedMember(text);

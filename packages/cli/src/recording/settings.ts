@@ -4,7 +4,7 @@
  */
 import { dirname, resolve } from "node:path";
 import { type HealthAddress, parseTopics, type SegmentSize } from "@attestry/agent";
-import { AttestryError } from "@attestry/core";
+import { AttestryError, whereJsonFails } from "@attestry/core";
 import type { Form } from "@attestry/core/client";
 import { standardInput } from "../files/walk.ts";
 import { checkForm, readText, serverUrl } from "../settings/settings.ts";
@@ -128,7 +128,8 @@ export function readSettings(path: string): RecorderSettings {
   try {
     parsed = JSON.parse(readText(path));
   } catch (error) {
-    if (error instanceof SyntaxError) throw wrong(`invalid JSON: ${error.message}`);
+    if (error instanceof SyntaxError)
+      throw wrong(`invalid JSON${whereJsonFails(error)}. Check for a surplus comma or a missing quotation mark.`);
     throw error;
   }
   const check = (value: unknown, where: string, members: Readonly<Record<string, string>>): Record<string, unknown> => {

@@ -59,7 +59,7 @@ test("unsupported settings in vault.json are refused by name, before anything is
 test("a syntax error in vault.json is reported with its position", () => {
   assert.throws(() => parseVaultConfig('{"recordClasses": {"deed": 30,}}', "vault.json"), {
     code: "USAGE",
-    message: /^vault\.json is not JSON: .* position 30\b.*a surplus comma/,
+    message: /^vault\.json is not JSON at line 1 column 31\. .*a surplus comma/,
   });
 });
 

@@ -4,7 +4,7 @@
  * file: one class without retention, a keyring in the data folder, the local disk.
  */
 import { existsSync, readFileSync } from "node:fs";
-import { AttestryError, decodeSavedText } from "@attestry/core";
+import { AttestryError, decodeSavedText, whereJsonFails } from "@attestry/core";
 import { type TObject, Type } from "typebox";
 import { replacePrivateFile } from "../system/private-file.ts";
 import { type KeyVaultConfig, keyVaultForm } from "./azure.ts";
@@ -118,15 +118,9 @@ export async function writeRecordClass(path: string, name: string, retention: Re
 function parseJson(content: string, path: string): unknown {
   try {
     return JSON.parse(content);
-  } catch (cause) {
-    const where = (cause as SyntaxError).message.replace(/\s+/g, " "); // the message quotes the text, including line breaks
-    throw new AttestryError(
-      "USAGE",
-      `${path} is not JSON: ${where}. Check for a surplus comma or a missing quotation mark.`,
-      {
-        cause,
-      },
-    );
+  } catch (error) {
+    const advice = "Check for a surplus comma or a missing quotation mark.";
+    throw new AttestryError("USAGE", `${path} is not JSON${whereJsonFails(error)}. ${advice}`);
   }
 }
 
