@@ -10,7 +10,7 @@ import { readTrustFile } from "../../verify/verifier.ts";
 import type { VerifyWords } from "./context.ts";
 
 type Words = VerifyWords["trust"];
-type Notice = "refused" | "installed" | "removed" | "forgotten";
+type Notice = "refused" | "unsaved" | "installed" | "removed" | "forgotten";
 
 export interface TrustPanelProps {
   readonly words: Words;
@@ -29,8 +29,9 @@ export function TrustPanel({ words, answer, onChange }: TrustPanelProps): VNode 
   const install = async ([chosen]: readonly File[]): Promise<void> => {
     if (chosen === undefined) return;
     try {
-      installTrustFile({ name: chosen.name, ...(await readTrustFile(new Uint8Array(await chosen.arrayBuffer()))) });
-      changed("installed");
+      const read = await readTrustFile(new Uint8Array(await chosen.arrayBuffer()));
+      if (installTrustFile({ name: chosen.name, ...read })) changed("installed");
+      else setNotice({ kind: "unsaved" });
     } catch (error) {
       setNotice({ kind: "refused", detail: error instanceof Error ? error.message : "" });
     }

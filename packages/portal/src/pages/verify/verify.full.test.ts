@@ -299,3 +299,17 @@ test("in Spanish, on a phone: the checks and the trust settings", async (t) => {
   await checkNoSideways(page);
   await screenshot(page, "verify-checks-es-phone");
 });
+
+test("a trust file that the browser cannot save is not reported as installed", async (t) => {
+  const visited = await visit(t);
+  if (visited === undefined) return;
+  const [page, server] = visited;
+  await page.evaluate(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException("The storage is full.", "QuotaExceededError");
+    };
+  });
+  await installTrust(page, server, {});
+  const notice = await page.locator(".trust__notice:not(:empty)").textContent();
+  assert.match(notice ?? "", /^The trust file is not installed/);
+});

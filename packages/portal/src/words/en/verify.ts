@@ -184,6 +184,8 @@ export const words = {
     remove: "Remove the trust file",
     forget: "Remove the saved keys",
     refused: "This trust file cannot be used.",
+    unsaved:
+      "The trust file is not installed: this browser could not save it. Allow this site to store data, and try again.",
     installed: "The trust file is installed, and applies from now on.",
     removed: "Removed. The saved keys apply again.",
     forgotten: "Removed. The keys are saved again at the next contact.",

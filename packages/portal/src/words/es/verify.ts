@@ -183,6 +183,8 @@ export const words: typeof en = {
     remove: "Quitar el archivo de confianza",
     forget: "Olvidar las claves anotadas",
     refused: "Este archivo de confianza no se puede usar.",
+    unsaved:
+      "El archivo de confianza no se instaló: este navegador no pudo guardarlo. Permita que este sitio guarde datos e inténtelo de nuevo.",
     installed: "El archivo de confianza está instalado. Vale desde ahora.",
     removed: "Quitado. Vuelven a valer las claves anotadas.",
     forgotten: "Olvidadas. Las claves se anotan de nuevo en el próximo contacto.",
