@@ -26,8 +26,11 @@ export interface StoredAnchors {
   list(limit: number): Promise<AnchorRecord[]>;
 }
 
-/** How many anchored heads a proof may use. Each needs a receipt, and a proof file holds at most 16. */
-const maxHeads = 15;
+/**
+ * How many anchored heads a proof may use. Each needs a receipt. A proof file holds at most 16, and two may be taken by
+ * the cosigned head and the entry's own.
+ */
+const maxHeads = 14;
 /** After this many damaged anchors in a row, the search for a valid one on that ledger stops. */
 const maxDamaged = 8;
 
