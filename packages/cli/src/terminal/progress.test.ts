@@ -30,6 +30,11 @@ test("numbers, sizes and durations are readable", () => {
   assert.deepEqual([0.2, 59, 61, 3661].map(duration), ["1 s", "59 s", "1 min 1 s", "1 h 1 min"]);
 });
 
+test("a size or duration that rounds up gets the next unit", () => {
+  assert.deepEqual([999.6, 999_949, 999_999].map(size), ["1.0 kB", "999.9 kB", "1.0 MB"]);
+  assert.deepEqual([59.5, 119.7, 3599.7, 7190].map(duration), ["1 min 0 s", "2 min 0 s", "1 h 0 min", "2 h 0 min"]);
+});
+
 test("a file counts as complete after it was unchanged for the quiet time", () => {
   const settling = createSettling(1000);
   const look = { dev: 1, ino: 1, size: 10, mtimeMs: 5, ctimeMs: 5 };

@@ -93,14 +93,17 @@ export function counted(value: number, one: string, several = `${one}s`): string
 export function size(bytes: number): string {
   const units = ["B", "kB", "MB", "GB", "TB"];
   let at = 0;
-  for (; bytes >= 1000 && at < units.length - 1; at++) bytes /= 1000;
-  return `${at === 0 ? Math.round(bytes) : bytes.toFixed(1)} ${units[at]}`;
+  const rounded = (): string => bytes.toFixed(at === 0 ? 0 : 1);
+  for (; Number(rounded()) >= 1000 && at < units.length - 1; at++) bytes /= 1000;
+  return `${rounded()} ${units[at]}`;
 }
 
 export function duration(seconds: number): string {
-  if (seconds < 60) return `${Math.ceil(seconds)} s`;
-  if (seconds < 3600) return `${Math.floor(seconds / 60)} min ${Math.round(seconds % 60)} s`;
-  return `${Math.floor(seconds / 3600)} h ${Math.round((seconds % 3600) / 60)} min`;
+  const whole = seconds < 60 ? Math.ceil(seconds) : Math.round(seconds);
+  if (whole < 60) return `${whole} s`;
+  if (whole < 3600) return `${Math.floor(whole / 60)} min ${whole % 60} s`;
+  const minutes = Math.round(seconds / 60);
+  return `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
 }
 
 /** Counts `files` and their bytes in the background, and then sets the totals from which the time left is estimated. */

@@ -150,8 +150,9 @@ function trackText(channel: number, { channels }: Pick<SegmentsReport, "channels
 
 /** Formats seconds as a time such as "1:02:03.5". */
 function timeText(seconds: number): string {
-  const rest = Math.round((seconds % 60) * 1000) / 1000;
-  const [hours, minutes] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60];
+  const milliseconds = Math.round(seconds * 1000);
+  const rest = (milliseconds % 60_000) / 1000;
+  const [hours, minutes] = [Math.floor(milliseconds / 3_600_000), Math.floor(milliseconds / 60_000) % 60];
   const two = (value: number): string => `${value < 10 ? "0" : ""}${value}`;
   return hours > 0 ? `${hours}:${two(minutes)}:${two(rest)}` : `${minutes}:${two(rest)}`;
 }
