@@ -22,14 +22,14 @@ export async function withAddresses(network: NetworkFolder, request: Fields): Pr
 const idOf = (address: string): string => address.slice("enode://".length, address.indexOf("@"));
 
 /**
- * Connects to the nodes in a join request, and saves their addresses. It stops at the first node that does not answer.
+ * Connects to the nodes in a join request, and saves the addresses of those that answer.
  * @throws USAGE_FILE
  */
 export async function meetPeers(network: NetworkFolder, own: readonly ProcessRecord[], request: Fields): Promise<void> {
   const named = asList(request["peers"] ?? []).map((one) => match(one, /^enode:\/\/[0-9a-f]{128}@127\.0\.0\.1:\d+$/));
   const ownIds = await Promise.all(own.map(async ({ ipc }) => idOf((await readPeers(ipc)).self)));
   for (const address of named.filter((one) => !ownIds.includes(idOf(one)))) {
-    if (!(await Promise.all(own.map(({ ipc }) => dial(ipc, address)))).includes(true)) return;
+    if (!(await Promise.all(own.map(({ ipc }) => dial(ipc, address)))).includes(true)) continue;
     const others = (await knownPeers(network)).filter((one) => idOf(one) !== idOf(address));
     await writeJson(evmPathsOf(network.path).peers, [...others, address]);
   }
