@@ -137,7 +137,7 @@ export interface FaultTolerance {
    * The smallest number of nodes that can outvote one dishonest node; 1 if this kind of network cannot do that at all.
    */
   readonly fewest: number;
-  /** A warning that applies to every plan. */
+  /** Set if every plan has one node that the network cannot do without: the warning that says so. */
   readonly warning?: string;
 }
 

@@ -35,3 +35,17 @@ test("with a single region, only the loss of nodes is assessed", () => {
   const { spareNodes, survivesRegion, warning } = assessPlan(plan("ethereum", 4, 1));
   assert.deepEqual([spareNodes, survivesRegion, warning], [1, undefined, undefined]);
 });
+
+test("Corda: the warning about its one notary does not hide that the members have no node to spare", () => {
+  assert.match(
+    assessPlan(plan("corda", 2, 1)).warning ?? "",
+    /one of its 2 nodes is lost.* at least 3 nodes.*one notary/,
+  );
+  assert.match(assessPlan(plan("corda", 3, 1)).warning ?? "", /^While the notary's node is down/);
+});
+
+test("Corda: no plan survives the loss of the notary's region", () => {
+  const { survivesRegion, warning } = assessPlan(plan("corda", 3, 3));
+  assert.equal(survivesRegion, false);
+  assert.match(warning ?? "", /^While the notary's node is down/);
+});

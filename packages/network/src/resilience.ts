@@ -6,7 +6,7 @@ import { nodesOf, type Plan, regionsOf } from "./plan.ts";
 export interface Resilience {
   /** How many nodes can be lost at once while the network keeps running. */
   readonly spareNodes: number;
-  /** Whether the network survives the loss of its largest region. Undefined if there is only one region. */
+  /** Whether the network survives the loss of any one region. Undefined if there is only one region. */
   readonly survivesRegion: boolean | undefined;
   /** What the plan does not survive, and the smallest plan that would; undefined if it survives both losses. */
   readonly warning: string | undefined;
@@ -14,14 +14,18 @@ export interface Resilience {
 
 export function assessPlan(plan: Plan): Resilience {
   const nodes = nodesOf(plan);
-  const needed = kindFor(plan).survival.needed(nodes.length);
+  const { survival } = kindFor(plan);
+  const needed = survival.needed(nodes.length);
   const spareNodes = nodes.length - needed;
   const regions = regionsOf(plan);
   const inLargest = Math.max(...regions.map((name) => nodes.filter(({ region }) => region === name).length));
-  const survivesRegion = regions.length === 1 ? undefined : nodes.length - inLargest >= needed;
-  return { spareNodes, survivesRegion, warning: warningOf(plan, { spareNodes, survivesRegion, needed, inLargest }) };
+  const survivesRegion =
+    regions.length === 1 ? undefined : survival.warning === undefined && nodes.length - inLargest >= needed;
+  const warnings = [warningOf(plan, { spareNodes, survivesRegion, needed, inLargest }), survival.warning];
+  return { spareNodes, survivesRegion, warning: warnings.filter(Boolean).join(" ") || undefined };
 }
 
+/** The weakness that more nodes or regions would mend. */
 function warningOf(
   plan: Plan,
   found: { spareNodes: number; survivesRegion: boolean | undefined; needed: number; inLargest: number },
@@ -29,7 +33,6 @@ function warningOf(
   const count = nodesOf(plan).length;
   const { survival } = kindFor(plan);
   const { fewest, warning } = survival;
-  if (warning !== undefined) return warning;
   if (count === 1)
     return `This network stops when its only node is lost. Use at least ${Math.max(fewest, smallestFor(survival, 1))} nodes.`;
   if (count < fewest) {
@@ -39,7 +42,7 @@ function warningOf(
     const enough = smallestFor(survival, 1);
     return `This network stops when one of its ${count} nodes is lost: it needs ${found.needed}. Use at least ${enough} nodes.`;
   }
-  if (found.survivesRegion !== false) return undefined;
+  if (found.survivesRegion !== false || warning !== undefined) return undefined;
   const regions = Math.max(3, regionsOf(plan).length);
   const enough = smallestFor(survival, regions);
   return (
