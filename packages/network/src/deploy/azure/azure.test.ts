@@ -83,10 +83,11 @@ test("every reference in a template is to a resource, variable or parameter that
   }
 });
 
-test("storage is zone-redundant only where Azure Government has zones", () => {
+test("storage is zone-redundant only in regions that have zones", () => {
   const redundancyOf = (region: string): string =>
     makeFiles(true, [region])["county/mainTemplate.json"]?.parameters.storageRedundancy.defaultValue;
   assert.deepEqual(["usgovvirginia", "usgovtexas"].map(redundancyOf), ["Standard_ZRS", "Standard_GRS"]);
+  assert.deepEqual(["westus2", "westus"].map(redundancyOf), ["Standard_ZRS", "Standard_GRS"]);
 });
 
 const { variables, resources: deployed } = makeFiles(true)["county/mainTemplate.json"] as Schema;

@@ -12,12 +12,19 @@ export const databaseUrl: string =
   `[if(equals(parameters('database'), 'azure-sql'), format('sqlserver://{0}{1}/attestry', ${name}, environment().suffixes.sqlServerHostname), ` +
   `format('postgres://attestry:{0}@{1}/attestry', uriComponent(parameters('databasePassword')), reference(${postgresId}, '${api.postgres}').fullyQualifiedDomainName))]`;
 
+/** The public regions without availability zones, by Microsoft's "List of Azure regions" of September 2025. */
+const withoutZones = `australiacentral australiacentral2 australiasoutheast brazilsoutheast canadaeast francesouth
+  germanynorth koreasouth northcentralus norwaywest southafricawest southindia switzerlandwest uaecentral ukwest
+  westcentralus westindia westus`.split(/\s+/);
+
 /**
- * In Azure Government only Virginia is known to have zone-redundant storage. Its other regions use geo-redundant
- * storage, with the copy in the paired region.
+ * Regions without zones use geo-redundant storage, with the copy in the paired region. In Azure Government only Virginia
+ * is known to have zone-redundant storage.
  */
-export const redundancyIn = (region: string): string =>
-  /^us(gov|dod)/.test(region) && region !== "usgovvirginia" ? "Standard_GRS" : "Standard_ZRS";
+export function redundancyIn(region: string): string {
+  const hasZones = /^us(gov|dod)/.test(region) ? region === "usgovvirginia" : !withoutZones.includes(region);
+  return hasZones ? "Standard_ZRS" : "Standard_GRS";
+}
 
 /** Blob Storage, reachable only from the notary's subnet. Blobs are not versioned, so that an erasure is final. */
 export function storageResources(region: string): object[] {
