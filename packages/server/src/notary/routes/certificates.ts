@@ -38,10 +38,13 @@ export async function certificateRoutes(
       const pdf = await notary.certificate(index, { language: request.query.lang ?? "en", base }, stranger);
       reply.type("application/pdf").header("cache-control", "no-cache");
       reply.header("content-disposition", `inline; filename="certificate-${index}.pdf"`);
+      const isLocalAddress = isLoopback(new URL(base).hostname.replace(/^\[|\]$/g, ""));
       // The client chooses the Host header, and the notary must not sign a link to somebody else's site.
-      const isOwnAddress = publicUrl !== undefined || isLoopback(new URL(base).hostname.replace(/^\[|\]$/g, ""));
+      const isOwnAddress = publicUrl !== undefined || isLocalAddress;
+      // A public address shows that others can reach the notary, even if no proxy is named and no rate limits apply.
+      const isKnown = request.principal !== undefined || (stranger === undefined && isLocalAddress);
       // Sealing the PDF adds an entry to the log, so it is not done for a stranger or for a HEAD request.
-      const isSealed = isOwnAddress && stranger === undefined && request.method === "GET";
+      const isSealed = isOwnAddress && isKnown && request.method === "GET";
       return seal !== undefined && isSealed ? seal(pdf, index) : pdf;
     },
   });
