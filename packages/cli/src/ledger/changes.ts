@@ -62,8 +62,8 @@ function isChange(name: string): name is ChangeName {
 function parseAddress(evm: Evm, text: string): Hex {
   try {
     return evm.parseAddress(text);
-  } catch {
-    throw new AttestryError("USAGE", `"${plain(text)}" is not an address: 0x and 40 hexadecimal digits.`);
+  } catch (cause) {
+    throw new AttestryError("USAGE", plain((cause as Error).message), { cause });
   }
 }
 

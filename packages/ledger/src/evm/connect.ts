@@ -1,5 +1,5 @@
 /** Connects to a contract through a node, after checking both. */
-import { type Address, getAddress } from "viem";
+import { type Address, getAddress, isAddress } from "viem";
 import { type ContractAt, type Hex, noContract, runtimeBytecode } from "./contract.ts";
 import { refuse } from "./refusal.ts";
 import { openRpc, parseQuantity, type Rpc } from "./rpc.ts";
@@ -29,7 +29,7 @@ export async function connect(options: ConnectOptions): Promise<ContractAt> {
 export async function connectTo(options: ConnectOptions, name: string, code: Hex): Promise<ContractAt> {
   const rpc = openRpc(options.url);
   const { chainId } = options;
-  const contract = parseAddress(options.contract);
+  const contract = parseAddress(options.contract.toLowerCase()); // no checksum is needed: the code there is checked
   await checkChain(rpc, chainId);
   const found = await rpc.call("eth_getCode", [contract, "latest"]);
   if (found === "0x") throw noContract(contract, name);
@@ -51,15 +51,15 @@ export async function checkChain(rpc: Rpc, chainId: number): Promise<void> {
 }
 
 /**
- * Accepts any letter case, and returns the address in EIP-55 form. It does not check the input's checksum.
+ * Returns the address in EIP-55 form. An address in mixed case must have that form already: its case is a checksum.
  * @throws POLICY_LEDGER
  */
 export function parseAddress(text: string): Address {
-  try {
-    return getAddress(text);
-  } catch {
-    throw refuse("no-contract", `${text.slice(0, 60)} is not an address: 0x and 40 hexadecimal digits.`);
-  }
+  if (!isAddress(text, { strict: false }))
+    throw refuse("no-contract", `"${text.slice(0, 60)}" is not an address: 0x and 40 hexadecimal digits.`);
+  const address = getAddress(text);
+  if (address === text || !/[a-f]/.test(text) || !/[A-F]/.test(text)) return address;
+  throw refuse("no-contract", `The address ${text} is mistyped: its checksum (EIP-55) is wrong. Copy it again.`);
 }
 
 /** The chain id according to the node. @throws UNAVAILABLE_LEDGER, USAGE when the address is malformed */
