@@ -181,4 +181,5 @@ test("malformed trie nodes are refused", () => {
     "a string for a node": proofOf("12", hex("cc")),
   };
   for (const [what, proof] of Object.entries(strange)) refuses(proof, what);
+  assert.throws(() => checkTrieProof(toBranch("00"), "MALFORMED_PROOF_FILE"), /extension node has an empty path/);
 });

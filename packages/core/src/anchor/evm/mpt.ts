@@ -106,7 +106,7 @@ function parseShortcut(items: readonly RlpItem[], code: ErrorCode): { isLeaf: bo
     throw new AttestryError(code, "A trie node's path is not in hex-prefix encoding.");
   }
   if (isOdd) nibbles.unshift(second);
-  if (!isLeaf && nibbles.length === 0) throw new AttestryError(code, "An extension node has no child.");
+  if (!isLeaf && nibbles.length === 0) throw new AttestryError(code, "An extension node has an empty path.");
   return { isLeaf, nibbles };
 }
 
