@@ -389,7 +389,7 @@ export interface DeviceReport {
   readonly diskSize: number;
 }
 
-/** A device, with its last report since the notary started */
+/** A device, with its last report. Without a shared database, a restart forgets reports */
 export interface DeviceState {
   /** 1 to 64 letters, digits, dots, dashes, underscores and inner spaces */
   readonly name: string;

@@ -34,13 +34,17 @@ const reportSchema = resource(
   },
   strict,
 );
-const deviceSchema = resource("DeviceState", "A device, with its last report since the notary started", {
-  ...{ name, enrolledAt: time, lastSeen: Type.Optional(time), revokedAt: Type.Optional(time) },
-  report: Type.Optional(reportSchema),
-  clockAhead: Type.Optional(
-    Type.Integer({ description: "Seconds by which its clock was ahead of the notary's; negative if behind" }),
-  ),
-});
+const deviceSchema = resource(
+  "DeviceState",
+  "A device, with its last report. Without a shared database, a restart forgets reports",
+  {
+    ...{ name, enrolledAt: time, lastSeen: Type.Optional(time), revokedAt: Type.Optional(time) },
+    report: Type.Optional(reportSchema),
+    clockAhead: Type.Optional(
+      Type.Integer({ description: "Seconds by which its clock was ahead of the notary's; negative if behind" }),
+    ),
+  },
+);
 const codeSchema = resource("DeviceCode", "A code that enrolls one device, once", {
   name,
   code: Type.String(),
