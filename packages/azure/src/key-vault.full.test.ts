@@ -68,8 +68,11 @@ test("Azure Key Vault: the data key itself is never sent", async (t) => {
   const { fake, options } = createFixture();
   const wrapper = await openKeyVault(options);
   assert.match(wrapper.id, /^azure:vault-\d+\.vault\.usgovcloudapi\.net\/records\/[0-9a-f]{32}$/);
-  await wrapper.unwrap(await wrapper.wrap(newDataKey(), "x"), "x");
-  assert.ok(fake.requests.some(({ url }) => url.includes("/wrapkey")));
+  const dataKey = newDataKey();
+  await wrapper.unwrap(await wrapper.wrap(dataKey, "x"), "x");
+  assert.ok(fake.requests.some(({ url, body }) => url.includes("/wrapkey") && body.includes('"value"')));
+  for (const encoding of ["base64url", "base64", "hex"] as const)
+    assert.ok(!JSON.stringify(fake.requests).includes(Buffer.from(dataKey).toString(encoding)), encoding);
   assert.ok(fake.requests.every(({ url }) => url.startsWith(options.vault)));
   await assert.rejects(openKeyVault({ ...options, key: "another" }), { code: "UNAVAILABLE_KEYS" });
 });

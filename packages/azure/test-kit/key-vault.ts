@@ -37,7 +37,11 @@ export interface FakeVault {
   set(settings: KeySettings): void;
   /** Makes all further requests fail in this way. */
   fail(how: "line" | 403 | 429 | undefined): void;
-  readonly requests: readonly { readonly url: string; readonly authorization: string | undefined }[];
+  readonly requests: readonly {
+    readonly url: string;
+    readonly authorization: string | undefined;
+    readonly body: string;
+  }[];
 }
 
 export const fakeToken = "a token that must not be told";
@@ -52,7 +56,7 @@ interface Version extends KeySettings {
 /** A vault with one key of that name: RSA, or on that curve. `resource` is the audience of its tokens; it differs in Azure Government. */
 export function createFakeVault(name: string, resource: string, curve?: Curve): FakeVault {
   const versions = new Map<string, Version>();
-  const requests: { url: string; authorization: string | undefined }[] = [];
+  const requests: { url: string; authorization: string | undefined; body: string }[] = [];
   let failure: "line" | 403 | 429 | undefined;
   const newest = (): string => [...versions.keys()].at(-1) ?? "";
 
@@ -65,7 +69,7 @@ export function createFakeVault(name: string, resource: string, curve?: Curve): 
   rotate();
 
   function answer(url: URL, authorization: string | undefined, body: string): Answer {
-    requests.push({ url: url.href, authorization });
+    requests.push({ url: url.href, authorization, body });
     if (authorization !== `Bearer ${fakeToken}`) {
       const challenge = `Bearer authorization="https://login.microsoftonline.us/tenant", resource="${resource}"`;
       return [401, {}, { "www-authenticate": challenge }];
