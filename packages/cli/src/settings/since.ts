@@ -7,10 +7,14 @@ export const sinceOption = [
   "when the key may have been lost, as 2026-12-18T16:00Z: what was registered before stays good (default: now)",
 ] as const;
 
-/** @throws USAGE if the text is neither a day nor a time with its zone, or is in the future */
+/**
+ * A day alone is in UTC; a time without a zone is the machine's local time.
+ * @throws USAGE if the text is not a time, or is in the future
+ */
 export function pastTime(text: string | undefined, option = "--since"): Date | undefined {
   if (text === undefined) return undefined;
-  const time = parseTime(text, option);
+  parseTime(text.slice(0, 10), option); // throws unless the text begins with a day that exists
+  const time = new Date(text);
   if (time.getTime() >= 0 && time.getTime() <= Date.now()) return time;
   throw new AttestryError("USAGE", `${option} takes a past time such as 2026-12-18T16:00Z, not "${text}".`);
 }
