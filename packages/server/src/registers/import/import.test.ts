@@ -76,7 +76,7 @@ test("an export is recorded as one action, also if it skips the first page", asy
   const headers = { authorization: `Bearer ${await tokenWith(server, "auditor")}` };
   const get = async (path: string) => (await fetch(`${url}/v1/${path}`, { headers })).json();
   const countExports = async () =>
-    (await get("actions")).actions.filter(({ action }) => action === "records-exported").length;
+    (await get("actions")).actions.filter((one: { action: string }) => one.action === "records-exported").length;
   const { next } = await get("registers/births/export");
   assert.equal((await get(`registers/births/export?after=${next}`)).records.length, 1);
   assert.equal(await countExports(), 1);

@@ -8,17 +8,17 @@ test("a person who is identified on several titles at the same moment gets one n
   const { server, registrar, anybody, apply, approve, officer, senior } = await startRegister(t);
   const owner = person();
   const titles = Array.from({ length: 8 }, (_, at) => `KT${at}`);
-  const records = titles.map((number) => ({ number, holders: [{ name: `Moreau of ${number}`, share: [1, 1] }] }));
-  await registrar.importRecords("land", { records });
+  const titleOf = (number: string) => ({ number, holders: [{ name: `Moreau of ${number}`, share: [1, 1] as const }] });
+  await registrar.importRecords("land", { records: titles.map(titleOf) });
   const waiting = [];
   for (const record of titles) {
-    const [{ party }] = (await anybody.record("land", record)).holders;
+    const party = (await anybody.record("land", record)).holders[0]?.party ?? "";
     const change: Change[] = [{ verb: "move", from: { party }, to: { party: owner.party }, share: [1, 1] }];
     waiting.push(await apply({ record, name: "identify", change }, owner, officer));
   }
   const nameOn = async (record: string) => (await registrar.record("land", record)).holders[0]?.name;
   // An import locks all records, so the approvals that wait for it start together.
-  const others = Array.from({ length: 500 }, (_, at) => ({ ...records[0], number: `LT${at}` }));
+  const others = Array.from({ length: 500 }, (_, at) => titleOf(`LT${at}`));
   const [, ...names] = await Promise.all([
     registrar.importRecords("land", { records: others }),
     ...waiting.map(async (one) => nameOn((await approve(one, senior)).record)),
