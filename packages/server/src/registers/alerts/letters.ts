@@ -4,7 +4,7 @@
  */
 import type { CertificateLanguage } from "../../documents/words.ts";
 
-export type Occasion = "approval" | "lodged" | "registered" | "refused";
+export type Occasion = "approval" | "asked" | "lodged" | "accepted" | "registered" | "refused";
 
 export interface LetterWords {
   readonly confirm: {
@@ -31,6 +31,14 @@ const en: LetterWords = {
       subject: "Your approval is needed",
       text: "An application awaits your approval. Read what it would change. If you did not expect it, refuse it.",
     },
+    asked: {
+      subject: "The office needs more",
+      text: "The office has asked for more before it decides. Read the request, and add the document.",
+    },
+    accepted: {
+      subject: "An application was accepted",
+      text: "The office has accepted it, and a registrar must still confirm it. You get another mail then.",
+    },
     lodged: {
       subject: "Somebody has applied for a change",
       text: "Somebody has applied for a change. If it affects you and you did not expect it, object now.",
@@ -54,6 +62,14 @@ const es: LetterWords = {
     approval: {
       subject: "Se necesita su aprobación",
       text: "Una solicitud espera su aprobación. Lea qué cambiaría. Si no la esperaba, rechácela.",
+    },
+    asked: {
+      subject: "La oficina necesita algo más",
+      text: "La oficina ha pedido algo más antes de decidir. Lea la petición y añada el documento.",
+    },
+    accepted: {
+      subject: "Se ha aceptado una solicitud",
+      text: "La oficina la ha aceptado, y un registrador aún debe confirmarla. Entonces recibirá otro correo.",
     },
     lodged: {
       subject: "Alguien ha solicitado un cambio",

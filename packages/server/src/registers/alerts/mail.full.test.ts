@@ -10,7 +10,7 @@ import { eventually } from "../../../../ledger/test-kit/chain.ts";
 import { type Mail, startMailServer } from "../../../test-kit/mail.ts";
 import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
 import { clientOf, hashOf } from "../../../test-kit/register.ts";
-import { countyAt, createPeople, populate } from "../../../test-kit/registers/county.ts";
+import { countyAt, createPeople, opening, populate } from "../../../test-kit/registers/county.ts";
 import { auditData } from "../../app/audit/data-folder.ts";
 import { createAllowance } from "../state/allowance.ts";
 
@@ -121,6 +121,29 @@ test("alerts by mail", async (t) => {
     // Compared as sets, because a mail that was being sent when the clock jumped is sent twice.
     assert.deepEqual(new Set((await news())["mother"]), new Set([registered]));
     assert.doesNotMatch((await smtp.mailTo("mother@example.org", /Application/)).body, /\bB1\b|certify/);
+  });
+
+  await t.test("a parent is told of each request for more, of the acceptance, and of the registration", async () => {
+    const change = [opening, { verb: "add", kind: "entitled", party: mother.party }] as const;
+    const set = { name: "Ana Diaz", "date-of-birth": "2020-01-02" };
+    const { application } = await county.apply({ about: ["births", "B9", "declare"], change, set }, mother);
+    const toMother = async () => (await news())["mother"];
+    assert.equal(await toMother(), undefined);
+    for (const text of ["the hospital's confirmation", "a better photo"]) {
+      await clientOf(server, clerk).ask("births", application, text);
+      assert.deepEqual(await news(), { mother: ["The office has asked for more before it decides"] });
+    }
+    const declaration = await clientOf(server, clerk).application("births", application);
+    await anybody.approve("births", application, await clerk.sign(hashOf(declaration)));
+    assert.deepEqual(await toMother(), ["The office has accepted it, and a registrar must still confirm it"]);
+    await county.apply({ about: ["births", "B9", "register"] }, clerk, officer);
+    assert.deepEqual(await toMother(), [registered]);
+    const mail = smtp.received.findLast(({ to }) => to.includes("mother@example.org"));
+    assert.match(mail?.body ?? "", /\/registers\/mine\?/, "she may not open the clerk's application");
+    await county.apply({ about: ["births", "B9", "correct"], set: { name: "Ann Diaz" } }, clerk, officer);
+    assert.equal(await toMother(), undefined, "corrections are hidden from a birth's parties");
+    const events = (await county.admin.news("births", { record: "B9" })).map(({ type }) => type);
+    assert.deepEqual(new Set(events), new Set(["lodged", "registered"]));
   });
 
   await t.test("the unsubscribe link works for all registers, and no file contains a mail address", async () => {

@@ -73,8 +73,13 @@ export function isBackedBy(
  * @param records the records that the step touches
  */
 export function isApplicationParty(rules: Rules, viewer: Viewer, step: Step, records: readonly RecordState[]): boolean {
-  const named = [step.applicant, ...partiesIn(step.change)];
-  return viewer.parties.some((party) => named.includes(party)) || isAsked(rules, viewer, step, records);
+  return namesAny(step, viewer.parties) || isAsked(rules, viewer, step, records);
+}
+
+/** Whether one of these parties is the step's applicant, or is named in its change. */
+export function namesAny({ applicant, change }: Step, parties: readonly Party[]): boolean {
+  const named = [applicant, ...partiesIn(change)];
+  return parties.some((party) => named.includes(party));
 }
 
 /**

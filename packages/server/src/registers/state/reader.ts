@@ -10,12 +10,14 @@ import type { Secrets } from "../secrets/secrets.ts";
 import {
   type ItemKind,
   type ItemValues,
+  isRequestEvent,
   keysOf,
   type NewsItem,
   type Objection,
   type Proposal,
   type RegisterStore,
   type StoredOrder,
+  timeOfEvent,
 } from "../store.ts";
 import { type Application, parseApplication } from "./application.ts";
 import { describeItem, parseTally, type Tally, tallyName } from "./facts.ts";
@@ -263,9 +265,10 @@ export function newsOf(
   application: Application | undefined,
   about?: string,
 ): NewsItem | undefined {
-  if (application?.signedAt === undefined || (state !== "waiting" && state !== application.state)) return undefined;
+  if (application?.signedAt === undefined) return undefined;
+  if (state !== "waiting" && state !== application.state && !isRequestEvent(state)) return undefined;
   const { register, record, number, step, signedAt, decidedAt = signedAt, message } = application;
-  if (about !== undefined && !recordsOf(step).includes(about)) return undefined;
-  const time = state === "waiting" ? signedAt : decidedAt;
+  const time = timeOfEvent(state, { ...application, decidedAt });
+  if (time === undefined || (about !== undefined && !recordsOf(step).includes(about))) return undefined;
   return { id, register, record, application: number, state, reason: state === "refused" ? message : "", time };
 }

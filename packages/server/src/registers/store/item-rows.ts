@@ -2,6 +2,7 @@
 import { addMissingRows, putRows } from "../../db/sql/rows.ts";
 import { othersOf } from "../fields/other-records.ts";
 import type { RegisterSql } from "./context.ts";
+import { requestEventsOf } from "./events.ts";
 import { addNews } from "./news-rows.ts";
 import { putSecrets } from "./secret-rows.ts";
 import type { Application, Extract, Objection, Proposal, StoredOrder } from "./values.ts";
@@ -21,6 +22,7 @@ export async function writeApplication(on: RegisterSql, application: Application
   const others = othersOf(step).map((other) => ({ register, record: other, number }));
   await addMissingRows(on, "also_about", ["register", "record", "number"], others);
   if (signedAt !== 0) await addNews(on, "waiting", application);
+  for (const event of requestEventsOf(application).keys()) await addNews(on, event, application);
   if (state !== "registered" && state !== "refused") return;
   await addNews(on, state, application);
   const applied = on.db.selectFrom("applied_secrets").select(["digest", "sealed", "look_up"]);

@@ -3,24 +3,22 @@ import { parseStep } from "@attestry/core/register";
 import { take } from "../../db/sql/dialect.ts";
 import { inPieces, insertRows } from "../../db/sql/rows.ts";
 import type { RegisterSql } from "./context.ts";
+import { timeOfEvent } from "./events.ts";
 import { partyTargetsOf } from "./subscriptions.ts";
 import type { Application, Delivery, NewsItem } from "./values.ts";
 
 /**
- * Stores the event that an application reached this state, unless it is stored already, and queues its alerts. A
+ * Stores the event, unless it is stored already, and queues its alerts. A
  * refusal is stored only if the application has an earlier event.
  */
-export async function addNews(
-  on: RegisterSql,
-  state: NewsItem["state"],
-  { register, record, number, step, reason, signedAt = 0, decidedAt = 0 }: Application,
-): Promise<void> {
+export async function addNews(on: RegisterSql, state: NewsItem["state"], application: Application): Promise<void> {
+  const { register, record, number, step, reason } = application;
   const { db } = on;
   const earlier = db.selectFrom("news").select("state").where("register", "=", register);
   const told = await earlier.where("application", "=", number).execute();
   if (told.some((one) => one.state === state) || (state === "refused" && told.length === 0)) return;
   const id = await nextId(on, "news");
-  const time = state === "waiting" ? signedAt : decidedAt;
+  const time = timeOfEvent(state, application) ?? 0;
   const news = { id, register, record, application: number, state, reason: state === "refused" ? reason : "", time };
   await insertRows(on, "news", [news]);
 

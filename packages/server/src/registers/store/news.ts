@@ -12,7 +12,7 @@ export interface NewsFilter {
   readonly before?: number | undefined;
 }
 
-/** The newest first: of a record, or of the whole register. */
+/** Changes of state, the newest first: of a record, or of the whole register. */
 export async function listNews(
   { db, dialect }: RegisterSql,
   register: string,
@@ -23,6 +23,7 @@ export async function listNews(
     .selectFrom("news")
     .selectAll()
     .where("register", "=", register)
+    .where("state", "in", ["waiting", "registered", "refused"])
     .where("id", ">", after)
     .where("id", "<", before);
   if (record !== undefined) {

@@ -184,7 +184,10 @@ export interface NewKey {
   readonly added: readonly Secret[];
 }
 
-/** An event: an application's change of state. */
+/** The event that an examiner has asked for more. The number is the request's position in the application's notes. */
+export type RequestEvent = `asked ${number}`;
+
+/** An event: an application's change of state, or a request for more. */
 export interface NewsItem {
   /** Increasing. */
   readonly id: number;
@@ -192,7 +195,7 @@ export interface NewsItem {
   readonly record: string;
   readonly application: number;
   /** `waiting`: the application was lodged, and one of its parties has signed it. */
-  readonly state: "waiting" | "registered" | "refused";
+  readonly state: "waiting" | "registered" | "refused" | RequestEvent;
   /** Why the application was refused. */
   readonly reason: string;
   /** Seconds of Unix time. */

@@ -1,0 +1,55 @@
+/** Decides whether an application's event is worth a mail to a subscriber, and which one. */
+import { isDeclared, isGranted, recordsOf } from "@attestry/core/register";
+import { signersOf } from "../applications/approvals.ts";
+import { canApprove } from "../applications/describe.ts";
+import { isRecordParty, namesAny, ownGrants } from "../audience/grants.ts";
+import { anybody, withParties } from "../audience/viewer.ts";
+import { type Application, isPending } from "../state/application.ts";
+import type { ReadContext } from "../state/context.ts";
+import { isRequestEvent, type NewsItem } from "../store.ts";
+import { type View, viewFor } from "../view/view.ts";
+import type { Occasion } from "./letters.ts";
+import type { Mailbox } from "./mailbox.ts";
+
+export interface Alert {
+  readonly occasion: Occasion;
+  /** Whether the subscriber may open the application's page. */
+  readonly hasPage: boolean;
+}
+
+/** Undefined if the event does not concern the subscriber, or is hidden from them. */
+export async function findAlert(
+  context: ReadContext,
+  mailbox: Mailbox,
+  application: Application,
+  item: NewsItem,
+): Promise<Alert | undefined> {
+  const { register, step } = application;
+  const view = viewFor(context, register, withParties(anybody, mailbox.parties));
+  const onPage = (occasion: Occasion): Alert => ({ occasion, hasPage: true });
+  const isNamed = namesAny(step, mailbox.parties);
+  if (isRequestEvent(item.state)) return isNamed && isPending(application) ? onPage("asked") : undefined;
+  const news = await view.news(item, "");
+  if (mailbox.record !== undefined) return news && onPage(news.type);
+  if (news?.type === "lodged") {
+    if (mailbox.parties.includes(step.applicant) && signersOf(application.approvals).includes(step.applicant))
+      return undefined;
+    if (await awaitsViewer(view, application)) return onPage("approval");
+  }
+  // Other events go only to the people whom the step names, or who now have a right in its records. So officials get
+  // only requests for approval, and a former owner gets no more mail about the title.
+  const records = isNamed ? [] : await context.reader.readRecords(register, recordsOf(step));
+  if (!isNamed && !isRecordParty(mailbox, records)) return undefined;
+  const registered = isDeclared({ register, state: view.rules.steps[step.name]?.to ?? "" }) ? "accepted" : "registered";
+  if (news !== undefined) return onPage(news.type === "registered" ? registered : news.type);
+  // A parent may not see the clerk's application to register the birth, but sees that step in the record's history.
+  const isInHistory =
+    item.state === "registered" && isGranted(ownGrants(view.rules, view.viewer, records), "step", step.name);
+  return isInHistory ? { occasion: registered, hasPage: false } : undefined;
+}
+
+async function awaitsViewer(view: View, application: Application): Promise<boolean> {
+  const { missing = [] } = (await view.applicationSummary(application)) ?? {};
+  const signers = signersOf(application.approvals);
+  return view.viewer.parties.some((party) => !signers.includes(party) && canApprove(party, missing, view.rules));
+}
