@@ -6,6 +6,7 @@ import { writeFileWhole } from "../files/write-file.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { addSigner, common, recordCommand } from "./notary.ts";
 import { addReaderKey, type ReadingOptions, readerWithKey, readerWithPass } from "./pass.ts";
+import { printPending } from "./print.ts";
 
 export interface DocumentOptions extends ReadingOptions {
   readonly out: string;
@@ -14,15 +15,20 @@ export interface DocumentOptions extends ReadingOptions {
 
 export function addOwn(command: Command): void {
   const mine = addSigner(common(command.command("mine")));
-  mine.description("Lists the records in which your key has a share or an entry.");
+  mine.description(
+    "Lists the records in which your key has a share or an entry, and the pending applications that name it.",
+  );
   action<ReadingOptions>(mine, async ({ output }, options, register) => {
-    const { records, incomplete } = await (await readerWithPass(options, output)).ownRecords(register as string);
-    output.value({ records, ...(incomplete && { incomplete }) });
+    const client = await readerWithPass(options, output);
+    const { records, incomplete } = await client.ownRecords(register as string);
+    const { applications: pending } = await client.applications(register as string, { own: true });
+    output.value({ records, ...(pending.length > 0 && { pending }), ...(incomplete && { incomplete }) });
     for (const { number, state, parcels } of records)
       output.line(plain([number, state, ...parcels.map((parcel) => `parcel ${parcel.number}`)].join("  ")));
     if (incomplete)
       output.line("The notary is still indexing this register, so entries may be missing. Ask again in a minute.");
     else if (records.length === 0) output.line("No records found.");
+    printPending(pending, output);
     return records.length === 0 ? 1 : 0;
   });
 

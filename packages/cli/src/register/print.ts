@@ -1,6 +1,6 @@
 /** Prints an application's status, and who must do what next. */
 import { decodeBase64Url } from "@attestry/core";
-import type { ApplicationState } from "@attestry/core/client";
+import type { ApplicationState, ApplicationSummary } from "@attestry/core/client";
 import { parseStep } from "@attestry/core/register";
 import type { ExitCode } from "../command.ts";
 import { warnIfBehind } from "../settings/behind.ts";
@@ -40,4 +40,11 @@ export function print(state: ApplicationState, output: Output, words: Applicatio
 
 export function printWarnings({ warnings = [] }: ApplicationState, output: Output): void {
   for (const { message } of warnings) output.line(`  ${output.style("yellow", plain(message))}`);
+}
+
+/** Prints one line for each pending application, below a list of records. */
+export function printPending(applications: readonly ApplicationSummary[], output: Output): void {
+  if (applications.length > 0) output.line("Pending applications:");
+  for (const { application, record, name, about = [], message } of applications)
+    output.line(`${String(application).padStart(6)}  ${plain([`${record}: ${name}`, ...about, message].join("  "))}`);
 }

@@ -8,6 +8,7 @@ import { addAdministratorOptions } from "../settings/administrator.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { common, withRole } from "./notary.ts";
 import { addReaderKey, type ReadingOptions, readerWithKey } from "./pass.ts";
+import { printPending } from "./print.ts";
 
 interface FindOptions extends ReadingOptions {
   readonly holder?: string;
@@ -44,9 +45,14 @@ async function findRecords(register: string, text: string, options: FindOptions,
           (number) => ({ number, about: [] }),
         )
       : (await whenIndexed(() => client.lookUp(register, text), output)).records;
-  output.value({ records: found.map(({ number }) => number) });
+  // A declaration of a birth has no record until it is accepted.
+  const { applications: pending = [] } =
+    register === "births" && text !== "" ? await client.applications(register, { q: text }) : {};
+  output.value({ records: found.map(({ number }) => number), ...(pending.length > 0 && { pending }) });
   for (const { number, about = [] } of found) output.line(plain([number, ...about].join("  ")));
   if (found.length === 0) output.line("No records found.");
+  if (found.length === 0 && text !== "") output.note("Names and dates are found only for those who may see them.");
+  printPending(pending, output);
   return found.length === 0 ? 1 : 0;
 }
 

@@ -128,6 +128,7 @@ async function list(register: string, options: WorkOptions, output: Output): Pro
     application,
     record,
     name,
+    about = [],
     lodgedAt,
     message,
     warnings = [],
@@ -137,6 +138,7 @@ async function list(register: string, options: WorkOptions, output: Output): Pro
     output.line(
       `${String(application).padStart(6)}  ${plain(`${record}: ${name}`)}, ${lodgedAt.slice(0, 10)}. ${plain(message)}`,
     );
+    if (about.length > 0) output.line(`        ${plain(about.join("  "))}`);
     for (const warning of warnings) output.line(`        ${output.style("yellow", plain(warning.message))}`);
     for (const request of requests) output.line(`        ${plain(requestText(request))}`);
     for (const { reason } of objections)

@@ -130,6 +130,10 @@ export interface ApplicationQuery {
   readonly state?: "received" | "waiting" | "registered" | "refused";
   /** Only pending applications that one officer has lodged with this one, to identify the same person */
   readonly with?: number;
+  /** Only pending applications that name a key of the caller's pass */
+  readonly own?: boolean;
+  /** Only pending applications with these words in `about` */
+  readonly q?: string;
   /** `next` of the previous page */
   readonly before?: number;
 }
@@ -149,6 +153,8 @@ export interface ApplicationState {
   readonly record: string;
   /** The requested step */
   readonly name: string;
+  /** In lists, while it is pending: the names, places and dates that the caller may see of it */
+  readonly about?: readonly string[];
   readonly state: "received" | "waiting" | "registered" | "refused";
   /** Why it waits or was refused: a code that never changes */
   readonly reason?: string;
@@ -204,6 +210,8 @@ export interface ApplicationSummary {
   readonly record: string;
   /** The requested step */
   readonly name: string;
+  /** In lists, while it is pending: the names, places and dates that the caller may see of it */
+  readonly about?: readonly string[];
   readonly state: "received" | "waiting" | "registered" | "refused";
   /** Why it waits or was refused: a code that never changes */
   readonly reason?: string;

@@ -107,7 +107,11 @@ export function nameHashesOf({ fields, entries }: RecordState, party: Party): st
 
 /** The fields that are searchable, besides the parties' names. */
 export function wordedFieldsOf({ fields }: RecordState): RecordState["fields"] {
-  return fields.filter(({ name }) => isPlaceField(name) || isLikenessField(name) || name === "place-of-birth");
+  return fields.filter(({ name }) => isWordedField(name));
+}
+
+export function isWordedField(name: string): boolean {
+  return isPlaceField(name) || isLikenessField(name) || name === "place-of-birth";
 }
 
 /** Every hash in the record whose value is searchable. */

@@ -93,6 +93,11 @@ const summary = {
   application: positive,
   record: Type.String(),
   name: Type.String({ description: "The requested step" }),
+  about: Type.Optional(
+    Type.Array(Type.String(), {
+      description: "In lists, while it is pending: the names, places and dates that the caller may see of it",
+    }),
+  ),
   state: Type.Union(["received", "waiting", "registered", "refused"].map((state) => Type.Literal(state))),
   reason: Type.Optional(Type.String({ description: "Why it waits or was refused: a code that never changes" })),
   message: Type.String({ description: "The same for people" }),
@@ -218,6 +223,8 @@ export interface ApplicationsQuery {
   readonly party?: string;
   readonly state?: "received" | "waiting" | "registered" | "refused";
   readonly with?: number;
+  readonly own?: boolean;
+  readonly q?: string;
   readonly before?: number;
 }
 export const applicationsQuery: TSchema = resource(
@@ -236,6 +243,14 @@ export const applicationsQuery: TSchema = resource(
       ...positive,
       description: "Only pending applications that one officer has lodged with this one, to identify the same person",
     }),
+    own: Type.Optional(Type.Boolean({ description: "Only pending applications that name a key of the caller's pass" })),
+    q: Type.Optional(
+      Type.String({
+        minLength: 1,
+        maxLength: 200,
+        description: "Only pending applications with these words in `about`",
+      }),
+    ),
     before: Type.Optional({ ...positive, description: "`next` of the previous page" }),
   },
   strict,

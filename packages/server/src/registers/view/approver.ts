@@ -56,15 +56,16 @@ export async function showNames(
   context: ReadContext,
   rules: Rules,
   application: Application,
-  { viewer, grants, isParty }: Relation,
+  relation: Relation,
 ): Promise<Pick<ApplicationState, "names" | "nameAccess" | "facts">> {
+  const { viewer, grants, isParty } = relation;
   const { step, approvals } = application;
   const seesAll = isGranted(grants, "names");
   if (isDecided(application) || !(isParty || seesAll)) return {};
-  const mayKnow = isParty && coversDecisions(grants) && isGranted(rules.visibility.applicationParties, "names");
-  const birth = mayKnow ? await showBirth(context, rules, application, viewer) : undefined;
+  const birth = await showBirth(context, rules, application, relation);
   if (birth !== undefined) return { ...birth, nameAccess: "all" };
-  if (!mayKnow || rules.held.length === 0) return { nameAccess: seesAll || step.version === 0 ? "all" : "none" };
+  if (!mayKnowNames(rules, relation) || rules.held.length === 0)
+    return { nameAccess: seesAll || step.version === 0 ? "all" : "none" };
   const closed = step.change.flatMap((one) => (one.verb === "close" && one.record) || []);
   const records = (await readRights(context, rules, step)).filter(({ number }) =>
     [step.record, ...closed].includes(number),
@@ -96,19 +97,24 @@ export async function showNames(
   return { ...(names.length > 0 && { names }), nameAccess: seesAll || records.every(showsAll) ? "all" : limited };
 }
 
+function mayKnowNames({ visibility }: Rules, { grants, isParty }: Relation): boolean {
+  return isParty && coversDecisions(grants) && isGranted(visibility.applicationParties, "names");
+}
+
 /**
  * The facts that a birth's certificate would show, and who is entitled to it, for an official who decides a pending step
  * on it. Another official or a party of the record must have signed the step. Otherwise one official could read any
  * birth by applying for a step.
  */
-async function showBirth(
+export async function showBirth(
   context: ReadContext,
   rules: Rules,
   application: Application,
-  viewer: Viewer,
+  relation: Relation,
 ): Promise<Pick<ApplicationState, "facts" | "names"> | undefined> {
-  const { step, approvals } = application;
-  if (step.register !== "births" || !isPending(application) || !isExaminer(rules, viewer, step)) return undefined;
+  const [{ step, approvals }, { viewer }] = [application, relation];
+  if (step.register !== "births" || !isPending(application)) return undefined;
+  if (!mayKnowNames(rules, relation) || !isExaminer(rules, viewer, step)) return undefined;
   const record = await context.reader.readRecord(step.register, step.record);
   const others = signersOf(approvals).filter((party) => !viewer.parties.includes(party));
   if (record === undefined || !isBackedBy(rules, others, step, [record])) return undefined;

@@ -7,7 +7,8 @@ import { isGranted, isPartlyGranted, isPublicRegister, type Party, type RecordSt
 import { signersOf } from "../applications/approvals.ts";
 import { canApprove } from "../applications/describe.ts";
 import { isTogether } from "../applications/identification.ts";
-import { isOfficial, ownGrants, seesAllRecords } from "../audience/grants.ts";
+import { isOfficial, namesAny, ownGrants, seesAllRecords } from "../audience/grants.ts";
+import { hasWords, readingsOf, searchableWordsOf } from "../fields/words.ts";
 import { searchRecords } from "../records/search.ts";
 import { searchByWords } from "../records/search-words.ts";
 import type { Application } from "../state/application.ts";
@@ -26,6 +27,10 @@ export interface ApplicationQuery {
   readonly state?: "received" | "waiting" | "registered" | "refused" | undefined;
   /** Only the pending ones that identify the same person as this application. */
   readonly with?: number | undefined;
+  /** Only the pending ones that one of the viewer's keys has made, or that name such a key. */
+  readonly own?: boolean | undefined;
+  /** Only the pending ones whose `about` has these words. */
+  readonly q?: string | undefined;
   /** Only applications with smaller numbers. */
   readonly before?: number | undefined;
 }
@@ -42,25 +47,26 @@ const pageLength = 50;
 export async function listApplications(
   { reader }: ReadContext,
   view: View,
-  { record, party, state, before, with: together }: ApplicationQuery,
+  { record, party, state, before, with: together, own = false, q }: ApplicationQuery,
 ): Promise<ShownPage> {
   const { rules, viewer, grants } = view;
   const found: Shown<ApplicationSummary>[] = [];
   if (state === "received" && !isOfficial(rules, viewer) && !viewer.roles.includes("officers"))
     return { applications: [] };
   const seesOthers = isPartlyGranted(grants, "application");
-  if (!seesOthers && viewer.parties.length === 0) return { applications: [] };
+  if ((own || !seesOthers) && viewer.parties.length === 0) return { applications: [] };
   const first = together === undefined ? undefined : await view.readApplication(together);
   if (together !== undefined && (first && (await view.applicationSummary(first))) === undefined)
     return { applications: [] };
   // Anybody can make a key, so a key alone does not allow a search through a whole register's history.
-  const isPendingOnly =
-    state !== "received" && (party !== undefined || first !== undefined || (!seesOthers && record === undefined));
+  const isFiltered = own || q !== undefined || party !== undefined || first !== undefined;
+  const isPendingOnly = state !== "received" && (isFiltered || (!seesOthers && record === undefined));
   if (isPendingOnly && party === undefined && (state ?? "waiting") !== "waiting") return { applications: [] };
   // Somebody else's damaged record must neither block a party's list nor show in it.
   const summarize = (application: Application): Promise<Shown<ApplicationSummary> | undefined> => {
     if (first !== undefined && !isTogether(rules, first, application)) return Promise.resolve(undefined);
-    const summary = view.applicationSummary(application);
+    if (own && !namesAny(application.step, viewer.parties)) return Promise.resolve(undefined);
+    const summary = view.applicationSummary(application, true);
     return seesOthers || record !== undefined ? summary : summary.catch(skipMismatch(undefined));
   };
   for (let last = before; ; ) {
@@ -69,7 +75,7 @@ export async function listApplications(
     const summaries = await Promise.all(page.map(summarize));
     for (const [at, { approvals }] of page.entries()) {
       const summary = summaries[at];
-      if (summary === undefined) continue;
+      if (summary === undefined || (q !== undefined && !isAbout(summary, q))) continue;
       if (
         party !== undefined &&
         (signersOf(approvals).includes(party) || !canApprove(party, summary.missing ?? [], rules))
@@ -82,6 +88,11 @@ export async function listApplications(
     last = page.at(-1)?.number;
     if (page.length < pageLength) return { applications: found };
   }
+}
+
+function isAbout({ about = [] }: ApplicationSummary, text: string): boolean {
+  const words = about.flatMap(searchableWordsOf);
+  return readingsOf(text).some((typed) => typed.length > 0 && hasWords(words, typed));
 }
 
 /** The most records that a search returns, and the most that it examines if some are hidden from the viewer. */

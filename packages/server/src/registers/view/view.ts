@@ -35,7 +35,8 @@ import type { Application } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
 import { skipMismatch } from "../state/mismatch.ts";
 import { newsOf } from "../state/reader.ts";
-import type { NewsItem } from "../store.ts";
+import { isRequestEvent, type NewsItem } from "../store.ts";
+import { showAbout } from "./about.ts";
 import { type Relation, relationTo, type Sent, showApplication, showReason, showValues } from "./application.ts";
 import { accessTo, showNames, showTexts, warningsFor, withKnownNames } from "./approver.ts";
 
@@ -75,8 +76,8 @@ export interface View {
   extract(record: RecordState, version: number): Promise<Shown<Pick<ExtractStatus, "standing" | "since">>>;
   /** The application as the rules evaluate it now, with the values behind its hashes. */
   application(application: Application): Promise<Shown<ApplicationState> | undefined>;
-  /** A summary of the application, for lists. */
-  applicationSummary(application: Application): Promise<Shown<ApplicationSummary> | undefined>;
+  /** @param withTexts adds the names and the place, by which people recognize an application in a list */
+  applicationSummary(application: Application, withTexts?: boolean): Promise<Shown<ApplicationSummary> | undefined>;
   /** The application's stored documents, if the viewer is a party or an officer, with whether they may read each. */
   documents(application: Application, list: ListDocuments): Promise<Shown<ApplicationDocument[]> | undefined>;
   /** The answer to a request of the viewer's that was accepted. */
@@ -117,12 +118,19 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
     return isGranted(all, "record") ? all : undefined;
   }
 
-  async function summarize(application: Application, withWarnings: boolean): Promise<ApplicationSummary | undefined> {
+  async function summarize(
+    application: Application,
+    withWarnings: boolean,
+    withTexts = false,
+  ): Promise<ApplicationSummary | undefined> {
     const relation = await relate(application);
     if (relation === undefined) return undefined;
     const warnings = withWarnings ? warningsFor(rules, application, relation) : [];
     const { step: _, ...summary } = showApplication(application, await describe(application, warnings), relation);
-    return summary;
+    const about = withTexts
+      ? await showAbout(context, rules, application, relation, grantsOn).catch(skipMismatch([]))
+      : [];
+    return { ...summary, ...(about.length > 0 && { about }) };
   }
 
   async function showOutcome(
@@ -226,8 +234,8 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
       const values = await showValues(context, rules, application, relation);
       return shown(values.length > 0 || isGranted(relation.grants, "field") ? { ...state, values } : state);
     },
-    async applicationSummary(application) {
-      const summary = await summarize(application, true);
+    async applicationSummary(application, withTexts) {
+      const summary = await summarize(application, true, withTexts);
       return summary && shown(summary);
     },
     async documents(application, list) {
@@ -241,6 +249,7 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
       const relation = application && (await relate(application));
       if (application === undefined || item === undefined || relation === undefined) return undefined;
       const { id, record, application: number, state, reason: message, time } = item;
+      if (isRequestEvent(state)) return undefined; // only the parties are told, by mail
       const { message: reason } = showReason(application, { message }, relation);
       return shown({
         id,
