@@ -9,6 +9,7 @@ import {
   approveAwaiting,
   attach,
   type Day,
+  deed,
   fill,
   follow,
   heading,
@@ -21,7 +22,7 @@ import { applicationOn } from "./device.ts";
 
 /** @param language the parent's language; the staff work in English */
 export async function declareBirth(day: Day, language: "en" | "es"): Promise<void> {
-  const { phone, people, look } = day;
+  const { phone, desk, people, look } = day;
   const { page } = phone;
   const words = { en, es }[language];
   const { births } = words.terms.byRegister;
@@ -62,13 +63,36 @@ export async function declareBirth(day: Day, language: "en" | "es"): Promise<voi
   await phone.open(mother, `/registers/mine?lang=${language}`);
   await press(page, words.terms.identify.go);
   await heading(page, words.mine.applied);
+  await sees(page, "Lucía Díaz Núñez");
+
+  // The registrar finds the declaration by the child's name, and asks for more.
+  await desk.open(people.officer, "/registers?in=births&q=lucia+diaz");
+  await follow(desk.page, "Declaration of a birth");
+  await desk.page.locator("summary", { hasText: "Ask for more" }).click();
+  await desk.page.getByLabel("What is needed").fill("the hospital's confirmation");
+  await press(desk.page, "Ask the parties");
+  await sees(desk.page, "not answered yet");
+  await phone.open(mother, `/registers/mine?lang=${language}`);
+  await press(page, words.terms.identify.go);
+  await page
+    .getByRole("region", { name: words.own.awaits })
+    .getByRole("link", { name: words.terms.steps.declare })
+    .click();
+  await sees(page, words.sign.asked.text);
+  await look(page, `birth-asked-${language}`);
+  await press(page, words.documents.add);
+  await page.locator("input[type=file]").setInputFiles(deed);
+  await sees(page, words.sign.done.text);
 
   await approveAwaiting(day, people.clerk, "Declaration of a birth", "Accepted");
   await follow(page, `Record ${record}`);
   await follow(page, "Apply for a change");
   await follow(page, "Registration of the birth");
+  await sees(page, "Now: Kent General Hospital");
   await press(page, "Apply");
   await approve(page);
+  await page.getByRole("region", { name: "What the record says" }).getByText("Kent General Hospital").waitFor();
+  await look(page, `birth-registration-${language}`);
   await approveAtDesk(day, "births", "Registration of the birth", "Accepted");
 
   const showOwn = async (): Promise<void> => {
@@ -76,6 +100,7 @@ export async function declareBirth(day: Day, language: "en" | "es"): Promise<voi
     await press(page, words.terms.identify.go);
   };
   await showOwn();
+  await page.locator(".own-record", { hasText: "Lucía Díaz Núñez" }).waitFor();
   await follow(page, words.mine.order);
   await attach(page);
   await look(page, `birth-order-${language}`);

@@ -273,6 +273,10 @@ export async function losePhone(day: Day): Promise<() => Promise<void>> {
   await approveAwaiting(day, people.senior, "New passkey for a lost one");
   await approveAtDesk(day, "land", "New passkey for a lost one", "You have approved");
   await sees(day.desk.page, "nobody has to act");
+  await phone.open(renewed, "/registers/mine");
+  await press(page, "Show with your passkey");
+  await sees(page, "If nobody does, it is registered after");
+  await day.look(page, "mine-during-notice");
   return async () => {
     assert.equal((await day.reconsider("land", application, renewed)).state, "registered");
     await phone.open(renewed, "/registers/mine");

@@ -16,7 +16,7 @@ export interface ApprovalsProps extends DisplayContext {
 }
 
 export function Approvals({ needed, choices, missing, ...telling }: ApprovalsProps): VNode {
-  const { terms } = telling;
+  const { terms, people } = telling;
   const { language } = useShell();
   const isGiven = (need: Missing): boolean => missing !== undefined && !missing.some((one) => isSame(one, need));
   return (
@@ -24,7 +24,14 @@ export function Approvals({ needed, choices, missing, ...telling }: ApprovalsPro
       {byPerson(needed, choices).map((needs) => {
         const [{ as, party, entry }] = needs;
         const hasApproved = party === undefined ? needs.some(isGiven) : needs.every(isGiven);
-        const roles = needs.flatMap((need) => (Object.hasOwn(terms.roles, need.as) ? say(terms.roles, need.as) : []));
+        const isCalledApplicant =
+          party !== undefined &&
+          !people.isYou(party) &&
+          !people.nameOf(party) &&
+          people.partOf(party)?.as === "applicant";
+        const roles = isCalledApplicant
+          ? []
+          : needs.flatMap((need) => (Object.hasOwn(terms.roles, need.as) ? say(terms.roles, need.as) : []));
         return (
           <li key={`${as}-${party}-${entry}`} class={hasApproved ? "approvals__one--done" : undefined}>
             <Icon name={hasApproved ? "check" : "dash"} />

@@ -1,4 +1,5 @@
-/** Finds who can give the missing approvals of an application. */
+/** Finds who can give the missing approvals of an application, and whether a request awaits its answer. */
+import type { ApplicationRequest } from "@attestry/core/client";
 import type { Missing, Party, Rules } from "@attestry/core/register";
 
 /**
@@ -22,4 +23,12 @@ export function barsApplicant(
   applicant: Party,
 ): boolean {
   return missing.some(({ as }) => apart.includes(as) && officials[as]?.includes(applicant));
+}
+
+export function hasOpenRequest({
+  requests = [],
+}: {
+  readonly requests?: readonly ApplicationRequest[] | undefined;
+}): boolean {
+  return requests.some(({ answeredAt }) => answeredAt === undefined);
 }

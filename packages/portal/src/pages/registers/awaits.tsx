@@ -1,10 +1,12 @@
-/** The applications that await the approval of this device's passkeys, in every register. */
-import type { ApplicationSummary } from "@attestry/core/client";
+/** The applications that await the people with this device's passkeys, in every register. */
+import type { ApplicationQuery, ApplicationSummary } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { Problem } from "../../parts/problem.tsx";
 import { Time } from "../../parts/time.tsx";
 import { useRemote } from "../../remote.ts";
+import { About } from "./about.tsx";
 import { registers } from "./api.ts";
+import { hasOpenRequest } from "./awaiting.ts";
 import type { ApplicationWords } from "./context.ts";
 import { Declared } from "./declared.tsx";
 import { applicationHref, recordHref } from "./hrefs.ts";
@@ -12,18 +14,25 @@ import { currentPass } from "./pass.ts";
 import type { OwnPasskey } from "./passkeys.ts";
 import { inRegister, say } from "./terms.ts";
 
-interface Awaiting extends ApplicationSummary {
+export interface Listed extends ApplicationSummary {
   readonly register: string;
 }
 
-/** The applications that await these people's approval, in every register. */
-async function findAwaiting(passkeys: readonly OwnPasskey[]): Promise<Awaiting[]> {
-  const asked = (await registers.registers()).flatMap(({ name: register }) =>
-    passkeys.map(async ({ party }) =>
-      (await registers.applications(register, { party })).applications.map((one) => ({ ...one, register })),
-    ),
+/** The first page of applications from every register. */
+export async function listEverywhere(query: ApplicationQuery): Promise<Listed[]> {
+  const pages = (await registers.registers()).map(async ({ name: register }) =>
+    (await registers.applications(register, query)).applications.map((one) => ({ ...one, register })),
   );
-  return (await Promise.all(asked)).flat();
+  return (await Promise.all(pages)).flat();
+}
+
+/** The applications that await these people's approval, or their answer to a request for more. */
+async function findAwaiting(passkeys: readonly OwnPasskey[]): Promise<Listed[]> {
+  const lists = await Promise.all([
+    ...passkeys.map(({ party }) => listEverywhere({ party })),
+    currentPass() === undefined ? [] : listEverywhere({ own: true }).then((own) => own.filter(hasOpenRequest)),
+  ]);
+  return [...new Map(lists.flat().map((one) => [`${one.register} ${one.application}`, one])).values()];
 }
 
 export function Awaits({
@@ -45,15 +54,17 @@ export function Awaits({
       {problem && <Problem error={problem} />}
       <p role="status">{awaiting?.length === 0 && own.nothing}</p>
       <ul class="found">
-        {awaiting?.map(({ register, application, record, name, lodgedAt }) => (
+        {awaiting?.map(({ register, application, record, name, about, lodgedAt, requests }) => (
           <li key={`${register} ${application}`} class="found__one">
             <h3>
               <a href={applicationHref(register, application)}>{say(inRegister(words, register).terms.steps, name)}</a>
             </h3>
+            <About texts={about} />
             <p>
               <a href={recordHref(register, record)}>{words.record(record)}</a>, {words.lodged}{" "}
               <Time at={lodgedAt} day />
             </p>
+            {hasOpenRequest({ requests }) && <p class="next">{words.terms.next.asked}</p>}
           </li>
         ))}
       </ul>

@@ -11,6 +11,8 @@ export interface ChangesProps extends DisplayContext {
   readonly changes: readonly Change[];
   /** The record before the step; undefined when the step opens the record. */
   readonly before: RecordState | undefined;
+  /** Whether the step gives a holder a passkey, so that a moved share stays with the same person. */
+  readonly replaces?: boolean | undefined;
 }
 
 export function Changes({ changes, ...props }: ChangesProps): VNode {
@@ -29,7 +31,7 @@ interface ChangeLineProps extends Omit<ChangesProps, "changes"> {
   readonly change: Change;
 }
 
-function ChangeLine({ terms, people, before, change }: ChangeLineProps): VNode {
+function ChangeLine({ terms, people, before, replaces, change }: ChangeLineProps): VNode {
   const { language } = useShell();
   const said = terms.change;
   const telling = { terms, people };
@@ -43,9 +45,9 @@ function ChangeLine({ terms, people, before, change }: ChangeLineProps): VNode {
     case "move":
       return (
         <>
-          <strong>{hasOnlyEntries(change.from.party) ? said.entriesOf : said.share(change.share.join("/"))}</strong>{" "}
-          {said.from} <Who {...telling} party={change.from.party} /> {said.to}{" "}
-          <Who {...telling} party={change.to.party} />
+          <strong>{hasOnlyEntries(change.from.party) ? said.entriesOf : said.share(change.share.join("/"))}</strong>
+          {replaces ? `, ${said.heldBy}` : ` ${said.from}`} <Who {...telling} party={change.from.party} />
+          {replaces ? `. ${said.newPasskey}` : ` ${said.to}`} <Who {...telling} party={change.to.party} />
         </>
       );
     case "add":

@@ -2,6 +2,7 @@
 import type { VNode } from "preact";
 import { Problem } from "../../parts/problem.tsx";
 import { useRemote } from "../../remote.ts";
+import { About } from "./about.tsx";
 import { registers } from "./api.ts";
 import { applyHref } from "./hrefs.ts";
 import type { Terms } from "./terms.ts";
@@ -29,11 +30,7 @@ export function Declared({ terms: { declared: words }, only }: DeclaredProps): V
             <h3>
               <a href={applyHref("births", number, { step: "register" })}>{words.go(number)}</a>
             </h3>
-            {about && (
-              <p>
-                <bdi>{about.join(" · ")}</bdi>
-              </p>
-            )}
+            <About texts={about} />
           </li>
         ))}
       </ul>

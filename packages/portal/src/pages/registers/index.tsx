@@ -10,10 +10,12 @@ import { Problem } from "../../parts/problem.tsx";
 import { useRemote } from "../../remote.ts";
 import { fetchSession, may } from "../../session.ts";
 import { useShell } from "../../shell.ts";
+import { About } from "./about.tsx";
 import { registers } from "./api.ts";
 import type { RegisterWords } from "./context.ts";
 import { declareHref, ownHref, passkeyHref, readRoute, recordHref, searchHref, workHref } from "./hrefs.ts";
 import { Identify } from "./identify.tsx";
+import { PendingFound } from "./pending-found.tsx";
 import { say, titleOf } from "./terms.ts";
 import "../../style/registers.scss";
 
@@ -23,6 +25,7 @@ const most = 50;
 export function Page({ words, route }: PageProps<RegisterWords>): VNode {
   const { value: all, problem } = useRemote(() => registers.registers(), "registers");
   const { value: session } = useRemote(fetchSession, "session");
+  const isStaff = session !== undefined && may(session, "register:read");
   const { query } = route;
   const register = query.get("in") ?? (readRoute(route).register || all?.[0]?.name) ?? "";
   const text = query.get("q") ?? "";
@@ -46,13 +49,11 @@ export function Page({ words, route }: PageProps<RegisterWords>): VNode {
           terms={words.terms}
           all={all}
           given={{ register, text }}
-          isStaff={session !== undefined && may(session, "register:read")}
+          isStaff={isStaff}
         />
       )}
-      {text !== "" && <Found words={words} register={register} text={text} />}
-      {text !== "" && !(session !== undefined && may(session, "register:read")) && (
-        <Identify terms={words.terms} register={register} />
-      )}
+      {text !== "" && <Found words={words} register={register} text={text} isStaff={isStaff} />}
+      {text !== "" && !isStaff && <Identify terms={words.terms} register={register} />}
       {all && text === "" && (
         <Registers words={words} all={all} isStaff={session !== undefined && may(session, "register:decide")} />
       )}
@@ -100,17 +101,20 @@ function Search({ words, terms, all, given, isStaff }: SearchProps): VNode {
   );
 }
 
-function Found({
-  words,
-  register,
-  text,
-}: {
+interface FoundProps {
   readonly words: RegisterWords;
   readonly register: string;
   readonly text: string;
-}): VNode {
+  readonly isStaff: boolean;
+}
+
+function Found({ words, register, text, isStaff }: FoundProps): VNode {
   const [round, setRound] = useState(0);
   const { value: answer, problem } = useRemote(() => registers.lookUp(register, text), `${register} ${text} ${round}`);
+  const { value: pending } = useRemote(
+    async () => (register === "births" ? (await registers.applications(register, { q: text })).applications : []),
+    `${register} ${text}`,
+  );
   const found = answer?.records;
   const { search } = words;
   return (
@@ -120,6 +124,7 @@ function Found({
       <p role="status">
         {!found && !problem && words.loading}
         {found && (found.length === 0 && !answer?.incomplete ? search.none : search.found(found.length))}
+        {found?.length === 0 && !isStaff && <> {search.noNames}</>}
         {found?.length === most && <> {search.most}</>}
       </p>
       {answer?.incomplete && (
@@ -135,6 +140,7 @@ function Found({
           <FoundOne key={record.number} words={words} register={register} record={record} />
         ))}
       </ul>
+      <PendingFound words={words} register={register} applications={pending ?? []} />
       <p>
         <a href={searchHref(register)}>{search.all}</a>
       </p>
@@ -154,11 +160,7 @@ function FoundOne({ words, register, record: { number, state, parcels, about } }
       <h3>
         <a href={recordHref(register, number)}>{number}</a>
       </h3>
-      {about !== undefined && (
-        <p>
-          <bdi>{about.join(" · ")}</bdi>
-        </p>
-      )}
+      <About texts={about} />
       <p>
         {say(words.terms.states, state)}
         {parcels.length > 0 && ` · ${words.search.parcels(parcels.map((parcel) => parcel.number).join(", "))}`}

@@ -4,6 +4,7 @@ import { findVacancies, type Missing, type Need, type Party, type Rules, stepsTo
 import type { VNode } from "preact";
 import { useShell } from "../../shell.ts";
 import { anyOf } from "./approvals.tsx";
+import { hasOpenRequest } from "./awaiting.ts";
 import type { People } from "./people.ts";
 import { say, type Terms } from "./terms.ts";
 
@@ -24,7 +25,7 @@ export function Next(props: NextProps): VNode {
 
 function describeNext(props: NextProps, language: string): string {
   const { terms, application, rules, people, applicant } = props;
-  const { name, reason, missing = [], requests = [] } = application;
+  const { name, reason, missing = [] } = application;
   if (reason === undefined) return terms.next.ledger;
   const needs = rules?.steps[name]?.needs ?? [];
   if (reason === "STRANGER" && needs.length > 0)
@@ -47,7 +48,7 @@ function describeNext(props: NextProps, language: string): string {
         : say(terms.waits, reason),
     steps.length > 0 ? terms.next.ending(new Intl.ListFormat(language, { type: "disjunction" }).format(steps)) : "",
     approvals.length > 0 ? terms.next.approvals([...new Set(approvals.map(who))].join("; ")) : "",
-    requests.some(({ answeredAt }) => answeredAt === undefined) ? terms.next.asked : "",
+    hasOpenRequest(application) ? terms.next.asked : "",
     describeVacancies(terms, vacancies, language),
   ]
     .filter((sentence) => sentence !== "")

@@ -69,7 +69,8 @@ export function createPeople(sources: Sources): People {
     if (change.verb === "add" && change.party !== undefined) names.set(change.party, name);
   }
   return {
-    nameOf: (party) => names.get(nameFieldOf(party)) ?? names.get(party) ?? known.get(party),
+    nameOf: (party) =>
+      names.get(nameFieldOf(party)) ?? names.get(party) ?? known.get(party) ?? sources.rules?.names[party],
     valueOf: (digest) => (digest === undefined ? undefined : known.get(digest)),
     isYou: (party) => own.includes(party),
     partOf: (party) => partOf(party, records, sources),

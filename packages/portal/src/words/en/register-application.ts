@@ -30,6 +30,8 @@ export const words = {
     "No holder or officer has signed this application, so only those whom it concerns see what it would change.",
   changes: "What changes",
   noChange: "Nothing in the record itself.",
+  onlyState: "Only the record’s state.",
+  facts: { heading: "What the record says", declaration: "The declaration, with its documents" },
   /** Explains why the page shows no names, depending on what the notary discloses to this reader. */
   unnamed: {
     stranger:
@@ -105,6 +107,7 @@ export const words = {
       text: "Your device asks for your finger, face or PIN, and signs exactly this change.",
     },
     done: { heading: "You have approved", text: "There is nothing more for you to do." },
+    asked: { heading: "You have approved", text: "The office has asked for more. Add the document above." },
     unchecked: {
       heading: "You have approved",
       text: "The office must check who you are. Unless it has done so, go there with your identity document and this device.",
@@ -274,6 +277,8 @@ export const words = {
     raise: "Move up",
     documents: "Supporting document",
     optionalDocuments: "Documents, if there are any",
+    /** Headings for steps that somebody takes for others, by their ground. */
+    papers: { "signed paper": "The signed paper", "power of attorney": "The deed and the power of attorney" },
     dropIdentity: "Drop a photo of your identity document here or",
     dropWill: "Drop the death certificate, and the will if there is one, here or",
     drop: "Drop the deed, contract or order here or",
@@ -303,9 +308,10 @@ export const words = {
     none: "Your passkey has no right in any record. If you own land, hold a mortgage, or need the certificate of a birth that you did not declare here, go to the register’s office once with an identity document, and it adds your passkey.",
     more: (count: number): string => `Show more (${count} left)`,
     lost: "Lost your phone? Create a new passkey, and take this device and an identity document to the register’s office.",
-    applied: "What you have applied for",
+    applied: "Your pending applications",
     declare: "Declare a birth",
-    declared: "A registrar must now register the birth. You have nothing to do until then.",
+    declared:
+      "A registrar must now register the birth. You have nothing to do until then. Afterwards you can order a certificate under “My titles”.",
     order: "Order a birth certificate",
   },
   declarant: {
@@ -319,8 +325,7 @@ export const words = {
     births: {
       progress: {
         registered: "Accepted",
-        registeredText:
-          "The office has entered it. Under “My titles” you see whether the birth is registered, and can then order a certificate.",
+        registeredText: "The office has entered it.",
       },
       documents: { compare: "Is it the right one? Drop your copy here or" },
       others: {

@@ -25,6 +25,8 @@ export const words = {
     most: "There are more. Add a word, or more of the number.",
     incomplete: "The register is still being indexed, so records may be missing.",
     none: "No record was found. Check the number on the deed or on the extract.",
+    noNames: "Names are searched only for those who may see them, such as a registrar who has signed in.",
+    pending: "Pending applications",
     noRegisters: "This notary keeps no registers.",
     all: "All registers",
     records: (count: string): string => (count === "1" ? "1 record" : `${count} records`),

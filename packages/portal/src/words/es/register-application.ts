@@ -31,6 +31,8 @@ export const words: typeof en = {
   withheld:
     "Ningún titular ni funcionario ha firmado esta solicitud; solo quienes tienen parte en ella ven qué cambiaría.",
   noChange: "Nada en la inscripción misma.",
+  onlyState: "Solo el estado de la inscripción.",
+  facts: { heading: "Lo que dice la inscripción", declaration: "La declaración, con sus documentos" },
   unnamed: {
     stranger:
       "Los nombres solo se muestran a quienes concierne esta solicitud. Si le concierne, muestre su llave de acceso antes de aprobar.",
@@ -108,6 +110,7 @@ export const words: typeof en = {
       text: "Su dispositivo le pide el dedo, la cara o el PIN, y firma exactamente este cambio.",
     },
     done: { heading: "Usted lo ha aprobado", text: "No tiene que hacer nada más." },
+    asked: { heading: "Usted lo ha aprobado", text: "La oficina ha pedido algo más. Añada el documento más arriba." },
     unchecked: {
       heading: "Usted lo ha aprobado",
       text: "La oficina debe comprobar quién es usted. Si aún no lo ha hecho, acuda con su documento de identidad y este dispositivo.",
@@ -280,6 +283,7 @@ export const words: typeof en = {
     raise: "Subir",
     documents: "El documento en que se basa",
     optionalDocuments: "Documentos, si los hay",
+    papers: { "signed paper": "El documento firmado", "power of attorney": "La escritura y el poder" },
     dropIdentity: "Suelte aquí una foto de su documento de identidad o",
     dropWill: "Suelte aquí el certificado de defunción y, si lo hay, el testamento o",
     drop: "Suelte aquí la escritura, el contrato o la orden o",
@@ -309,9 +313,10 @@ export const words: typeof en = {
     none: "Su llave de acceso no tiene derechos en ninguna inscripción. Si tiene una finca o una hipoteca a su favor, o necesita el certificado de un nacimiento que no declaró aquí, vaya una vez a la oficina con un documento de identidad, y allí añadirán su llave.",
     more: (count) => `Mostrar más (quedan ${count})`,
     lost: "¿Ha perdido el teléfono? Cree una llave de acceso nueva y acuda a la oficina del registro con este dispositivo y un documento de identidad.",
-    applied: "Lo que ha solicitado",
+    applied: "Sus solicitudes pendientes",
     declare: "Declarar un nacimiento",
-    declared: "Ahora un registrador debe inscribir el nacimiento. Hasta entonces usted no tiene que hacer nada.",
+    declared:
+      "Ahora un registrador debe inscribir el nacimiento. Hasta entonces usted no tiene que hacer nada. Después puede pedir un certificado en «Mis títulos».",
     order: "Pedir un certificado de nacimiento",
   },
   declarant: {
@@ -325,8 +330,7 @@ export const words: typeof en = {
     births: {
       progress: {
         registered: "Aceptada",
-        registeredText:
-          "La oficina lo ha anotado. En «Mis títulos» ve si el nacimiento está inscrito, y entonces puede pedir un certificado.",
+        registeredText: "La oficina lo ha anotado.",
       },
       documents: { compare: "¿Es el correcto? Suelte aquí su copia o" },
       others: {
@@ -350,7 +354,7 @@ export const words: typeof en = {
     copy: "Copiar su código",
     first: "Crear una",
     another: "Otra llave de acceso",
-    awaits: "Lo que espera su aprobación",
+    awaits: "Lo que le espera",
     nothing: "Nada espera su aprobación.",
   },
   errors: {

@@ -25,6 +25,8 @@ export const words: typeof en = {
     most: "Hay más. Añada una palabra o más cifras del número.",
     incomplete: "El registro todavía se está indexando; pueden faltar inscripciones.",
     none: "No se encontró ninguna inscripción. Mire el número en la escritura o en el extracto.",
+    noNames: "Los nombres solo se buscan para quien puede verlos, como un registrador que ha iniciado sesión.",
+    pending: "Solicitudes pendientes",
     noRegisters: "Este servicio no lleva registros.",
     all: "Todos los registros",
     records: (count) => (count === "1" ? "1 inscripción" : `${count} inscripciones`),

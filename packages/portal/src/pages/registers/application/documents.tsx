@@ -82,7 +82,7 @@ export function Documents({ words, shown, session, onRead, onAdded }: DocumentsP
       {mayAdd && isAdding && (
         <FileDrop label={words.drop} action={words.choose} hint={words.dropHint} multiple compact onFiles={add} />
       )}
-      {instruments.length > 0 && (
+      {instruments.length > 0 && !(mayAdd && isAdding) && (
         <Compare words={words} hashes={instruments} lacking={isListed && added === 0 ? lacking : []} onSend={add} />
       )}
     </section>

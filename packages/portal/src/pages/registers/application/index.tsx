@@ -11,6 +11,7 @@ import {
   type Missing,
   notifiedRecord,
   type Party,
+  partiesIn,
   preview,
 } from "@attestry/core/register";
 import type { VNode } from "preact";
@@ -21,7 +22,7 @@ import { Time } from "../../../parts/time.tsx";
 import { useRemote } from "../../../remote.ts";
 import { fetchSession, may } from "../../../session.ts";
 import { Approvals } from "../approvals.tsx";
-import { askedFor, barsApplicant } from "../awaiting.ts";
+import { askedFor, barsApplicant, hasOpenRequest } from "../awaiting.ts";
 import { Certificate } from "../certificate.tsx";
 import { Changes } from "../changes.tsx";
 import { afterwards, Compared } from "../compared.tsx";
@@ -39,6 +40,7 @@ import { Warnings } from "../warnings.tsx";
 import { shortCode } from "../who.tsx";
 import { Documents } from "./documents.tsx";
 import { Exactly } from "./exactly.tsx";
+import { Facts, Subject } from "./facts.tsx";
 import { type Loaded, loadApplication, peopleIn } from "./load.ts";
 import { Objections } from "./objections.tsx";
 import { Progress } from "./progress.tsx";
@@ -95,25 +97,12 @@ function Application({ words: usual, route }: PageProps<ApplicationWords>): VNod
             <br />
             {words.application(shown.application.application)}, {words.lodged} <Time at={shown.application.lodgedAt} />
           </p>
-          <About record={shown.record} />
+          <Subject record={shown.record} />
           <Body words={words} shown={shown} heading={heading} onChanged={again} />
         </>
       )}
       {problem && !shown && <Identify terms={words.terms} register={register} always />}
     </div>
-  );
-}
-
-/** Names the land or child that the application is about, as far as the reader may see those fields. */
-function About({ record }: Pick<Loaded, "record">): VNode | null {
-  const known = ["place", "address", "name", "date-of-birth", "mother", "father", "parent"].flatMap(
-    (field) => record?.fields.find(({ name }) => name === field)?.value ?? [],
-  );
-  if (known.length === 0) return null;
-  return (
-    <p>
-      <bdi>{known.join(" · ")}</bdi>
-    </p>
   );
 }
 
@@ -155,6 +144,7 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
   const { application, step, rules, record, joined } = shown;
   const { value: session } = useRemote(fetchSession, "session");
   const { terms } = words;
+  const rule = rules.steps[step.name];
   const [reading, setReading] = useState<File>();
   const own = ownPasskeys().map(({ party }) => party);
   const people = peopleIn(shown, readValues(location.hash));
@@ -178,7 +168,9 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
   // If this browser knows no passkey, the visitor is assumed to be a required approver.
   const whoSigns =
     own.length === 0 || isYours(missing) ? "yours" : isBarred ? "barred" : isYours(needed) ? "done" : "others";
-  const awaitsCheck = rules.steps[step.name]?.replaces && people.isYou(step.applicant) && missing.length > 0;
+  const awaitsCheck = rule?.replaces && people.isYou(step.applicant) && missing.length > 0;
+  const isAskedForMore = hasOpenRequest(application) && [step.applicant, ...partiesIn(step.change)].some(people.isYou);
+  const afterApproval = isAskedForMore ? "asked" : awaitsCheck ? "unchecked" : "done";
   // The page can show the parties' names only with a pass, so the user is offered one before approving.
   const offersPass = isOpen && currentPass() === undefined && session !== undefined && !may(session, "register:read");
   const identify = (
@@ -189,6 +181,11 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
       <Progress words={words} application={awaited} isYours={isYours(missing)} heading={heading}>
         <Next {...telling} application={awaited} rules={rules} applicant={step.applicant} />
       </Progress>
+      {application.state === "registered" &&
+        record &&
+        isDeclared(record) &&
+        people.isYou(step.applicant) &&
+        !Object.values(rules.officials).flat().includes(step.applicant) && <p>{words.mine.declared}</p>}
       {application.state === "registered" && record && <Certificate terms={terms} record={record} />}
       {application.state === "registered" && record && isDeclared(record) && (
         <Declared terms={terms} only={record.number} />
@@ -210,9 +207,10 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
         session={session}
         onDone={onChanged}
       />
+      {isOpen && <Facts words={words} shown={shown} />}
       <h2>{words.changes}</h2>
-      <Changes {...telling} changes={step.change} before={before} />
-      {step.change.length === 0 && <p>{words.noChange}</p>}
+      <Changes {...telling} changes={step.change} before={before} replaces={rule?.replaces} />
+      {step.change.length === 0 && <p>{rule?.to === undefined ? words.noChange : words.onlyState}</p>}
       {after?.decision === "possible" && (
         <Compared
           {...telling}
@@ -223,13 +221,13 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
       {isOpen && <Unnamed words={words.unnamed} shown={shown} people={people} />}
       {offersPass && identify}
       <Documents words={words.documents} shown={shown} session={session} onRead={setReading} onAdded={onChanged} />
-      {rules.steps[step.name]?.replaces && <Together words={words} shown={shown} onSigned={onChanged} />}
+      {rule?.replaces && <Together words={words} shown={shown} onSigned={onChanged} />}
       {isOpen && (
         <Sign
           words={words}
           shown={shown}
           concerned={concerned}
-          whoSigns={whoSigns === "done" && awaitsCheck ? "unchecked" : whoSigns}
+          whoSigns={whoSigns === "done" ? afterApproval : whoSigns}
           onSigned={onChanged}
         />
       )}
@@ -247,7 +245,7 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
       {needed.length > 0 && (
         <>
           <h2>{words.approvals}</h2>
-          <Approvals {...telling} needed={needed} missing={missing} choices={rules.steps[step.name]?.needs ?? []} />
+          <Approvals {...telling} needed={needed} missing={missing} choices={rule?.needs ?? []} />
         </>
       )}
       {isOpen && (

@@ -3,6 +3,7 @@ import { decodeBase64Url } from "@attestry/core";
 import type { ApplicationState, RegisterRecord, RegisterValue } from "@attestry/core/client";
 import { parseStep, type Rules, type Step } from "@attestry/core/register";
 import { fetchRules, findRecord, registers } from "../api.ts";
+import { withDeclaredValues } from "../declaration.ts";
 import { ownPasskeys } from "../passkeys.ts";
 import { createPeople, type People } from "../people.ts";
 
@@ -28,7 +29,7 @@ export async function loadApplication(register: string, number: number): Promise
     ...application.facts?.find(({ name }) => name === field.name),
     ...field,
   });
-  const record = found && { ...found, fields: found.fields.map(withFact) };
+  const record = found && (await withDeclaredValues({ ...found, fields: found.fields.map(withFact) }));
   return { application, step, rules, record, joined: joined.flatMap((one) => one ?? []) };
 }
 

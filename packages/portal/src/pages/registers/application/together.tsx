@@ -67,6 +67,7 @@ export function Together({ words, shown, onSigned }: TogetherProps): VNode | nul
             <Changes
               terms={terms}
               people={peopleIn(one)}
+              replaces
               changes={one.step.change}
               before={one.record && recordStateOf(one.record)}
             />

@@ -3,6 +3,7 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { hashFile } from "../../../hash/hash-file.ts";
 import { FileDrop } from "../../../parts/file-drop.tsx";
+import { say } from "../terms.ts";
 import type { PartProps } from "./part.ts";
 
 export function DocumentsPart({ words, form, draft, change }: PartProps): VNode {
@@ -23,9 +24,11 @@ export function DocumentsPart({ words, form, draft, change }: PartProps): VNode 
     }
   };
   const label = form.rule.replaces ? apply.dropIdentity : form.rule.ground === "death" ? apply.dropWill : apply.drop;
+  const { ground = "", instrument } = form.rule;
+  const usual = instrument ? apply.documents : apply.optionalDocuments;
   return (
     <section aria-labelledby="documents">
-      <h2 id="documents">{form.rule.instrument ? apply.documents : apply.optionalDocuments}</h2>
+      <h2 id="documents">{Object.hasOwn(apply.papers, ground) ? say(apply.papers, ground) : usual}</h2>
       <FileDrop label={label} action={apply.choose} hint={apply.dropHint} multiple compact onFiles={take} />
       <p role="status">{told}</p>
       <ul class="files">

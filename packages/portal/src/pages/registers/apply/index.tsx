@@ -15,6 +15,7 @@ import { inRegister, say, titleOf } from "../terms.ts";
 import { ApplyForm } from "./form.tsx";
 import { findForms, type StepForm } from "./options.ts";
 import "../../../style/registers.scss";
+import { withDeclaredValues } from "../declaration.ts";
 
 interface Loaded {
   readonly rules: Rules;
@@ -22,7 +23,7 @@ interface Loaded {
 }
 
 async function load(register: string, number: string | undefined): Promise<Loaded> {
-  const record = number === undefined ? undefined : registers.record(register, number);
+  const record = number === undefined ? undefined : registers.record(register, number).then(withDeclaredValues);
   const [rules, found] = await Promise.all([fetchRules(register), record]);
   return { rules, record: found };
 }

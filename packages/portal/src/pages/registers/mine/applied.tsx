@@ -1,56 +1,51 @@
-/** A parent's pending declarations. Until a clerk accepts one there is no record, so no list of records shows it. */
-import type { ApplicationSummary } from "@attestry/core/client";
-import type { Rules } from "@attestry/core/register";
+/** A person's pending applications on records in which they have no right yet, such as a birth or an inheritance. */
 import type { VNode } from "preact";
 import { Time } from "../../../parts/time.tsx";
-import { fetchSession, may } from "../../../session.ts";
-import { fetchRules, registers } from "../api.ts";
+import { useRemote } from "../../../remote.ts";
+import { About } from "../about.tsx";
+import { fetchRules } from "../api.ts";
+import type { Listed } from "../awaits.tsx";
 import type { ApplicationWords } from "../context.ts";
 import { applicationHref } from "../hrefs.ts";
 import { Next } from "../next.tsx";
-import { ownPasskeys } from "../passkeys.ts";
 import { inRegister, say } from "../terms.ts";
 
-export interface Declarations {
-  readonly rules: Rules;
-  readonly applications: readonly ApplicationSummary[];
+export interface AppliedProps {
+  readonly words: ApplicationWords;
+  readonly applications: readonly Listed[];
 }
 
-/**
- * Finds the user's pending birth declarations; undefined if there are none. Officials and signed-in staff get
- * undefined, since the notary would list everybody's declarations for them.
- */
-export async function findDeclarations(): Promise<Declarations | undefined> {
-  const [rules, session] = await Promise.all([fetchRules("births"), fetchSession()]);
-  const officials = Object.values(rules.officials).flat();
-  if (may(session, "register:read") || ownPasskeys().some(({ party }) => officials.includes(party))) return undefined;
-  const page = await registers.applications("births", { state: "waiting" });
-  const applications = page.applications.filter(({ name }) => rules.steps[name]?.from.includes("none"));
-  return applications.length === 0 ? undefined : { rules, applications };
-}
-
-export function Applied({
-  words: usual,
-  rules,
-  applications,
-}: Declarations & { readonly words: ApplicationWords }): VNode {
-  const words = inRegister(usual, rules.register);
+export function Applied({ words, applications }: AppliedProps): VNode {
   return (
     <section aria-labelledby="applied">
       <h2 id="applied">{words.mine.applied}</h2>
       <ul class="found">
         {applications.map((one) => (
-          <li key={one.application} class="found__one">
-            <h3>
-              <a href={applicationHref(rules.register, one.application)}>{say(words.terms.steps, one.name)}</a>
-            </h3>
-            <p>
-              {words.record(one.record)}, {words.lodged} <Time at={one.lodgedAt} day />
-            </p>
-            <Next terms={words.terms} application={one} rules={rules} />
-          </li>
+          <One key={`${one.register} ${one.application}`} words={inRegister(words, one.register)} one={one} />
         ))}
       </ul>
     </section>
+  );
+}
+
+function One({ words, one }: { readonly words: ApplicationWords; readonly one: Listed }): VNode {
+  const { register, application, name, record, about, lodgedAt, reason, until } = one;
+  const { value: rules } = useRemote(() => fetchRules(register), register);
+  return (
+    <li class="found__one">
+      <h3>
+        <a href={applicationHref(register, application)}>{say(words.terms.steps, name)}</a>
+      </h3>
+      <About texts={about} />
+      <p>
+        {words.record(record)}, {words.lodged} <Time at={lodgedAt} day />
+      </p>
+      <Next terms={words.terms} application={one} rules={rules} />
+      {reason === "NOTICE" && until !== undefined && (
+        <p>
+          {words.progress.notice} <Time at={until} day />.
+        </p>
+      )}
+    </li>
   );
 }

@@ -10,7 +10,7 @@ import { Problem } from "../../../parts/problem.tsx";
 import { useRemote } from "../../../remote.ts";
 import { useAction } from "../../../use-action.ts";
 import { findSigningPage, registers } from "../api.ts";
-import { Awaits } from "../awaits.tsx";
+import { Awaits, listEverywhere } from "../awaits.tsx";
 import { ByMail } from "../by-mail.tsx";
 import type { ApplicationWords } from "../context.ts";
 import { Elsewhere } from "../elsewhere.tsx";
@@ -18,7 +18,7 @@ import { declareHref, passkeyHref } from "../hrefs.ts";
 import { NewPasskey } from "../own-passkey.tsx";
 import { currentPass, forgetPass, signPass } from "../pass.ts";
 import { canSignAt, ownPasskeys } from "../passkeys.ts";
-import { Applied, findDeclarations } from "./applied.tsx";
+import { Applied } from "./applied.tsx";
 import { OwnRecords } from "./own-records.tsx";
 import "../../../style/registers.scss";
 
@@ -95,17 +95,23 @@ function Recognized({ words }: { readonly words: ApplicationWords }): VNode {
     "own",
     isPartial ? 5000 : undefined,
   );
-  const declared = useRemote(async () => (await findDeclarations()) ?? false, "declarations");
-  const hasNothing = declared.value === false && all?.every(({ records }) => records.length === 0);
+  const pending = useRemote(() => listEverywhere({ own: true }), "pending");
+  const hasNothing = pending.value?.length === 0 && all?.every(({ records }) => records.length === 0);
+  // The applications on one's own records are shown with those records.
+  const applied = pending.value?.filter((one) =>
+    all?.every(
+      ({ register, records }) => register.name !== one.register || records.every(({ number }) => number !== one.record),
+    ),
+  );
   return (
     <>
       {problem && <Problem error={problem} />}
-      {declared.problem && !problem && <Problem error={declared.problem} />}
+      {pending.problem && !problem && <Problem error={pending.problem} />}
       <p role="status">
         {!all && !problem && words.loading}
         {isPartial ? words.mine.partial : hasNothing && words.mine.none}
       </p>
-      {declared.value && <Applied words={words} {...declared.value} />}
+      {applied !== undefined && applied.length > 0 && <Applied words={words} applications={applied} />}
       {all?.map((own) => own.records.length > 0 && <OwnRecords key={own.register.name} words={words} {...own} />)}
     </>
   );

@@ -9,6 +9,7 @@ import { useShell } from "../../../shell.ts";
 import { fetchRules, registers } from "../api.ts";
 import { Certificate, hasCertificate, OwnDocument } from "../certificate.tsx";
 import type { ApplicationWords } from "../context.ts";
+import { withDeclaredValues } from "../declaration.ts";
 import { applicationHref, applyHref, recordHref } from "../hrefs.ts";
 import { Next } from "../next.tsx";
 import { ownPasskeys } from "../passkeys.ts";
@@ -56,7 +57,10 @@ function OwnRecord({ words, rules, found: { number, state, parcels } }: OwnRecor
   const { terms, mine } = words;
   const { register } = rules;
   const { language } = useShell();
-  const { value: record, problem } = useRemote(() => registers.record(register, number), number);
+  const { value: record, problem } = useRemote(
+    () => registers.record(register, number).then(withDeclaredValues),
+    number,
+  );
   const people = createPeople({ record, own: ownPasskeys().map(({ party }) => party) });
   const called = record?.fields.find(({ name, value }) => ["address", "place", "name"].includes(name) && value)?.value;
   const facts = [

@@ -14,6 +14,7 @@ import { useShell } from "../../../shell.ts";
 import { fetchRules, registers } from "../api.ts";
 import { Certificate } from "../certificate.tsx";
 import type { RegisterWords } from "../context.ts";
+import { withDeclaredValues } from "../declaration.ts";
 import { Freezes } from "../freezes.tsx";
 import { applyHref, readRoute, searchHref } from "../hrefs.ts";
 import { Identify } from "../identify.tsx";
@@ -32,7 +33,10 @@ import "../../../style/registers.scss";
 export function Page({ words: usual, route }: PageProps<RegisterWords>): VNode {
   const { register, number } = readRoute(route);
   const words = inRegister(usual, register);
-  const { value: record, problem } = useRemote(() => registers.record(register, number), route.path);
+  const { value: record, problem } = useRemote(
+    () => registers.record(register, number).then(withDeclaredValues),
+    route.path,
+  );
   const { value: rules } = useRemote(() => fetchRules(register), register);
   const { value: session } = useRemote(fetchSession, "session");
   const isStaff = session !== undefined && may(session, "register:read");

@@ -11,6 +11,7 @@ import { Time } from "../../../parts/time.tsx";
 import { useRemote } from "../../../remote.ts";
 import { useShell } from "../../../shell.ts";
 import type { words as en } from "../../../words/en/register-work.ts";
+import { About } from "../about.tsx";
 import { fetchRules, registers } from "../api.ts";
 import { Declared } from "../declared.tsx";
 import {
@@ -160,12 +161,13 @@ interface OneProps {
 
 function One({ words, register, rules, application }: OneProps): VNode {
   const { terms } = words;
-  const { application: number, name, record, lodgedAt, until, warnings = [] } = application;
+  const { application: number, name, record, about, lodgedAt, until, warnings = [] } = application;
   return (
     <li class="found__one">
       <h3>
         <a href={applicationHref(register, number)}>{say(terms.steps, name)}</a>
       </h3>
+      <About texts={about} />
       <p>
         <a href={recordHref(register, record)}>{words.record(record)}</a>, {words.application(number)},{" "}
         <Time at={lodgedAt} day />

@@ -1,0 +1,40 @@
+/** What an application's record says now, as far as the reader may see its values. */
+import type { VNode } from "preact";
+import { Rows } from "../../../parts/rows.tsx";
+import { About } from "../about.tsx";
+import type { ApplicationWords } from "../context.ts";
+import { declarationOf } from "../declaration.ts";
+import { applicationHref } from "../hrefs.ts";
+import { say, sayValue } from "../terms.ts";
+import type { Loaded } from "./load.ts";
+
+/** Names the land or the child. */
+export function Subject({ record }: Pick<Loaded, "record">): VNode {
+  const texts = ["place", "address", "name", "date-of-birth"].flatMap(
+    (field) => record?.fields.find(({ name }) => name === field)?.value ?? [],
+  );
+  return <About texts={texts} />;
+}
+
+/** The facts of a birth, and a link to its declaration, which has the documents. */
+export function Facts({ words, shown }: { readonly words: ApplicationWords; readonly shown: Loaded }): VNode | null {
+  const { application, record, rules } = shown;
+  const { terms } = words;
+  if (record?.register !== "births") return null;
+  const rows = record.fields.flatMap(({ name, value }) =>
+    value === undefined ? [] : { label: say(terms.fields, name), value: <bdi>{sayValue(terms, value)}</bdi> },
+  );
+  if (rows.length === 0) return null;
+  const declaration = declarationOf(record, rules);
+  return (
+    <section aria-labelledby="facts">
+      <h2 id="facts">{words.facts.heading}</h2>
+      <Rows rows={rows} />
+      {declaration !== undefined && declaration !== application.application && (
+        <p>
+          <a href={applicationHref(record.register, declaration)}>{words.facts.declaration}</a>
+        </p>
+      )}
+    </section>
+  );
+}

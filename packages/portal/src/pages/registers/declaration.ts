@@ -1,0 +1,32 @@
+/** A birth's record hides its values from parents and clerks, but they may read the declaration that supplied them. */
+import { isAttestryError } from "@attestry/core";
+import type { RegisterRecord } from "@attestry/core/client";
+import { isDeclared, type Rules } from "@attestry/core/register";
+import { fetchRules, registers } from "./api.ts";
+import { currentPass } from "./pass.ts";
+import { createPeople } from "./people.ts";
+
+/** The number of the application that declared the birth; undefined for an imported birth, and in other registers. */
+export function declarationOf({ register, steps }: RegisterRecord, rules: Rules): number | undefined {
+  return steps.find(({ name }) => isDeclared({ register, state: rules.steps[name]?.to ?? "" }))?.application;
+}
+
+/** Adds the declared values that the record still has, if this reader may see the declaration. */
+export async function withDeclaredValues(record: RegisterRecord): Promise<RegisterRecord> {
+  const { register, fields } = record;
+  if (currentPass() === undefined || fields.every(({ value }) => value !== undefined)) return record;
+  const number = declarationOf(record, await fetchRules(register));
+  if (number === undefined) return record;
+  const declaration = await registers.application(register, number).catch((error: unknown) => {
+    if (isAttestryError(error) && error.code === "NOT_FOUND") return undefined;
+    throw error;
+  });
+  const people = createPeople({ record, values: declaration?.values });
+  return {
+    ...record,
+    fields: fields.map((field) => {
+      const value = people.valueOf(field.digest);
+      return value === undefined ? field : { ...field, value };
+    }),
+  };
+}
