@@ -58,8 +58,8 @@ export function createClockCheck({ others, path, isRight, logger }: ClockCheckOp
     started = time;
   }
 
-  function refuse(message: string): never {
-    const error = new AttestryError("FATAL_CLOCK", `${message} ${wayOut}`);
+  function refuse(problem: string, cure: string): never {
+    const error = new AttestryError("FATAL_CLOCK", `${problem} ${cure} (docs/operate.md, Clock).`);
     refused = { error, at: performance.now() };
     throw error;
   }
@@ -84,9 +84,12 @@ export function createClockCheck({ others, path, isRight, logger }: ClockCheckOp
       if (refused !== undefined && performance.now() - refused.at < pause) throw refused.error;
       const nearest = await compare();
       if (nearest !== undefined && nearest.ahead > tolerance)
-        refuse(`The clock is ${nearest.ahead} seconds ahead of that of ${nearest.name}.`);
+        refuse(`The clock is ${nearest.ahead} seconds ahead of that of ${nearest.name}.`, correctEither);
       if (started !== undefined && nearest === undefined && !isRight)
-        refuse(`The clock jumped ${Math.round(time - started)} seconds ahead, and no other clock confirms it.`);
+        refuse(
+          `The clock jumped ${Math.round(time - started)} seconds ahead, and no other clock confirms it.`,
+          correctOrConfirm,
+        );
       if (started !== undefined) logger.warn({ seconds: Math.round(time - started) }, "the clock jumped ahead");
       accept(time);
     },
@@ -95,14 +98,16 @@ export function createClockCheck({ others, path, isRight, logger }: ClockCheckOp
       const nearest = await compare();
       if (nearest !== undefined && Math.abs(nearest.ahead) > tolerance) {
         const side = nearest.ahead > 0 ? "ahead of" : "behind";
-        refuse(`The clock is ${Math.abs(nearest.ahead)} seconds ${side} that of ${nearest.name}.`);
+        refuse(`The clock is ${Math.abs(nearest.ahead)} seconds ${side} that of ${nearest.name}.`, correctEither);
       }
       accept(startOfMachine());
     },
   };
 }
 
-const wayOut = "Correct it. If it is right, start the notary with --clock-is-right (docs/operate.md, Clock).";
+const correctOrConfirm = "Correct it. If it is right, start the notary with --clock-is-right";
+/** The operator's word does not outweigh another clock, so this advice names no option. */
+const correctEither = "Correct whichever of the two is wrong: they must agree within five minutes";
 
 /** When this machine was started, by its own clock, in seconds of Unix time. Changes only when the clock is set. */
 function startOfMachine(): number {
