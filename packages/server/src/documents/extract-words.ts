@@ -19,6 +19,7 @@ export interface ExtractWords {
   readonly pending: {
     readonly heading: string;
     readonly none: string;
+    readonly label: string;
     readonly warning: (count: number) => string;
     readonly one: (application: number, lodged: string) => string;
   };
@@ -29,6 +30,8 @@ export interface ExtractWords {
     readonly heading: string;
     readonly unnamed: string;
     readonly joint: string;
+    /** In place of the key of a holder who has none. */
+    readonly byName: string;
     readonly none: string;
   };
   readonly entries: {
@@ -87,6 +90,7 @@ const en: ExtractWords = {
   pending: {
     heading: "Pending applications",
     none: "There are none.",
+    label: "Pending",
     warning: (count) =>
       `${count === 1 ? "One application" : `${count} applications`} may still change this record. See the list below.`,
     one: (application, lodged) => `application ${application} of ${lodged}`,
@@ -98,7 +102,13 @@ const en: ExtractWords = {
   },
   checkHere: "Scan to check this paper",
   qrAlt: (url) => `QR code that leads to ${url}`,
-  holders: { heading: "Holders", unnamed: "Name not shown", joint: "held jointly", none: "The record has no holders." },
+  holders: {
+    heading: "Holders",
+    unnamed: "Name not shown",
+    joint: "held jointly",
+    byName: "known by name only",
+    none: "The record has no holders.",
+  },
   entries: {
     heading: "Charges, restrictions and notices",
     none: "There are none.",
@@ -188,6 +198,7 @@ const es: ExtractWords = {
   pending: {
     heading: "Solicitudes pendientes",
     none: "No hay ninguna.",
+    label: "Pendiente",
     warning: (count) =>
       `${count === 1 ? "Una solicitud puede" : `${count} solicitudes pueden`} cambiar aún esta inscripción. Vea la lista más abajo.`,
     one: (application, lodged) => `solicitud ${application} del ${lodged}`,
@@ -203,6 +214,7 @@ const es: ExtractWords = {
     heading: "Titulares",
     unnamed: "No se muestra el nombre",
     joint: "en común indiviso",
+    byName: "consta solo por su nombre",
     none: "La inscripción no tiene titulares.",
   },
   entries: {

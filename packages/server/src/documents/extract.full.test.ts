@@ -45,6 +45,46 @@ test("a birth is shown by its labeled fields, without the sections of a land tit
   assert.doesNotMatch(text, /Holders|Charges/);
 });
 
+test("steps are named in words, with who acted for whom; a step of an office's own keeps its name", {
+  skip,
+}, async () => {
+  const at = "2026-05-04T10:00:00Z";
+  const about = { version: 1, application: 7, lodgedAt: at, registeredAt: at, entryIndex: 9, instruments: [] };
+  const represented = { ground: "power of attorney", office: "conveyancer" };
+  const steps = [
+    { ...about, name: "register" },
+    { ...about, name: "dealing-by-attorney", represented },
+    { ...about, name: "re-survey", represented: { ground: "a decree", office: "bailiff" } },
+    { ...about, name: "constructor" },
+  ];
+  const pending = [{ application: 8, name: "charge", lodgedAt: at }];
+  const printed = async (register: string, language: "en" | "es"): Promise<string> =>
+    textOf(await createExtract({ ...extractOf([], { register, steps }), pending, language })).replaceAll(/\s+/g, " ");
+  const land = await printed("land", "en");
+  for (const text of [
+    "Mortgage or easement: application 8",
+    "First registration: application 7",
+    "Dealing by power of attorney: application 7",
+    "The conveyancer acted for those without a passkey, on a power of attorney.",
+    "re-survey: application 7",
+    "bailiff acted for those without a passkey, on a decree.",
+    "constructor: application 7",
+  ])
+    assert.ok(land.includes(text), text);
+  assert.match(await printed("land", "es"), /Acto mediante poder: .*El gestor actuó por .* con un poder\./);
+  assert.match(await printed("births", "en"), /Registration of the birth: /);
+});
+
+test("a holder who is known by name only has no key", { skip }, async () => {
+  const holders = [
+    { name: "Ana Moreau", party: `00000000${"83".repeat(28)}`, share: "1/2", joint: 1 },
+    { name: "Ben Brook", party: "ab".repeat(32), share: "1/2" },
+  ];
+  const text = textOf(await createExtract(extractOf([], { holders })));
+  assert.match(text, /Ana Moreau\s+held jointly · known by name only.*Ben Brook\s+abab/s);
+  assert.doesNotMatch(text, /0000|8383/);
+});
+
 test("a child's name on a certificate is never half bold", { skip }, async () => {
   const fields = [{ name: "name", digest: "", value: "Nguyễn Thị Hoa" }];
   const certifier = { office: "clerk", party: "1".repeat(64), name: undefined, at: 0 };

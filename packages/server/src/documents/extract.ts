@@ -1,11 +1,12 @@
 /** The pages of an extract from a register: the record's content, its history, and how to verify it. */
 import type { ApplicationSummary, RegisterRecord } from "@attestry/core/client";
-import { formatMoney, type Money } from "@attestry/core/register";
+import { formatMoney, isByName, type Money } from "@attestry/core/register";
 import { encode } from "uqr";
 import { extractLink, orderedFields } from "./extract-code.ts";
 import { type ExtractWords, extractWords } from "./extract-words.ts";
 import type { Letterhead, Opening } from "./opening.ts";
 import { createSheet, type Row, type Sheet } from "./sheet.ts";
+import { sayRepresented, sayStep } from "./step-words.ts";
 import { type CertificateLanguage, spellDate, spellTime } from "./words.ts";
 
 /** The legal force of a record. It is `provisional` for a birth that is only declared, or an order that is stayed. */
@@ -63,13 +64,16 @@ export async function createExtract(options: ExtractOptions): Promise<Uint8Array
   sheet.opening(openingOf(options, text, link));
   writeRecord(sheet, record, text);
   const pending = options.pending?.map(({ application, name, lodgedAt }) =>
-    row(name, words.pending.one(application, text.date(lodgedAt))),
+    row(
+      words.pending.label,
+      `${sayStep(record.register, name, language)}: ${words.pending.one(application, text.date(lodgedAt))}`,
+    ),
   );
   if (pending !== undefined)
     sheet.section(words.pending.heading, (section) =>
       pending.length === 0 ? section.paragraph(words.pending.none) : section.rows(pending),
     );
-  sheet.section(words.history.heading, (section) => section.rows(historyRows(record, text)));
+  sheet.section(words.history.heading, (section) => section.rows(historyRows(options, text)));
   sheet.section(words.rests.heading, (section) =>
     section.paragraph(record.ledger === undefined ? words.rests.text : words.rests.onLedger),
   );
@@ -134,9 +138,10 @@ function fieldRows(record: RegisterRecord, { words }: Text): Row[] {
 }
 
 function holderRows({ holders }: RegisterRecord, { words: { holders: said } }: Text): Row[] {
-  return holders.map(({ share, name, party, joint }) =>
-    row(share, name ?? said.unnamed, joint === undefined ? party : `${said.joint} · ${party}`),
-  );
+  return holders.map(({ share, name, party, joint }) => {
+    const key = isByName(party) ? said.byName : party;
+    return row(share, name ?? said.unnamed, joint === undefined ? key : `${said.joint} · ${key}`);
+  });
 }
 
 function entryRows({ entries }: RegisterRecord, { words: { entries: said }, time, money }: Text): Row[] {
@@ -155,9 +160,13 @@ function parcelRows({ parcels }: RegisterRecord, { words }: Text): Row[] {
   return parcels.map(({ number, area }) => row(number, area === undefined ? number : words.parcels.area(area)));
 }
 
-function historyRows({ steps }: RegisterRecord, { words, date }: Text): Row[] {
-  return steps.map(({ version, name, application, lodgedAt, registeredAt, entryIndex }) => {
-    const about = { name, application, lodged: date(lodgedAt), registered: date(registeredAt), entry: entryIndex };
-    return row(words.version(version), words.history.step(about));
+function historyRows({ record: { register, steps }, language }: ExtractOptions, { words, date }: Text): Row[] {
+  return steps.map(({ version, name, application, lodgedAt, registeredAt, entryIndex, represented }) => {
+    const about = { application, lodged: date(lodgedAt), registered: date(registeredAt), entry: entryIndex };
+    return row(
+      words.version(version),
+      words.history.step({ ...about, name: sayStep(register, name, language) }),
+      represented && sayRepresented(represented, language),
+    );
   });
 }

@@ -24,11 +24,11 @@ test("a declared birth is not in force, and only a public register's extract lis
   await assert.rejects(data.credential("births", "B7"), { code: "POLICY_FORBIDDEN" });
 
   await county.apply({ about: ["births", "B1", "correct-identity"], set: { sex: "female" } }, people.clerk);
-  assert.match(await textOf("births", "B1"), /^(?!.*(Pending|correct-identity)).*In force/);
+  assert.match(await textOf("births", "B1"), /^(?!.*(Pending|Correction of date)).*In force/);
   const loan = { verb: "add", kind: "mortgage", party: people.buyer.party } as const;
   const { application } = await county.apply({ about: ["land", "1", "charge"], change: [loan] }, people.owner);
   assert.match(
     await textOf("land", "1"),
-    new RegExp(`One application may still change.*charge application ${application} of`),
+    new RegExp(`One application may still change.*Mortgage or easement: application ${application} of`),
   );
 });
