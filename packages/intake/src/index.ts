@@ -11,4 +11,5 @@ export type { GatheredRecord } from "./register/records.ts";
 export type { RefusedRow } from "./register/row-reader.ts";
 export { acceptedOf, type Outcome, sampleOf, sendRecords } from "./register/send.ts";
 export { parseShare, type Share } from "./register/share.ts";
+export type { Header } from "./table/layout.ts";
 export { isSameName, readTable, type Table } from "./table/table.ts";

@@ -66,11 +66,13 @@ export function damaged(what: string, cause?: unknown): AttestryError {
 
 /**
  * The sheet or layer that the user named, or else the file's only one.
- * @throws USAGE
+ * @throws USAGE, whose data has the `choice` ("sheet" or "layer") and the `names` to choose from
  */
 export function chooseOne(what: "sheet" | "layer", names: readonly string[], named: string | undefined): string {
   const [first, ...more] = names.filter((name) => named === undefined || name.toLowerCase() === named.toLowerCase());
   if (first !== undefined && more.length === 0) return first;
   const problem = named === undefined ? `several ${what}s` : `no ${what} "${named}"`;
-  throw new AttestryError("USAGE", `The file has ${problem}. Choose one with --${what}: ${names.join(", ")}.`);
+  throw new AttestryError("USAGE", `The file has ${problem}. Choose one with --${what}: ${names.join(", ")}.`, {
+    data: { choice: what, names },
+  });
 }

@@ -4,8 +4,6 @@ import type { OpenDatabase } from "./geopackage.ts";
 import { chooseOne, kindOf, unreadArchive, unreadKind } from "./kinds.ts";
 
 export interface OpenOptions extends ReadOptions {
-  /** Keeps every digit of the whole numbers in a workbook. */
-  readonly isExact?: boolean | undefined;
   /** The sheet to read, if a workbook has several. */
   readonly sheet?: string | undefined;
   /** The layer to read, if a GeoPackage or an archive has several. */

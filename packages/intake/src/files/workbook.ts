@@ -3,9 +3,11 @@ import { AttestryError } from "@attestry/core";
 import { strFromU8, strToU8, zipSync } from "fflate";
 import readSheets from "read-excel-file/universal";
 import type { Row } from "../table/csv.ts";
-import { hasHead, type Table, tableOf } from "../table/table.ts";
+import { hasColumns, type LayoutOptions, layoutOf } from "../table/layout.ts";
+import type { Table } from "../table/table.ts";
 import type { Archive } from "./archive.ts";
 import { chooseOne, damaged } from "./kinds.ts";
+import { columnAt, fillMerged, type Looks, plainLooks, readLooks } from "./sheet-looks.ts";
 
 /**
  * The maximum number of cells in a workbook. Empty cells count too, since one value in a sheet's far corner would
@@ -17,33 +19,77 @@ interface Numeral {
   readonly digits: string;
 }
 
-interface WorkbookOptions {
+interface WorkbookOptions extends LayoutOptions {
   readonly sheet?: string | undefined;
-  readonly wanted: readonly string[];
-  readonly isExact?: boolean | undefined;
+}
+
+interface Sheet extends Looks {
+  readonly name: string;
+  readonly data: readonly (readonly unknown[])[];
+  readonly lines: readonly Row[];
 }
 
 /** @throws USAGE, USAGE_FILE */
-export async function readWorkbook(
-  archive: Archive,
-  { sheet, wanted, isExact = false }: WorkbookOptions,
-): Promise<Table> {
+export async function readWorkbook(archive: Archive, options: WorkbookOptions): Promise<Table> {
+  const sheets = await readAll(archive, options.isExact === true);
+  const sheet = chooseSheet(sheets, options);
+  const layout = layoutOf(sheet.lines, options, sheet.merges);
+  const { rows, ranges } = fillMerged(layout.rows, sheet.merges);
+  const numeric = layout.columns.filter((_, at) =>
+    rows.every(({ row }) => typeof sheet.data[row - 1]?.[at] !== "string"),
+  );
+  const names = sheets.map(({ name }) => name);
+  const hidden = new Set(sheet.hiddenRows);
+  const notes = [
+    ...listed(
+      `Only the sheet "${sheet.name}" is read, and not`,
+      names.filter((name) => name !== sheet.name),
+    ),
+    ...(sheet.isHidden ? [`The sheet "${sheet.name}" is hidden. Check that it is not an old copy.`] : []),
+    ...listed(
+      "Hidden rows are read too",
+      rows.flatMap(({ row }) => (hidden.has(row) ? row : [])),
+    ),
+    ...listed("Cells that are merged over several rows count for each of them", ranges),
+  ];
+  const format = `the sheet "${sheet.name}"`;
+  return { ...layout, rows, numeric, notes, format, sheets: { names, read: sheet.name }, encoding: "Unicode" };
+}
+
+function listed(what: string, all: readonly (string | number)[]): string[] {
+  const more = all.length > 20 ? ` and ${all.length - 20} more` : "";
+  return all.length === 0 ? [] : [`${what}: ${all.slice(0, 20).join(", ")}${more}.`];
+}
+
+/** The sheets that are not empty. */
+async function readAll(archive: Archive, isExact: boolean): Promise<Sheet[]> {
   const parts = prepare(archive.unpack(archive.names.filter((name) => /\.(xml|rels)$/.test(name))));
+  const looks = isExact ? undefined : readLooks(parts);
   const packed = zipSync(parts, { level: 0 }).buffer as ArrayBuffer;
   const all = await readSheets<Numeral>(packed, { trim: false, parseNumber: (digits) => ({ digits }) }).catch(
     (error: unknown) => Promise.reject(damaged("workbook", error)),
   );
   const sheets = all
-    .map(({ sheet: name, data }) => ({ name, data, lines: data.flatMap((values, at) => lineOf(values, at, isExact)) }))
+    .map(({ sheet: name, data }) => {
+      const lines = data.flatMap((values, at) => lineOf(values, at, isExact));
+      return { name, data, lines, ...(looks?.get(name) ?? plainLooks) };
+    })
     .filter(({ lines }) => lines.length > 0);
   if (sheets.length === 0) throw new AttestryError("USAGE_FILE", "The workbook is empty.");
-  const fitting = sheet === undefined ? sheets.filter(({ lines }) => hasHead(lines, wanted)) : [];
-  const names = (fitting.length > 0 ? fitting : sheets).map(({ name }) => name);
-  const name = chooseOne("sheet", names, sheet);
-  const { data = [], lines = [] } = sheets.find((one) => one.name === name) ?? {};
-  const { columns, rows } = tableOf(lines, wanted);
-  const numeric = columns.filter((_, at) => rows.every(({ row }) => typeof data[row - 1]?.[at] !== "string"));
-  return { columns, rows, numeric, encoding: "Unicode", format: `the sheet "${name}"` };
+  return sheets;
+}
+
+/** The named sheet, or else the only one with the wanted columns. A hidden one gives way to one that is shown. */
+function chooseSheet(sheets: readonly Sheet[], options: WorkbookOptions): Sheet {
+  const fitting =
+    options.sheet === undefined ? sheets.filter(({ lines, merges }) => hasColumns(lines, options, merges)) : [];
+  const likely = [fitting.filter(({ isHidden }) => !isHidden), fitting].find(({ length }) => length > 0) ?? sheets;
+  const chosen = chooseOne(
+    "sheet",
+    likely.map(({ name }) => name),
+    options.sheet,
+  );
+  return sheets.find(({ name }) => name === chosen) as Sheet;
 }
 
 function lineOf(values: readonly unknown[], at: number, isExact: boolean): Row[] {
@@ -122,9 +168,7 @@ function countCells(xml: string): number {
   for (const [, letters = "", row] of xml.matchAll(
     /<(?:\w+:)?(?:c|row)\s[^<>]*?\br=["']([A-Z]*)(\d+)["'][^<>]*(?<!\/)>/g,
   )) {
-    let column = 0;
-    for (const letter of letters) column = column * 26 + letter.charCodeAt(0) - 64;
-    width = Math.max(width, column);
+    width = Math.max(width, columnAt(letters) + 1);
     height = Math.max(height, Number(row));
   }
   return width * height;

@@ -35,7 +35,7 @@ const ordinals: Readonly<Record<string, number>> = {
 const ordinal = Object.keys(ordinals).filter(({ length }) => length > 1).join("|"); // biome-ignore format: one line
 
 const holderHead = new RegExp(
-  `^(?:nameof(?:the)?)?(?<before>${ordinal})?(?:${current})?(?<noun>${holderWord}|${shortWord})?s?(?<inner>\\d{1,2})?(?:${nameWord}|(?<part>${anyPart}))?(?<after>\\d{1,2})?$`,
+  `^(?:nameof(?:the)?)?(?<before>${ordinal})?(?:${current})?(?<noun>${holderWord}|${shortWord})?s?(?<inner>\\d{1,2})?(?:${nameWord})?(?<part>${anyPart})?(?<after>\\d{1,2})?$`,
 );
 const shareWord = "shares?|fraction|pct|perc|percent|percentage|interest|anteil|quotepart|cuota|participacion";
 const shareHead = new RegExp(

@@ -43,11 +43,18 @@ export function joinParcels(owners: Table, parcels: Table, on: string | undefine
     rows,
     faults,
     numeric: [...(owners.numeric ?? []), ...(parcels.numeric ?? []).map(renamed)],
-    notes: [...(owners.notes ?? []), ...(parcels.notes ?? [])],
+    notes: [...(owners.notes ?? []), ...(parcels.notes ?? []), ...skippedIn(parcels)],
     crs: parcels.crs ?? owners.crs,
   };
   const rest = parcels.rows.filter((row) => !named.has(keyOf(row, right)));
   return { table, unowned: rest.map((row) => ({ row: row.row, number: keyOf(row, right) })) };
+}
+
+function skippedIn({ header }: Table): string[] {
+  const rows = header?.skipped ?? [];
+  return rows.length === 0
+    ? []
+    : [`In the file of parcels, the rows above the header are skipped: ${rows.join(", ")}.`];
 }
 
 /**

@@ -28,7 +28,11 @@ export async function readFiles(bytes: Uint8Array, { mapping, parcels, on, ...op
   const wanted = keys.length > 0 ? keys.slice(0, 1) : columnsOf(mapping ?? usual);
   const table = await openTable(bytes, { ...options, wanted });
   if (parcels === undefined) return { table, unowned: [] };
-  return joinParcels(table, await openTable(parcels, { ...options, wanted: keys.slice(-1) }), on);
+  return joinParcels(
+    table,
+    await openTable(parcels, { ...options, headerRows: undefined, wanted: keys.slice(-1) }),
+    on,
+  );
 }
 
 /** Returns the mapping to use, and whether it is only proposed. A person must review a proposed mapping. */

@@ -1,5 +1,6 @@
 /** Makes a mapping for a table that has none: from the usual column names, or else as a proposal for review. */
 import { isWellKnownText } from "../outline/polygons.ts";
+import { hasNoHead } from "../table/heads.ts";
 import { isSameName, type Table } from "../table/table.ts";
 import { addressColumns } from "./address-columns.ts";
 import { findUnitColumn } from "./areas.ts";
@@ -50,7 +51,7 @@ export function proposeMapping(table: Table, hasHolders = true): Mapping {
 
 function freeColumns({ columns }: Table, mapping: Mapping): string[] {
   const taken = columnsOf(mapping);
-  return columns.filter((column) => column !== "" && !taken.some((one) => isSameName(one, column)));
+  return columns.filter((column) => !hasNoHead(column) && !taken.some((one) => isSameName(one, column)));
 }
 
 function withFields(table: Table, mapping: Mapping, hasHolders: boolean): Mapping {
@@ -143,10 +144,15 @@ function isUnitOf(column: string, area: string): boolean {
 
 /** Maps each column to a field with its own name, or with the name that the rules use. */
 function fieldsOf(table: Table, columns: readonly string[], hasHolders: boolean): Record<string, Source> {
+  // A header of several rows has whose name it is above the part: "Name of child" over "Surname", "Child" over "Sex".
+  const isStacked = (table.header?.rows.length ?? 0) > 1;
+  const whose = (who: string): string => (isStacked ? `(nameof)?(${who})(s?name)?` : who);
+  const fieldOf = (column: string): string | undefined =>
+    birthField(column) ?? (isStacked ? birthField(column.replace(aboutChild, "")) : undefined);
   const joined = Object.entries(
     hasHolders
       ? { address: addressColumns(table, columns) }
-      : Object.fromEntries(Object.entries(people).map(([field, who]) => [field, splitNameOf(columns, who)])),
+      : Object.fromEntries(Object.entries(people).map(([field, who]) => [field, splitNameOf(columns, whose(who))])),
   ).filter(([, split]) => split.length > 0);
   const known = new Set(joined.map(([field]) => field));
   const fields = columns
@@ -156,7 +162,7 @@ function fieldsOf(table: Table, columns: readonly string[], hasHolders: boolean)
       const isOutline = /^(geometry|wkt)$/i.test(column) || cells.some(isWellKnownText);
       // A column `address` that is not the land's address is renamed, since a field of that name is public.
       const ownersAddress = column === "address" ? "postal address" : undefined;
-      const usualName = isOutline ? "outline" : hasHolders ? ownersAddress : birthField(column);
+      const usualName = isOutline ? "outline" : hasHolders ? ownersAddress : fieldOf(column);
       const name = usualName === undefined || known.has(usualName) ? column : usualName;
       known.add(name);
       return [name, areMostlyDays(cells) ? { date: column } : [column]];
@@ -170,6 +176,8 @@ const people = {
   mother: "mother|mutter|mere|madre",
   father: "father|vater|pere|padre",
 };
+
+const aboutChild = /^(child|baby|kind|enfant|birth)(['’]s)?( details| particulars)? /i;
 
 /** The field's name in the rules of births, so that their steps can correct it later. */
 function birthField(column: string): string | undefined {

@@ -83,8 +83,7 @@ export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, d
   const entry = entryReader(said, { ...mapping, ...(mapping.until && { until: asDays(table, mapping.until) }) });
   const fields = fieldsReader(table, text, said, mapping);
   const surplus = surplusOf(table);
-  const isHeading = (cells: readonly string[]): boolean =>
-    table.columns.length > 1 && table.columns.every((column, at) => cells[at]?.trim() === column);
+  const isNote = noteFinder(table, numberOf);
   const read = (given: Row): ReadRow | RefusedRow => {
     const [row, cells] = [given.row, table.converted?.(given) ?? given.cells];
     const named = numberOf({ row, cells });
@@ -97,7 +96,9 @@ export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, d
     const mayBeHeading = rowPrefix !== undefined || (!hasHolders && /\p{L} \p{L}|^\d+ \p{L}{3}/u.test(named));
     if (table.columns.length > 1 && mayBeHeading && isAlone(cells))
       return { row, why: `it has only the text "${first}", as a heading or a footer does` };
-    if (isHeading(cells)) return { row, why: "it repeats the heads of the columns" };
+    if (!mapping.isOwn && isNote(given))
+      return { row, number: named, why: `it seems to be a note under the table ("${first}")` };
+    if (table.repeatedHeads?.has(row)) return { row, why: "it repeats the heads of the columns" };
     if (/^\d([.,]\d+)?E\+\d+$/.test(named))
       return {
         row,
@@ -130,6 +131,13 @@ export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, d
     }
   };
   return { read, numberOf, notes: parcel.notes };
+}
+
+/** Notes follow the last record whose number has a digit, and fill less of the row than a record does. */
+function noteFinder({ rows }: Table, numberOf: (row: Row) => string): (row: Row) => boolean {
+  const last = rows.findLast((row) => /\d/.test(numberOf(row)));
+  const filled = ({ cells }: Row): number => cells.filter((cell) => cell.trim() !== "").length;
+  return (row) => last !== undefined && row.row > last.row && filled(row) <= 2 && filled(row) < filled(last);
 }
 
 function isAlone(cells: readonly string[]): boolean {

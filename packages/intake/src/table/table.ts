@@ -5,10 +5,19 @@
 import { AttestryError, decodeSavedText, isAttestryError, isInCodePage } from "@attestry/core";
 import { type Row, readLines } from "./csv.ts";
 import { isGeoJson, readFeatures } from "./geojson.ts";
+import { type Header, hasHead, type LayoutOptions, layoutOf, usualWidth } from "./layout.ts";
+
+export { isSameName } from "./heads.ts";
 
 export interface Table {
   readonly columns: readonly string[];
   readonly rows: readonly Row[];
+  /** Where the columns' names were found. Undefined for a map, which has no header. */
+  readonly header?: Header;
+  /** The rows that repeat a row of the header, as on each page of a report. */
+  readonly repeatedHeads?: ReadonlySet<number>;
+  /** For a workbook, all its sheets that are not empty, and the one that was read. */
+  readonly sheets?: { readonly names: readonly string[]; readonly read: string };
   readonly encoding: string;
   /** Undefined unless it is CSV. */
   readonly separator?: string | undefined;
@@ -29,16 +38,12 @@ export interface Table {
   readonly notes?: readonly string[];
 }
 
-export interface ReadOptions {
+export interface ReadOptions extends LayoutOptions {
   readonly encoding?: string | undefined;
   readonly separator?: string | undefined;
-  /** Expected columns. The header is the first row with all of them; if no row has them all, it is guessed. */
-  readonly wanted: readonly string[];
 }
 
 const separators = [",", ";", "\t", "|"];
-/** How many lines are searched for the header, since title lines may come before it. */
-const longestTitle = 50;
 
 /** Maximum bytes of a table: a string holds little more than 500 million characters. */
 const longest = 500_000_000;
@@ -60,15 +65,7 @@ export function readTable(bytes: Uint8Array, options: ReadOptions): Table {
   const separator = options.separator ?? named?.[1];
   const found =
     separator === undefined ? guess(body, options.wanted) : { separator, lines: readLines(body, separator) };
-  return { ...tableOf(found.lines, options.wanted), encoding, separator: found.separator };
-}
-
-/** Finds the header among the lines. @throws USAGE_FILE */
-export function tableOf(lines: readonly Row[], wanted: readonly string[]): Pick<Table, "columns" | "rows"> {
-  const head = headOf(lines, wanted);
-  const columns = lines[head]?.cells.map((cell) => cell.trim()) ?? [];
-  if (columns.length === 0) throw new AttestryError("USAGE_FILE", "The file is empty: it has no row of column names.");
-  return { columns, rows: lines.slice(head + 1).filter(({ cells }) => cells.some((cell) => cell.trim() !== "")) };
+  return { ...layoutOf(found.lines, options), encoding, separator: found.separator };
 }
 
 function decode(bytes: Uint8Array, encoding: string | undefined): { encoding: string; text: string } {
@@ -144,35 +141,6 @@ function sample(beginning: string, separator: string): readonly Row[] {
   }
 }
 
-function usualWidth(lines: readonly Row[]): { width: number; count: number } {
-  const counts = new Map<number, number>();
-  for (const { cells } of lines) counts.set(cells.length, (counts.get(cells.length) ?? 0) + 1);
-  const [[width, count] = [0, 0]] = [...counts].sort(([, a], [, b]) => b - a);
-  return { width, count };
-}
-
-export function hasHead(lines: readonly Row[], wanted: readonly string[]): boolean {
-  return wanted.length > 0 && lines.slice(0, longestTitle).some(({ cells }) => isHead(cells, wanted));
-}
-
-function isHead(cells: readonly string[], wanted: readonly string[]): boolean {
-  return wanted.every((name) => cells.some((cell) => isSameName(cell, name)));
-}
-
-/**
- * The index of the header row: the one with the wanted columns, or else the first with the most common width and no
- * empty cell.
- */
-function headOf(lines: readonly Row[], wanted: readonly string[]): number {
-  const named = hasHead(lines, wanted) ? lines.findIndex(({ cells }) => isHead(cells, wanted)) : -1;
-  if (named >= 0) return named;
-  const { width } = usualWidth(lines.slice(0, 200));
-  return Math.max(
-    0,
-    lines.findIndex(({ cells }) => cells.length === width && cells.every((cell) => cell.trim() !== "")),
-  );
-}
-
 /**
  * Returns a function that gives the error text for a row with more cells than the header. Such a row is refused,
  * because an unquoted separator shifts all later cells.
@@ -185,8 +153,4 @@ export function surplusOf({ columns, rows, separator }: Table): (cells: readonly
     cells.length > width || cells.slice(named).some((cell) => cell.trim() !== "")
       ? `it has more cells than the header has names; ${separator === undefined ? "" : `put a cell with "${separator}" in quotation marks, or `}name the column`
       : undefined;
-}
-
-export function isSameName(a: string, b: string): boolean {
-  return a.trim().toLowerCase() === b.trim().toLowerCase();
 }

@@ -1,0 +1,75 @@
+/** What a workbook shows beside its values: merged cells (ECMA-376 §18.3.1.55), and hidden rows and sheets. */
+import { strFromU8 } from "fflate";
+import type { Row } from "../table/csv.ts";
+import { lettersOf, type Merge } from "../table/heads.ts";
+
+export interface Looks {
+  readonly isHidden: boolean;
+  readonly hiddenRows: readonly number[];
+  readonly merges: readonly Merge[];
+}
+
+export const plainLooks: Looks = { isHidden: false, hiddenRows: [], merges: [] };
+
+/** The looks of each sheet, by its name. @param parts the workbook's files */
+export function readLooks(parts: Readonly<Record<string, Uint8Array>>): Map<string, Looks> {
+  const textOf = (path: string): string => strFromU8(parts[path] ?? new Uint8Array());
+  const links = tagsOf(textOf("xl/_rels/workbook.xml.rels"), "Relationship");
+  const targets = new Map(links.map((tag) => [attribute(tag, "Id"), attribute(tag, "Target")]));
+  return new Map(
+    tagsOf(textOf("xl/workbook.xml"), "sheet").map((tag) => {
+      const xml = textOf(`xl/${targets.get(attribute(tag, "\\w+:id"))?.replace(/^\/xl\//, "")}`);
+      const hidden = tagsOf(xml, "row").filter((row) => /\shidden=["'](1|true)/.test(row));
+      const looks = {
+        isHidden: /hidden/i.test(attribute(tag, "state")),
+        hiddenRows: hidden.map((row) => Number(attribute(row, "r"))),
+        merges: tagsOf(xml, "mergeCell").flatMap((merge) => rangeOf(attribute(merge, "ref"))),
+      };
+      return [attribute(tag, "name"), looks];
+    }),
+  );
+}
+
+function tagsOf(xml: string, name: string): string[] {
+  return xml.match(new RegExp(`<(\\w+:)?${name}\\s[^<>]*>`, "g")) ?? [];
+}
+
+const entities: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" };
+
+function attribute(tag: string, name: string): string {
+  const value = new RegExp(`\\s${name}=(["'])(.*?)\\1`).exec(tag)?.[2] ?? "";
+  return value.replace(/&(?:#(x[\da-f]{1,5}|\d{1,6})|(amp|lt|gt|quot|apos));/gi, (all, code, word) =>
+    code === undefined ? (entities[word] ?? all) : String.fromCodePoint(Number(`0${code}`)),
+  );
+}
+
+/** A column's position by its letters: 0 for A. */
+export function columnAt(letters: string): number {
+  let column = 0;
+  for (const letter of letters) column = column * 26 + letter.charCodeAt(0) - 64;
+  return column - 1;
+}
+
+function rangeOf(text: string): Merge[] {
+  const [, left = "", top, right = "", bottom] = /^([A-Z]+)(\d+):([A-Z]+)(\d+)$/.exec(text) ?? [];
+  return left === ""
+    ? []
+    : [{ top: Number(top), bottom: Number(bottom), left: columnAt(left), right: columnAt(right) }];
+}
+
+/** Gives each row the value of a cell that is merged over it, as a title's number is over its owners' rows. */
+export function fillMerged(rows: readonly Row[], merges: readonly Merge[]): { rows: Row[]; ranges: string[] } {
+  const byRow = new Map(rows.map(({ row, cells }) => [row, cells]));
+  const last = rows.at(-1)?.row ?? 0;
+  const ranges: string[] = [];
+  for (const { top, bottom, left, right } of merges) {
+    const value = byRow.get(top)?.[left];
+    if (!value || bottom === top) continue;
+    ranges.push(`${lettersOf(left)}${top}:${lettersOf(right)}${bottom}`);
+    for (let row = top + 1; row <= Math.min(bottom, last); row++) {
+      const cells = byRow.get(row);
+      if (cells?.[left] === "") byRow.set(row, cells.with(left, value));
+    }
+  }
+  return { rows: [...byRow].map(([row, cells]) => ({ row, cells })), ranges };
+}

@@ -1,0 +1,156 @@
+// Tables that are laid out for people: titles, headers of several rows, merged cells, notes. The samples are made up.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { wholePlan } from "../../test-kit/whole.ts";
+import { type SampleSheet, workbookOf } from "../../test-kit/workbook.ts";
+import { parseMapping } from "./mapping.ts";
+import { chooseMapping, readFiles } from "./plan.ts";
+
+interface Given {
+  readonly mapping?: object;
+  readonly headerRows?: string;
+  readonly sheet?: string;
+  readonly hasHolders?: boolean;
+}
+
+async function plan(file: string | Uint8Array, { mapping: json, hasHolders = false, ...options }: Given = {}) {
+  const named = json && parseMapping(JSON.stringify(json), "mapping");
+  const bytes = typeof file === "string" ? new TextEncoder().encode(file) : file;
+  const read = await readFiles(bytes, { ...options, mapping: named, openDatabase: () => assert.fail() });
+  const done = await wholePlan(read, chooseMapping(read.table, named, hasHolders).mapping, { hasHolders });
+  const { columns, header } = read.table;
+  return { ...done, columns, header, records: done.records.map(({ record }) => record) };
+}
+
+const sheetOf = (text: string, merged?: string): SampleSheet => ({
+  rows: text.split("\n").map((line) => line.split(",")),
+  ...(merged !== undefined && { merged }),
+});
+/** The table as CSV, and as a workbook with these merged cells. */
+const both = (text: string, merged?: string) => [text, workbookOf([sheetOf(text, merged)])];
+
+const births = `Kent County Registry Office,,,,,,,,
+Printed,2026-12-01,,,,,,,
+,,,,,,,,
+Entry No.,Child,,,Birth,,Mother,,Remarks
+,Given names,Surname,Sex,Date,Place,Given names,Surname,
+1985/001,Rosa,Núñez,F,1985-03-04,Dover,Elena,Núñez,
+1985/002,Tom,Baker,M,1985-11-02,Deal,Jane,Baker,twin`;
+const birthsMerged = "A1:H1 A4:A5 B4:D4 E4:F4 G4:H4 I4:I5";
+
+test("a header of two rows is joined, and the proposal understands it", async () => {
+  for (const file of both(births, birthsMerged)) {
+    const { header, records, refused, leftOut } = await plan(file);
+    assert.deepEqual([header, refused, leftOut, records.length], [{ rows: [4, 5], skipped: [1, 2] }, [], [], 2]);
+    assert.deepEqual(records[0]?.fields, {
+      name: "Rosa Núñez",
+      sex: "F",
+      "date-of-birth": "1985-03-04",
+      "place-of-birth": "Dover",
+      mother: "Elena Núñez",
+    });
+  }
+});
+
+test("a head over several columns is not taken for the first of them", async () => {
+  for (const file of both(births, birthsMerged))
+    await assert.rejects(plan(file, { mapping: { number: "Entry No.", fields: { name: "Child" } } }), {
+      message: /no column "Child"\. It has Entry No\., Child Given names, Child Surname/,
+    });
+});
+
+test("headers of other shapes are found", async () => {
+  for (const [text, merged, columns] of [
+    ["No,Parents,,,\n,Mother,,Father,\n,First,Last,First,Last\n1,A,B,C,D", "A1:A3 B1:E1 B2:C2 D2:E2", "No|Parents Mother First|Parents Mother Last|Parents Father First|Parents Father Last"],
+    ["Title,,Owner,\nNo,Date,Name,Address\n1,2001-02-03,Al,Deal", "A1:B1 C1:D1", "Title No|Title Date|Owner Name|Owner Address"],
+    ["No,Child,Child\n,First,Last\n1,Al,Ash", undefined, "No|Child First|Child Last"],
+    ["Entry,Name of,Date of\nno.,child,birth\n1,Al,2001-02-03", undefined, "Entry no.|Name of child|Date of birth"],
+    ["No,Name,Born\n1,2,3\n7,Al,2001-02-03", undefined, "No|Name|Born"],
+    ["Births,,\n,Name,Born\nB1,Al,2001-02-03", "A1:C1", "(column A)|Name|Born"],
+    [",Name,Place\nfirst,Al,Deal", undefined, "(column A)|Name|Place"],
+    ["County:,Kent,Year:,1985\nNo,Name,Place,Born\n1,Al,Deal,2001-02-03", undefined, "No|Name|Place|Born"],
+    ["Prepared by,Olga Reyes,,\nNo,Name,Place,Born\n1,Al,Deal,2001-02-03", undefined, "No|Name|Place|Born"],
+    ["1,Al,2001-02-03", undefined, "(column A)|(column B)|(column C)"],
+  ] as const) // biome-ignore format: a table
+    for (const file of both(text, merged)) {
+      const read = await plan(file, { mapping: { number: { row: "R" } } });
+      assert.deepEqual([read.columns.join("|"), read.records.length, read.refused], [columns, 1, []], text);
+    }
+});
+
+test("a record is not taken for a part of the header", async () => {
+  for (const text of [
+    "No,Name,,Born\n1,Al,Ash,unknown\n2,Bo,Elm,2001-02-03",
+    "No,Name,Born\nn/a,Al,unknown\n2,Bo,2001-02-03\n3,Cy,2001-02-04",
+    "No,Name,,Place\nfirst,Al,Ash,Deal\nsecond,Bo,Elm,Deal",
+  ])
+    for (const file of both(text)) assert.deepEqual((await plan(file)).header, { rows: [1], skipped: [] }, text);
+});
+
+test("a mapping may name a column by one of its heads", async () => {
+  const lower = "Title,,Owner,\nNo,Date,Name,Address\n1,2001-02-03,Al Ash,Deal";
+  const upper = "No,Name,Site,,Area\n,,Town,Street,m2\n1,Al Ash,Deal,Mill Lane,70";
+  for (const file of [...both(lower, "A1:B1 C1:D1"), ...both(upper, "C1:D1")]) {
+    const { records } = await plan(file, { mapping: { number: "No", holder: "Name" }, hasHolders: true });
+    assert.deepEqual(records, [{ number: "1", holders: [{ name: "Al Ash", share: [1, 1] }] }]);
+  }
+  const { records } = await plan(upper, { mapping: { number: "No", fields: { size: "Area" } } });
+  assert.deepEqual(records[0]?.fields, { size: "70" });
+  const usual = await plan(",Child,,Office,\nnumber,name,sex,district,clerk\n1,Al,male,East,Bo");
+  assert.deepEqual(usual.records[0]?.fields, { name: "Al", sex: "male", district: "East", clerk: "Bo" });
+});
+
+test("the user can name the header's rows", async () => {
+  const text = "Births,,\nNo,Child,\n,First,Last\nfirst,Al,Ash";
+  for (const file of both(text)) {
+    const { columns, header } = await plan(file, { headerRows: "2-3" });
+    assert.deepEqual([columns, header], [["No", "Child First", "Child Last"], { rows: [2, 3], skipped: [1] }]);
+    for (const headerRows of ["x", "3-2", "0", "9"])
+      await assert.rejects(plan(file, { headerRows }), { code: "USAGE" });
+  }
+});
+
+test("a filled column without a head is reported as left out, and can be mapped", async () => {
+  for (const file of both("number,name,,,place\n1,Al,Ash,,Deal")) {
+    assert.deepEqual((await plan(file)).leftOut, ["(column C)"]);
+    const { records } = await plan(file, { mapping: { number: "number", fields: { name: ["name", "(column C)"] } } });
+    assert.deepEqual(records[0]?.fields, { name: "Al Ash" });
+  }
+  assert.deepEqual((await plan(workbookOf([sheetOf("number,name\n1,Al,twin")]))).leftOut, ["(column C)"]);
+});
+
+test("a repeated header, and notes under the table, are no records", async () => {
+  const again = births.split("\n").slice(3, 5).join("\n");
+  const text = `${births}\n${again}\n1985/003,Bo,Elm,M,1985-12-02,Deal,Jo,Elm,\n\nNotes:\nChecked,O. Reyes`;
+  for (const file of both(text, birthsMerged)) {
+    const { records, refused } = await plan(file);
+    assert.deepEqual([records.length, refused.map(({ row }) => row)], [3, [8, 9, 12, 13]]);
+  }
+});
+
+test("a cell that is merged over several rows counts for each", async () => {
+  const sheet = sheetOf("number,holder,share,place\n1,Al Ash,1/2,Deal\n,Bo Elm,1/2,\n2,Cy Oak,1,", "A2:A3 D2:D3");
+  const { records, refused, notes } = await plan(workbookOf([sheet]), { hasHolders: true });
+  assert.deepEqual([records.map(({ holders }) => holders.length), refused], [[2, 1], []]);
+  assert.deepEqual(
+    [records[1]?.fields, notes],
+    [undefined, ["Cells that are merged over several rows count for each of them: A2:A3, D2:D3."]],
+  );
+});
+
+test("the sheet is found by joined heads, and what is hidden or not read is said", async () => {
+  const roll = sheetOf(births, birthsMerged);
+  const file = workbookOf([
+    { name: "Cover", rows: [["Births"]] },
+    { ...roll, name: "Old", isHidden: true },
+    { ...roll, name: "A &amp; B", hiddenRows: [7] },
+  ]);
+  const mapping = { number: "Entry No.", fields: { name: "Child Surname" } };
+  const { records, notes } = await plan(file, { mapping });
+  assert.deepEqual(
+    [records.length, notes],
+    [2, ['Only the sheet "A & B" is read, and not: Cover, Old.', "Hidden rows are read too: 7."]],
+  );
+  assert.match((await plan(file, { mapping, sheet: "Old" })).notes.join(), /The sheet "Old" is hidden/);
+  await assert.rejects(plan(file), { data: { choice: "sheet", names: ["Cover", "Old", "A & B"] } });
+});

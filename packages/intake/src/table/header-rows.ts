@@ -1,0 +1,107 @@
+/** Finds the rows of a table's header: one to three, often below a title. */
+import { AttestryError } from "@attestry/core";
+import type { Row } from "./csv.ts";
+import { hasAll, isColumnNumbers, isSameName, type Merge } from "./heads.ts";
+import { type Votes, voter } from "./votes.ts";
+
+/** How many lines are searched for the header, since title lines may come before it. */
+export const longestTitle = 50;
+const mostRows = 3;
+
+const filled = ({ cells }: Row): number => cells.filter((cell) => cell !== "").length;
+
+/**
+ * The lines of the header; none if the table begins with its records.
+ * @param sample the first lines that are not blank, with trimmed cells
+ */
+export function findHeader(sample: readonly Row[], wanted: readonly string[], merges: readonly Merge[]): Row[] {
+  const votesOf = voter(sample);
+  const top = sample.slice(0, longestTitle);
+  const named = wanted.length === 0 ? undefined : top.find(({ cells }) => hasAll(cells, wanted));
+  const main = named ?? guessMainRow(sample, wanted, votesOf);
+  if (main === undefined) return [];
+  const lineAt = (row: number): Row | undefined => sample.find((line) => line.row === row);
+  const header = [main];
+  for (let [first, last] = [main, main]; header.length < mostRows; ) {
+    const [above, below] = [lineAt(first.row - 1), lineAt(last.row + 1)];
+    if (below && isLowerRow(below, last, votesOf(below), merges, named === undefined)) {
+      last = below;
+      header.push(below);
+    } else if (above && isUpperRow(above, first, merges)) {
+      first = above;
+      header.unshift(above);
+    } else break;
+  }
+  const next = lineAt((header.at(-1)?.row ?? 0) + 1);
+  // In a table of nothing but numbers, 1, 2, 3 may be a record.
+  const hasWords = sample.slice(-3).some((line) => next && line.row > next.row && /\p{L}/u.test(line.cells.join("")));
+  return next && hasWords && isColumnNumbers(next) ? [...header, next] : header;
+}
+
+/** The fullest line of words before the first record. */
+function guessMainRow(
+  sample: readonly Row[],
+  wanted: readonly string[],
+  votesOf: (line: Row) => Votes,
+): Row | undefined {
+  const counts = sample.map(filled).sort((a, b) => a - b);
+  const width = counts[Math.floor(counts.length * 0.9)] ?? 0;
+  const wide = sample.slice(0, longestTitle).filter((line) => filled(line) >= Math.max(width / 2, Math.min(2, width)));
+  const isRecord = (line: Row): boolean => {
+    const { heads, values } = votesOf(line);
+    return values > 0 && values >= heads && !wanted.some((name) => line.cells.some((cell) => isSameName(cell, name)));
+  };
+  const start = wide.findIndex((line) => !isRecord(line));
+  // A title may have a few lines with numbers. After more of them, or at the end, words are a note under the records.
+  if (start < 0 || start > 5 || (start > 0 && start === wide.length - 1)) return undefined;
+  const end = wide.findIndex((line, at) => at > start && isRecord(line));
+  const lines = wide.slice(start, end < 0 ? undefined : end);
+  const worded = lines.filter((line) => votesOf(line).heads > 0);
+  const sure = worded.filter((line) => votesOf(line).values === 0);
+  const [fullest] = (sure.length > 0 ? sure : worded).toSorted((a, b) => filled(b) - filled(a));
+  // Where all cells are words, the earliest line that can be a header is taken, though it may lack one head.
+  return fullest ?? lines.find((line) => filled(line) >= width - 1) ?? lines[0];
+}
+
+/** Whether the line continues the header downwards. @param mayWrap whether a header without gaps may continue too */
+function isLowerRow(
+  line: Row,
+  last: Row,
+  { heads, values }: Votes,
+  merges: readonly Merge[],
+  mayWrap: boolean,
+): boolean {
+  if (values > 0) return false;
+  if (merges.some(({ top, bottom }) => top <= last.row && bottom >= line.row)) return true;
+  const fillsGap = line.cells.some((cell, at) => at > 0 && cell !== "" && line.cells[at - 1] && isGap(last, at));
+  const isUnderHeadAlone = !line.cells[0] && Boolean(last.cells[0]);
+  return fillsGap ? heads > 0 || isUnderHeadAlone : mayWrap && heads >= 2;
+}
+
+/** Whether the line has the heads of groups of columns, as opposed to a title. */
+function isUpperRow(line: Row, first: Row, merges: readonly Merge[]): boolean {
+  const starts = [...line.cells.keys()].filter((at) => !isGap(line, at));
+  if (starts.every((at) => at === 0) || line.cells.some((cell) => /\d{3}|^\P{L}+$|:/u.test(cell))) return false;
+  const width = first.cells.findLastIndex((cell) => cell !== "") + 1;
+  const isGroup = (at: number): boolean => at + 1 < width && isGap(line, at + 1);
+  if (!starts.every((at) => isGroup(at) || !first.cells[at])) return false;
+  if (starts.length > 1 || merges.some(({ top }) => top === line.row)) return true;
+  // One text in the middle may be a centered title, unless the heads under it need it.
+  return !first.cells[starts[0] ?? 0] || new Set(first.cells.filter((cell) => cell !== "")).size < filled(first);
+}
+
+/** Whether the cell is what CSV leaves of a merged one: empty, or a copy of its neighbor. */
+function isGap({ cells }: Row, at: number): boolean {
+  return !cells[at] || cells[at] === cells[at - 1];
+}
+
+/** The lines that the user names as the header: "5", or "5-6". @throws USAGE */
+export function namedHeader(lines: readonly Row[], rows: string): Row[] {
+  const [, from = "0", to = from] = /^(\d+)(?:\s*[-–,]\s*(\d+))?$/.exec(rows.trim()) ?? [];
+  const [first, last] = [Number(from), Number(to)];
+  if (first < 1 || last < first)
+    throw new AttestryError("USAGE", `--header-rows takes a row such as 5, or rows such as 5-6, not "${rows}".`);
+  const header = lines.filter(({ row }) => row >= first && row <= last);
+  if (header.length > 0) return header;
+  throw new AttestryError("USAGE", `--header-rows names ${rows}, but the table has nothing there.`);
+}

@@ -1,0 +1,101 @@
+/** Divides the lines of a sheet or a CSV file into title, header and rows. */
+import { AttestryError } from "@attestry/core";
+import type { Row } from "./csv.ts";
+import { findHeader, longestTitle, namedHeader } from "./header-rows.ts";
+import { hasAll, type Merge, nameByLetter, nameColumns } from "./heads.ts";
+
+export interface LayoutOptions {
+  /** Expected columns. The header is where they all are; otherwise it is guessed. */
+  readonly wanted: readonly string[];
+  /** The header's rows as the user names them: "5", or "5-6". */
+  readonly headerRows?: string | undefined;
+  /**
+   * Reads a program's export as it is stored, so that two readings can be compared: its header is one row, merged cells
+   * are not filled in, and whole numbers keep every digit.
+   */
+  readonly isExact?: boolean | undefined;
+}
+
+export interface Header {
+  /** The rows that name the columns; none if the table has no header. */
+  readonly rows: readonly number[];
+  /** The rows above them that are not blank. They are not read. */
+  readonly skipped: readonly number[];
+}
+
+interface Layout {
+  readonly columns: readonly string[];
+  readonly rows: readonly Row[];
+  readonly header?: Header;
+  readonly repeatedHeads?: ReadonlySet<number>;
+}
+
+const isFilled = ({ cells }: Row): boolean => cells.some((cell) => cell.trim() !== "");
+const trimmed = ({ row, cells }: Row): Row => ({ row, cells: cells.map((cell) => cell.trim()) });
+
+/** @param merges a sheet's merged cells; undefined for CSV @throws USAGE, USAGE_FILE */
+export function layoutOf(all: readonly Row[], options: LayoutOptions, merges?: readonly Merge[]): Layout {
+  const lines = all.filter(isFilled);
+  if (lines.length === 0) throw new AttestryError("USAGE_FILE", "The file is empty: it has no row of column names.");
+  if (options.isExact) return exactLayout(all, options.wanted);
+  const { header, names } = readHeader(lines, options, merges ?? []);
+  const [first = 0, last = 0] = [header[0]?.row, header.at(-1)?.row];
+  const rows = lines.filter(({ row }) => row > last);
+  // In CSV, cells beyond the last head may come from an unquoted separator. They get no name, so their row is refused.
+  const isOpenEnded = merges !== undefined || header.length === 0;
+  const width = isOpenEnded ? rows.reduce((most, { cells }) => Math.max(most, cells.length), 0) : 0;
+  const end = isOpenEnded ? width : names.findLastIndex((name) => name !== "");
+  const columns = Array.from(
+    { length: Math.max(names.length, width) },
+    (_, at) => names[at] || (at < end && rows.some(({ cells }) => cells[at]?.trim()) ? nameByLetter(at) : ""),
+  );
+  const repeats = rows.filter(({ cells }) =>
+    header.some((line) => line.cells.every((head, at) => head === (cells[at]?.trim() ?? ""))),
+  );
+  return {
+    columns,
+    rows,
+    header: { rows: header.map(({ row }) => row), skipped: lines.flatMap(({ row }) => (row < first ? row : [])) },
+    repeatedHeads: new Set(columns.length > 1 ? repeats.map(({ row }) => row) : []),
+  };
+}
+
+function readHeader(lines: readonly Row[], { wanted, headerRows }: LayoutOptions, merges: readonly Merge[]) {
+  const header =
+    headerRows === undefined
+      ? findHeader(lines.slice(0, 200).map(trimmed), wanted, merges)
+      : namedHeader(lines, headerRows).map(trimmed);
+  return { header, names: nameColumns(header, merges, wanted) };
+}
+
+/** Whether the lines have a header with the wanted columns. */
+export function hasColumns(
+  lines: readonly Row[],
+  { wanted, isExact }: LayoutOptions,
+  merges: readonly Merge[],
+): boolean {
+  if (hasHead(lines, wanted)) return true;
+  return !isExact && wanted.length > 0 && hasAll(readHeader(lines, { wanted }, merges).names, wanted);
+}
+
+/** Whether one of the first lines has all the wanted columns. */
+export function hasHead(lines: readonly Row[], wanted: readonly string[]): boolean {
+  return wanted.length > 0 && lines.slice(0, longestTitle).some(({ cells }) => hasAll(cells, wanted));
+}
+
+/** The header is the row with the wanted columns, or else the first with the most common width and no empty cell. */
+function exactLayout(lines: readonly Row[], wanted: readonly string[]): Layout {
+  const { width } = usualWidth(lines.slice(0, 200));
+  const found = hasHead(lines, wanted)
+    ? lines.findIndex(({ cells }) => hasAll(cells, wanted))
+    : lines.findIndex(({ cells }) => cells.length === width && cells.every((cell) => cell.trim() !== ""));
+  const head = Math.max(0, found);
+  return { columns: lines[head]?.cells.map((cell) => cell.trim()) ?? [], rows: lines.slice(head + 1).filter(isFilled) };
+}
+
+export function usualWidth(lines: readonly Row[]): { width: number; count: number } {
+  const counts = new Map<number, number>();
+  for (const { cells } of lines) counts.set(cells.length, (counts.get(cells.length) ?? 0) + 1);
+  const [[width, count] = [0, 0]] = [...counts].sort(([, a], [, b]) => b - a);
+  return { width, count };
+}

@@ -1,0 +1,36 @@
+/** Tells heads from records by their cells: in a column of numbers or dates, a head is a word. */
+import type { Row } from "./csv.ts";
+
+/** How many of a line's cells look like heads, and how many like the values of their columns. */
+export interface Votes {
+  readonly heads: number;
+  readonly values: number;
+}
+
+/** What records have in place of a number or a date. */
+const placeholder = /^(unknown|not \w+|n\/?a|none|null|nil|unbekannt|inconnue?|desconocid[oa]|\P{L}*)$/iu;
+
+const hasDigit = (cell: string): boolean => /\d/.test(cell) && !/^\(?k?m2\)?$/i.test(cell);
+const shapeOf = (cell: string): string => cell.slice(0, 40).replace(/\d+/g, "9");
+
+/** @param sample the first lines of a table, with trimmed cells */
+export function voter(sample: readonly Row[]): (line: Row) => Votes {
+  const lower = sample.slice(Math.floor(sample.length / 2));
+  const width = Math.max(0, ...sample.map(({ cells }) => cells.length));
+  const columns = Array.from({ length: width }, (_, at) => {
+    const filled = lower.flatMap(({ cells }) => cells[at] || []);
+    if (filled.length === 0 || filled.filter(hasDigit).length * 2 < filled.length) return undefined;
+    return Map.groupBy(sample, ({ cells }) => shapeOf(cells[at] ?? ""));
+  });
+  return ({ cells }) => {
+    let [heads, values] = [0, 0];
+    for (const [at, cell] of cells.entries()) {
+      const shapes = columns[at];
+      if (shapes === undefined) continue;
+      if (!hasDigit(cell)) heads += Number(!placeholder.test(cell));
+      // A word with digits may be either: the head "Owner 2", or the value "Lot 2" if others are like it.
+      else if (!/\p{L}{3}/u.test(cell) || (shapes.get(shapeOf(cell))?.length ?? 0) > 1) values++;
+    }
+    return { heads, values };
+  };
+}

@@ -1,0 +1,50 @@
+/** Makes small workbooks, laid out as spreadsheets write them. */
+import { strToU8, zipSync } from "fflate";
+
+/** A text, a number, nothing, or a cell's attributes and content in XML. Style 1 is a date with a time. */
+type Cell = string | number | null | readonly [attributes: string, content: string];
+
+export interface SampleSheet {
+  readonly name?: string;
+  readonly rows: readonly (readonly Cell[])[];
+  /** Ranges with spaces between them: "A1:C1 A2:A3". */
+  readonly merged?: string;
+  readonly hiddenRows?: readonly number[];
+  readonly isHidden?: boolean;
+}
+
+const office = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
+
+/** @param settings the attributes of `workbookPr` */
+export function workbookOf(sheets: readonly SampleSheet[], settings = ""): Uint8Array {
+  const listed = sheets.map(
+    ({ name = "Roll", isHidden }, at) =>
+      `<sheet name="${name}" sheetId="${at + 1}" state="${isHidden ? "hidden" : "visible"}" r:id="r${at}"/>`,
+  );
+  const links = sheets.map(
+    (_, at) => `<Relationship Id="r${at}" Type="${office}/worksheet" Target="worksheets/sheet${at}.xml"/>`,
+  );
+  const parts = {
+    "xl/workbook.xml": `<workbook xmlns:r="${office}"><workbookPr ${settings}/><sheets>${listed.join("")}</sheets></workbook>`,
+    "xl/_rels/workbook.xml.rels": `<Relationships>${links.join("")}<Relationship Id="s" Type="${office}/styles" Target="styles.xml"/></Relationships>`,
+    "xl/styles.xml": '<styleSheet><cellXfs><xf numFmtId="0"/><xf numFmtId="22"/></cellXfs></styleSheet>',
+    ...Object.fromEntries(sheets.map((sheet, at) => [`xl/worksheets/sheet${at}.xml`, xmlOf(sheet)])),
+  };
+  return zipSync(Object.fromEntries(Object.entries(parts).map(([name, xml]) => [name, strToU8(xml)])));
+}
+
+function xmlOf({ rows, merged, hiddenRows = [] }: SampleSheet): string {
+  const lines = rows.map((cells, at) => {
+    const all = cells.map((cell, column) => cellOf(cell, `${String.fromCharCode(65 + column)}${at + 1}`));
+    return `<row r="${at + 1}"${hiddenRows.includes(at + 1) ? ' hidden="1"' : ""}>${all.join("")}</row>`;
+  });
+  const ranges = merged?.split(" ").map((range) => `<mergeCell ref="${range}"/>`) ?? [];
+  return `<worksheet><sheetData>${lines.join("")}</sheetData><mergeCells>${ranges.join("")}</mergeCells></worksheet>`;
+}
+
+function cellOf(cell: Cell, place: string): string {
+  if (cell === null || cell === "") return "";
+  if (typeof cell === "string") return `<c r="${place}" t="inlineStr"><is><t>${cell}</t></is></c>`;
+  const [attributes, content] = typeof cell === "number" ? ["", `<v>${cell}</v>`] : cell;
+  return `<c r="${place}" ${attributes}>${content}</c>`;
+}
