@@ -7,6 +7,7 @@ import { hasColumns, type LayoutOptions, layoutOf } from "../table/layout.ts";
 import type { Table } from "../table/table.ts";
 import type { Archive } from "./archive.ts";
 import { chooseOne, damaged } from "./kinds.ts";
+import { mendDates, shownDate, storedDate } from "./sheet-dates.ts";
 import { columnAt, fillMerged, type Looks, plainLooks, readLooks } from "./sheet-looks.ts";
 
 /**
@@ -64,6 +65,9 @@ function listed(what: string, all: readonly (string | number)[]): string[] {
 /** The sheets that are not empty. */
 async function readAll(archive: Archive, isExact: boolean): Promise<Sheet[]> {
   const parts = prepare(archive.unpack(archive.names.filter((name) => /\.(xml|rels)$/.test(name))));
+  const dayZero = isExact ? undefined : mendDates(parts);
+  const dateText = (date: Date): string => (dayZero === undefined ? storedDate(date) : shownDate(date, dayZero));
+  const cellOf = (value: unknown): string => (value instanceof Date ? dateText(value) : textOf(value, isExact));
   const looks = isExact ? undefined : readLooks(parts);
   const packed = zipSync(parts, { level: 0 }).buffer as ArrayBuffer;
   const all = await readSheets<Numeral>(packed, { trim: false, parseNumber: (digits) => ({ digits }) }).catch(
@@ -71,7 +75,7 @@ async function readAll(archive: Archive, isExact: boolean): Promise<Sheet[]> {
   );
   const sheets = all
     .map(({ sheet: name, data }) => {
-      const lines = data.flatMap((values, at) => lineOf(values, at, isExact));
+      const lines = data.flatMap((values, at) => lineOf(values.map(cellOf), at));
       return { name, data, lines, ...(looks?.get(name) ?? plainLooks) };
     })
     .filter(({ lines }) => lines.length > 0);
@@ -92,14 +96,12 @@ function chooseSheet(sheets: readonly Sheet[], options: WorkbookOptions): Sheet 
   return sheets.find(({ name }) => name === chosen) as Sheet;
 }
 
-function lineOf(values: readonly unknown[], at: number, isExact: boolean): Row[] {
-  const cells = values.map((value) => textOf(value, isExact));
+function lineOf(cells: readonly string[], at: number): Row[] {
   return cells.some((cell) => cell.trim() !== "") ? [{ row: at + 1, cells }] : [];
 }
 
 function textOf(value: unknown, isExact: boolean): string {
   if (value === null || value === undefined) return "";
-  if (value instanceof Date) return (value.toJSON() ?? "").replace(/(T00:00:00)?\.\d+Z$/, "").replace("T", " ");
   if (typeof value !== "object") return String(value);
   const { digits } = value as Numeral;
   if (isExact && /^-?\d{16,}$/.test(digits)) return digits;

@@ -6,7 +6,7 @@
 export const dayOrders = ["day-month-year", "month-day-year"] as const;
 export type DayOrder = (typeof dayOrders)[number];
 
-/** A date may end in midnight, which databases add. Any other time of day does not match, since it would be lost. */
+/** A date may end in midnight, which databases add. Other times stay, unless a day is asked for: see `withoutTime`. */
 const midnight = /[ T](0?0:00(:00(\.0+)?)?(Z|\+00(:?00)?)?|12:00(:00)? ?AM)$/i;
 const inDigits = /^(\d{1,4})([./-])(\d{1,2})\2(\d{1,4})$/;
 const months = "january february march april may june july august september october november december".split(" ");
@@ -25,6 +25,15 @@ function partsOf(text: string): readonly string[] {
   const { year = "", month = "?", day: number = "" } = named?.groups ?? {};
   const at = months.findIndex((name) => name.startsWith(month.toLowerCase()));
   return at < 0 ? [] : [year, "-", String(at + 1), number];
+}
+
+/** A time in UTC does not match, since the office's day may be another one. */
+const timeOfDay =
+  /(?<=\d)(,? |T)([01]?\d|2[0-3]):[0-5]\d(:[0-5]\d(\.\d+)?)?( ?[AP]M| ?[+-](?!00:?00|00$)\d\d(:?\d\d)?)?$/i;
+
+/** The day of a date that may have a time of day. */
+export function withoutTime(text: string): string {
+  return text.trim().replace(timeOfDay, "");
 }
 
 /**

@@ -2,7 +2,7 @@
 import { AttestryError } from "@attestry/core";
 import { isSameName, type Table } from "../table/table.ts";
 import { decodeCell } from "./cell.ts";
-import { areDays, type DayOrder, dayOrderOf, dayOrders, isZeroDay, parseDay } from "./dates.ts";
+import { areDays, type DayOrder, dayOrderOf, dayOrders, isZeroDay, parseDay, withoutTime } from "./dates.ts";
 
 /** Where a value comes from: columns, whose texts are joined by a space; a constant text; or a column of dates. */
 export type Source = readonly string[] | { readonly text: string } | DaySource;
@@ -242,7 +242,7 @@ export class NotADay extends Unreadable {}
 
 function dayReader(table: Table, { date, order }: DaySource): (cells: readonly string[]) => string {
   const position = columnIndex(table, date);
-  const texts = table.rows.map(({ cells }) => cells[position]?.trim() ?? "");
+  const texts = table.rows.map(({ cells }) => withoutTime(cells[position] ?? ""));
   const known = order ?? dayOrderOf(texts);
   if (known === undefined) {
     const like = texts.find((text) => areDays([text]));
@@ -253,7 +253,8 @@ function dayReader(table: Table, { date, order }: DaySource): (cells: readonly s
     const text = cells[position]?.trim() ?? "";
     // dBASE files and assessors write dates like 20081110. That could also be a number, so it is read as a date only if
     // the mapping says so.
-    const day = text === "" ? "" : parseDay(text.replace(/^(1[6-9]\d\d|2[01]\d\d)(\d\d)(\d\d)$/, "$1-$2-$3"), known);
+    const day =
+      text === "" ? "" : parseDay(withoutTime(text).replace(/^(1[6-9]\d\d|2[01]\d\d)(\d\d)(\d\d)$/, "$1-$2-$3"), known);
     if (day === undefined)
       throw new NotADay(`its ${date} "${text}" is not a date; write it like 2008-11-10 or 10.11.2008`);
     return isZeroDay(day) ? "" : day;

@@ -5,7 +5,7 @@
  */
 import { isSameName, type Table } from "../table/table.ts";
 import { wordsOf } from "./column-units.ts";
-import { parseDay } from "./dates.ts";
+import { parseDay, withoutTime } from "./dates.ts";
 import { type HolderColumns, holderColumnsOf, holderWord, shareColumnsOf, splitNameOf } from "./holder-heads.ts";
 import { isPerson, withoutCareOf, wordsOfName } from "./holder-names.ts";
 import { columnsOf, type Mapping, type Read, readerOf, type Source } from "./mapping.ts";
@@ -66,7 +66,7 @@ const endings: readonly (readonly [head: RegExp, hasEnded: (cell: string) => boo
 ];
 
 function isPast(cell: string): boolean {
-  const day = parseDay(cell, "day-month-year") ?? parseDay(cell, "month-day-year");
+  const day = parseDay(withoutTime(cell), "day-month-year") ?? parseDay(withoutTime(cell), "month-day-year");
   return day !== undefined && Date.parse(day) < Date.now();
 }
 
