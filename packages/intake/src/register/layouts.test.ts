@@ -52,6 +52,13 @@ test("a header of two rows is joined, and the proposal understands it", async ()
   }
 });
 
+test("the proposal finds names under heads of three rows", async () => {
+  const births = "No,Name of child,,Parents,,,\n,First,Last,Mother,,Father,\n,,,First,Last,First,Last\n1,A,B,C,D,E,F";
+  assert.deepEqual((await plan(births)).records[0]?.fields, { name: "A B", mother: "C D", father: "E F" });
+  const titles = await plan("Title No,Owner,,\n,Name,,Share\n,First,Last,\n1,Al,Ash,1", { hasHolders: true });
+  assert.deepEqual(titles.records, [{ number: "1", holders: [{ name: "Al Ash", share: [1, 1] }] }]);
+});
+
 test("a head over several columns is not taken for the first of them", async () => {
   for (const file of both(births, birthsMerged))
     await assert.rejects(plan(file, { mapping: { number: "Entry No.", fields: { name: "Child" } } }), {
@@ -63,6 +70,9 @@ test("headers of other shapes are found", async () => {
   for (const [text, merged, columns] of [
     ["No,Parents,,,\n,Mother,,Father,\n,First,Last,First,Last\n1,A,B,C,D", "A1:A3 B1:E1 B2:C2 D2:E2", "No|Parents Mother First|Parents Mother Last|Parents Father First|Parents Father Last"],
     ["Title,,Owner,\nNo,Date,Name,Address\n1,2001-02-03,Al,Deal", "A1:B1 C1:D1", "Title No|Title Date|Owner Name|Owner Address"],
+    ["No,Owner,,\n,Name,,Town\n,First,Last,\n1,Al,Ash,Deal", "A1:A3 B1:D1 B2:C2", "No|Owner Name First|Owner Name Last|Owner Town"],
+    ["No,Born,Parents,,,\n,,Mother,,Father,\n,,First,Last,First,Last\n1,2001-02-03,A,B,C,D", undefined, "No|Born|Parents Mother First|Parents Mother Last|Parents Father First|Parents Father Last"],
+    [",Births,,\n,No,Name,Born\n,1,Al,2001-02-03", "B1:D1", "|No|Name|Born"],
     ["No,Child,Child\n,First,Last\n1,Al,Ash", undefined, "No|Child First|Child Last"],
     ["Entry,Name of,Date of\nno.,child,birth\n1,Al,2001-02-03", undefined, "Entry no.|Name of child|Date of birth"],
     ["No,Name,Born\n1,2,3\n7,Al,2001-02-03", undefined, "No|Name|Born"],

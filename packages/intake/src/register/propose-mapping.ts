@@ -146,7 +146,7 @@ function isUnitOf(column: string, area: string): boolean {
 function fieldsOf(table: Table, columns: readonly string[], hasHolders: boolean): Record<string, Source> {
   // A header of several rows has whose name it is above the part: "Name of child" over "Surname", "Child" over "Sex".
   const isStacked = (table.header?.rows.length ?? 0) > 1;
-  const whose = (who: string): string => (isStacked ? `(nameof)?(${who})(s?name)?` : who);
+  const whose = (who: string): string => (isStacked ? `(parents?)?(nameof)?(${who})(s?name)?` : who);
   const fieldOf = (column: string): string | undefined =>
     birthField(column) ?? (isStacked ? birthField(column.replace(aboutChild, "")) : undefined);
   const joined = Object.entries(

@@ -9,6 +9,7 @@ export const longestTitle = 50;
 const mostRows = 3;
 
 const filled = ({ cells }: Row): number => cells.filter((cell) => cell !== "").length;
+const indentOf = ({ cells }: Row): number => cells.findIndex((cell) => cell !== "");
 
 /**
  * The lines of the header; none if the table begins with its records.
@@ -24,7 +25,7 @@ export function findHeader(sample: readonly Row[], wanted: readonly string[], me
   const header = [main];
   for (let [first, last] = [main, main]; header.length < mostRows; ) {
     const [above, below] = [lineAt(first.row - 1), lineAt(last.row + 1)];
-    if (below && isLowerRow(below, last, votesOf(below), merges, named === undefined)) {
+    if (below && isLowerRow(below, header, votesOf(below), merges, named === undefined)) {
       last = below;
       header.push(below);
     } else if (above && isUpperRow(above, first, merges)) {
@@ -66,22 +67,26 @@ function guessMainRow(
 /** Whether the line continues the header downwards. @param mayWrap whether a header without gaps may continue too */
 function isLowerRow(
   line: Row,
-  last: Row,
+  header: readonly Row[],
   { heads, values }: Votes,
   merges: readonly Merge[],
   mayWrap: boolean,
 ): boolean {
-  if (values > 0) return false;
+  const last = header.at(-1);
+  if (values > 0 || last === undefined) return false;
   if (merges.some(({ top, bottom }) => top <= last.row && bottom >= line.row)) return true;
-  const fillsGap = line.cells.some((cell, at) => at > 0 && cell !== "" && line.cells[at - 1] && isGap(last, at));
-  const isUnderHeadAlone = !line.cells[0] && Boolean(last.cells[0]);
-  return fillsGap ? heads > 0 || isUnderHeadAlone : mayWrap && heads >= 2;
+  const inGaps = [...line.cells.keys()].filter((at) => at > 0 && line.cells[at] && isGap(last, at));
+  if (inGaps.length === 0) return mayWrap && heads >= 2;
+  // A record has its number at the left, where a head that spans the rows leaves an empty cell.
+  const isIndented = header.some((above) => indentOf(above) < indentOf(line));
+  return isIndented || (heads > 0 && inGaps.some((at) => line.cells[at - 1]));
 }
 
 /** Whether the line has the heads of groups of columns, as opposed to a title. */
 function isUpperRow(line: Row, first: Row, merges: readonly Merge[]): boolean {
   const starts = [...line.cells.keys()].filter((at) => !isGap(line, at));
-  if (starts.every((at) => at === 0) || line.cells.some((cell) => /\d{3}|^\P{L}+$|:/u.test(cell))) return false;
+  if (starts.length === 1 && indentOf(line) <= indentOf(first)) return false;
+  if (line.cells.some((cell) => /\d{3}|^\P{L}+$|:/u.test(cell))) return false;
   const width = first.cells.findLastIndex((cell) => cell !== "") + 1;
   const isGroup = (at: number): boolean => at + 1 < width && isGap(line, at + 1);
   if (!starts.every((at) => isGroup(at) || !first.cells[at])) return false;
