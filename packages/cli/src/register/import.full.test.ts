@@ -1,4 +1,4 @@
-// Tests an import that is large enough for several requests, each with several commits under way at once.
+// Tests what an import says of a table, and one that is large enough for several requests with several commits each.
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -8,6 +8,19 @@ import { pause } from "@attestry/core/retry";
 import { type RunningNotary, run, runJson, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
 const count = 4200;
+
+test("an import says which rows are the header, which it skips, and which columns have no head", async (t) => {
+  const home = temporaryHome(t);
+  writeFileSync(join(home, "births.csv"), "Births of Kent\n\nnumber,name,,dob\nB1,Al,Ash,1985-11-02\n");
+  const { url, data } = await startNotary(t, home, ["--no-ledger"]);
+  const args = ["register", "import", "births", "births.csv", "--server", url, "--data", data];
+  const { values } = await runJson([...args, "--dry-run"], { home });
+  assert.deepEqual(values[0].table.header, { rows: [3], skipped: [1] });
+  for (const more of [["--dry-run"], []]) {
+    const { stdout, stderr } = await run([...args, ...more], { home });
+    assert.match(stdout + stderr, /Header: row 3\. Skipped above it: row 1\..*left out: \(column C\)/s);
+  }
+});
 
 test("after the notary was killed during an import, the same command adds exactly the missing records", async (t) => {
   const home = temporaryHome(t);

@@ -8,7 +8,6 @@ import {
   chooseMapping,
   type DecimalMark,
   type ImportWarning,
-  type Mapping,
   mappingJson,
   type Outcome,
   parseMapping,
@@ -23,7 +22,7 @@ import { bearerToken } from "../settings/administrator.ts";
 import { readBytes, readText, serverUrl } from "../settings/settings.ts";
 import { type Output, plain, quoted } from "../terminal/output.ts";
 import { count, createProgress } from "../terminal/progress.ts";
-import { printRecords } from "./preview.ts";
+import { counted, describeTable, printHeader, printRecords, printTable } from "./preview.ts";
 import { openDatabase } from "./sqlite.ts";
 
 const largeFile = 2 ** 20;
@@ -35,6 +34,7 @@ export interface ImportOptions {
   readonly separator?: string;
   readonly decimal?: string;
   readonly sheet?: string;
+  readonly headerRows?: string;
   readonly layer?: string;
   readonly crs?: string;
   readonly parcels?: string;
@@ -76,11 +76,13 @@ export async function importTable(
   const { plan, outcome: done } = await sending.finally(progress.end);
   const { leftOut, warnings, notes } = plan;
   const accepted = dryRun ? acceptedOf(plan, done) : [];
-  const seen = dryRun && { dryRun, table: describe(table), mapping: mappingJson(mapping), records: accepted };
-  const remarks = Object.entries({ leftOut, warnings, notes }).filter(([, { length }]) => length > 0);
+  const seen = dryRun && { dryRun, table: describeTable(table), mapping: mappingJson(mapping), records: accepted };
+  const skipped = table.header?.skipped ?? [];
+  const remarks = Object.entries({ skipped, leftOut, warnings, notes }).filter(([, { length }]) => length > 0);
   output.value({ ...done, ...Object.fromEntries(remarks), ...seen });
   // The mapping is not shown for a table with the usual columns, unless a row's error says to edit the mapping.
   const needsMapping = named === undefined && done.refused.some(({ why }) => why.includes("the mapping"));
+  if (dryRun || skipped.length > 0) printHeader(table, output);
   if (dryRun) printTable(table, mapping, isProposed || needsMapping, output);
   printRecords(accepted, output);
   printWarnings(warnings, output);
@@ -121,37 +123,11 @@ function noMapping(
   options: ImportOptions,
 ): AttestryError {
   const wanted = hasHolders ? "not number, holder and share" : "and none called number";
-  const given = (["parcels", "on", "sheet", "layer", "crs", "encoding"] as const).map((name) =>
-    options[name] === undefined ? "" : ` --${name} ${quoted(options[name])}`,
+  const given = (["parcels", "on", "sheet", "headerRows", "layer", "crs", "encoding"] as const).map((name) =>
+    options[name] === undefined ? "" : ` --${name.replace("headerRows", "header-rows")} ${quoted(options[name])}`,
   );
   const message = `The table has the columns ${columns.join(", ")}, ${wanted}. For a proposed mapping, run: attestry register import ${register} ${quoted(path)}${given.join("")} --dry-run`;
   return new AttestryError("USAGE", message);
-}
-
-function describe({ columns, rows, encoding, separator }: Table): object {
-  return { encoding, separator, columns, rows: rows.slice(0, 3).map(({ cells }) => cells) };
-}
-
-function printTable(table: Table, mapping: Mapping, isProposed: boolean, output: Output): void {
-  const { columns, rows, encoding, separator, format = encoding } = table;
-  const cut = separator === undefined ? "" : `, separated by ${separator === "\t" ? "tabs" : `"${separator}"`}`;
-  output.line(`${counted(rows.length, "row")} in ${plain(format)}${cut}. The first rows, as read:`);
-  for (const { row, cells } of rows.slice(0, 3)) {
-    output.line(`  row ${row}`);
-    for (const [at, cell] of cells.entries())
-      if (cell !== "") output.line(`    ${plain(columns[at] ?? "")}: ${plain(cell.slice(0, 100))}`);
-  }
-  output.line();
-  if (!isProposed) return;
-  if (mapping.jointHolders !== undefined)
-    output.line("Holders in one row are taken as joint holders. If they have separate shares, give each a row.");
-  output.line("Proposed column mapping. Correct it, save it, and pass it with --mapping FILE:");
-  output.line(plain(JSON.stringify(mappingJson(mapping), undefined, 2)).replaceAll("\ufffd", "\n"));
-  output.line();
-}
-
-function counted(value: number, what: "record" | "row"): string {
-  return `${count(value)} ${what}${value === 1 ? "" : "s"}`;
 }
 
 const warningTexts: Readonly<Record<ImportWarning["code"], string>> = {

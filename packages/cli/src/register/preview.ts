@@ -1,9 +1,48 @@
-/** Prints the records that an import would create, for a person to check. */
+/** Prints how an import reads a table, and the records that it would create, for a person to check. */
 import type { OldRecord } from "@attestry/core/client";
-import { type GatheredRecord, sampleOf } from "@attestry/intake";
+import { type GatheredRecord, type Mapping, mappingJson, sampleOf, type Table } from "@attestry/intake";
 import { type Output, plain } from "../terminal/output.ts";
 import { count } from "../terminal/progress.ts";
 import { moneyText } from "./money.ts";
+
+/** Says which rows name the columns, and which rows above them are not read. */
+export function printHeader({ header }: Table, output: Output): void {
+  if (header === undefined) return;
+  const { rows, skipped } = header;
+  const list = (all: readonly number[]): string => `${all.length === 1 ? "row" : "rows"} ${all.join(", ")}`;
+  const found =
+    rows.length === 0
+      ? "No row looks like a header, so the columns are named by their letters."
+      : `Header: ${list(rows)}.`;
+  const above = skipped.length === 0 ? "" : ` Skipped above it: ${list(skipped)}.`;
+  output.line(`${found}${above} If that is wrong, pass --header-rows.`);
+}
+
+export function describeTable({ columns, header, rows, encoding, separator }: Table): object {
+  return { encoding, separator, header, columns, rows: rows.slice(0, 3).map(({ cells }) => cells) };
+}
+
+export function printTable(table: Table, mapping: Mapping, isProposed: boolean, output: Output): void {
+  const { columns, rows, encoding, separator, format = encoding } = table;
+  const cut = separator === undefined ? "" : `, separated by ${separator === "\t" ? "tabs" : `"${separator}"`}`;
+  output.line(`${counted(rows.length, "row")} in ${plain(format)}${cut}. The first rows, as read:`);
+  for (const { row, cells } of rows.slice(0, 3)) {
+    output.line(`  row ${row}`);
+    for (const [at, cell] of cells.entries())
+      if (cell !== "") output.line(`    ${plain(columns[at] ?? "")}: ${plain(cell.slice(0, 100))}`);
+  }
+  output.line();
+  if (!isProposed) return;
+  if (mapping.jointHolders !== undefined)
+    output.line("Holders in one row are taken as joint holders. If they have separate shares, give each a row.");
+  output.line("Proposed column mapping. Correct it, save it, and pass it with --mapping FILE:");
+  output.line(plain(JSON.stringify(mappingJson(mapping), undefined, 2)).replaceAll("\ufffd", "\n"));
+  output.line();
+}
+
+export function counted(value: number, what: "record" | "row"): string {
+  return `${count(value)} ${what}${value === 1 ? "" : "s"}`;
+}
 
 export function printRecords(records: readonly GatheredRecord[], output: Output): void {
   const shown = sampleOf(records);
