@@ -3,6 +3,7 @@ import { terms } from "./register-terms.ts";
 
 const counted = (count: number, what: string): string =>
   `${count.toLocaleString("en")} ${what}${count === 1 ? "" : "s"}`;
+const listed = (rows: readonly number[]): string => `${rows.length === 1 ? "row" : "rows"} ${rows.join(", ")}`;
 
 export const words = {
   title: "Import records",
@@ -25,6 +26,12 @@ export const words = {
   },
   parcels: { label: "Drop a file of parcels here or", hint: "Only if the outlines are in a second file" },
   columns: "Which column has what",
+  notChosen: "Choose…",
+  mustChoose: "The file has several sheets or layers. Choose the one to import.",
+  header: ({ rows, skipped }: Readonly<Record<"rows" | "skipped", readonly number[]>>): string =>
+    (rows.length === 0
+      ? "No row looks like a header, so the columns are named by their letters."
+      : `Header: ${listed(rows)}.`) + (skipped.length === 0 ? "" : ` Skipped above it: ${listed(skipped)}.`),
   noColumn: "None",
   parts: {
     number: "Record’s number",
@@ -48,13 +55,14 @@ export const words = {
   settings: {
     on: {
       label: "Column that names the parcel in both files",
-      hint: "APN, or APN=PARCEL_ID if the names differ (--on)",
+      hint: "APN, or APN=PARCEL_ID if the names differ",
     },
-    sheet: { label: "Sheet", hint: "If the workbook has several (--sheet)" },
-    layer: { label: "Layer", hint: "If the map has several (--layer)" },
-    crs: { label: "Coordinate system", hint: "If the file names none: EPSG:2272 (--crs)" },
-    encoding: { label: "Encoding", hint: "If it is not Unicode: windows-1252 (--encoding)" },
-    decimal: { label: "Decimal mark", hint: "A point or a comma, if unclear (--decimal)" },
+    sheet: { label: "Sheet" },
+    headerRows: { label: "Header rows", hint: "If the wrong ones were found: 5, or 5-6" },
+    layer: { label: "Layer" },
+    crs: { label: "Coordinate system", hint: "If the file names none: EPSG:2272" },
+    encoding: { label: "Encoding", hint: "If it is not Unicode: windows-1252" },
+    decimal: { label: "Decimal mark", hint: "A point or a comma, if unclear" },
   },
   mapping: "The whole mapping, with mortgages and other fields (JSON)",
   check: "Preview again",

@@ -5,6 +5,7 @@ import { terms } from "./register-terms.ts";
 const counted = (count: number, one: string, several: string): string =>
   `${count.toLocaleString("es")} ${count === 1 ? one : several}`;
 const records = (count: number): string => counted(count, "inscripción", "inscripciones");
+const listed = (rows: readonly number[]): string => `${rows.length === 1 ? "fila" : "filas"} ${rows.join(", ")}`;
 
 export const words: typeof en = {
   title: "Importar inscripciones",
@@ -25,6 +26,12 @@ export const words: typeof en = {
   table: { label: "Suelte aquí la tabla o", hint: "Un libro (.xlsx), CSV, un shapefile en ZIP, GeoPackage o GeoJSON" },
   parcels: { label: "Suelte aquí un archivo de parcelas o", hint: "Solo si los contornos están en otro archivo" },
   columns: "Qué hay en cada columna",
+  notChosen: "Elija…",
+  mustChoose: "El archivo tiene varias hojas o capas. Elija la que quiere importar.",
+  header: ({ rows, skipped }) =>
+    (rows.length === 0
+      ? "Ninguna fila parece un encabezado, así que las columnas se nombran por sus letras."
+      : `Encabezado: ${listed(rows)}.`) + (skipped.length === 0 ? "" : ` Se omite lo anterior: ${listed(skipped)}.`),
   noColumn: "Ninguna",
   parts: {
     number: "Número de la inscripción",
@@ -48,13 +55,14 @@ export const words: typeof en = {
   settings: {
     on: {
       label: "Columna que nombra la parcela en ambos archivos",
-      hint: "APN, o APN=PARCEL_ID si los nombres difieren (--on)",
+      hint: "APN, o APN=PARCEL_ID si los nombres difieren",
     },
-    sheet: { label: "Hoja", hint: "Si el libro tiene varias (--sheet)" },
-    layer: { label: "Capa", hint: "Si el mapa tiene varias (--layer)" },
-    crs: { label: "Sistema de coordenadas", hint: "Si el archivo no lo indica: EPSG:2272 (--crs)" },
-    encoding: { label: "Codificación", hint: "Si no es Unicode: windows-1252 (--encoding)" },
-    decimal: { label: "Separador decimal", hint: "Punto o coma, si no está claro (--decimal)" },
+    sheet: { label: "Hoja" },
+    headerRows: { label: "Filas del encabezado", hint: "Si no son las que se detectaron: 5, o 5-6" },
+    layer: { label: "Capa" },
+    crs: { label: "Sistema de coordenadas", hint: "Si el archivo no lo indica: EPSG:2272" },
+    encoding: { label: "Codificación", hint: "Si no es Unicode: windows-1252" },
+    decimal: { label: "Separador decimal", hint: "Punto o coma, si no está claro" },
   },
   mapping: "Toda la correspondencia, con hipotecas y otros campos (JSON)",
   check: "Repetir la vista previa",

@@ -26,8 +26,17 @@ test("a registrar previews and imports a county, and its parcels are on the inde
   await page.getByLabel(words.areaUnit).selectOption("sq ft");
   await page.getByText("1-1, 93 m²").waitFor();
   await table.setInputFiles(sample("owners.xlsx"));
-  await page.getByText("Choose one with --sheet: About, Owners.").waitFor();
-  await page.locator("#sheet").fill("Owners");
+  await page.getByText(words.mustChoose).waitFor();
+  const sheet = page.getByLabel(words.settings.sheet.label, { exact: true });
+  assert.deepEqual(await sheet.locator("option").allTextContents(), [words.notChosen, "About", "Owners"]);
+  await sheet.selectOption("Owners");
+  await page.getByText("Header: row 3. Skipped above it: row 1.").waitFor();
+  await page.getByText(words.more).click();
+  await page.getByLabel(words.settings.headerRows.label).fill("9-3");
+  await page.getByRole("button", { name: words.check }).click();
+  await page.getByRole("alert").getByText("“Header rows” takes a row such as 5").waitFor();
+  assert.doesNotMatch(await page.locator("main").innerText(), /--[a-z]/, "the page names no option of the command");
+  await page.getByLabel(words.settings.headerRows.label).fill("3");
   await page.getByRole("button", { name: words.check }).click();
   await heading(words.possible(5));
 

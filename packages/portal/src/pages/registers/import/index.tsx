@@ -10,6 +10,7 @@ import type { Session } from "../../../session.ts";
 import type { ImportWords } from "../context.ts";
 import { readRoute, searchHref } from "../hrefs.ts";
 import { titleOf } from "../terms.ts";
+import { withLabels } from "./labels.ts";
 import { Findings, Sample } from "./report.tsx";
 import { SettingsForm } from "./settings.tsx";
 import { useImport } from "./use-import.ts";
@@ -24,7 +25,16 @@ export function Page({ words, route }: PageProps<ImportWords>): VNode {
   );
 }
 
-const detected: Settings = { on: "", sheet: "", layer: "", crs: "", encoding: "", decimal: "", mapping: "" };
+const detected: Settings = {
+  on: "",
+  sheet: "",
+  headerRows: "",
+  layer: "",
+  crs: "",
+  encoding: "",
+  decimal: "",
+  mapping: "",
+};
 
 interface ImportProps {
   readonly words: ImportWords;
@@ -35,12 +45,12 @@ interface ImportProps {
 function Import({ words, register, session }: ImportProps): VNode {
   const [request, setRequest] = useState<ImportRequest>();
   const [settings, setSettings] = useState(detected);
-  const { read, sent, report, error } = useImport(request);
+  const { read, choices = {}, mustChoose, sent, report, error } = useImport(request);
   const preview = (table: File, parcels: File | undefined, next: Settings): void => {
     setSettings(next);
     setRequest({ register, session, table, parcels, settings: next, dryRun: true });
   };
-  const isBusy = request !== undefined && report === undefined && error === undefined;
+  const isBusy = request !== undefined && report === undefined && error === undefined && !mustChoose;
   const isImporting = request?.dryRun === false;
   const step = sent === undefined ? words.reading : isImporting ? words.importing : words.checking;
   return (
@@ -73,6 +83,7 @@ function Import({ words, register, session }: ImportProps): VNode {
             <SettingsForm
               words={words}
               read={read}
+              choices={choices}
               settings={settings}
               isJoined={request.parcels !== undefined}
               isOpen={error?.code.startsWith("USAGE") === true}
@@ -85,13 +96,14 @@ function Import({ words, register, session }: ImportProps): VNode {
       {isBusy && <Progress label={step} share={sent && sent.done / Math.max(1, sent.total)} />}
       {error?.code.startsWith("USAGE") ? (
         <p class="stopped" role="alert" lang="en">
-          {error.message}
+          {withLabels(words, error.message)}
         </p>
       ) : (
         error && <Problem error={error} />
       )}
       {error && isImporting && <p>{words.interrupted}</p>}
       <div role="status">
+        {mustChoose && <p>{words.mustChoose}</p>}
         {report && <h2>{isImporting ? words.imported(report.imported) : words.possible(report.imported)}</h2>}
       </div>
       {request && report && (

@@ -9,6 +9,7 @@ import type { ImportWords } from "../context.ts";
 import { recordHref } from "../hrefs.ts";
 import { ParcelMap } from "../map.tsx";
 import { say } from "../terms.ts";
+import { withLabels } from "./labels.ts";
 import type { Report } from "./worker.ts";
 
 const mostListed = 20;
@@ -16,7 +17,11 @@ const mostListed = 20;
 export function Findings({ words, report }: { readonly words: ImportWords; readonly report: Report }): VNode {
   const { refused, warnings, notes, leftOut } = report;
   const lists = [
-    { heading: words.refused(refused.length), language: "en", lines: refused },
+    {
+      heading: words.refused(refused.length),
+      language: "en",
+      lines: refused.map((one) => ({ ...one, why: withLabels(words, one.why) })),
+    },
     {
       heading: words.warned(warnings.length),
       language: undefined,
@@ -35,7 +40,7 @@ export function Findings({ words, report }: { readonly words: ImportWords; reado
     <>
       {notes.map((note) => (
         <p key={note} lang="en">
-          {note}
+          {withLabels(words, note)}
         </p>
       ))}
       {leftOut.length > 0 && <p>{words.leftOut(leftOut.join(", "))}</p>}

@@ -3,12 +3,13 @@ import type { VNode } from "preact";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import type { ImportWords } from "../context.ts";
 import type { Read } from "./use-import.ts";
-import type { Settings } from "./worker.ts";
+import type { Choices, Settings } from "./worker.ts";
 
 interface SettingsProps {
   readonly words: ImportWords;
   /** Undefined until the files could be read. */
   readonly read: Read | undefined;
+  readonly choices: Choices;
   readonly settings: Settings;
   readonly isJoined: boolean;
   /** Shows the settings that are rarely needed. */
@@ -24,8 +25,17 @@ const members = ["number", "holder", "share", "parcel", "area"] as const;
 const fields = ["address", "outline"] as const;
 const askedUnit = { text: "?" };
 
-export function SettingsForm({ words, read, settings, isJoined, isOpen, onInput, onCheck }: SettingsProps): VNode {
-  const text = (name: keyof ImportWords["settings"]): VNode => (
+export function SettingsForm({
+  words,
+  read,
+  choices,
+  settings,
+  isJoined,
+  isOpen,
+  onInput,
+  onCheck,
+}: SettingsProps): VNode {
+  const text = (name: Exclude<keyof ImportWords["settings"], keyof Choices>): VNode => (
     <TextField
       key={name}
       id={name}
@@ -34,6 +44,17 @@ export function SettingsForm({ words, read, settings, isJoined, isOpen, onInput,
       onInput={(value) => onInput({ ...settings, [name]: value })}
     />
   );
+  // Another sheet or layer has other columns, so what was said about the last one's is dropped.
+  const choice = (name: keyof Choices, found = ""): VNode | undefined =>
+    choices[name] && (
+      <ChoiceField
+        id={name}
+        label={words.settings[name].label}
+        options={[["", words.notChosen], ...choices[name].map((one) => [one, one] as const)]}
+        value={settings[name] || found}
+        onChange={(next) => onCheck({ ...settings, [name]: next, headerRows: "", mapping: "" })}
+      />
+    );
   const submit = (event: Event): void => {
     event.preventDefault();
     onCheck(settings);
@@ -58,10 +79,13 @@ export function SettingsForm({ words, read, settings, isJoined, isOpen, onInput,
     onCheck({ ...settings, mapping: JSON.stringify({ ...mapping, areaUnit: { text: next } }, undefined, 2) });
   return (
     <form onSubmit={submit}>
+      {choice("sheet", read?.sheet)}
+      {choice("layer")}
       {isJoined && text("on")}
       {read && (
         <>
           <h2>{words.columns}</h2>
+          {read.header && <p>{words.header(read.header)}</p>}
           <div class="import__fields">
             {members.slice(0, read.hasHolders ? undefined : 1).map((name) => column(name, mapping[name]))}
             {unit !== undefined && (
@@ -79,7 +103,7 @@ export function SettingsForm({ words, read, settings, isJoined, isOpen, onInput,
       )}
       <details open={isOpen}>
         <summary>{words.more}</summary>
-        <div class="import__fields">{(["sheet", "layer", "crs", "encoding", "decimal"] as const).map(text)}</div>
+        <div class="import__fields">{(["headerRows", "crs", "encoding", "decimal"] as const).map(text)}</div>
         <label class="field__label" for="mapping">
           {words.mapping}
         </label>

@@ -2,7 +2,7 @@
 import { AttestryError } from "@attestry/core";
 import { useEffect, useState } from "preact/hooks";
 import { scriptUrl } from "../../../trusted-url.ts";
-import type { ImportMessage, ImportRequest, Report } from "./worker.ts";
+import type { Choices, ImportMessage, ImportRequest, Report } from "./worker.ts";
 import workerUrl from "./worker.ts?worker&url";
 
 export type Read = Extract<ImportMessage, { type: "read" }>;
@@ -12,6 +12,10 @@ export interface ImportState {
    * The result of reading the files. It is retained while they are read again, so that their columns stay in the page.
    */
   readonly read?: Read | undefined;
+  /** Retained too, so that another sheet can be chosen if one cannot be read. */
+  readonly choices?: Choices | undefined;
+  /** Whether reading has stopped until a sheet or a layer is chosen. */
+  readonly mustChoose?: boolean;
   readonly sent?: { readonly done: number; readonly total: number };
   readonly report?: Report;
   readonly error?: AttestryError;
@@ -21,9 +25,10 @@ export interface ImportState {
 export function useImport(request: ImportRequest | undefined): ImportState {
   const [state, setState] = useState<ImportState & { readonly of?: ImportRequest }>({});
   const isAlike = state.of?.table === request?.table && state.of?.parcels === request?.parcels;
+  const kept = isAlike ? { read: state.read, choices: state.choices } : {};
   useEffect(() => {
     if (request === undefined) return;
-    setState({ of: request, read: isAlike ? state.read : undefined });
+    setState({ of: request, ...kept });
     const worker = new Worker(scriptUrl(workerUrl), { type: "module" });
     const warn = (event: Event): void => event.preventDefault();
     const stop = (): void => {
@@ -31,11 +36,12 @@ export function useImport(request: ImportRequest | undefined): ImportState {
       removeEventListener("beforeunload", warn);
     };
     const add = (more: ImportState): void => {
-      setState((last) => ({ ...last, ...more }));
-      if (more.report || more.error) stop();
+      setState((last) => ({ ...last, ...more, choices: { ...last.choices, ...more.choices } }));
+      if (more.report || more.error || more.mustChoose) stop();
     };
     worker.onmessage = ({ data }: MessageEvent<ImportMessage>) => {
       if (data.type === "read") add({ read: data });
+      else if (data.type === "choices") add({ choices: data.choices, mustChoose: data.isNeeded });
       else if (data.type === "sent") add({ sent: data });
       else
         add(data.type === "report" ? { report: data.report } : { error: new AttestryError(data.code, data.message) });
@@ -48,5 +54,5 @@ export function useImport(request: ImportRequest | undefined): ImportState {
     worker.postMessage(request);
     return stop;
   }, [request]);
-  return state.of === request ? state : { read: isAlike ? state.read : undefined };
+  return state.of === request ? state : kept;
 }

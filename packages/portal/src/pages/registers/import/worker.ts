@@ -7,6 +7,7 @@ import {
   chooseMapping,
   type Database,
   type GatheredRecord,
+  type Header,
   type ImportWarning,
   mappingJson,
   type Outcome,
@@ -20,7 +21,9 @@ import {
 import { fetchAs, type Session } from "../../../session.ts";
 
 /** The same options as on the command line; an empty value is detected automatically. */
-export type Settings = Readonly<Record<"on" | "sheet" | "layer" | "crs" | "encoding" | "decimal" | "mapping", string>>;
+export type Settings = Readonly<
+  Record<"on" | "sheet" | "headerRows" | "layer" | "crs" | "encoding" | "decimal" | "mapping", string>
+>;
 
 export interface ImportRequest {
   readonly register: string;
@@ -38,14 +41,22 @@ export interface Report extends Outcome {
   readonly leftOut: readonly string[];
 }
 
+/** The sheets or layers that the user can choose from. */
+export type Choices = Readonly<Partial<Record<"sheet" | "layer", readonly string[]>>>;
+
 export type ImportMessage =
   /** The files were read. `mapping` is the column mapping as JSON, in the format of a mapping file. */
   | {
       readonly type: "read";
       readonly columns: readonly string[];
+      readonly header: Header | undefined;
+      /** The sheet that was read. */
+      readonly sheet: string | undefined;
       readonly mapping: string;
       readonly hasHolders: boolean;
     }
+  /** With `isNeeded`, the files cannot be read until the user has chosen, and nothing follows. */
+  | { readonly type: "choices"; readonly choices: Choices; readonly isNeeded: boolean }
   | { readonly type: "sent"; readonly done: number; readonly total: number }
   | { readonly type: "report"; readonly report: Report }
   | { readonly type: "failed"; readonly code: AttestryError["code"]; readonly message: string };
@@ -54,8 +65,9 @@ const tell = (message: ImportMessage): void => postMessage(message);
 
 addEventListener("message", ({ data }: MessageEvent<ImportRequest>) => {
   run(data).catch((cause: unknown) => {
-    const { code, message } = isAttestryError(cause) ? cause : new AttestryError("FATAL_INTERNAL");
-    tell({ type: "failed", code, message });
+    const { code, message, data: about } = isAttestryError(cause) ? cause : new AttestryError("FATAL_INTERNAL");
+    if (about["choice"] === undefined) tell({ type: "failed", code, message });
+    else tell({ type: "choices", choices: { [String(about["choice"])]: about["names"] }, isNeeded: true });
   });
 });
 
@@ -74,14 +86,19 @@ async function run({ register, session, table, parcels, settings, dryRun }: Impo
   const bytes = await bytesOf(table);
   const read = await readFiles(bytes, {
     ...given,
+    sheet: settings.sheet || undefined, // a sheet's name may end in a space
     mapping: named,
     parcels: parcels && (await bytesOf(parcels)),
     openDatabase,
   });
   const { mapping } = chooseMapping(read.table, named, hasHolders);
+  const { columns, header, sheets } = read.table;
+  if (sheets && sheets.names.length > 1) tell({ type: "choices", choices: { sheet: sheets.names }, isNeeded: false });
   tell({
     type: "read",
-    columns: read.table.columns,
+    columns,
+    header,
+    sheet: sheets?.read,
     mapping: JSON.stringify(mappingJson(mapping), undefined, 2),
     hasHolders,
   });
