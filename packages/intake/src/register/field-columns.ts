@@ -1,6 +1,6 @@
 /** Reads the cells of a row that become a record's fields. */
 import type { Table } from "../table/table.ts";
-import { asDays, type Mapping, NotADay, type Source, type TextOf, Unreadable } from "./mapping.ts";
+import { asDays, columnsIn, type DaySource, type Mapping, NotADay, type TextOf, Unreadable } from "./mapping.ts";
 import { isNoValue } from "./no-value.ts";
 
 type Field = readonly [name: string, value: string];
@@ -28,8 +28,8 @@ export function fieldsReader(
 }
 
 /** Old registers have partial dates and ages among their dates. Those are never guessed, but can be kept as text. */
-function dayFieldReader(name: string, source: Extract<Source, { date: string }>, text: TextOf): ReadField {
-  const [day, written] = [text(source), text([source.date])];
+function dayFieldReader(name: string, source: DaySource, text: TextOf): ReadField {
+  const [day, written] = [text(source), text(columnsIn(source))];
   const answer = JSON.stringify({ ...source, otherwise: `${name} as written` });
   return (cells) => {
     try {

@@ -164,3 +164,40 @@ test("the sheet is found by joined heads, and what is hidden or not read is said
   assert.match((await plan(file, { mapping, sheet: "Old" })).notes.join(), /The sheet "Old" is hidden/);
   await assert.rejects(plan(file), { data: { choice: "sheet", names: ["Cover", "Old", "A & B"] } });
 });
+
+test("a title whose further owners have no number is refused whole, but not one above a total or other land", async () => {
+  const rows = [
+    "1,Al Ash,Deal",
+    ",Bo Elm,",
+    ",Cy Oak,Deal",
+    "2,Di Fir,Hythe",
+    ",The County,Rye",
+    "3,Ed Yew,Lydd",
+    ",Total,",
+  ];
+  const mapping = { number: "number", holder: "holder", fields: { place: "place" } };
+  const { records, refused } = await plan(["number,holder,place", ...rows].join("\n"), { mapping, hasHolders: true });
+  assert.deepEqual(
+    records.map(({ number }) => number),
+    ["2", "3"],
+  );
+  const why = new Map(refused.map((one) => [one.row, one.why]));
+  assert.match(why.get(2) ?? "", /row 3 belongs to the same record/);
+  assert.match(why.get(4) ?? "", /may belong to 1 above it/);
+  assert.deepEqual([why.get(6), why.get(8)], ["it has no number", "it has no number"]);
+});
+
+test("a date of birth in three columns is one date", async () => {
+  const book =
+    "No.,Name,Date of birth,,\n,,Month,Day,Year\n1,Al Ash,3,4,1987\n2,Bo Elm,Nov,2,1987\n3,Cy Oak,2,30,1987\n4,Di Fir,,,";
+  for (const file of both(book, "A1:A2 B1:B2 C1:E1")) {
+    const { records, refused } = await plan(file);
+    assert.deepEqual(
+      records.map(({ fields }) => fields?.["date-of-birth"]),
+      ["1987-03-04", "1987-11-02", undefined],
+    );
+    assert.match(refused[0]?.why ?? "", /"30-2-1987" is not a date/);
+  }
+  const mapping = { number: "n", fields: { born: { date: ["m", "d", "y"] } } };
+  await assert.rejects(plan("n,m,d,y\n1,3,4,1987", { mapping }), /whether the day or the month comes first/);
+});

@@ -7,8 +7,9 @@ import { areDays, type DayOrder, dayOrderOf, dayOrders, isZeroDay, parseDay, wit
 /** Where a value comes from: columns, whose texts are joined by a space; a constant text; or a column of dates. */
 export type Source = readonly string[] | { readonly text: string } | DaySource;
 
-interface DaySource {
-  readonly date: string;
+export interface DaySource {
+  /** The column of dates, or three columns with their parts. */
+  readonly date: string | readonly string[];
   /** The order of day and month in dates with slashes. Needed only if it cannot be inferred from the column. */
   readonly order?: DayOrder | undefined;
   /** If a cell is not a date, such as "?? Mar 1789", its text is stored in this field. Applies only in `fields`. */
@@ -112,8 +113,9 @@ export function parseMapping(text: string, path: string): Mapping {
     if (isTexts(value)) return value;
     if (isObject(value) && typeof value["text"] === "string" && Object.keys(value).length === 1)
       return { text: value["text"] };
-    if (isObject(value) && typeof value["date"] === "string") {
-      const { date, order, otherwise } = value;
+    const date = isObject(value) ? value["date"] : undefined;
+    if (isObject(value) && (typeof date === "string" || (isTexts(date) && date.length === 3))) {
+      const { order, otherwise } = value;
       if (otherwise !== undefined && (typeof otherwise !== "string" || otherwise === ""))
         return refuse(`"otherwise" must be the name of a field, such as "${name} as written".`);
       if (order === undefined || dayOrders.includes(order as DayOrder))
@@ -184,9 +186,11 @@ function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
 /** The columns that a mapping names. */
 export function columnsOf(mapping: Mapping): string[] {
   const further = (mapping.furtherHolders ?? []).flatMap(({ holder, share }) => [holder, share]);
-  return [...parts.map((part) => mapping[part]), ...further, ...Object.values(mapping.fields ?? {})].flatMap(
-    (source) => (source === undefined || "text" in source ? [] : "date" in source ? source.date : source),
-  );
+  return [...parts.map((part) => mapping[part]), ...further, ...Object.values(mapping.fields ?? {})].flatMap(columnsIn);
+}
+
+export function columnsIn(source: Source | undefined): readonly string[] {
+  return source === undefined || "text" in source ? [] : "date" in source ? [source.date].flat() : source;
 }
 
 export type Read = (cells: readonly string[]) => string;
@@ -241,16 +245,20 @@ function columnIndex({ columns, rows }: Table, name: string): number {
 export class NotADay extends Unreadable {}
 
 function dayReader(table: Table, { date, order }: DaySource): (cells: readonly string[]) => string {
-  const position = columnIndex(table, date);
-  const texts = table.rows.map(({ cells }) => withoutTime(cells[position] ?? ""));
+  const positions = [date].flat().map((name) => columnIndex(table, name));
+  const textOf = (cells: readonly string[]): string => {
+    const own = positions.map((at) => cells[at]?.trim() ?? "");
+    return own.some((part) => part !== "") ? own.join("-") : "";
+  };
+  const texts = table.rows.map(({ cells }) => withoutTime(textOf(cells)));
   const known = order ?? dayOrderOf(texts);
   if (known === undefined) {
     const like = texts.find((text) => areDays([text]));
-    const message = `The column "${date}" does not tell whether the day or the month comes first in ${like}. Specify it in the mapping: {"date": "${date}", "order": "day-month-year"} or "month-day-year".`;
+    const message = `The column "${date}" does not tell whether the day or the month comes first in ${like}. Specify it in the mapping: {"date": ${JSON.stringify(date)}, "order": "day-month-year"} or "month-day-year".`;
     throw new AttestryError("USAGE", message);
   }
   return (cells) => {
-    const text = cells[position]?.trim() ?? "";
+    const text = textOf(cells);
     // dBASE files and assessors write dates like 20081110. That could also be a number, so it is read as a date only if
     // the mapping says so.
     const day =

@@ -154,9 +154,11 @@ function fieldsOf(table: Table, columns: readonly string[], hasHolders: boolean)
       ? { address: addressColumns(table, columns) }
       : Object.fromEntries(Object.entries(people).map(([field, who]) => [field, splitNameOf(columns, whose(who))])),
   ).filter(([, split]) => split.length > 0);
-  const known = new Set(joined.map(([field]) => field));
+  const date = hasHolders ? [] : splitBirthDateOf(columns);
+  const born = date.length === 0 ? [] : [["date-of-birth", { date, order: "day-month-year" }] as const];
+  const known = new Set([...joined, ...born].map(([field]) => field));
   const fields = columns
-    .filter((column) => !joined.some(([, split]) => split.includes(column)))
+    .filter((column) => !date.includes(column) && !joined.some(([, split]) => split.includes(column)))
     .map((column) => {
       const cells = cellsOf(table, column);
       const isOutline = /^(geometry|wkt)$/i.test(column) || cells.some(isWellKnownText);
@@ -167,7 +169,16 @@ function fieldsOf(table: Table, columns: readonly string[], hasHolders: boolean)
       known.add(name);
       return [name, areMostlyDays(cells) ? { date: column } : [column]];
     });
-  return Object.fromEntries([...fields, ...joined]);
+  return Object.fromEntries([...fields, ...joined, ...born]);
+}
+
+/** The columns of a birth's day, month and year. A plain "Day" is not taken, since it may be that of the registration. */
+function splitBirthDateOf(columns: readonly string[]): string[] {
+  const birth = "(childs?)?(dateofbirth|birthdate|dob|born|birth|ofbirth)";
+  const found = ["day|dd", "month|mm", "year|yyyy"].flatMap(
+    (part) => columns.find((one) => new RegExp(`^(${birth}(${part})|(${part})${birth})$`).test(plainName(one))) ?? [],
+  );
+  return found.length === 3 ? found : [];
 }
 
 /** For each field, the header words that say whose name it is, such as "mother" in MOTHER_SURNAME. */

@@ -5,6 +5,7 @@ import { parseMoney } from "@attestry/core/register";
 import type { Row } from "../table/csv.ts";
 import { surplusOf, type Table } from "../table/table.ts";
 import { parcelReader } from "./areas.ts";
+import { findContinuedRows } from "./continued-rows.ts";
 import { fieldsReader } from "./field-columns.ts";
 import { holdersReader } from "./holder-columns.ts";
 import { isPlaceholder, whyNoName } from "./holder-names.ts";
@@ -84,7 +85,16 @@ export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, d
   const fields = fieldsReader(table, text, said, mapping);
   const surplus = surplusOf(table);
   const isNote = noteFinder(table, numberOf);
+  const isFooter = (text: string): boolean => total.test(text) || footer.test(text);
+  const continued = findContinuedRows(table, mapping, numberOf, isFooter);
   const read = (given: Row): ReadRow | RefusedRow => {
+    const above = continued.get(given.row);
+    if (above !== undefined)
+      return {
+        row: given.row,
+        number: above,
+        why: `it has no number, and may belong to ${above} above it: fill in its number, or remove the row`,
+      };
     const [row, cells] = [given.row, table.converted?.(given) ?? given.cells];
     const named = numberOf({ row, cells });
     // If records are numbered by their rows, totals and footers are recognized by the first non-empty cell.
@@ -130,7 +140,7 @@ export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, d
       throw error;
     }
   };
-  return { read, numberOf, notes: parcel.notes };
+  return { read, numberOf: (row) => continued.get(row.row) ?? numberOf(row), notes: parcel.notes };
 }
 
 /** Notes follow the last record whose number has a digit, and fill less of the row than a record does. */

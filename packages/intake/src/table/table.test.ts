@@ -116,7 +116,7 @@ test("rows with one number form one record, and one bad row rejects them all", (
     refused.map(({ row, number, why }) => [row, number, why.slice(0, 30)]),
     [
       [4, "1", '"half" is not a share; write i'],
-      [5, undefined, "it has no number"],
+      [5, "1", "it has no number, and may belo"],
       [6, "3", "it has no holder"],
       [2, "1", "row 4 belongs to the same reco"],
     ],
