@@ -9,10 +9,10 @@ import {
   approveAwaiting,
   attach,
   type Day,
-  deed,
   fill,
   follow,
   heading,
+  paper,
   press,
   save,
   sees,
@@ -81,7 +81,7 @@ export async function declareBirth(day: Day, language: "en" | "es"): Promise<voi
   await sees(page, words.sign.asked.text);
   await look(page, `birth-asked-${language}`);
   await press(page, words.documents.add);
-  await page.locator("input[type=file]").setInputFiles(deed);
+  await page.locator("input[type=file]").setInputFiles(paper);
   await sees(page, words.sign.done.text);
 
   await approveAwaiting(day, people.clerk, "Declaration of a birth", "Accepted");

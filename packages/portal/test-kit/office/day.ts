@@ -91,7 +91,7 @@ export async function fill(page: Page, id: string, value: string): Promise<void>
   await ((await field.evaluate(({ tagName }) => tagName)) === "SELECT" ? field.selectOption(value) : field.fill(value));
 }
 
-const paper = testFile("paper.txt", new TextEncoder().encode("signed and sealed\n"));
+export const paper: TestFile = testFile("paper.txt", new TextEncoder().encode("signed and sealed\n"));
 
 /** Drops the supporting document on the open form, and waits until it is read. */
 export async function attach(page: Page, file: TestFile = paper): Promise<void> {

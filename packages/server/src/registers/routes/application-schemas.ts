@@ -244,13 +244,7 @@ export const applicationsQuery: TSchema = resource(
       description: "Only pending applications that one officer has lodged with this one, to identify the same person",
     }),
     own: Type.Optional(Type.Boolean({ description: "Only pending applications that name a key of the caller's pass" })),
-    q: Type.Optional(
-      Type.String({
-        minLength: 1,
-        maxLength: 200,
-        description: "Only pending applications with these words in `about`",
-      }),
-    ),
+    q: Type.Optional({ ...text, description: "Only pending applications with these words in `about`" }),
     before: Type.Optional({ ...positive, description: "`next` of the previous page" }),
   },
   strict,
