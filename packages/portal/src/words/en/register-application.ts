@@ -41,7 +41,7 @@ export const words = {
     "after-official":
       "The other names are shown once an official who decides this, other than you, has approved, or once an owner has. That way nobody can learn them just by applying. You can wait for that. A registrar who signs in sees them now.",
     affected: "You see only the names of those whose rights change.",
-    none: "The register’s rules do not show you the names and details that this record already has. A registrar who signs in sees them, and can compare them for you.",
+    none: "The register’s rules do not show you all the names and details that this record already has. A registrar who signs in sees them, and can compare them for you.",
     all: "For some people the register has no name to show you. Ask the applicant who they are before you approve.",
   },
   documents: {

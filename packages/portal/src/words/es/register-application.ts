@@ -41,7 +41,7 @@ export const words: typeof en = {
     "after-official":
       "Los demás nombres se muestran cuando haya aprobado un titular, o un funcionario que decide el caso y que no sea usted. Así nadie los averigua con solo presentar una solicitud. Puede esperar hasta entonces. Un registrador que inicie sesión los ve ya.",
     affected: "Solo ve los nombres de aquellos cuyos derechos cambian.",
-    none: "Las reglas del registro no le muestran los nombres y datos que ya constan en esta inscripción. Un registrador que inicie sesión los ve y puede cotejarlos por usted.",
+    none: "Las reglas del registro no le muestran todos los nombres y datos que ya constan en esta inscripción. Un registrador que inicie sesión los ve y puede cotejarlos por usted.",
     all: "De algunas personas el registro no tiene un nombre que mostrarle. Pregunte al solicitante quiénes son antes de aprobar.",
   },
   documents: {

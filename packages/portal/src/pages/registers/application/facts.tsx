@@ -20,11 +20,11 @@ export function Subject({ record }: Pick<Loaded, "record">): VNode {
 export function Facts({ words, shown }: { readonly words: ApplicationWords; readonly shown: Loaded }): VNode | null {
   const { application, record, rules } = shown;
   const { terms } = words;
-  if (record?.register !== "births") return null;
-  const rows = record.fields.flatMap(({ name, value }) =>
-    value === undefined ? [] : { label: say(terms.fields, name), value: <bdi>{sayValue(terms, value)}</bdi> },
-  );
-  if (rows.length === 0) return null;
+  if (record?.register !== "births" || record.fields.every(({ value }) => value === undefined)) return null;
+  const rows = record.fields.map(({ name, value }) => ({
+    label: say(terms.fields, name),
+    value: <bdi>{sayValue(terms, value) ?? terms.change.hidden}</bdi>,
+  }));
   const declaration = declarationOf(record, rules);
   return (
     <section aria-labelledby="facts">
