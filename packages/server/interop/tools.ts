@@ -1,4 +1,4 @@
-/** Installs the independent tools, in the versions that go.mod and requirements.txt pin, into a separate folder. */
+/** Installs the pinned independent tools (Go, Python, Java, npm) into a separate folder, and finds system programs. */
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { printed, type RunOptions, run } from "./processes.ts";
@@ -44,7 +44,7 @@ export async function pythonTools(folder: string): Promise<Toolset> {
   ];
   const missing = await firstProblem(steps, { seconds: 600 });
   if (missing !== undefined) return { missing };
-  // Only the modules that are imported are compiled, and not into the repository.
+  // Python compiles each module when it is first imported. `pycache_prefix` puts that bytecode outside the repository.
   return {
     commandOf: (tool) => [python, "-X", `pycache_prefix=${join(folder, "pycache")}`, join(here, "python", tool)],
   };

@@ -46,7 +46,7 @@ test("a split says who gets each part, and a new order of charges says which com
   ]);
 });
 
-test("a key without a name is explained, even to a reader who may see all names", () => {
+test("a note says why a party is shown only by its key, even to a reader who may see all names", () => {
   const { changes } = wordsFor([{ verb: "add", kind: "entitled", party: "a".repeat(64) }]);
   assert.match(nameLimitText({ nameAccess: "all" }, changes).join(), /has no name to show you/);
   assert.deepEqual(nameLimitText({ nameAccess: "all" }, ["sets name: Ana"]), []);

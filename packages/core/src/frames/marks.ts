@@ -12,7 +12,7 @@ export interface Head {
   readonly origin: number;
   /** The time at which the last frame that is shown ends. */
   readonly duration: number;
-  /** By channel, starting with 1. `view` is the SHA-256 of `Track.view`. */
+  /** The track of channel n is `tracks[n - 1]`. `view` is the SHA-256 of `Track.view`. */
   readonly tracks: readonly Pick<Track, "kind" | "codec" | "view" | "playback">[];
 }
 
@@ -54,7 +54,7 @@ export interface SignedFrames extends Head {
   /** The runs that the proof has, for each channel in order. */
   readonly runs: readonly (readonly SignedRun[])[];
   readonly milestones: readonly Milestone[];
-  /** Maps the tracks and times of the file that the proof is for to those of the recording. */
+  /** Maps the file's tracks and times to the original recording's. The file may be a clip of it. */
   readonly layout: Layout;
 }
 

@@ -75,7 +75,7 @@ export async function openClients(network: FabricNetwork): Promise<Client[]> {
   throw new AttestryError("USAGE", message, runsElsewhere(network.plan) ? {} : curedBy("fabric-nodes"));
 }
 
-/** Timeout for read-only calls. */
+/** Timeout for peer discovery, and for chaincode functions whose names start with `Get`. */
 const quickMs = 15_000;
 
 /** Calls a chaincode at this peer alone: nothing is written to the channel. */

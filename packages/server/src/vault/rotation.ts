@@ -1,6 +1,7 @@
 /**
  * Rotation of the key-encryption key: a new one is created, every data key is re-wrapped with it in the background, and
- * the old ones are deleted on request. An interrupted rotation resumes the next time, whoever created the new key.
+ * the old ones are deleted on request. If some data keys are still wrapped with an old key, `rotate` creates no new
+ * key, and only wraps them again. So it resumes an interrupted rotation.
  */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { Logger } from "pino";

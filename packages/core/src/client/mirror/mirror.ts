@@ -27,7 +27,7 @@ export interface MirrorOptions extends Omit<HttpOptions, "token"> {
   readonly store: MirrorStore;
   /** The trusted keys of the log. Without it, the keys seen in the first pass and their signed changes are trusted. */
   readonly trust?: Trust | undefined;
-  /** Seconds for which replaced files stay, for readers and caches with an earlier status. Default 3,600. */
+  /** Seconds before replaced files are deleted, since a cached `v1/status` may still refer to them. Default 3,600. */
   readonly keep?: number | undefined;
   /** The most entries between two saves of the progress. Default 131,072. */
   readonly stepLength?: number | undefined;
@@ -96,7 +96,8 @@ async function copyLog(
     throw new Alarm("another_log", `This is a mirror of ${seen.keys.origin}. Copy ${origin} to another location.`);
   const keys = checkKeys(status, { state: seen, trust }, { findings: [], notCovered: [] });
   const earlier = seen && headOf(seen.checkpoint);
-  // Checked first, because requesting a map root adds an entry, even to a log that was restored from an old copy.
+  // Check for a rollback before requesting a map root. That request can add an entry, and a log that was restored from
+  // an old copy should not be made to grow.
   if (earlier !== undefined) compareHeads(await fetchHead(source, earlier.size), earlier, whose);
   const anchors = await withinRate(() => source.notary.anchors());
   const { root, revoked } = await fetchNewestRoot(source);

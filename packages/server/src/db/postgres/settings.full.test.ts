@@ -33,7 +33,7 @@ test("remote connections verify TLS, and weaker settings are refused", (t) => {
   for (const mode of ["disable", "allow", "prefer", "no-verify", "never"]) {
     assert.throws(() => parseDatabaseUrl(`${host}?sslmode=${mode}`), refusal("USAGE"), mode);
   }
-  // A name that only looks like this machine's, or another address of it, is another machine.
+  // Only loopback addresses and sockets count as local. Other names need TLS, even if they lead to this machine.
   for (const other of ["localhost.example", "0.0.0.0", "10.0.0.1", "127.0.0.1.example"]) {
     assert.throws(() => parseDatabaseUrl(`postgres://${other}/a?sslmode=disable`), refusal("USAGE"), other);
   }

@@ -39,7 +39,8 @@ const maxRemembered = 1000;
 
 /**
  * Creates a function that returns a statement's stored chain. It throws UNAVAILABLE_MISMATCH for a chain that is needed
- * but missing or changed. Given a proof without a valid chain, a verifier would blame the file being verified.
+ * but missing or changed. It throws because a proof without a valid chain would fail verification, and the user would
+ * blame their file.
  */
 export function createChainReader(
   issuers: Pick<Issuers, "readChain" | "list">,
