@@ -130,7 +130,7 @@ export interface ApplicationQuery {
   readonly state?: "received" | "waiting" | "registered" | "refused";
   /** Only pending applications that one officer has lodged with this one, to identify the same person */
   readonly with?: number;
-  /** Only pending applications that name a key of the caller's pass */
+  /** Only pending applications that name a key of the caller's pass, or await its answer to a request */
   readonly own?: boolean;
   /** Only pending applications with these words in `about` */
   readonly q?: string;

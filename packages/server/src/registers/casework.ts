@@ -10,6 +10,7 @@ import {
   checkTakesNotes,
   type DocumentVault,
   documentsOf,
+  isAskedForMore,
   listDocuments,
   readDocument,
   storeDocument,
@@ -95,7 +96,7 @@ export function createCasework(context: RegisterContext, vault: DocumentVault): 
       const { instruments, applicant } = application.step;
       const hash = encodeHex(sha256(content));
       const [isNamed, isRegistrar] = [instruments.includes(hash), viewer.roles.includes("officers")];
-      if (!isNamed && !isParty && !isRegistrar)
+      if (!isNamed && !isParty && !isRegistrar && !(await isAskedForMore(context, application, viewer)))
         throw new AttestryError("POLICY_FORBIDDEN", "Only a party or a registrar can add a further document.");
       if (documentsOf(application).some((note) => note.hash === hash)) return list(about, application);
       checkTakesNotes(application, isNamed);

@@ -19,6 +19,7 @@ export const birthVisibility: object = {
     ...["record", "state", "holders", "entries", "parcels", "links", "field names"],
     ...["step take-over", "step notify", "step declare", "step register", "step register-late", "step certify"],
     ...["step declare-on-paper", "step certify-on-paper"],
+    ...["application register", "application register-late"], // the office may ask the parents for more
     "application revoke", // the record's parties may object to a revocation, so they see the application
   ],
   offices: { clerk: withoutValues, officer: withoutValues, senior: withoutValues, court: withoutValues },

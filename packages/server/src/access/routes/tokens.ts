@@ -133,7 +133,11 @@ function addSessions(app: FastifyInstance, { sessions, sessionCookie, signIn }: 
       response: { 200: linkSchema, ...failures },
     },
     async handler(request): Promise<LinkJson> {
-      if (principalOf(request).kind !== "local") throw new AttestryError("POLICY_FORBIDDEN");
+      if (principalOf(request).kind !== "local")
+        throw new AttestryError(
+          "POLICY_FORBIDDEN",
+          "Only the data folder's token can create a link. Other people sign in to the portal with OpenID Connect: see docs/sign-in.md.",
+        );
       const { code, stored } = signIn.makeLocalCode();
       await stored;
       return { path: `/auth/local?code=${code}` };

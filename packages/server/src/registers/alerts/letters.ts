@@ -4,7 +4,7 @@
  */
 import type { CertificateLanguage } from "../../documents/words.ts";
 
-export type Occasion = "approval" | "asked" | "lodged" | "accepted" | "registered" | "refused";
+export type Occasion = "approval" | "asked" | "lodged" | "accepted" | "ready" | "registered" | "refused";
 
 export interface LetterWords {
   readonly confirm: {
@@ -43,6 +43,7 @@ const en: LetterWords = {
       subject: "Somebody has applied for a change",
       text: "Somebody has applied for a change. If it affects you and you did not expect it, object now.",
     },
+    ready: { subject: "Your document is ready", text: "The office has approved the document that was ordered." },
     registered: { subject: "A change was registered", text: "The change that was applied for is now in the register." },
     refused: { subject: "An application has ended", text: "It was refused or withdrawn. Nothing was changed." },
   },
@@ -75,6 +76,7 @@ const es: LetterWords = {
       subject: "Alguien ha solicitado un cambio",
       text: "Alguien ha solicitado un cambio. Si le afecta y no lo esperaba, opóngase ahora.",
     },
+    ready: { subject: "Su documento está listo", text: "La oficina ha aprobado el documento solicitado." },
     registered: { subject: "Se ha inscrito un cambio", text: "El cambio solicitado ya consta en el registro." },
     refused: { subject: "Una solicitud ha terminado", text: "Fue rechazada o retirada. No se cambió nada." },
   },

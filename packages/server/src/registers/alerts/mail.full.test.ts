@@ -119,7 +119,10 @@ test("alerts by mail", async (t) => {
     ahead += 60_000;
     await anybody.confirmMail(await ask(anybody, "late", "1")); // any change wakes the queue
     // Compared as sets, because a mail that was being sent when the clock jumped is sent twice.
-    assert.deepEqual(new Set((await news())["mother"]), new Set([registered]));
+    assert.deepEqual(
+      new Set((await news())["mother"]),
+      new Set(["The office has approved the document that was ordered"]),
+    );
     assert.doesNotMatch((await smtp.mailTo("mother@example.org", /Application/)).body, /\bB1\b|certify/);
   });
 
@@ -136,7 +139,19 @@ test("alerts by mail", async (t) => {
     const declaration = await clientOf(server, clerk).application("births", application);
     await anybody.approve("births", application, await clerk.sign(hashOf(declaration)));
     assert.deepEqual(await toMother(), ["The office has accepted it, and a registrar must still confirm it"]);
-    await county.apply({ about: ["births", "B9", "register"] }, clerk, officer);
+    const registration = await county.apply({ about: ["births", "B9", "register"] }, clerk);
+    assert.equal(await toMother(), undefined);
+    const [own, paper] = [clientOf(server, mother), new TextEncoder().encode("acknowledged")];
+    const answer = () => own.addDocument("births", registration.application, paper, "father.txt");
+    await assert.rejects(answer(), { code: "POLICY_FORBIDDEN" });
+    await clientOf(server, officer).ask("births", registration.application, "the father's acknowledgement");
+    assert.deepEqual(await toMother(), ["The office has asked for more before it decides"]);
+    const [asked] = (await own.applications("births", { own: true })).applications;
+    assert.equal(asked?.requests?.[0]?.text, "the father's acknowledgement");
+    await answer();
+    await anybody.approve("births", registration.application, await officer.sign(hashOf(registration)));
+    assert.deepEqual(await toMother(), [registered]);
+    await county.apply({ about: ["births", "B9", "certify-on-paper"] }, clerk, officer);
     assert.deepEqual(await toMother(), [registered]);
     const mail = smtp.received.findLast(({ to }) => to.includes("mother@example.org"));
     assert.match(mail?.body ?? "", /\/registers\/mine\?/, "she may not open the clerk's application");

@@ -1,10 +1,11 @@
 /** Decides whether an application's event is worth a mail to a subscriber, and which one. */
-import { isDeclared, isGranted, recordsOf } from "@attestry/core/register";
+import { isCertifyStep, isDeclared, isGranted, type Rules, recordsOf, type Step } from "@attestry/core/register";
 import { signersOf } from "../applications/approvals.ts";
 import { canApprove } from "../applications/describe.ts";
+import { isAskedForMore } from "../applications/documents.ts";
 import { isRecordParty, namesAny, ownGrants } from "../audience/grants.ts";
 import { anybody, withParties } from "../audience/viewer.ts";
-import { type Application, isPending } from "../state/application.ts";
+import type { Application } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
 import { isRequestEvent, type NewsItem } from "../store.ts";
 import { type View, viewFor } from "../view/view.ts";
@@ -27,25 +28,35 @@ export async function findAlert(
   const { register, step } = application;
   const view = viewFor(context, register, withParties(anybody, mailbox.parties));
   const onPage = (occasion: Occasion): Alert => ({ occasion, hasPage: true });
-  const isNamed = namesAny(step, mailbox.parties);
-  if (isRequestEvent(item.state)) return isNamed && isPending(application) ? onPage("asked") : undefined;
+  if (isRequestEvent(item.state)) {
+    const isAsked = await isAskedForMore(context, application, view.viewer);
+    return isAsked && (await view.applicationSummary(application)) ? onPage("asked") : undefined;
+  }
   const news = await view.news(item, "");
   if (mailbox.record !== undefined) return news && onPage(news.type);
   if (news?.type === "lodged") {
     if (mailbox.parties.includes(step.applicant) && signersOf(application.approvals).includes(step.applicant))
       return undefined;
     if (await awaitsViewer(view, application)) return onPage("approval");
+    // Parents expect the registration of a birth that they have declared, so they are not warned of it.
+    if (view.rules.steps[step.name]?.from.every((state) => isDeclared({ register, state }))) return undefined;
   }
   // Other events go only to the people whom the step names, or who now have a right in its records. So officials get
   // only requests for approval, and a former owner gets no more mail about the title.
+  const isNamed = namesAny(step, mailbox.parties);
   const records = isNamed ? [] : await context.reader.readRecords(register, recordsOf(step));
   if (!isNamed && !isRecordParty(mailbox, records)) return undefined;
-  const registered = isDeclared({ register, state: view.rules.steps[step.name]?.to ?? "" }) ? "accepted" : "registered";
+  const registered = registeredAs(view.rules, step);
   if (news !== undefined) return onPage(news.type === "registered" ? registered : news.type);
-  // A parent may not see the clerk's application to register the birth, but sees that step in the record's history.
+  // A record's party who may not see the application is still told of a step that they see in the record's history.
   const isInHistory =
     item.state === "registered" && isGranted(ownGrants(view.rules, view.viewer, records), "step", step.name);
-  return isInHistory ? { occasion: registered, hasPage: false } : undefined;
+  return isInHistory ? { occasion: "registered", hasPage: false } : undefined;
+}
+
+function registeredAs({ register, steps }: Rules, { name }: Step): Occasion {
+  if (isCertifyStep(register, name)) return "ready";
+  return isDeclared({ register, state: steps[name]?.to ?? "" }) ? "accepted" : "registered";
 }
 
 async function awaitsViewer(view: View, application: Application): Promise<boolean> {

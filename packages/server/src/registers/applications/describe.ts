@@ -6,7 +6,7 @@ import { encodeBase64Url } from "@attestry/core";
 import type { ApplicationState, ApplicationSummary } from "@attestry/core/client";
 import { type Decision, isDeclared, type Missing, type Party, type Rules } from "@attestry/core/register";
 import { isoTime } from "../../system/iso-time.ts";
-import { type Application, isDecided } from "../state/application.ts";
+import { type Application, isDecided, isPending } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
 import type { Outcome } from "./advance.ts";
 import { signedBy, signersOf } from "./approvals.ts";
@@ -102,6 +102,10 @@ export function canApprove(party: Party, missing: readonly Missing[], { official
   return missing.some(({ as, party: one }) =>
     one === undefined ? officials[as === "order" ? "court" : as]?.includes(party) === true : one === party,
   );
+}
+
+export function hasOpenRequest(application: Application): boolean {
+  return isPending(application) && application.notes?.at(-1)?.kind === "request";
 }
 
 /** A request counts as answered once a document is added after it. */

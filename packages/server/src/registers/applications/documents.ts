@@ -6,13 +6,16 @@
 import { randomBytes } from "node:crypto";
 import { AttestryError, concatBytes, encodeHex, encodeUtf8, isAttestryError, sha256 } from "@attestry/core";
 import type { ApplicationDocument } from "@attestry/core/client";
-import type { Party } from "@attestry/core/register";
+import { type Party, recordsOf } from "@attestry/core/register";
 import { isoTime } from "../../system/iso-time.ts";
 import type { Actor, Vault } from "../../vault/vault.ts";
+import { answersRequests } from "../audience/grants.ts";
+import type { Viewer } from "../audience/viewer.ts";
 import type { Application } from "../state/application.ts";
-import type { RegisterContext } from "../state/context.ts";
+import type { ReadContext, RegisterContext } from "../state/context.ts";
 import type { DocumentNote, Note } from "../store.ts";
 import { findApplication } from "./applications.ts";
+import { hasOpenRequest } from "./describe.ts";
 
 export type DocumentVault = Pick<
   Vault,
@@ -39,6 +42,14 @@ const documentContentType = "application/vnd.attestry.register-document";
 
 export function documentsOf({ notes = [] }: Application): DocumentNote[] {
   return notes.filter((note) => note.kind === "document");
+}
+
+/** Whether an examiner's request for more awaits this viewer's answer. */
+export async function isAskedForMore(context: ReadContext, application: Application, viewer: Viewer): Promise<boolean> {
+  if (!hasOpenRequest(application)) return false;
+  const { register, step } = application;
+  const records = await context.reader.readIntact(register, recordsOf(step));
+  return answersRequests(context.rules.current(register).rules, viewer, step, records);
 }
 
 /** @throws POLICY_FORBIDDEN, POLICY_TOO_LARGE, CONFLICT_EXISTS */

@@ -120,3 +120,19 @@ export function mayExamine(rules: Rules, viewer: Viewer, step: Step, records: re
   const held = holdsAll(viewer, step, records) ? records : [];
   return coversDecisions(ownGrants(rules, viewer, held)) || isAsked(rules, viewer, step, held);
 }
+
+/**
+ * Whether an examiner's request for more is addressed to the viewer: the step names them, or an official has applied on
+ * their record, as a clerk does to register a birth.
+ */
+export function answersRequests(
+  rules: Rules,
+  viewer: Pick<Viewer, "parties">,
+  step: Step,
+  records: readonly RecordState[],
+): boolean {
+  return (
+    namesAny(step, viewer.parties) ||
+    (isOfficial(rules, { parties: [step.applicant] }) && isRecordParty(viewer, records))
+  );
+}

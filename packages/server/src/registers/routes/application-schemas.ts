@@ -243,7 +243,11 @@ export const applicationsQuery: TSchema = resource(
       ...positive,
       description: "Only pending applications that one officer has lodged with this one, to identify the same person",
     }),
-    own: Type.Optional(Type.Boolean({ description: "Only pending applications that name a key of the caller's pass" })),
+    own: Type.Optional(
+      Type.Boolean({
+        description: "Only pending applications that name a key of the caller's pass, or await its answer to a request",
+      }),
+    ),
     q: Type.Optional({ ...text, description: "Only pending applications with these words in `about`" }),
     before: Type.Optional({ ...positive, description: "`next` of the previous page" }),
   },

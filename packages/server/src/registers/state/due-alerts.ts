@@ -1,7 +1,8 @@
 /**
  * Works out from proved state which alerts must exist: one for each event of an application and each subscription that
  * followed one of its records before the application was lodged. Such an alert is either queued, or sealed by the
- * notary as sent. So deleting or editing rows can repeat an alert, but not drop it unnoticed.
+ * notary as sent. So deleting or editing rows can repeat an alert, but not drop it unnoticed. Mails about
+ * an examiner's request for more are not checked, since applications of earlier builds have requests without events.
  */
 import { recordsOf } from "@attestry/core/register";
 import type { IsSealed, SealedContent } from "../../keys/seal.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ApplicationQuery, RegisterClient } from "@attestry/core/client";
 import { startTestServer } from "../../../test-kit/notary.ts";
-import { clientOf } from "../../../test-kit/register.ts";
+import { clientOf, hashOf } from "../../../test-kit/register.ts";
 import { countyAt, createPeople, opening, populate } from "../../../test-kit/registers/county.ts";
 
 test("lists of pending applications", async (t) => {
@@ -14,7 +14,7 @@ test("lists of pending applications", async (t) => {
   await county.apply({ about: ["births", "B7", "declare"], change: [opening], set }, mother);
   await county.apply({ about: ["births", "B8", "declare"], change: [opening], set: { name: "Al Ash" } }, neighbour);
   const move = { verb: "move", from: { party: owner.party }, to: { party: buyer.party }, share: [1, 1] } as const;
-  await county.apply({ about: ["land", "1", "transfer"], change: [move] }, owner);
+  const sale = await county.apply({ about: ["land", "1", "transfer"], change: [move] }, owner);
   const list = async (client: RegisterClient, register: string, query: ApplicationQuery) =>
     (await client.applications(register, query)).applications.map(({ record, about = [] }) =>
       [record, ...about].join(" "),
@@ -25,6 +25,21 @@ test("lists of pending applications", async (t) => {
       assert.deepEqual(await list(client, "births", { q: "gomez luc" }), ["B7 Lucía Gómez 2020-01-02"]);
     for (const client of [clientOf(server, neighbour), county.anybody])
       assert.deepEqual(await list(client, "births", { q: "gomez" }), []);
+  });
+
+  await t.test("a stranger who names somebody's key gets no text into their list", async () => {
+    const change = [opening, { verb: "add", kind: "entitled", party: owner.party }] as const;
+    await county.apply({ about: ["births", "B6", "declare"], change, set: { name: "Call 555-0100" } }, stranger);
+    assert.deepEqual(await list(clientOf(server, owner), "births", { own: true }), ["B6"]);
+  });
+
+  await t.test("a clerk recognizes the births that are declared, and not yet registered", async () => {
+    await county.apply(
+      { about: ["births", "B5", "declare"], change: [opening], set: { mother: "Jo Elm", name: "Bo Elm" } },
+      mother,
+      clerk,
+    );
+    assert.deepEqual((await clientOf(server, clerk).declared("births")).records[0]?.about, ["Bo Elm", "Jo Elm"]);
   });
 
   await t.test("the public gets a title's address, and cannot find it by its owner's name", async () => {
@@ -38,4 +53,15 @@ test("lists of pending applications", async (t) => {
     for (const client of [clientOf(server, stranger), county.anybody])
       assert.deepEqual(await list(client, "land", { own: true }), []);
   });
+
+  await t.test(
+    "a registrar still sees the seller's name once the sale is registered, and the public does not",
+    async () => {
+      for (const { sign } of [buyer, people.officer])
+        await county.anybody.approve("land", sale.application, await sign(hashOf(sale)));
+      const { state, names } = await county.admin.application("land", sale.application);
+      assert.deepEqual([state, names], ["registered", [{ party: owner.party, name: "A. Moreau" }]]);
+      assert.equal((await county.anybody.application("land", sale.application)).names, undefined);
+    },
+  );
 });

@@ -17,6 +17,7 @@ import { readRights } from "../audience/damage.ts";
 import { isBackedBy, isExaminer, isRecordParty, ownGrants } from "../audience/grants.ts";
 import type { Viewer } from "../audience/viewer.ts";
 import { certifiedFields } from "../extracts/certificates.ts";
+import { isName } from "../fields/words.ts";
 import { describeRecord } from "../records/describe.ts";
 import { openGivenNames } from "../records/given-names.ts";
 import { openTexts } from "../records/texts.ts";
@@ -61,7 +62,8 @@ export async function showNames(
   const { viewer, grants, isParty } = relation;
   const { step, approvals } = application;
   const seesAll = isGranted(grants, "names");
-  if (isDecided(application) || !(isParty || seesAll)) return {};
+  if (isDecided(application)) return seesAll ? showFormerNames(context, application) : {};
+  if (!(isParty || seesAll)) return {};
   const birth = await showBirth(context, rules, application, relation);
   if (birth !== undefined) return { ...birth, nameAccess: "all" };
   if (!mayKnowNames(rules, relation) || rules.held.length === 0)
@@ -95,6 +97,20 @@ export async function showNames(
   const awaited = hasGround || isExaminer(rules, viewer, step) ? "after-official" : "after-owner";
   const limited = isGrounded && !isExaminer(rules, viewer, step) ? "affected" : awaited;
   return { ...(names.length > 0 && { names }), nameAccess: seesAll || records.every(showsAll) ? "all" : limited };
+}
+
+/** The names of those who gave a share in a decided application. They may no longer be in its record. */
+async function showFormerNames(
+  { secrets }: ReadContext,
+  { step }: Application,
+): Promise<Pick<ApplicationState, "names">> {
+  const givers = new Set(step.change.flatMap((one) => (one.verb === "move" ? one.from.party : [])));
+  const opened = await (await secrets()).open(givers).catch(skipMismatch(undefined));
+  const names = [...givers].flatMap((party) => {
+    const opening = opened?.(party);
+    return opening !== undefined && isName(opening.field) ? { party, name: opening.value } : [];
+  });
+  return names.length === 0 ? {} : { names };
 }
 
 function mayKnowNames({ visibility }: Rules, { grants, isParty }: Relation): boolean {

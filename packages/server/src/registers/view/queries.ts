@@ -6,6 +6,7 @@ import type { ApplicationSummary, FoundRecord, RegisterNews } from "@attestry/co
 import { isGranted, isPartlyGranted, isPublicRegister, type Party, type RecordState } from "@attestry/core/register";
 import { signersOf } from "../applications/approvals.ts";
 import { canApprove } from "../applications/describe.ts";
+import { isAskedForMore } from "../applications/documents.ts";
 import { isTogether } from "../applications/identification.ts";
 import { isOfficial, namesAny, ownGrants, seesAllRecords } from "../audience/grants.ts";
 import { hasWords, readingsOf, searchableWordsOf } from "../fields/words.ts";
@@ -27,7 +28,7 @@ export interface ApplicationQuery {
   readonly state?: "received" | "waiting" | "registered" | "refused" | undefined;
   /** Only the pending ones that identify the same person as this application. */
   readonly with?: number | undefined;
-  /** Only the pending ones that one of the viewer's keys has made, or that name such a key. */
+  /** Only the pending ones that name one of the viewer's keys, or await the viewer's answer to a request. */
   readonly own?: boolean | undefined;
   /** Only the pending ones whose `about` has these words. */
   readonly q?: string | undefined;
@@ -45,11 +46,11 @@ const pageLength = 50;
 
 /** Newest first. Unlisted applications are omitted unless they are asked for: they affect nobody yet. */
 export async function listApplications(
-  { reader }: ReadContext,
+  context: ReadContext,
   view: View,
   { record, party, state, before, with: together, own = false, q }: ApplicationQuery,
 ): Promise<ShownPage> {
-  const { rules, viewer, grants } = view;
+  const [{ reader }, { rules, viewer, grants }] = [context, view];
   const found: Shown<ApplicationSummary>[] = [];
   if (state === "received" && !isOfficial(rules, viewer) && !viewer.roles.includes("officers"))
     return { applications: [] };
@@ -63,9 +64,10 @@ export async function listApplications(
   const isPendingOnly = state !== "received" && (isFiltered || (!seesOthers && record === undefined));
   if (isPendingOnly && party === undefined && (state ?? "waiting") !== "waiting") return { applications: [] };
   // Somebody else's damaged record must neither block a party's list nor show in it.
-  const summarize = (application: Application): Promise<Shown<ApplicationSummary> | undefined> => {
-    if (first !== undefined && !isTogether(rules, first, application)) return Promise.resolve(undefined);
-    if (own && !namesAny(application.step, viewer.parties)) return Promise.resolve(undefined);
+  const summarize = async (application: Application): Promise<Shown<ApplicationSummary> | undefined> => {
+    if (first !== undefined && !isTogether(rules, first, application)) return undefined;
+    if (own && !namesAny(application.step, viewer.parties) && !(await isAskedForMore(context, application, viewer)))
+      return undefined;
     const summary = view.applicationSummary(application, true);
     return seesOthers || record !== undefined ? summary : summary.catch(skipMismatch(undefined));
   };
