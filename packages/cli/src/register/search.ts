@@ -50,10 +50,11 @@ async function findRecords(register: string, text: string, options: FindOptions,
     register === "births" && text !== "" ? await client.applications(register, { q: text }) : {};
   output.value({ records: found.map(({ number }) => number), ...(pending.length > 0 && { pending }) });
   for (const { number, about = [] } of found) output.line(plain([number, ...about].join("  ")));
-  if (found.length === 0) output.line("No records found.");
-  if (found.length === 0 && text !== "") output.note("Names and dates are found only for those who may see them.");
+  const hasNothing = found.length + pending.length === 0;
+  if (hasNothing) output.line("No records found.");
+  if (hasNothing && text !== "") output.note("Names and dates are found only for those who may see them.");
   printPending(pending, output);
-  return found.length === 0 ? 1 : 0;
+  return hasNothing ? 1 : 0;
 }
 
 /** Asks again until the notary has indexed the register's words, which it does once after each start. */

@@ -1,4 +1,5 @@
 /** The names, places and dates by which people recognize a record or an application in a list. */
+import type { RegisterRecord } from "@attestry/core/client";
 import type { VNode } from "preact";
 
 export function About({ texts = [] }: { readonly texts?: readonly string[] | undefined }): VNode | null {
@@ -8,4 +9,12 @@ export function About({ texts = [] }: { readonly texts?: readonly string[] | und
       <bdi>{texts.join(" · ")}</bdi>
     </p>
   );
+}
+
+/** Names the land or the child. */
+export function Subject({ record }: { readonly record: RegisterRecord | undefined }): VNode {
+  const texts = ["place", "address", "name", "date-of-birth"].flatMap(
+    (field) => record?.fields.find(({ name }) => name === field)?.value ?? [],
+  );
+  return <About texts={texts} />;
 }

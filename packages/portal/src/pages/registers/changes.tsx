@@ -37,17 +37,21 @@ function ChangeLine({ terms, people, before, replaces, change }: ChangeLineProps
   const telling = { terms, people };
   const entryOf = (id: string): VNode | string => {
     const entry = before?.entries.find((one) => one.id === id);
-    return entry === undefined ? id : <EntryLine {...telling} entry={entry} />;
+    return entry === undefined ? said.formerEntry(id) : <EntryLine {...telling} entry={entry} />;
   };
-  const hasOnlyEntries = (party: string): boolean =>
-    before?.entries.some((one) => one.party === party) === true && !before.holders.some((one) => one.party === party);
   switch (change.verb) {
     case "move":
       return (
         <>
-          <strong>{hasOnlyEntries(change.from.party) ? said.entriesOf : said.share(change.share.join("/"))}</strong>
-          {replaces ? `, ${said.heldBy}` : ` ${said.from}`} <Who {...telling} party={change.from.party} />
-          {replaces ? `. ${said.newPasskey}` : ` ${said.to}`} <Who {...telling} party={change.to.party} />
+          {replaces ? (
+            <strong>{said.rightsOf}</strong>
+          ) : (
+            <>
+              <strong>{said.share(change.share.join("/"))}</strong> {said.from}
+            </>
+          )}{" "}
+          <Who {...telling} party={change.from.party} /> {replaces ? said.newPasskey : said.to}{" "}
+          <Who {...telling} party={change.to.party} />
         </>
       );
     case "add":

@@ -116,6 +116,7 @@ function Found({ words, register, text, isStaff }: FoundProps): VNode {
     `${register} ${text}`,
   );
   const found = answer?.records;
+  const hasNothing = found?.length === 0 && !answer?.incomplete && !pending?.length;
   const { search } = words;
   return (
     <section aria-labelledby="results">
@@ -123,8 +124,8 @@ function Found({ words, register, text, isStaff }: FoundProps): VNode {
       {problem && <Problem error={problem} />}
       <p role="status">
         {!found && !problem && words.loading}
-        {found && (found.length === 0 && !answer?.incomplete ? search.none : search.found(found.length))}
-        {found?.length === 0 && !isStaff && <> {search.noNames}</>}
+        {found && (hasNothing ? search.none : search.found(found.length))}
+        {hasNothing && !isStaff && <> {search.noNames}</>}
         {found?.length === most && <> {search.most}</>}
       </p>
       {answer?.incomplete && (

@@ -23,7 +23,8 @@ export const words = {
   signIn: {
     heading: "Sign in first",
     with: (label: string): string => `Sign in with ${label}`,
-    local: "On the notary’s own machine, open the link that it printed when it started. This command prints a new one:",
+    local:
+      "This notary has no sign-in for staff yet. Its operator can open the link that it printed when it started. This command prints a new one:",
     moved: "If you signed in already, continue at",
   },
   signOut: "Sign out",

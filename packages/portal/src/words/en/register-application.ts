@@ -107,7 +107,7 @@ export const words = {
       text: "Your device asks for your finger, face or PIN, and signs exactly this change.",
     },
     done: { heading: "You have approved", text: "There is nothing more for you to do." },
-    asked: { heading: "You have approved", text: "The office has asked for more. Add the document above." },
+    asked: { heading: "The office needs more", text: "Read its request, and add the document above." },
     unchecked: {
       heading: "You have approved",
       text: "The office must check who you are. Unless it has done so, go there with your identity document and this device.",
@@ -305,7 +305,7 @@ export const words = {
       "What you own, what you have lent on, and the births that you have declared. Your passkey shows who you are.",
     partial: "The notary is still searching. More records may appear here in a minute.",
     hide: "Hide my titles",
-    none: "Your passkey has no right in any record. If you own land, hold a mortgage, or need the certificate of a birth that you did not declare here, go to the register’s office once with an identity document, and it adds your passkey.",
+    none: "Your passkey has no right in any record; what you have sold is not listed. If you own land, hold a mortgage, or need the certificate of a birth that you did not declare here, go to the register’s office once with an identity document, and it adds your passkey.",
     more: (count: number): string => `Show more (${count} left)`,
     lost: "Lost your phone? Create a new passkey, and take this device and an identity document to the register’s office.",
     applied: "Your pending applications",

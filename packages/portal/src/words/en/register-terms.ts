@@ -42,9 +42,9 @@ export const terms = {
     share: (share: string): string => `${share} of the whole`,
     from: "from",
     to: "to",
-    heldBy: "held by",
-    newPasskey: "From now on it is held with this passkey:",
-    entriesOf: "All entries",
+    rightsOf: "The rights of",
+    newPasskey: "are from now on held with this passkey:",
+    formerEntry: (id: string): string => `entry ${id}, which is no longer in the record`,
     added: "New",
     ended: "Ends",
     ranks: "New order of the mortgages",
@@ -392,7 +392,8 @@ export const terms = {
   },
   /** Warnings about an application, for those whom they concern. */
   warnings: {
-    DUPLICATE: "A similar person is already in the register. Make sure that it is not the same child.",
+    DUPLICATE:
+      "A similar person is already in the register. Make sure that it is not the same child. Twins raise this warning too.",
     REPEATED: "An earlier application for the same change is still pending. Refuse this one if it was sent twice.",
     CHARGE: "A mortgage stays on the record: the new owner takes it over.",
     LATE: "This was reported late. Check whether it needs a late registration.",

@@ -23,7 +23,8 @@ export const words: typeof en = {
   signIn: {
     heading: "Primero inicie sesión",
     with: (label) => `Iniciar sesión con ${label}`,
-    local: "En la propia máquina del servicio, abra el enlace que mostró al iniciarse. Esta orden muestra uno nuevo:",
+    local:
+      "Este servicio aún no tiene inicio de sesión para el personal. Quien lo opera puede abrir el enlace que mostró al iniciarse. Esta orden muestra uno nuevo:",
     moved: "Si ya inició sesión, continúe en",
   },
   signOut: "Cerrar sesión",

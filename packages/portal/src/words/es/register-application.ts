@@ -110,7 +110,7 @@ export const words: typeof en = {
       text: "Su dispositivo le pide el dedo, la cara o el PIN, y firma exactamente este cambio.",
     },
     done: { heading: "Usted lo ha aprobado", text: "No tiene que hacer nada más." },
-    asked: { heading: "Usted lo ha aprobado", text: "La oficina ha pedido algo más. Añada el documento más arriba." },
+    asked: { heading: "La oficina necesita algo más", text: "Lea su petición y añada el documento más arriba." },
     unchecked: {
       heading: "Usted lo ha aprobado",
       text: "La oficina debe comprobar quién es usted. Si aún no lo ha hecho, acuda con su documento de identidad y este dispositivo.",
@@ -310,7 +310,7 @@ export const words: typeof en = {
       "Sus propiedades, los préstamos que ha concedido y los nacimientos que ha declarado. Su llave de acceso indica quién es usted.",
     partial: "El servicio sigue buscando. En un minuto pueden aparecer aquí más inscripciones.",
     hide: "Ocultar mis títulos",
-    none: "Su llave de acceso no tiene derechos en ninguna inscripción. Si tiene una finca o una hipoteca a su favor, o necesita el certificado de un nacimiento que no declaró aquí, vaya una vez a la oficina con un documento de identidad, y allí añadirán su llave.",
+    none: "Su llave de acceso no tiene derechos en ninguna inscripción; lo que ha vendido no aparece. Si tiene una finca o una hipoteca a su favor, o necesita el certificado de un nacimiento que no declaró aquí, vaya una vez a la oficina con un documento de identidad, y allí añadirán su llave.",
     more: (count) => `Mostrar más (quedan ${count})`,
     lost: "¿Ha perdido el teléfono? Cree una llave de acceso nueva y acuda a la oficina del registro con este dispositivo y un documento de identidad.",
     applied: "Sus solicitudes pendientes",

@@ -40,9 +40,9 @@ export const terms: typeof en = {
     share: (share) => `${share} del total`,
     from: "de",
     to: "a",
-    heldBy: "a nombre de",
-    newPasskey: "Desde ahora se dispone de ello con esta llave de acceso:",
-    entriesOf: "Todos los asientos",
+    rightsOf: "Los derechos de",
+    newPasskey: "se ejercen desde ahora con esta llave de acceso:",
+    formerEntry: (id) => `el asiento ${id}, que ya no consta en la inscripción`,
     added: "Nuevo",
     ended: "Termina",
     ranks: "Nuevo orden de las hipotecas",
@@ -390,7 +390,8 @@ export const terms: typeof en = {
     incomplete: "El servicio aún está leyendo este registro, así que pueden faltar nacimientos.",
   },
   warnings: {
-    DUPLICATE: "En el registro ya consta alguien parecido. Asegúrese de que no es la misma criatura.",
+    DUPLICATE:
+      "En el registro ya consta alguien parecido. Asegúrese de que no es la misma criatura. Los gemelos también provocan este aviso.",
     REPEATED: "Una solicitud anterior pide lo mismo y sigue pendiente. Rechace esta si se envió dos veces.",
     CHARGE: "Una hipoteca sigue en la inscripción: pasa al nuevo titular.",
     LATE: "Se comunicó con retraso. Compruebe si necesita una inscripción fuera de plazo.",

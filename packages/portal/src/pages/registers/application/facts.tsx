@@ -1,20 +1,11 @@
 /** What an application's record says now, as far as the reader may see its values. */
 import type { VNode } from "preact";
 import { Rows } from "../../../parts/rows.tsx";
-import { About } from "../about.tsx";
 import type { ApplicationWords } from "../context.ts";
 import { declarationOf } from "../declaration.ts";
 import { applicationHref } from "../hrefs.ts";
 import { say, sayValue } from "../terms.ts";
 import type { Loaded } from "./load.ts";
-
-/** Names the land or the child. */
-export function Subject({ record }: Pick<Loaded, "record">): VNode {
-  const texts = ["place", "address", "name", "date-of-birth"].flatMap(
-    (field) => record?.fields.find(({ name }) => name === field)?.value ?? [],
-  );
-  return <About texts={texts} />;
-}
 
 /** The facts of a birth, and a link to its declaration, which has the documents. */
 export function Facts({ words, shown }: { readonly words: ApplicationWords; readonly shown: Loaded }): VNode | null {

@@ -12,6 +12,7 @@ import {
   notifiedRecord,
   type Party,
   partiesIn,
+  partiesOf,
   preview,
 } from "@attestry/core/register";
 import type { VNode } from "preact";
@@ -21,6 +22,7 @@ import { Failure } from "../../../parts/failure.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { useRemote } from "../../../remote.ts";
 import { fetchSession, may } from "../../../session.ts";
+import { Subject } from "../about.tsx";
 import { Approvals } from "../approvals.tsx";
 import { askedFor, barsApplicant, hasOpenRequest } from "../awaiting.ts";
 import { Certificate } from "../certificate.tsx";
@@ -40,7 +42,7 @@ import { Warnings } from "../warnings.tsx";
 import { shortCode } from "../who.tsx";
 import { Documents } from "./documents.tsx";
 import { Exactly } from "./exactly.tsx";
-import { Facts, Subject } from "./facts.tsx";
+import { Facts } from "./facts.tsx";
 import { type Loaded, loadApplication, peopleIn } from "./load.ts";
 import { Objections } from "./objections.tsx";
 import { Progress } from "./progress.tsx";
@@ -169,7 +171,9 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
   const whoSigns =
     own.length === 0 || isYours(missing) ? "yours" : isBarred ? "barred" : isYours(needed) ? "done" : "others";
   const awaitsCheck = rule?.replaces && people.isYou(step.applicant) && missing.length > 0;
-  const isAskedForMore = hasOpenRequest(application) && [step.applicant, ...partiesIn(step.change)].some(people.isYou);
+  const isByOffice = Object.values(rules.officials).flat().includes(step.applicant);
+  const answering = [step.applicant, ...partiesIn(step.change), ...(isByOffice && before ? partiesOf(before) : [])];
+  const isAskedForMore = hasOpenRequest(application) && answering.some(people.isYou);
   const afterApproval = isAskedForMore ? "asked" : awaitsCheck ? "unchecked" : "done";
   // The page can show the parties' names only with a pass, so the user is offered one before approving.
   const offersPass = isOpen && currentPass() === undefined && session !== undefined && !may(session, "register:read");
@@ -185,7 +189,7 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
         record &&
         isDeclared(record) &&
         people.isYou(step.applicant) &&
-        !Object.values(rules.officials).flat().includes(step.applicant) && <p>{words.mine.declared}</p>}
+        !isByOffice && <p>{words.mine.declared}</p>}
       {application.state === "registered" && record && <Certificate terms={terms} record={record} />}
       {application.state === "registered" && record && isDeclared(record) && (
         <Declared terms={terms} only={record.number} />
@@ -227,7 +231,7 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
           words={words}
           shown={shown}
           concerned={concerned}
-          whoSigns={whoSigns === "done" ? afterApproval : whoSigns}
+          whoSigns={whoSigns === "done" || (whoSigns === "others" && isAskedForMore) ? afterApproval : whoSigns}
           onSigned={onChanged}
         />
       )}

@@ -17,7 +17,7 @@ export interface SignProps {
   /**
    * How the person at this device is involved. `yours`: must approve. `barred`: may not approve, being the applicant.
    * `done`: has approved. `unchecked`: has approved, and the office must still check who they are.
-   * `asked`: has approved, and must answer a request for more. `others`: is not involved.
+   * `asked`: must answer a request for more. `others`: is not involved.
    */
   readonly whoSigns: "yours" | "barred" | "done" | "asked" | "unchecked" | "others";
   onSigned(): Promise<void>;

@@ -22,6 +22,9 @@ export function Unnamed({ words, shown, people }: UnnamedProps): VNode | null {
   const isKnown = (party: Party): boolean => people.isYou(party) || people.partOf(party)?.as === "newKey";
   const lacksName = parties.some((party) => !isKnown(party) && people.nameOf(party) === undefined);
   const { nameAccess } = application;
-  if (!lacksName && nameAccess !== "none") return null;
+  // The rules may hide a birth's values from somebody who gets them all from its declaration.
+  const lacksValue =
+    record === undefined || record.fields.length === 0 || record.fields.some(({ value }) => value === undefined);
+  if (nameAccess === "none" ? !lacksValue : !lacksName) return null;
   return <p class="unnamed">{words[nameAccess ?? "stranger"]}</p>;
 }

@@ -15,6 +15,7 @@ import { inRegister, say, titleOf } from "../terms.ts";
 import { ApplyForm } from "./form.tsx";
 import { findForms, type StepForm } from "./options.ts";
 import "../../../style/registers.scss";
+import { Subject } from "../about.tsx";
 import { withDeclaredValues } from "../declaration.ts";
 
 interface Loaded {
@@ -51,6 +52,7 @@ export function Page({ words: usual, route }: PageProps<ApplicationWords>): VNod
         )}
       </p>
       <h1>{chosen === undefined ? apply.title : say(terms.steps, chosen.name)}</h1>
+      <Subject record={loaded?.record} />
       {problem && <Failure words={{ errors: apply.missing }} error={problem} />}
       {!loaded && !problem && <p role="status">{words.loading}</p>}
       {loaded && forms && chosen === undefined && (

@@ -7,6 +7,7 @@ import { Problem } from "../../../parts/problem.tsx";
 import { useRemote } from "../../../remote.ts";
 import { useShell } from "../../../shell.ts";
 import { fetchRules, registers } from "../api.ts";
+import { hasOpenRequest } from "../awaiting.ts";
 import { Certificate, hasCertificate, OwnDocument } from "../certificate.tsx";
 import type { ApplicationWords } from "../context.ts";
 import { withDeclaredValues } from "../declaration.ts";
@@ -88,7 +89,9 @@ function OwnRecord({ words, rules, found: { number, state, parcels } }: OwnRecor
               <Next terms={terms} application={application} rules={rules} people={people} />
             </div>
           ))}
-          {register === "births" && state === "declared" && <p>{mine.declared}</p>}
+          {register === "births" && state === "declared" && !record.applications.some(hasOpenRequest) && (
+            <p>{mine.declared}</p>
+          )}
           {isPublicRegister(rules) && <OwnDocument terms={terms} record={record} kind="extract" />}
           <Certificate terms={terms} record={record} />
           {mayOrder && !hasCertificate(record) && (
