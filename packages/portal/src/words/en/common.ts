@@ -24,7 +24,7 @@ export const words = {
     heading: "Sign in first",
     with: (label: string): string => `Sign in with ${label}`,
     local:
-      "This notary has no sign-in for staff yet. Its operator can open the link that it printed when it started. This command prints a new one:",
+      "Staff sign in with their agency’s account, if that is set up. The operator can open the link that the notary printed when it started. This command prints a new one:",
     moved: "If you signed in already, continue at",
   },
   signOut: "Sign out",

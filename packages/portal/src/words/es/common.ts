@@ -24,7 +24,7 @@ export const words: typeof en = {
     heading: "Primero inicie sesión",
     with: (label) => `Iniciar sesión con ${label}`,
     local:
-      "Este servicio aún no tiene inicio de sesión para el personal. Quien lo opera puede abrir el enlace que mostró al iniciarse. Esta orden muestra uno nuevo:",
+      "El personal inicia sesión con la cuenta de su organismo, si está configurado. Quien opera el servicio puede abrir el enlace que mostró al iniciarse. Esta orden muestra uno nuevo:",
     moved: "Si ya inició sesión, continúe en",
   },
   signOut: "Cerrar sesión",
