@@ -22,7 +22,10 @@ test("a declared birth stays on the work list until it is registered, and its pa
 
   await as("mother", "apply", "births", "B1", "declare", "--set", "name=Ana Diaz", "date-of-birth=2020-11-02");
   assert.match(await as("clerk", "approve", "births", "1"), /now declared.*register apply births B1 register/s);
-  assert.match(await as("clerk", "work", "births"), /^Declared, and not yet registered.*\n +B1\n/m);
+  assert.match(
+    await as("clerk", "work", "births"),
+    /^Declared, and not yet registered.*\n +B1 {2}Ana Diaz {2}2020-11-02\n/m,
+  );
   const token = ["--token-file", "registrar.token"];
   assert.match(await as("officer", "work", "births", ...token), /B1 {2}Ana Diaz/);
   for (const who of ["stranger", "mother"]) assert.doesNotMatch(await as(who, "work", "births"), /B1/);
