@@ -3,7 +3,7 @@ import { AttestryError } from "@attestry/core";
 import { strFromU8, strToU8, zipSync } from "fflate";
 import readSheets from "read-excel-file/universal";
 import type { Row } from "../table/csv.ts";
-import { hasColumns, type LayoutOptions, layoutOf } from "../table/layout.ts";
+import { hasColumns, hasHead, type LayoutOptions, layoutOf } from "../table/layout.ts";
 import type { Table } from "../table/table.ts";
 import type { Archive } from "./archive.ts";
 import { chooseOne, damaged } from "./kinds.ts";
@@ -87,7 +87,9 @@ async function readAll(archive: Archive, isExact: boolean): Promise<Sheet[]> {
 function chooseSheet(sheets: readonly Sheet[], options: WorkbookOptions): Sheet {
   const fitting =
     options.sheet === undefined ? sheets.filter(({ lines, merges }) => hasColumns(lines, options, merges)) : [];
-  const likely = [fitting.filter(({ isHidden }) => !isHidden), fitting].find(({ length }) => length > 0) ?? sheets;
+  const shown = fitting.filter(({ isHidden }) => !isHidden);
+  const plain = shown.filter(({ lines }) => hasHead(lines, options.wanted));
+  const likely = [plain, shown, fitting].find(({ length }) => length > 0) ?? sheets;
   const chosen = chooseOne(
     "sheet",
     likely.map(({ name }) => name),

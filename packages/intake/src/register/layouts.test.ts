@@ -1,33 +1,8 @@
 // Tables that are laid out for people: titles, headers of several rows, merged cells, notes. The samples are made up.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { wholePlan } from "../../test-kit/whole.ts";
-import { type SampleSheet, workbookOf } from "../../test-kit/workbook.ts";
-import { parseMapping } from "./mapping.ts";
-import { chooseMapping, readFiles } from "./plan.ts";
-
-interface Given {
-  readonly mapping?: object;
-  readonly headerRows?: string;
-  readonly sheet?: string;
-  readonly hasHolders?: boolean;
-}
-
-async function plan(file: string | Uint8Array, { mapping: json, hasHolders = false, ...options }: Given = {}) {
-  const named = json && parseMapping(JSON.stringify(json), "mapping");
-  const bytes = typeof file === "string" ? new TextEncoder().encode(file) : file;
-  const read = await readFiles(bytes, { ...options, mapping: named, openDatabase: () => assert.fail() });
-  const done = await wholePlan(read, chooseMapping(read.table, named, hasHolders).mapping, { hasHolders });
-  const { columns, header } = read.table;
-  return { ...done, columns, header, records: done.records.map(({ record }) => record) };
-}
-
-const sheetOf = (text: string, merged?: string): SampleSheet => ({
-  rows: text.split("\n").map((line) => line.split(",")),
-  ...(merged !== undefined && { merged }),
-});
-/** The table as CSV, and as a workbook with these merged cells. */
-const both = (text: string, merged?: string) => [text, workbookOf([sheetOf(text, merged)])];
+import { both, plan, sheetOf } from "../../test-kit/tables.ts";
+import { workbookOf } from "../../test-kit/workbook.ts";
 
 const births = `Kent County Registry Office,,,,,,,,
 Printed,2026-12-01,,,,,,,
@@ -69,7 +44,11 @@ test("a head over several columns is not taken for the first of them", async () 
 test("headers of other shapes are found", async () => {
   for (const [text, merged, columns] of [
     ["No,Parents,,,\n,Mother,,Father,\n,First,Last,First,Last\n1,A,B,C,D", "A1:A3 B1:E1 B2:C2 D2:E2", "No|Parents Mother First|Parents Mother Last|Parents Father First|Parents Father Last"],
-    ["Title,,Owner,\nNo,Date,Name,Address\n1,2001-02-03,Al,Deal", "A1:B1 C1:D1", "Title No|Title Date|Owner Name|Owner Address"],
+    ["Title,,Owner,\nNo,Date,Name,Date\n1,2001-02-03,Al,2001-02-03", "A1:B1 C1:D1", "Title No|Title Date|Owner Name|Owner Date"],
+    ["Kent County,,Register of births,,\nNo,Name,Born,Sex,Mother\n1,Al,2001-02-03,M,Jo", undefined, "No|Name|Born|Sex|Mother"],
+    [",Register of births,,\nNo,Name,Born,Sex\n1,Al,2001-02-03,M", "B1:C1", "No|Name|Born|Sex"],
+    ["No,Name,2019,2020\n1,Al,100,200", undefined, "No|Name|2019|2020"],
+    ["1,Al,1985", undefined, "(column A)|(column B)|(column C)"],
     ["No,Owner,,\n,Name,,Town\n,First,Last,\n1,Al,Ash,Deal", "A1:A3 B1:D1 B2:C2", "No|Owner Name First|Owner Name Last|Owner Town"],
     ["No,Born,Parents,,,\n,,Mother,,Father,\n,,First,Last,First,Last\n1,2001-02-03,A,B,C,D", undefined, "No|Born|Parents Mother First|Parents Mother Last|Parents Father First|Parents Father Last"],
     [",Births,,\n,No,Name,Born\n,1,Al,2001-02-03", "B1:D1", "|No|Name|Born"],
@@ -92,6 +71,10 @@ test("a record is not taken for a part of the header", async () => {
   for (const text of [
     "No,Name,,Born\n1,Al,Ash,unknown\n2,Bo,Elm,2001-02-03",
     "No,Name,Born\nn/a,Al,unknown\n2,Bo,2001-02-03\n3,Cy,2001-02-04",
+    "No,Name,Area,Deed\nLOT-1A,Al,pending,pending\nLOT-2,Bo,500,2001-02-03\nLOT-3,Cy,600,2001-02-04",
+    "Name,Born,Died\nAl Ash,about Easter,in infancy\nBo,1801-01-02,1850-01-02\nCy,1802-01-02,1850-01-02",
+    "No,Name,,Place\n,Al,x,Deal\n2,Bo,,Deal",
+    "Book,Page,Entry,Name\n1,2,3,\n1,2,4,Bo",
     "No,Name,,Place\nfirst,Al,Ash,Deal\nsecond,Bo,Elm,Deal",
   ])
     for (const file of both(text)) assert.deepEqual((await plan(file)).header, { rows: [1], skipped: [] }, text);
@@ -200,4 +183,12 @@ test("a date of birth in three columns is one date", async () => {
   }
   const mapping = { number: "n", fields: { born: { date: ["m", "d", "y"] } } };
   await assert.rejects(plan("n,m,d,y\n1,3,4,1987", { mapping }), /whether the day or the month comes first/);
+});
+
+test("two merged groups are heads, and a sheet with the columns in one row goes before one with joined heads", async () => {
+  const groups = sheetOf("Title,,Owner,\nNo,Date,Name,Town\n1,2001-02-03,Al,Deal", "A1:B1 C1:D1");
+  assert.equal((await plan(workbookOf([groups]))).columns.join("|"), "Title No|Title Date|Owner Name|Owner Town");
+  const sums = { ...sheetOf("Title,Area,\n,Owner,Tenant\n1,2,3\n4,5,6"), name: "Sums" };
+  const file = workbookOf([sheetOf("Title,Owner\n1,Al Ash"), sums]);
+  assert.equal((await plan(file, { mapping: { number: "Title", holder: "Owner" } })).records.length, 1);
 });

@@ -25,7 +25,11 @@ export function findHeader(sample: readonly Row[], wanted: readonly string[], me
   const header = [main];
   for (let [first, last] = [main, main]; header.length < mostRows; ) {
     const [above, below] = [lineAt(first.row - 1), lineAt(last.row + 1)];
-    if (below && isLowerRow(below, header, votesOf(below), merges, named === undefined)) {
+    if (
+      below &&
+      isLowerRow(below, header, votesOf(below), merges, named === undefined) &&
+      !sharesValue(below, header, sample, votesOf)
+    ) {
       last = below;
       header.push(below);
     } else if (above && isUpperRow(above, first, merges)) {
@@ -36,7 +40,7 @@ export function findHeader(sample: readonly Row[], wanted: readonly string[], me
   const next = lineAt((header.at(-1)?.row ?? 0) + 1);
   // In a table of nothing but numbers, 1, 2, 3 may be a record.
   const hasWords = sample.slice(-3).some((line) => next && line.row > next.row && /\p{L}/u.test(line.cells.join("")));
-  return next && hasWords && isColumnNumbers(next) ? [...header, next] : header;
+  return next && hasWords && isColumnNumbers(next) && filled(next) >= filled(main) ? [...header, next] : header;
 }
 
 /** The fullest line of words before the first record. */
@@ -59,7 +63,9 @@ function guessMainRow(
   const lines = wide.slice(start, end < 0 ? undefined : end);
   const worded = lines.filter((line) => votesOf(line).heads > 0);
   const sure = worded.filter((line) => votesOf(line).values === 0);
-  const [fullest] = (sure.length > 0 ? sure : worded).toSorted((a, b) => filled(b) - filled(a));
+  const [fullest] = (sure.length > 0 ? sure : worded).toSorted(
+    (a, b) => filled(b) - filled(a) || votesOf(b).heads - votesOf(a).heads,
+  );
   // Where all cells are words, the earliest line that can be a header is taken, though it may lack one head.
   return fullest ?? lines.find((line) => filled(line) >= width - 1) ?? lines[0];
 }
@@ -74,12 +80,30 @@ function isLowerRow(
 ): boolean {
   const last = header.at(-1);
   if (values > 0 || last === undefined) return false;
+  const start = line.cells[Math.min(...header.map(indentOf))] ?? "";
+  if (/\p{Nd}/u.test(start)) return false;
   if (merges.some(({ top, bottom }) => top <= last.row && bottom >= line.row)) return true;
   const inGaps = [...line.cells.keys()].filter((at) => at > 0 && line.cells[at] && isGap(last, at));
-  if (inGaps.length === 0) return mayWrap && heads >= 2;
+  // The second line of "Entry no." does not begin as a name does.
+  if (inGaps.length === 0) return mayWrap && heads >= 2 && /^(?!\p{Lu})|^N(o|r|umber)\b/u.test(start);
   // A record has its number at the left, where a head that spans the rows leaves an empty cell.
   const isIndented = header.some((above) => indentOf(above) < indentOf(line));
   return isIndented || (heads > 0 && inGaps.some((at) => line.cells[at - 1]));
+}
+
+/** Whether a later record has one of the line's texts in the same column, which makes that text a value. */
+function sharesValue(
+  line: Row,
+  header: readonly Row[],
+  sample: readonly Row[],
+  votesOf: (line: Row) => Votes,
+): boolean {
+  const own = [...line.cells.entries()].filter(([at, cell]) => cell && header.every(({ cells }) => cells[at] !== cell));
+  return sample.some((later) => {
+    if (later.row <= line.row || (later.row === line.row + 1 && votesOf(later).values === 0)) return false;
+    const shared = own.filter(([at, cell]) => later.cells[at] === cell).length;
+    return shared > 0 && shared < own.length; // with all of them, it is the header of another page
+  });
 }
 
 /** Whether the line has the heads of groups of columns, as opposed to a title. */
@@ -90,9 +114,11 @@ function isUpperRow(line: Row, first: Row, merges: readonly Merge[]): boolean {
   const width = first.cells.findLastIndex((cell) => cell !== "") + 1;
   const isGroup = (at: number): boolean => at + 1 < width && isGap(line, at + 1);
   if (!starts.every((at) => isGroup(at) || !first.cells[at])) return false;
-  if (starts.length > 1 || merges.some(({ top }) => top === line.row)) return true;
-  // One text in the middle may be a centered title, unless the heads under it need it.
-  return !first.cells[starts[0] ?? 0] || new Set(first.cells.filter((cell) => cell !== "")).size < filled(first);
+  if (merges.filter(({ top }) => top === line.row).length > 1) return true;
+  // Texts with gaps between them may be a title, unless the heads under them are blank or repeated.
+  return (
+    starts.some((at) => !first.cells[at]) || new Set(first.cells.filter((cell) => cell !== "")).size < filled(first)
+  );
 }
 
 /** Whether the cell is what CSV leaves of a merged one: empty, or a copy of its neighbor. */

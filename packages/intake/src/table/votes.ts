@@ -10,8 +10,9 @@ export interface Votes {
 /** What records have in place of a number or a date. */
 const placeholder = /^(unknown|not \w+|n\/?a|none|null|nil|unbekannt|inconnue?|desconocid[oa]|\P{L}*)$/iu;
 
-const hasDigit = (cell: string): boolean => /\d/.test(cell) && !/^\(?k?m2\)?$/i.test(cell);
-const shapeOf = (cell: string): string => cell.slice(0, 40).replace(/\d+/g, "9");
+const hasDigit = (cell: string): boolean => /\p{Nd}/u.test(cell) && !/^\(?k?m2\)?$/i.test(cell);
+const isYear = (cell: string): boolean => /^(18|19|20)\d\d$/.test(cell);
+const shapeOf = (cell: string): string => cell.slice(0, 40).replace(/\p{Nd}+/gu, "9");
 
 /** @param sample the first lines of a table, with trimmed cells */
 export function voter(sample: readonly Row[]): (line: Row) => Votes {
@@ -20,13 +21,15 @@ export function voter(sample: readonly Row[]): (line: Row) => Votes {
   const columns = Array.from({ length: width }, (_, at) => {
     const filled = lower.flatMap(({ cells }) => cells[at] || []);
     if (filled.length === 0 || filled.filter(hasDigit).length * 2 < filled.length) return undefined;
-    return Map.groupBy(sample, ({ cells }) => shapeOf(cells[at] ?? ""));
+    const shapes = Map.groupBy(sample, ({ cells }) => shapeOf(cells[at] ?? ""));
+    return { shapes, hasYears: filled.filter(isYear).length * 2 > filled.length };
   });
   return ({ cells }) => {
     let [heads, values] = [0, 0];
     for (const [at, cell] of cells.entries()) {
-      const shapes = columns[at];
-      if (shapes === undefined) continue;
+      const { shapes, hasYears } = columns[at] ?? {};
+      // A year may head a column of amounts.
+      if (shapes === undefined || (isYear(cell) && !hasYears)) continue;
       if (!hasDigit(cell)) heads += Number(!placeholder.test(cell));
       // A word with digits may be either: the head "Owner 2", or the value "Lot 2" if others are like it.
       else if (!/\p{L}{3}/u.test(cell) || (shapes.get(shapeOf(cell))?.length ?? 0) > 1) values++;

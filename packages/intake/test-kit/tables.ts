@@ -1,0 +1,29 @@
+/** Plans the import of a small table that a test writes as text. */
+import assert from "node:assert/strict";
+import { parseMapping } from "../src/register/mapping.ts";
+import { chooseMapping, readFiles } from "../src/register/plan.ts";
+import { wholePlan } from "./whole.ts";
+import { type SampleSheet, workbookOf } from "./workbook.ts";
+
+interface Given {
+  readonly mapping?: object;
+  readonly headerRows?: string;
+  readonly sheet?: string;
+  readonly hasHolders?: boolean;
+}
+
+export async function plan(file: string | Uint8Array, { mapping: json, hasHolders = false, ...options }: Given = {}) {
+  const named = json && parseMapping(JSON.stringify(json), "mapping");
+  const bytes = typeof file === "string" ? new TextEncoder().encode(file) : file;
+  const read = await readFiles(bytes, { ...options, mapping: named, openDatabase: () => assert.fail() });
+  const done = await wholePlan(read, chooseMapping(read.table, named, hasHolders).mapping, { hasHolders });
+  const { columns, header } = read.table;
+  return { ...done, columns, header, records: done.records.map(({ record }) => record) };
+}
+
+export const sheetOf = (text: string, merged?: string): SampleSheet => ({
+  rows: text.split("\n").map((line) => line.split(",")),
+  ...(merged !== undefined && { merged }),
+});
+/** The table as CSV, and as a workbook with these merged cells. */
+export const both = (text: string, merged?: string) => [text, workbookOf([sheetOf(text, merged)])];
