@@ -77,7 +77,7 @@ function readColumns(
   const wanted = columns?.split(",") ?? [];
   if (columns !== undefined && wanted.length !== 2)
     throw new AttestryError("USAGE", `--columns takes two names, as in "Scan,Case number", not "${columns}".`);
-  const table = readTable(bytes, { encoding, wanted: columns === undefined ? namesIn(bytes) : wanted });
+  const table = readTable(bytes, { encoding, wanted: columns === undefined ? namesIn(bytes) : wanted, isExact: true });
   const [fileColumn = 0, subjectColumn = 0] = usualNames.map((usual, which) => {
     const name = wanted[which];
     const fits = (column: string): boolean =>
