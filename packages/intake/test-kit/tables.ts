@@ -27,3 +27,9 @@ export const sheetOf = (text: string, merged?: string): SampleSheet => ({
 });
 /** The table as CSV, and as a workbook with these merged cells. */
 export const both = (text: string, merged?: string) => [text, workbookOf([sheetOf(text, merged)])];
+
+/** The numbers of the records that would be imported, and all reasons for refused rows. */
+export async function outcomeOf(...given: Parameters<typeof plan>): Promise<{ numbers: string; whys: string }> {
+  const { records, refused } = await plan(...given);
+  return { numbers: records.map(({ number }) => number).join(" "), whys: refused.map(({ why }) => why).join("\n") };
+}

@@ -1,39 +1,82 @@
 /**
  * Finds rows that lack a number because they continue the record above. Ledgers write a title's number once for all its
- * owners, and so does a merged cell that was saved as CSV.
+ * owners, parcels and mortgages, and so does a merged cell that was saved as CSV.
  */
 import type { Row } from "../table/csv.ts";
-import { isSameName, type Table } from "../table/table.ts";
-import { columnsIn, type Mapping, type Source } from "./mapping.ts";
+import type { Table } from "../table/table.ts";
+import type { Mapping } from "./mapping.ts";
+import { isNoValue } from "./no-value.ts";
+import { firstText, holderSources, positionsOf, textAt } from "./row-cells.ts";
+import { isSumLabel } from "./stray-rows.ts";
 
-/**
- * Returns, by row, the number of the record that the row may continue. Such a row has a holder or an entry, and no
- * parcel or field that differs from that record's.
- * @param isFooter whether a row's first text shows that it is a total or a footer
- */
-export function findContinuedRows(
-  { columns, rows }: Table,
-  mapping: Mapping,
-  numberOf: (row: Row) => string,
-  isFooter: (text: string) => boolean,
-): Map<number, string> {
-  const positionsOf = (...parts: (Source | undefined)[]): number[] =>
-    parts.flatMap(columnsIn).map((name) => columns.findIndex((column) => isSameName(column, name)));
-  const ofRights = positionsOf(mapping.holder, mapping.entryHolder, mapping.amount, mapping.text);
-  const ofLand = positionsOf(mapping.parcel, ...Object.values(mapping.fields ?? {}));
-  const cellOf = ({ cells }: Row, at: number): string => cells[at]?.trim() ?? "";
-  const continued = new Map<number, string>();
-  let above: { readonly first: Row; readonly last: number } | undefined;
-  for (const row of rows) {
-    if (numberOf(row) !== "") above = { first: row, last: row.row };
-    else if (above?.last === row.row - 1) {
-      const { first } = above;
-      const isSameLand = ofLand.every((at) => ["", cellOf(first, at)].includes(cellOf(row, at)));
-      const text = row.cells.find((cell) => cell.trim() !== "")?.trim() ?? "";
-      if (!isSameLand || isFooter(text) || ofRights.every((at) => cellOf(row, at) === "")) continue;
-      continued.set(row.row, numberOf(first));
-      above = { first, last: row.row };
-    }
+/** Follows a table's rows, in their order. */
+export interface Follower {
+  /** Notes a row that has a number. */
+  pass(row: Row, number: string): void;
+  /** The number of the last record. */
+  above(): string | undefined;
+  /** The number of the record that a row without one may continue; undefined if it clearly does not. */
+  continued(row: Row): string | undefined;
+}
+
+export function follower(table: Table, mapping: Mapping, hasHolders: boolean): Follower {
+  const { fields = {} } = mapping;
+  const holders = holderSources(mapping).map((source) => positionsOf(table, source));
+  const columns = {
+    holder: positionsOf(table, mapping.holder),
+    parcel: positionsOf(table, mapping.parcel),
+    site: positionsOf(table, fields["address"] ?? fields["place"]),
+    outline: positionsOf(table, fields["outline"] ?? fields["geometry"]),
+    born: positionsOf(table, fields["date-of-birth"]),
+  };
+  type Part = keyof typeof columns;
+  const others = hasHolders
+    ? [mapping.entryHolder, mapping.parcel, mapping.text]
+    : [fields["name"], fields["mother"], fields["father"]];
+  const telling = [...holders, ...others.map((source) => positionsOf(table, source))];
+  const valueAt = ({ cells }: Row, positions: readonly number[]): string => {
+    const text = textAt(cells, positions);
+    return isNoValue(text) ? "" : text.toLowerCase();
+  };
+  let record: { readonly number: string; readonly unread: Row[]; last: number; seen?: Set<string> } | undefined;
+
+  /** What the record's rows have: each part, and each part with its value. Few records are ever asked for this. */
+  function seenIn(own: NonNullable<typeof record>): ReadonlySet<string> {
+    own.seen ??= new Set();
+    for (const row of own.unread.splice(0))
+      for (const [part, positions] of Object.entries(columns)) {
+        const value = valueAt(row, positions);
+        if (value !== "") own.seen.add(part).add(`${part} ${value}`);
+      }
+    return own.seen;
   }
-  return continued;
+
+  function isOtherRecord(row: Row, own: NonNullable<typeof record>): boolean {
+    const seen = seenIn(own);
+    const has = (part: Part): boolean => valueAt(row, columns[part]) !== "";
+    const differs = (part: Part): boolean =>
+      has(part) && seen.has(part) && !seen.has(`${part} ${valueAt(row, columns[part])}`);
+    // Without holders a record has one row, and only a name that did not fit runs on into the next.
+    if (!hasHolders) return has("born") || !seen.has("born") || row.row > own.last + 1;
+    if (has("outline") && !has("parcel") && (differs("outline") || !seen.has("outline"))) return true;
+    return differs("holder") && (differs("parcel") || differs("site") || differs("outline"));
+  }
+
+  return {
+    pass(row, number) {
+      if (record?.number !== number) record = { number, unread: [], last: 0 };
+      record.unread.push(row);
+      record.last = row.row;
+    },
+    above: () => record?.number,
+    continued(row) {
+      // Each feature of a map stands for itself.
+      if (record === undefined || table.header === undefined) return undefined;
+      const texts = telling.map((positions) => valueAt(row, positions)).filter((text) => text !== "");
+      if (texts.length === 0 || isSumLabel(firstText(row.cells)) || texts.some(isSumLabel)) return undefined;
+      if (isOtherRecord(row, record)) record = undefined;
+      else this.pass(row, record.number);
+      return record?.number;
+    },
+  };
 }

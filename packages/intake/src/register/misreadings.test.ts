@@ -126,7 +126,8 @@ test("cells that are not clearly one holder each are refused, unless the mapping
   for (const cell of ['"Al Ash, Bo Birch"', "Al Ash y Bo Birch", "Al Ash and Kent Farms LLC"])
     assert.match(await holdersOf("OWNER", cell), /seems to name several holders/);
   assert.deepEqual((await plan('APN,OWNER\n1,"Ash, Al"\n2,"Diaz Roth, Ana Eva"\n3,93 LLC')).refused, []);
-  for (const cell of ["ditto", '""""', "12"]) assert.match(await holdersOf("OWNER", cell, apart), /^its holder "/);
+  for (const cell of ["ditto", '""""', "12"])
+    assert.match(await holdersOf("OWNER", cell, apart), /^its (holder|OWNER) "/);
 });
 
 /** A square with sides of about 100 feet. */

@@ -49,11 +49,11 @@ export function findOpenColumns(table: Table, mapping: Mapping, hasHolders: bool
 
 const ignoring = (column: string): string => `"ignore": [${JSON.stringify(column)}]`;
 
-const ended =
+export const endedWords =
   "closed|retired|inactive|deleted|cancell?ed|void(ed)?|historic(al)?|expired|merged|superseded|revoked|annulled|terminated|discharged|released|satisfied|paid( off)?|repaid|former|gel(oe|ö|o)scht|geschlossen|erloschen|radi[eé]e?|cancelad[oa]|anulad[oa]";
-const endedValue = new RegExp(`^(${ended})(?!\\p{L})`, "iu");
+const endedValue = new RegExp(`^(${endedWords})(?!\\p{L})`, "iu");
 const endedHead = new RegExp(
-  `^(is |date |date of )?(${ended}|retire|discharge|release|satisfaction|cancellation|deactivated?)( on| date| dt| flag| am| year)?$`,
+  `^(is |date |date of )?(${endedWords}|retire|discharge|release|satisfaction|cancellation|deactivated?)( on| date| dt| flag| am| year)?$`,
 );
 
 /** Pairs of a header's pattern and a test of whether a cell in that column means that the record has ended. */

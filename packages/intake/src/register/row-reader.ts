@@ -5,7 +5,7 @@ import { parseMoney } from "@attestry/core/register";
 import type { Row } from "../table/csv.ts";
 import { surplusOf, type Table } from "../table/table.ts";
 import { parcelReader } from "./areas.ts";
-import { findContinuedRows } from "./continued-rows.ts";
+import { dittoFinder } from "./ditto.ts";
 import { fieldsReader } from "./field-columns.ts";
 import { holdersReader } from "./holder-columns.ts";
 import { isPlaceholder, whyNoName } from "./holder-names.ts";
@@ -24,6 +24,7 @@ import { moneyProblems } from "./money.ts";
 import { isNo, withoutMarkers } from "./no-value.ts";
 import type { DecimalMark } from "./numbers.ts";
 import { findOpenColumns } from "./open-columns.ts";
+import { type Misfit, surveyRows } from "./survey.ts";
 
 /** A row that cannot be imported. */
 export interface RefusedRow {
@@ -44,13 +45,6 @@ export interface GatherOptions {
 
 const noNumber =
   'no column is mapped to the number; map one: "number": "COLUMN", or several: ["BOOK", "PAGE"], or number the records by their rows: {"row": "OLD-"}';
-
-const total =
-  /^((sub|grand) ?)?(totals?|sum|summe|zwischensumme|gesamt(summe)?|insgesamt|suma|totaux|(row |record )?count|anzahl)\b[^\d]*(:.*)?$|^\D+ (sub)?totals?:?$/i;
-
-/** What reports and database tools print between or below the rows: "Page 1 of 3", "(4 rows affected)", "Total 2020". */
-const footer =
-  /^(\(?\d+ (rows?|records?)(\(s\))?( affected| selected)?\)?\.?|(page|seite|página) \d+ (of|von|de) \d+|(sub|grand )?total \d{4}|(source|quelle|fuente): .*)$/i;
 
 interface RowReader {
   /** Reads one row. Call it for the rows in order, since groups of joint holders are numbered as they are read. */
@@ -73,7 +67,6 @@ export function numberReader(table: Table, { number, rowPrefix }: Mapping): (row
 /** @throws USAGE for a column that the table does not have */
 export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, decimal }: GatherOptions): RowReader {
   const text = (source: Source | undefined): Read => textReader(table, source);
-  const { rowPrefix } = mapping;
   const numberOf = numberReader(table, mapping);
   const hasNumber = !Array.isArray(mapping.number) || mapping.number.length > 0;
   const state = stateReader(text, mapping);
@@ -84,30 +77,14 @@ export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, d
   const entry = entryReader(said, { ...mapping, ...(mapping.until && { until: asDays(table, mapping.until) }) });
   const fields = fieldsReader(table, text, said, mapping);
   const surplus = surplusOf(table);
-  const isNote = noteFinder(table, numberOf);
-  const isFooter = (text: string): boolean => total.test(text) || footer.test(text);
-  const continued = findContinuedRows(table, mapping, numberOf, isFooter);
+  const misfits = mapping.isOwn ? new Map<number, Misfit>() : surveyRows(table, mapping, hasHolders, numberOf);
+  const checks = mapping.isOwn ? [] : [dittoFinder(table, mapping)];
   const read = (given: Row): ReadRow | RefusedRow => {
-    const above = continued.get(given.row);
-    if (above !== undefined)
-      return {
-        row: given.row,
-        number: above,
-        why: `it has no number, and may belong to ${above} above it: fill in its number, or remove the row`,
-      };
+    const misfit = misfits.get(given.row);
+    if (misfit !== undefined) return { row: given.row, ...misfit };
     const [row, cells] = [given.row, table.converted?.(given) ?? given.cells];
     const named = numberOf({ row, cells });
-    // If records are numbered by their rows, totals and footers are recognized by the first non-empty cell.
-    const first = rowPrefix === undefined ? named : (cells.find((cell) => cell.trim() !== "")?.trim() ?? "");
     if (named === "") return { row, why: hasNumber ? "it has no number" : noNumber };
-    if (!/[\p{L}\p{N}]/u.test(named) && !mapping.isOwn) return { row, why: `"${named}" is not the number of a record` };
-    if (total.test(first) && !mapping.isOwn) return { row, why: `it is a row of totals ("${first}"), not a record` };
-    if (footer.test(first) && !mapping.isOwn) return { row, why: `it is a footer ("${first}"), not a record` };
-    const mayBeHeading = rowPrefix !== undefined || (!hasHolders && /\p{L} \p{L}|^\d+ \p{L}{3}/u.test(named));
-    if (table.columns.length > 1 && mayBeHeading && isAlone(cells))
-      return { row, why: `it has only the text "${first}", as a heading or a footer does` };
-    if (!mapping.isOwn && isNote(given))
-      return { row, number: named, why: `it seems to be a note under the table ("${first}")` };
     if (table.repeatedHeads?.has(row)) return { row, why: "it repeats the heads of the columns" };
     if (/^\d([.,]\d+)?E\+\d+$/.test(named))
       return {
@@ -118,6 +95,10 @@ export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, d
     try {
       const fault = surplus(cells) ?? table.faults?.get(row);
       if (fault !== undefined) throw new Unreadable(fault);
+      for (const check of checks) {
+        const why = check(given);
+        if (why !== undefined) throw new Unreadable(why);
+      }
       const question = open.map(({ ask }) => ask(cells)).find((one) => one !== undefined);
       if (question !== undefined) throw new Unreadable(question);
       const values = fields(cells);
@@ -140,18 +121,7 @@ export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, d
       throw error;
     }
   };
-  return { read, numberOf: (row) => continued.get(row.row) ?? numberOf(row), notes: parcel.notes };
-}
-
-/** Notes follow the last record whose number has a digit, and fill less of the row than a record does. */
-function noteFinder({ rows }: Table, numberOf: (row: Row) => string): (row: Row) => boolean {
-  const last = rows.findLast((row) => /\d/.test(numberOf(row)));
-  const filled = ({ cells }: Row): number => cells.filter((cell) => cell.trim() !== "").length;
-  return (row) => last !== undefined && row.row > last.row && filled(row) <= 2 && filled(row) < filled(last);
-}
-
-function isAlone(cells: readonly string[]): boolean {
-  return cells.filter((cell) => cell.trim() !== "").length === 1;
+  return { read, numberOf: (row) => misfits.get(row.row)?.number ?? numberOf(row), notes: parcel.notes };
 }
 
 /** Reads a row's state. If the mapping has `inForce`, the state is checked here and not sent to the notary. */

@@ -1,0 +1,33 @@
+/** The marks by which a ledger repeats or continues what stands above. */
+import type { Row } from "../table/csv.ts";
+import type { Table } from "../table/table.ts";
+import type { Mapping } from "./mapping.ts";
+import { mappedPositions } from "./row-cells.ts";
+
+/** "Do" without a period is a family name. */
+const ditto = /^(?:(?:["“”„〃″]|''|’’|,,|-?do-?|[dD][oO]\.|[dD]itt?o\.?|DITT?O\.?|[iI]dem|IDEM|[dD](?:esgl|to)\.) ?)+$/;
+/** A child's given name, with a mark for the family name. */
+const endsInMark = /^[^"]+ ["〃]$/;
+const continuation = /(?:^|[\s,(-])\(?(?:cont|cont['’]?d|ctd|continued)\.?\)?$/i;
+
+export const isDitto = (text: string): boolean => ditto.test(text);
+
+/** The number before a mark of continuation: "206" for "206 cont.", empty for a ditto mark, undefined without a mark. */
+export function continuedNumber(number: string): string | undefined {
+  if (isDitto(number)) return "";
+  const at = number.search(continuation);
+  return at < 0 ? undefined : number.slice(0, at).trim();
+}
+
+/** Returns a function that says why a row with a ditto mark in a mapped cell is refused. */
+export function dittoFinder(table: Table, mapping: Mapping): (row: Row) => string | undefined {
+  const positions = mappedPositions(table, mapping);
+  return ({ cells }) => {
+    for (const at of positions) {
+      const cell = cells[at]?.trim() ?? "";
+      if (isDitto(cell) || (/["〃]/.test(cell.at(-1) ?? "") && endsInMark.test(cell) && !/\d/.test(cell)))
+        return `its ${table.columns[at]} "${cell}" refers to another row; write it out`;
+    }
+    return undefined;
+  };
+}

@@ -1,0 +1,36 @@
+/** Looks at a row's cells as they are written, before they are read as values. */
+import { isSameName, type Table } from "../table/table.ts";
+import { columnsIn, columnsOf, type Mapping, type Source } from "./mapping.ts";
+
+export function positionsOf({ columns }: Table, ...sources: (Source | undefined)[]): number[] {
+  return sources.flatMap(columnsIn).map((name) => columns.findIndex((column) => isSameName(column, name)));
+}
+
+/** The positions of the columns that become a part of the record. */
+export function mappedPositions(table: Table, mapping: Mapping): number[] {
+  return positionsOf(table, columnsOf({ ...mapping, ignore: [] }));
+}
+
+export function holderSources({ holder, jointHolders, furtherHolders = [] }: Mapping): (Source | undefined)[] {
+  return [holder, jointHolders, ...furtherHolders.map((one) => one.holder)];
+}
+
+/** The texts at these positions, joined by a space. */
+export function textAt(cells: readonly string[], positions: readonly number[]): string {
+  let text = "";
+  for (const at of positions) {
+    const cell = cells[at]?.trim();
+    if (cell) text = text === "" ? cell : `${text} ${cell}`;
+  }
+  return text;
+}
+
+export function countFilled(cells: readonly string[]): number {
+  let count = 0;
+  for (const cell of cells) if (cell.trim() !== "") count++;
+  return count;
+}
+
+export function firstText(cells: readonly string[]): string {
+  return cells.find((cell) => cell.trim() !== "")?.trim() ?? "";
+}

@@ -1,0 +1,60 @@
+/** Finds the rows that are refused for their place in the table, before any value is read. */
+import type { Row } from "../table/csv.ts";
+import type { Table } from "../table/table.ts";
+import { follower } from "./continued-rows.ts";
+import { continuedNumber } from "./ditto.ts";
+import type { Mapping } from "./mapping.ts";
+import { repeatsHeads, sectionFinder } from "./sections.ts";
+import { strayFinder } from "./stray-rows.ts";
+
+export interface Misfit {
+  /** The record that is refused with the row. */
+  readonly number?: string;
+  readonly why: string;
+}
+
+/** Returns the rows that are no records, belong to another table, or continue a record without naming it, by row. */
+export function surveyRows(
+  table: Table,
+  mapping: Mapping,
+  hasHolders: boolean,
+  numberOf: (row: Row) => string,
+): Map<number, Misfit> {
+  const numbers = table.rows.map(numberOf);
+  const whyElsewhere = sectionFinder(table, mapping);
+  const whyStray = strayFinder(table, mapping, hasHolders, numbers);
+  const records = follower(table, mapping, hasHolders);
+  let known: ReadonlySet<string> | undefined;
+
+  function misfitOf(row: Row, number: string, isApart: boolean): Misfit | undefined {
+    const elsewhere = whyElsewhere(row, number, isApart);
+    if (repeatsHeads(table, row)) return { why: "it repeats the heads of the columns" };
+    if (elsewhere !== undefined) return { ...(number !== "" && { number }), why: elsewhere };
+    const named = continuedNumber(number);
+    if (named !== undefined) {
+      known ??= new Set(numbers);
+      const above = named !== "" && known.has(named) ? named : records.above();
+      const why = `its number "${number}" refers to another row; write the number alone, and in full`;
+      return { ...(above !== undefined && { number: above }), why };
+    }
+    if (!/[\p{L}\p{N}]/u.test(number)) {
+      const above = records.continued(row);
+      if (above === undefined) return number === "" ? undefined : { why: `"${number}" is not the number of a record` };
+      const why = `it has no number, and may belong to ${above} above it: fill in its number, or remove the row`;
+      return { number: above, why };
+    }
+    const why = whyStray(row, number, isApart);
+    if (why !== undefined) return { why };
+    records.pass(row, number);
+    return undefined;
+  }
+
+  const misfits = new Map<number, Misfit>();
+  let last = table.header?.rows.at(-1) ?? 0; // the last row that may be a record
+  for (const [at, row] of table.rows.entries()) {
+    const misfit = misfitOf(row, numbers[at] ?? "", row.row > last + 1);
+    if (misfit === undefined) last = row.row;
+    else misfits.set(row.row, misfit);
+  }
+  return misfits;
+}
