@@ -1,7 +1,7 @@
 /** What a workbook shows beside its values: merged cells (ECMA-376 §18.3.1.55), and hidden rows and sheets. */
 import { strFromU8 } from "fflate";
 import type { Row } from "../table/csv.ts";
-import { lettersOf, type Merge } from "../table/heads.ts";
+import type { Merge } from "../table/heads.ts";
 
 export interface Looks {
   readonly isHidden: boolean;
@@ -58,14 +58,15 @@ function rangeOf(text: string): Merge[] {
 }
 
 /** Gives each row the value of a cell that is merged over it, as a title's number is over its owners' rows. */
-export function fillMerged(rows: readonly Row[], merges: readonly Merge[]): { rows: Row[]; ranges: string[] } {
+export function fillMerged(rows: readonly Row[], merges: readonly Merge[]): { rows: Row[]; ranges: Merge[] } {
   const byRow = new Map(rows.map(({ row, cells }) => [row, cells]));
   const last = rows.at(-1)?.row ?? 0;
-  const ranges: string[] = [];
-  for (const { top, bottom, left, right } of merges) {
+  const ranges: Merge[] = [];
+  for (const merge of merges) {
+    const { top, bottom, left } = merge;
     const value = byRow.get(top)?.[left];
     if (!value || bottom === top) continue;
-    ranges.push(`${lettersOf(left)}${top}:${lettersOf(right)}${bottom}`);
+    ranges.push(merge);
     for (let row = top + 1; row <= Math.min(bottom, last); row++) {
       const cells = byRow.get(row);
       if (cells?.[left] === "") byRow.set(row, cells.with(left, value));

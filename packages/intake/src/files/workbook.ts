@@ -3,6 +3,7 @@ import { AttestryError } from "@attestry/core";
 import { strFromU8, strToU8, zipSync } from "fflate";
 import readSheets from "read-excel-file/universal";
 import type { Row } from "../table/csv.ts";
+import { rangeName } from "../table/heads.ts";
 import { hasColumns, hasHead, type LayoutOptions, layoutOf } from "../table/layout.ts";
 import type { Table } from "../table/table.ts";
 import type { Archive } from "./archive.ts";
@@ -51,10 +52,19 @@ export async function readWorkbook(archive: Archive, options: WorkbookOptions): 
       "Hidden rows are read too",
       rows.flatMap(({ row }) => (hidden.has(row) ? row : [])),
     ),
-    ...listed("Cells that are merged over several rows count for each of them", ranges),
+    ...listed("Cells that are merged over several rows count for each of them", ranges.map(rangeName)),
   ];
   const format = `the sheet "${sheet.name}"`;
-  return { ...layout, rows, numeric, notes, format, sheets: { names, read: sheet.name }, encoding: "Unicode" };
+  return {
+    ...layout,
+    rows,
+    merges: ranges,
+    numeric,
+    notes,
+    format,
+    sheets: { names, read: sheet.name },
+    encoding: "Unicode",
+  };
 }
 
 function listed(what: string, all: readonly (string | number)[]): string[] {

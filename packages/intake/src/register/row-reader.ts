@@ -20,6 +20,7 @@ import {
   unanswered,
 } from "./mapping.ts";
 import type { ReadRow } from "./merge-rows.ts";
+import { mergeFinder } from "./merged-cells.ts";
 import { moneyProblems } from "./money.ts";
 import { isNo, withoutMarkers } from "./no-value.ts";
 import type { DecimalMark } from "./numbers.ts";
@@ -78,7 +79,7 @@ export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, d
   const fields = fieldsReader(table, text, said, mapping);
   const surplus = surplusOf(table);
   const misfits = mapping.isOwn ? new Map<number, Misfit>() : surveyRows(table, mapping, hasHolders, numberOf);
-  const checks = mapping.isOwn ? [] : [dittoFinder(table, mapping)];
+  const checks = mapping.isOwn ? [] : [dittoFinder(table, mapping), mergeFinder(table, mapping, numberOf)];
   const read = (given: Row): ReadRow | RefusedRow => {
     const misfit = misfits.get(given.row);
     if (misfit !== undefined) return { row: given.row, ...misfit };

@@ -22,6 +22,10 @@ export function lettersOf(at: number): string {
   return (at < 26 ? "" : lettersOf(Math.floor(at / 26) - 1)) + String.fromCharCode(65 + (at % 26));
 }
 
+/** A range as a spreadsheet names it: "A2:A3". */
+export const rangeName = ({ top, bottom, left, right }: Merge): string =>
+  `${lettersOf(left)}${top}:${lettersOf(right)}${bottom}`;
+
 /** The name of a column that has values but no head. */
 export const nameByLetter = (at: number): string => `(column ${lettersOf(at)})`;
 

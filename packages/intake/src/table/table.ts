@@ -5,6 +5,7 @@
 import { AttestryError, decodeSavedText, isAttestryError, isInCodePage } from "@attestry/core";
 import { type Row, readLines } from "./csv.ts";
 import { isGeoJson, readFeatures } from "./geojson.ts";
+import type { Merge } from "./heads.ts";
 import { type Header, hasHead, type LayoutOptions, layoutOf, usualWidth } from "./layout.ts";
 
 export { isSameName } from "./heads.ts";
@@ -16,6 +17,8 @@ export interface Table {
   readonly header?: Header;
   /** The rows that repeat a row of the header, as on each page of a report. */
   readonly repeatedHeads?: ReadonlySet<number>;
+  /** The cells that are merged over several rows. Each of those rows has the value. */
+  readonly merges?: readonly Merge[];
   /** For a workbook, all its sheets that are not empty, and the one that was read. */
   readonly sheets?: { readonly names: readonly string[]; readonly read: string };
   readonly encoding: string;

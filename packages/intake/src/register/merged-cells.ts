@@ -1,0 +1,47 @@
+/** Finds cells that are merged over several rows, and would be multiplied if they counted for each. */
+import type { Row } from "../table/csv.ts";
+import { rangeName } from "../table/heads.ts";
+import type { Table } from "../table/table.ts";
+import type { Mapping } from "./mapping.ts";
+import { holderSources, positionsOf, textAt } from "./row-cells.ts";
+
+/** Returns a function that says why a row under such a cell is refused. */
+export function mergeFinder(
+  table: Table,
+  mapping: Mapping,
+  numberOf: (row: Row) => string,
+): (row: Row) => string | undefined {
+  const { merges = [] } = table;
+  if (merges.length === 0) return () => undefined;
+  const holders = positionsOf(table, ...holderSources(mapping));
+  const shares = [mapping.share, ...(mapping.furtherHolders ?? []).map(({ share }) => share)];
+  const names = holders.length > 0 ? holders : positionsOf(table, mapping.fields?.["name"]);
+  const areAlike = (rows: readonly Row[], positions: readonly number[]): boolean =>
+    new Set(rows.map(({ cells }) => textAt(cells, positions))).size === 1;
+  const areOneTitle = (rows: readonly Row[]): boolean => new Set(rows.map(numberOf)).size === 1;
+  const [parcels, lenders] = [positionsOf(table, mapping.parcel), positionsOf(table, mapping.entryHolder)];
+  const rules: readonly [columns: readonly number[], over: string, isSafe: (rows: readonly Row[]) => boolean][] = [
+    [positionsOf(table, mapping.area), "parcels or titles", (rows) => areOneTitle(rows) && areAlike(rows, parcels)],
+    [positionsOf(table, mapping.amount), "lenders or titles", (rows) => areOneTitle(rows) && areAlike(rows, lenders)],
+    [positionsOf(table, ...shares), "holders", (rows) => areAlike(rows, holders)],
+    // Twins may share a merged family name.
+    [
+      mapping.rowPrefix === undefined ? [] : names,
+      "rows, each of which would be a record",
+      (rows) => new Set(rows.map(({ cells }) => textAt(cells, names))).size === rows.length,
+    ],
+  ];
+  const byRow = new Map(table.rows.map((row) => [row.row, row]));
+  const last = table.rows.at(-1)?.row ?? 0;
+  const faults = new Map<number, string>();
+  for (const merge of merges) {
+    const [, over, isSafe] = rules.find(([columns]) => columns.includes(merge.left)) ?? [];
+    if (isSafe === undefined) continue;
+    const length = Math.min(merge.bottom, last) - merge.top + 1;
+    const rows = Array.from({ length }, (_, at) => byRow.get(merge.top + at) ?? []).flat();
+    if (isSafe(rows)) continue;
+    const why = `its ${table.columns[merge.left]} is merged over several ${over} (${rangeName(merge)}); split the cell, and give each row its own value`;
+    for (const { row } of rows) faults.set(row, why);
+  }
+  return ({ row }) => faults.get(row);
+}
