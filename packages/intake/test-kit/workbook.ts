@@ -1,7 +1,7 @@
 /** Makes small workbooks, laid out as spreadsheets write them. */
 import { strToU8, zipSync } from "fflate";
 
-/** A text, a number, nothing, or a cell's attributes and content in XML. Style 1 is a date with a time. */
+/** A text, a number, nothing, or a cell's attributes and content in XML. Style 1 is a date with a time; 2 is struck through. */
 type Cell = string | number | null | readonly [attributes: string, content: string];
 
 export interface SampleSheet {
@@ -10,6 +10,8 @@ export interface SampleSheet {
   /** Ranges with spaces between them: "A1:C1 A2:A3". */
   readonly merged?: string;
   readonly hiddenRows?: readonly number[];
+  /** The cells that have a comment. */
+  readonly comments?: readonly string[];
   readonly isHidden?: boolean;
 }
 
@@ -27,10 +29,21 @@ export function workbookOf(sheets: readonly SampleSheet[], settings = ""): Uint8
   const parts = {
     "xl/workbook.xml": `<workbook xmlns:r="${office}"><workbookPr ${settings}/><sheets>${listed.join("")}</sheets></workbook>`,
     "xl/_rels/workbook.xml.rels": `<Relationships>${links.join("")}<Relationship Id="s" Type="${office}/styles" Target="styles.xml"/></Relationships>`,
-    "xl/styles.xml": '<styleSheet><cellXfs><xf numFmtId="0"/><xf numFmtId="22"/></cellXfs></styleSheet>',
+    "xl/styles.xml":
+      '<styleSheet><fonts><font/><font><strike/></font></fonts><cellXfs><xf numFmtId="0"/><xf numFmtId="22"/><xf numFmtId="0" fontId="1"/></cellXfs></styleSheet>',
     ...Object.fromEntries(sheets.map((sheet, at) => [`xl/worksheets/sheet${at}.xml`, xmlOf(sheet)])),
+    ...Object.fromEntries(sheets.flatMap(commentParts)),
   };
   return zipSync(Object.fromEntries(Object.entries(parts).map(([name, xml]) => [name, strToU8(xml)])));
+}
+
+function commentParts({ comments }: SampleSheet, at: number): [path: string, xml: string][] {
+  if (comments === undefined) return [];
+  const link = `<Relationship Id="c" Type="${office}/comments" Target="../comments${at}.xml"/>`;
+  return [
+    [`xl/worksheets/_rels/sheet${at}.xml.rels`, `<Relationships>${link}</Relationships>`],
+    [`xl/comments${at}.xml`, `<comments>${comments.map((cell) => `<comment ref="${cell}"/>`).join("")}</comments>`],
+  ];
 }
 
 function xmlOf({ rows, merged, hiddenRows = [] }: SampleSheet): string {

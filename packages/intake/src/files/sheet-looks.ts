@@ -1,4 +1,7 @@
-/** What a workbook shows beside its values: merged cells (ECMA-376 §18.3.1.55), and hidden rows and sheets. */
+/**
+ * What a workbook shows beside its values: merged cells (ECMA-376 §18.3.1.55), hidden rows and sheets,
+ * comments, and text that is struck through.
+ */
 import { strFromU8 } from "fflate";
 import type { Row } from "../table/csv.ts";
 import type { Merge } from "../table/heads.ts";
@@ -7,27 +10,66 @@ export interface Looks {
   readonly isHidden: boolean;
   readonly hiddenRows: readonly number[];
   readonly merges: readonly Merge[];
+  /** By row, the positions of the cells with text that is struck through. */
+  readonly struck: ReadonlyMap<number, readonly number[]>;
+  /** The cells that have a comment: "B6". */
+  readonly comments: readonly string[];
 }
 
-export const plainLooks: Looks = { isHidden: false, hiddenRows: [], merges: [] };
+export const plainLooks: Looks = { isHidden: false, hiddenRows: [], merges: [], struck: new Map(), comments: [] };
 
 /** The looks of each sheet, by its name. @param parts the workbook's files */
 export function readLooks(parts: Readonly<Record<string, Uint8Array>>): Map<string, Looks> {
   const textOf = (path: string): string => strFromU8(parts[path] ?? new Uint8Array());
   const links = tagsOf(textOf("xl/_rels/workbook.xml.rels"), "Relationship");
   const targets = new Map(links.map((tag) => [attribute(tag, "Id"), attribute(tag, "Target")]));
+  const struckIn = struckFinder(textOf("xl/styles.xml"), textOf("xl/sharedStrings.xml"));
   return new Map(
     tagsOf(textOf("xl/workbook.xml"), "sheet").map((tag) => {
-      const xml = textOf(`xl/${targets.get(attribute(tag, "\\w+:id"))?.replace(/^\/xl\//, "")}`);
+      const path = `xl/${targets.get(attribute(tag, "\\w+:id"))?.replace(/^\/xl\//, "")}`;
+      const xml = textOf(path);
+      const comments = tagsOf(textOf(path.replace(/[^/]+$/, "_rels/$&.rels")), "Relationship")
+        .filter((link) => attribute(link, "Type").endsWith("/comments"))
+        .flatMap((link) => tagsOf(textOf(attribute(link, "Target").replace(/^(\.\.|\/xl)\//, "xl/")), "comment"));
       const hidden = tagsOf(xml, "row").filter((row) => /\shidden=["'](1|true)/.test(row));
       const looks = {
         isHidden: /hidden/i.test(attribute(tag, "state")),
         hiddenRows: hidden.map((row) => Number(attribute(row, "r"))),
         merges: tagsOf(xml, "mergeCell").flatMap((merge) => rangeOf(attribute(merge, "ref"))),
+        struck: struckIn(xml),
+        comments: comments.map((comment) => attribute(comment, "ref")),
       };
       return [attribute(tag, "name"), looks];
     }),
   );
+}
+
+const strike = /<(\w+:)?strike\b(?![^<>]*val=["'](0|false))/;
+
+/** What follows each start tag with this name, up to the next one. */
+const piecesOf = (xml: string, name: string): string[] =>
+  xml.split(new RegExp(`<(?:\\w+:)?${name}(?=[\\s/>])`)).slice(1);
+
+/** Returns a function that finds a sheet's cells that are struck through, by their font or in a run of their text. */
+function struckFinder(styles: string, strings: string): (sheet: string) => Map<number, number[]> {
+  const [fonts = "", formats = ""] = ["fonts", "cellXfs"].map(
+    (name) => piecesOf(styles, name)[0]?.split(new RegExp(`</(?:\\w+:)?${name}>`))[0],
+  );
+  const byFont = piecesOf(fonts, "font").map((font) => strike.test(font));
+  const byStyle = tagsOf(formats, "xf").map((format) => byFont[Number(attribute(format, "fontId"))]);
+  const byString = strings.includes("strike") ? piecesOf(strings, "si").map((text) => strike.test(text)) : [];
+  return (sheet) => {
+    const struck = new Map<number, number[]>();
+    if (!byStyle.includes(true) && !byString.includes(true) && !sheet.includes("strike")) return struck;
+    for (const cell of piecesOf(sheet, "c")) {
+      const [, style = 0] = /^[^>]*\ss=["'](\d+)/.exec(cell) ?? [];
+      const [, shared = -1] = /^[^>]*\st=["']s["'][^>]*>\s*<(?:\w+:)?v>(\d+)/.exec(cell) ?? [];
+      if (!byStyle[Number(style)] && !byString[Number(shared)] && !strike.test(cell)) continue;
+      const [, letters = "", row] = /^[^>]*\sr=["']([A-Z]+)(\d+)/.exec(cell) ?? [];
+      struck.set(Number(row), [...(struck.get(Number(row)) ?? []), columnAt(letters)]);
+    }
+    return struck;
+  };
 }
 
 function tagsOf(xml: string, name: string): string[] {

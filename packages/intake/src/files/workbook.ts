@@ -53,12 +53,14 @@ export async function readWorkbook(archive: Archive, options: WorkbookOptions): 
       rows.flatMap(({ row }) => (hidden.has(row) ? row : [])),
     ),
     ...listed("Cells that are merged over several rows count for each of them", ranges.map(rangeName)),
+    ...listed("The comments on these cells are not read", sheet.comments),
   ];
   const format = `the sheet "${sheet.name}"`;
   return {
     ...layout,
     rows,
     merges: ranges,
+    struck: sheet.struck,
     numeric,
     notes,
     format,

@@ -73,9 +73,12 @@ function isPast(cell: string): boolean {
 function askOfState(column: string): Question | undefined {
   const [, hasEnded] = endings.find(([head]) => head.test(wordsOf(column))) ?? [];
   if (hasEnded === undefined) return undefined;
+  return (cell) => (hasEnded(cell) ? mayHaveEnded(column, cell) : undefined);
+}
+
+export function mayHaveEnded(column: string, cell: string): string {
   const cure = `remove what has ended from the table, or if the column means something else, add to the mapping ${ignoring(column)}`;
-  return (cell) =>
-    hasEnded(cell) ? `its "${column}" is "${cell}", so the record or its entry may have ended; ${cure}` : undefined;
+  return `its "${column}" is "${cell}", so the record or its entry may have ended; ${cure}`;
 }
 
 const otherRole =

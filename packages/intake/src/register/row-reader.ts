@@ -6,6 +6,7 @@ import type { Row } from "../table/csv.ts";
 import { surplusOf, type Table } from "../table/table.ts";
 import { parcelReader } from "./areas.ts";
 import { dittoFinder } from "./ditto.ts";
+import { endedFinder } from "./ended.ts";
 import { fieldsReader } from "./field-columns.ts";
 import { holdersReader } from "./holder-columns.ts";
 import { isPlaceholder, whyNoName } from "./holder-names.ts";
@@ -79,7 +80,9 @@ export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, d
   const fields = fieldsReader(table, text, said, mapping);
   const surplus = surplusOf(table);
   const misfits = mapping.isOwn ? new Map<number, Misfit>() : surveyRows(table, mapping, hasHolders, numberOf);
-  const checks = mapping.isOwn ? [] : [dittoFinder(table, mapping), mergeFinder(table, mapping, numberOf)];
+  const checks = mapping.isOwn
+    ? []
+    : [dittoFinder(table, mapping), mergeFinder(table, mapping, numberOf), endedFinder(table, mapping)];
   const read = (given: Row): ReadRow | RefusedRow => {
     const misfit = misfits.get(given.row);
     if (misfit !== undefined) return { row: given.row, ...misfit };

@@ -19,6 +19,8 @@ export interface Table {
   readonly repeatedHeads?: ReadonlySet<number>;
   /** The cells that are merged over several rows. Each of those rows has the value. */
   readonly merges?: readonly Merge[];
+  /** By row, the positions of the cells with text that is struck through. */
+  readonly struck?: ReadonlyMap<number, readonly number[]>;
   /** For a workbook, all its sheets that are not empty, and the one that was read. */
   readonly sheets?: { readonly names: readonly string[]; readonly read: string };
   readonly encoding: string;
