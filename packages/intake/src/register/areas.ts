@@ -1,6 +1,7 @@
 /** Reads a row's parcel and its area. A bare number is taken as square meters only if nothing suggests another unit. */
 import { isInDegrees, type Polygon, readShape } from "../outline/polygons.ts";
 import { isSameName, type Table } from "../table/table.ts";
+import { partsQuestion, partsReader } from "./area-parts.ts";
 import { areaUnitOf, isBareNumber, wordsOf } from "./column-units.ts";
 import { columnsOf, headOf, type Mapping, type Read, type TextOf, Unreadable, unanswered } from "./mapping.ts";
 import type { ReadRow } from "./merge-rows.ts";
@@ -23,7 +24,8 @@ export function parcelReader(table: Table, text: TextOf, mapping: Mapping, decim
   const isAsked = mapping.areaUnit !== undefined && "text" in mapping.areaUnit && mapping.areaUnit.text === unanswered;
   const isStated = mapping.areaUnit !== undefined && !isAsked;
   const headed = areaUnitOf(headOf(mapping.area));
-  const isKnown = column === "" || mapping.isOwn === true || isStated || headed !== undefined;
+  const [whole, askOfParts] = [partsReader(table, mapping), partsQuestion(table, mapping)];
+  const isKnown = column === "" || whole !== undefined || mapping.isOwn === true || isStated || headed !== undefined;
   const inferred = isKnown ? { unit: headed ?? "" } : inferUnit(table, text, mapping, { column, area, mark, isAsked });
   const withUnit = (cells: readonly string[]): string => {
     const cell = area(cells);
@@ -37,7 +39,9 @@ export function parcelReader(table: Table, text: TextOf, mapping: Mapping, decim
   return {
     notes: "note" in inferred ? [inferred.note] : [],
     read(cells, record) {
-      const written = withUnit(cells);
+      const question = askOfParts(cells);
+      if (question !== undefined) throw new Unreadable(question);
+      const written = (whole ?? withUnit)(cells);
       const size = written === "" ? 0 : parseArea(written, mark);
       if (typeof size === "object") throw new Unreadable(size.why);
       const land = number(cells) || (size > 0 && !mapping.isOwn ? record : "");

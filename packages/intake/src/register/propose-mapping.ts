@@ -3,6 +3,7 @@ import { isWellKnownText } from "../outline/polygons.ts";
 import { hasNoHead } from "../table/heads.ts";
 import { isSameName, type Table } from "../table/table.ts";
 import { addressColumns } from "./address-columns.ts";
+import { findAreaParts } from "./area-parts.ts";
 import { findUnitColumn } from "./areas.ts";
 import { areaUnitOf, isBareNumber, isLandAreaHead, isPercentHead, wordsOf } from "./column-units.ts";
 import { areMostlyDays } from "./dates.ts";
@@ -87,6 +88,8 @@ const anyArea = /^((land|lot|parcel|deed|legal|stated) ?)?area( ?land)?$|^lot ?s
  * the user is asked.
  */
 function proposeArea(columns: readonly string[], table: Table): Partial<Mapping> {
+  const parts = findAreaParts(table);
+  if (parts.length > 0) return { area: parts };
   const paired = columns
     .map((column) => withUnit(column, columns))
     .find((both) => both.length > 1 && /area|size|flae?che|surface|superficie/.test(wordsOf(both[0] ?? "")));

@@ -1,0 +1,78 @@
+/** Areas that are written in several columns: hectares, ares and centiares, or acres, roods and perches. */
+import type { Table } from "../table/table.ts";
+import { wordsOf } from "./column-units.ts";
+import { columnsIn, type Mapping, Unreadable } from "./mapping.ts";
+import { isNoValue } from "./no-value.ts";
+import { positionsOf } from "./row-cells.ts";
+
+const acre = 4046.8564224;
+/** The units of each system, the largest first: the last word of a head, and its square meters. */
+const systems: readonly (readonly (readonly [head: RegExp, size: number])[])[] = [
+  [[/\b(ha|hectares?|hektar)$/, 10_000], [/\b(a|ar|ares?)$/, 100], [/\b(ca|centiares?|m2|qm)$/, 1]],
+  [[/\b(a|ac|acres?)$/, acre], [/\b(r|roods?)$/, acre / 4], [/\b(p|perch(es)?|poles?)$/, acre / 160]],
+]; // biome-ignore format: a table
+
+/** The square meters of each column's unit; undefined unless they are two or three falling units of one system. */
+function sizesOf(columns: readonly string[]): number[] | undefined {
+  if (columns.length < 2) return undefined;
+  return systems
+    .map((units) => columns.map((column) => units.find(([head]) => head.test(wordsOf(column)))?.[1] ?? 0))
+    .find((sizes) => sizes.every((size, at) => size > 0 && size < (sizes[at - 1] ?? Infinity)));
+}
+
+const partsIn = (cells: readonly string[], positions: readonly number[]): string[] =>
+  positions.map((at) => cells[at]?.trim() ?? "").map((part) => (isNoValue(part) ? "" : part));
+
+/** A part is less than one of the unit before it, and only the last one may have decimals. */
+function findBadPart(parts: readonly string[], sizes: readonly number[]): string | undefined {
+  return parts.find(
+    (part, at) =>
+      !(at === parts.length - 1 ? /^(\d+([.,]\d\d?)?)?$/ : /^\d*$/).test(part) ||
+      amountOf(part) >= Math.round((sizes[at - 1] ?? Infinity) / (sizes[at] ?? 1)),
+  );
+}
+
+const amountOf = (part: string): number => Number(part.replace(",", "."));
+
+/** Neighboring columns with the parts of one area; none if they rather have the same area in several units. */
+export function findAreaParts(table: Table): string[] {
+  const runs = [3, 2].flatMap((length) => table.columns.map((_, at) => table.columns.slice(at, at + length)));
+  const found = runs
+    .toSorted((a, b) => b.length - a.length)
+    .find((run) => {
+      const sizes = sizesOf(run);
+      if (sizes === undefined) return false;
+      const positions = positionsOf(table, run);
+      const rows = table.rows.slice(0, 200).map(({ cells }) => partsIn(cells, positions));
+      const filled = rows.filter((parts) => parts.some((part) => /[1-9]/.test(part)));
+      return filled.filter((parts) => findBadPart(parts, sizes) === undefined).length * 2 > filled.length;
+    });
+  return found ?? [];
+}
+
+/** Returns a function that adds up the parts to square meters, or throws `Unreadable`; undefined for other areas. */
+export function partsReader(table: Table, { area }: Mapping): ((cells: readonly string[]) => string) | undefined {
+  const [sizes, positions] = [sizesOf(columnsIn(area)), positionsOf(table, area)];
+  if (sizes === undefined) return undefined;
+  return (cells) => {
+    const parts = partsIn(cells, positions);
+    const bad = findBadPart(parts, sizes);
+    if (bad !== undefined)
+      throw new Unreadable(`"${bad}" is not a part of an area in ${columnsIn(area).join(", ")}; correct the cell`);
+    return `${Math.round(parts.reduce((sum, part, at) => sum + amountOf(part) * (sizes[at] ?? 0), 0))} m2`;
+  };
+}
+
+/** Returns a function that asks about a row's parts of an area, if the mapping has only some of them. */
+export function partsQuestion(
+  table: Table,
+  { area, ignore }: Mapping,
+): (cells: readonly string[]) => string | undefined {
+  const parts = area === undefined ? [] : findAreaParts(table);
+  const [all, mapped] = [positionsOf(table, parts), positionsOf(table, area)];
+  const known = [...mapped, ...positionsOf(table, ignore)];
+  const lost = all.some((at) => mapped.includes(at)) ? all.filter((at) => !known.includes(at)) : [];
+  const others = JSON.stringify(lost.map((at) => table.columns[at]));
+  const question = `its area seems to have several parts; put into the mapping "area": ${JSON.stringify(parts)}, or otherwise "ignore": ${others}`;
+  return (cells) => (lost.some((at) => /[1-9]/.test(cells[at] ?? "")) ? question : undefined);
+}
