@@ -192,3 +192,10 @@ test("two merged groups are heads, and a sheet with the columns in one row goes 
   const file = workbookOf([sheetOf("Title,Owner\n1,Al Ash"), sums]);
   assert.equal((await plan(file, { mapping: { number: "Title", holder: "Owner" } })).records.length, 1);
 });
+
+test("under two rows of heads, the proposal finds the parcel and a mother's maiden name", async () => {
+  const roll = await plan("Title No,Owner,Land,\n,,Parcel,Acres\n1,Al Ash,P1,2", { hasHolders: true });
+  assert.deepEqual(roll.records[0]?.parcels, [{ number: "P1", area: 8094 }]);
+  const book = await plan("No,Name,Mother,\n,,Given names,Maiden name\n1,Al Ash,Jo,Elm");
+  assert.deepEqual(book.records[0]?.fields, { name: "Al Ash", mother: "Jo Elm" });
+});

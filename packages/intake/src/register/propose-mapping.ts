@@ -118,8 +118,14 @@ function areSizes(cells: readonly string[]): boolean {
   return numbers.filter((cell) => /\d ?[x×] ?\d/i.test(cell)).length * 2 < numbers.length;
 }
 
-function proposeParcel(columns: readonly string[]): Partial<Mapping> {
-  const column = findNamed(columns, names.parcel);
+const hasStackedHeads = ({ header }: Table): boolean => (header?.rows.length ?? 0) > 1;
+
+function proposeParcel(columns: readonly string[], table: Table): Partial<Mapping> {
+  const groups = hasStackedHeads(table) ? ["", "land", "property"] : [""];
+  const column = findNamed(
+    columns,
+    groups.flatMap((group) => names.parcel.map((name) => group + name)),
+  );
   return column === undefined ? {} : { parcel: [column] };
 }
 
@@ -148,14 +154,16 @@ function isUnitOf(column: string, area: string): boolean {
 /** Maps each column to a field with its own name, or with the name that the rules use. */
 function fieldsOf(table: Table, columns: readonly string[], hasHolders: boolean): Record<string, Source> {
   // A header of several rows has whose name it is above the part: "Name of child" over "Surname", "Child" over "Sex".
-  const isStacked = (table.header?.rows.length ?? 0) > 1;
+  const isStacked = hasStackedHeads(table);
   const whose = (who: string): string => (isStacked ? `(parents?)?(nameof)?(${who})(s?name)?` : who);
   const fieldOf = (column: string): string | undefined =>
     birthField(column) ?? (isStacked ? birthField(column.replace(aboutChild, "")) : undefined);
   const joined = Object.entries(
     hasHolders
       ? { address: addressColumns(table, columns) }
-      : Object.fromEntries(Object.entries(people).map(([field, who]) => [field, splitNameOf(columns, whose(who))])),
+      : Object.fromEntries(
+          Object.entries(people).map(([field, who]) => [field, splitNameOf(columns, whose(who), isStacked)]),
+        ),
   ).filter(([, split]) => split.length > 0);
   const date = hasHolders ? [] : splitBirthDateOf(columns);
   const born = date.length === 0 ? [] : [["date-of-birth", { date, order: "day-month-year" }] as const];
