@@ -179,7 +179,10 @@ test("a date of birth in three columns is one date", async () => {
       records.map(({ fields }) => fields?.["date-of-birth"]),
       ["1987-03-04", "1987-11-02", undefined],
     );
-    assert.match(refused[0]?.why ?? "", /"30-2-1987" is not a date/);
+    assert.match(
+      refused[0]?.why ?? "",
+      /^its date \(.*Day "30", .*Month "2", .*Year "1987"\) is not a whole date; correct/,
+    );
   }
   const mapping = { number: "n", fields: { born: { date: ["m", "d", "y"] } } };
   await assert.rejects(plan("n,m,d,y\n1,3,4,1987", { mapping }), /whether the day or the month comes first/);

@@ -263,6 +263,10 @@ function dayReader(table: Table, { date, order }: DaySource): (cells: readonly s
     // the mapping says so.
     const day =
       text === "" ? "" : parseDay(withoutTime(text).replace(/^(1[6-9]\d\d|2[01]\d\d)(\d\d)(\d\d)$/, "$1-$2-$3"), known);
+    if (day === undefined && positions.length > 1) {
+      const written = positions.map((at) => `${table.columns[at]} "${cells[at]?.trim() ?? ""}"`).join(", ");
+      throw new NotADay(`its date (${written}) is not a whole date; correct it, with four digits for the year`);
+    }
     if (day === undefined)
       throw new NotADay(`its ${date} "${text}" is not a date; write it like 2008-11-10 or 10.11.2008`);
     return isZeroDay(day) ? "" : day;
