@@ -24,4 +24,5 @@ test("a mapping that names one part of an area is asked about the others", async
 test("one area in two units is not added up", async () => {
   assert.equal(await areaOf("Area ha,Area m2\n1,Al Ash,2,20000"), 20_000);
   assert.equal(await areaOf("Area ha,Area m2\n1,Al Ash,0.5,5000"), 5000);
+  assert.equal(await areaOf("Area ha,Building m2\n1,Al Ash,2,150"), 20_000);
 });

@@ -41,7 +41,8 @@ export function findAreaParts(table: Table): string[] {
     .toSorted((a, b) => b.length - a.length)
     .find((run) => {
       const sizes = sizesOf(run);
-      if (sizes === undefined) return false;
+      const [subject, ...others] = run.map((column) => wordsOf(column).replace(/ ?\w+$/, ""));
+      if (sizes === undefined || others.some((other) => other !== "" && other !== subject)) return false;
       const positions = positionsOf(table, run);
       const rows = table.rows.slice(0, 200).map(({ cells }) => partsIn(cells, positions));
       const filled = rows.filter((parts) => parts.some((part) => /[1-9]/.test(part)));

@@ -6,7 +6,7 @@ import type { Row } from "../table/csv.ts";
 import type { Table } from "../table/table.ts";
 import type { Mapping } from "./mapping.ts";
 import { isNoValue } from "./no-value.ts";
-import { firstText, holderSources, positionsOf, textAt } from "./row-cells.ts";
+import { holderSources, positionsOf, textAt } from "./row-cells.ts";
 import { isSumLabel } from "./stray-rows.ts";
 
 /** Follows a table's rows, in their order. */
@@ -73,7 +73,10 @@ export function follower(table: Table, mapping: Mapping, hasHolders: boolean): F
       // Each feature of a map stands for itself.
       if (record === undefined || table.header === undefined) return undefined;
       const texts = telling.map((positions) => valueAt(row, positions)).filter((text) => text !== "");
-      if (texts.length === 0 || isSumLabel(firstText(row.cells)) || texts.some(isSumLabel)) return undefined;
+      // A part of a name is no label: "Suma" is a given name too.
+      const start = row.cells.findIndex((cell) => cell.trim() !== "");
+      const label = telling.some((positions) => positions.includes(start)) ? "" : textAt(row.cells, [start]);
+      if (texts.length === 0 || [label, ...texts].some(isSumLabel)) return undefined;
       if (isOtherRecord(row, record)) record = undefined;
       else this.pass(row, record.number);
       return record?.number;

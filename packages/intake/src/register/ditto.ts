@@ -5,7 +5,8 @@ import type { Mapping } from "./mapping.ts";
 import { mappedPositions } from "./row-cells.ts";
 
 /** "Do" without a period is a family name. */
-const ditto = /^(?:(?:["“”„〃″]|''|’’|,,|-?do-?|[dD][oO]\.|[dD]itt?o\.?|DITT?O\.?|[iI]dem|IDEM|[dD](?:esgl|to)\.) ?)+$/;
+const ditto =
+  /^(?:(?:["“”„〃″]|''|’’|,,|-do-|do\b|[dD][oO]\.|[dD]itt?o\.?|DITT?O\.?|[iI]dem|IDEM|[dD](?:esgl|to)\.) ?)+$/;
 /** A child's given name, with a mark for the family name. */
 const endsInMark = /^[^"]+ ["〃]$/;
 const continuation = /(?:^|[\s,(-])\(?(?:cont|cont['’]?d|ctd|continued)\.?\)?$/i;

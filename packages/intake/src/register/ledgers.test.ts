@@ -27,6 +27,8 @@ test("a row without a number refuses the title above it", async () => {
     assert.match(whys, /may belong to 1 above it: fill in its number/);
   }
   assert.equal((await births(",Marie,,,")).numbers, "9");
+  const split = "Title No,First name,Last name\n1,Al,Rao\n,Suma,Rao";
+  assert.equal((await outcomeOf(split, { hasHolders: true })).numbers, "");
 });
 
 test("other land, another birth and a sum do not refuse the record above them", async () => {
@@ -72,7 +74,7 @@ test("totals, headings and notes are no records", async () => {
 
 test("a record with an unusual number or few cells stays one", async () => {
   const roll =
-    "Title No,Owner,Address\n1,Al Ash,1 Elm St\n2A,Bo Elm,\n٢,Cy Oak,\nCOMMON,Town of Ash,\nGLEBE,Ash Church,";
+    "Title No,Owner,Address\n1,Al Ash,1 Elm St\n2A,Bo Elm,2 Elm St\n٢,Cy Oak,\nCOMMON,Town of Ash,\nGLEBE,Ash Church,";
   for (const file of both(roll))
     assert.equal((await outcomeOf(file, { hasHolders: true })).numbers, "1 2A ٢ COMMON GLEBE");
   assert.equal((await titles("LOT 2,Bo Elm,P2,,2 Elm St,", "LOT 3,Cy Oak,,,,")).numbers, "1 LOT 2 LOT 3 9");
