@@ -74,6 +74,7 @@ test("a record is not taken for a part of the header", async () => {
     "No,Name,Area,Deed\nLOT-1A,Al,pending,pending\nLOT-2,Bo,500,2001-02-03\nLOT-3,Cy,600,2001-02-04",
     "Name,Born,Died\nAl Ash,about Easter,in infancy\nBo,1801-01-02,1850-01-02\nCy,1802-01-02,1850-01-02",
     "No,Name,,Place\n,Al,x,Deal\n2,Bo,,Deal",
+    "No,Name,,Note\nCOMMON,Town,x,\nR-2,Bo,,\nR-3,Cy,,",
     "Book,Page,Entry,Name\n1,2,3,\n1,2,4,Bo",
     "No,Name,,Place\nfirst,Al,Ash,Deal\nsecond,Bo,Elm,Deal",
   ])

@@ -9,6 +9,7 @@ export const longestTitle = 50;
 const mostRows = 3;
 
 const filled = ({ cells }: Row): number => cells.filter((cell) => cell !== "").length;
+const countHeads = (line: Row): number => line.cells.filter((_, at) => !isGap(line, at)).length;
 const indentOf = ({ cells }: Row): number => cells.findIndex((cell) => cell !== "");
 
 /**
@@ -88,7 +89,7 @@ function isLowerRow(
   if (inGaps.length === 0) return mayWrap && heads >= 2 && /^(?!\p{Lu})|^N(o|r|umber)\b/u.test(start);
   // A record has its number at the left, where a head that spans the rows leaves an empty cell.
   const isIndented = header.some((above) => indentOf(above) < indentOf(line));
-  return isIndented || (heads > 0 && inGaps.some((at) => line.cells[at - 1]));
+  return isIndented || (heads > 0 && filled(line) > countHeads(last) && inGaps.some((at) => line.cells[at - 1]));
 }
 
 /** Whether a later record has one of the line's texts in the same column, which makes that text a value. */
