@@ -31,7 +31,9 @@ export function readLooks(parts: Readonly<Record<string, Uint8Array>>): Map<stri
       const comments = tagsOf(textOf(path.replace(/[^/]+$/, "_rels/$&.rels")), "Relationship")
         .filter((link) => attribute(link, "Type").endsWith("/comments"))
         .flatMap((link) => tagsOf(textOf(attribute(link, "Target").replace(/^(\.\.|\/xl)\//, "xl/")), "comment"));
-      const hidden = tagsOf(xml, "row").filter((row) => /\shidden=["'](1|true)/.test(row));
+      const hidden = (xml.includes("hidden") ? tagsOf(xml, "row") : []).filter((row) =>
+        /\shidden=["'](1|true)/.test(row),
+      );
       const looks = {
         isHidden: /hidden/i.test(attribute(tag, "state")),
         hiddenRows: hidden.map((row) => Number(attribute(row, "r"))),
@@ -73,6 +75,7 @@ function struckFinder(styles: string, strings: string): (sheet: string) => Map<n
 }
 
 function tagsOf(xml: string, name: string): string[] {
+  if (!xml.includes(name)) return []; // far faster than the pattern, in a large sheet
   return xml.match(new RegExp(`<(\\w+:)?${name}\\s[^<>]*>`, "g")) ?? [];
 }
 
