@@ -1,7 +1,9 @@
 /** Plans the import of a small table that a test writes as text. */
 import assert from "node:assert/strict";
+import type { OldRecord } from "@attestry/core/client";
 import { parseMapping } from "../src/register/mapping.ts";
-import { chooseMapping, readFiles } from "../src/register/plan.ts";
+import { chooseMapping, type Plan, readFiles } from "../src/register/plan.ts";
+import type { Table } from "../src/table/table.ts";
 import { wholePlan } from "./whole.ts";
 import { type SampleSheet, workbookOf } from "./workbook.ts";
 
@@ -12,7 +14,15 @@ interface Given {
   readonly hasHolders?: boolean;
 }
 
-export async function plan(file: string | Uint8Array, { mapping: json, hasHolders = false, ...options }: Given = {}) {
+interface Planned extends Omit<Plan, "records">, Pick<Table, "columns"> {
+  readonly header: Table["header"];
+  readonly records: readonly OldRecord[];
+}
+
+export async function plan(
+  file: string | Uint8Array,
+  { mapping: json, hasHolders = false, ...options }: Given = {},
+): Promise<Planned> {
   const named = json && parseMapping(JSON.stringify(json), "mapping");
   const bytes = typeof file === "string" ? new TextEncoder().encode(file) : file;
   const read = await readFiles(bytes, { ...options, mapping: named, openDatabase: () => assert.fail() });
@@ -26,7 +36,10 @@ export const sheetOf = (text: string, merged?: string): SampleSheet => ({
   ...(merged !== undefined && { merged }),
 });
 /** The table as CSV, and as a workbook with these merged cells. */
-export const both = (text: string, merged?: string) => [text, workbookOf([sheetOf(text, merged)])];
+export const both = (text: string, merged?: string): (string | Uint8Array)[] => [
+  text,
+  workbookOf([sheetOf(text, merged)]),
+];
 
 /** The numbers of the records that would be imported, and all reasons for refused rows. */
 export async function outcomeOf(...given: Parameters<typeof plan>): Promise<{ numbers: string; whys: string }> {

@@ -8,14 +8,12 @@ import { mappedPositions } from "./row-cells.ts";
 const ditto =
   /^(?:(?:["“”„〃″]|''|’’|,,|-do-|do\b|[dD][oO]\.|[dD]itt?o\.?|DITT?O\.?|[iI]dem|IDEM|[dD](?:esgl|to)\.) ?)+$/;
 /** A child's given name, with a mark for the family name. */
-const endsInMark = /^[^"]+ ["〃]$/;
+const endsInMark = /^[^"\d]+ ["〃]$/;
 const continuation = /(?:^|[\s,(-])\(?(?:cont|cont['’]?d|ctd|continued)\.?\)?$/i;
-
-export const isDitto = (text: string): boolean => ditto.test(text);
 
 /** The number before a mark of continuation: "206" for "206 cont.", empty for a ditto mark, undefined without a mark. */
 export function continuedNumber(number: string): string | undefined {
-  if (isDitto(number)) return "";
+  if (ditto.test(number)) return "";
   const at = number.search(continuation);
   return at < 0 ? undefined : number.slice(0, at).trim();
 }
@@ -26,7 +24,7 @@ export function dittoFinder(table: Table, mapping: Mapping): (row: Row) => strin
   return ({ cells }) => {
     for (const at of positions) {
       const cell = cells[at]?.trim() ?? "";
-      if (isDitto(cell) || (/["〃]/.test(cell.at(-1) ?? "") && endsInMark.test(cell) && !/\d/.test(cell)))
+      if (ditto.test(cell) || ((cell.endsWith('"') || cell.endsWith("〃")) && endsInMark.test(cell)))
         return `its ${table.columns[at]} "${cell}" refers to another row; write it out`;
     }
     return undefined;

@@ -31,9 +31,9 @@ export interface Gathering {
 
 /** @throws USAGE for a column that the table does not have; the steps do not throw it */
 export function startGathering(table: Table, mapping: Mapping, options: GatherOptions = {}): Gathering {
-  const { read, numberOf, notes } = rowReader(table, mapping, options);
+  const { read, numbers: ofRows, notes } = rowReader(table, mapping, options);
   const lastRows = new Map<string, number>();
-  for (const [at, row] of table.rows.entries()) lastRows.set(numberOf(row), at);
+  for (const [at, number] of ofRows.entries()) lastRows.set(number, at);
   const records: GatheredRecord[] = [];
   const [refusedRows, refusedRecords]: [RefusedRow[], RefusedRow[]] = [[], []];
   const doubtful: { row: number; number: string }[] = [];
@@ -75,7 +75,7 @@ export function startGathering(table: Table, mapping: Mapping, options: GatherOp
     let finished = 0;
     for (const [at, row] of table.rows.entries()) {
       const before = records.length;
-      add(read(row));
+      add(read(row, at));
       for (; isComplete(numbers[finished], at); finished++) finish(numbers[finished] as string);
       yield records.slice(before);
     }

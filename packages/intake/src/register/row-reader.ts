@@ -50,8 +50,9 @@ const noNumber =
 
 interface RowReader {
   /** Reads one row. Call it for the rows in order, since groups of joint holders are numbered as they are read. */
-  read(row: Row): ReadRow | RefusedRow;
-  numberOf(row: Row): string;
+  read(row: Row, at: number): ReadRow | RefusedRow;
+  /** For each row of the table, the number of the record that it belongs to. */
+  readonly numbers: readonly string[];
   readonly notes: readonly string[];
 }
 
@@ -79,15 +80,16 @@ export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, d
   const entry = entryReader(said, { ...mapping, ...(mapping.until && { until: asDays(table, mapping.until) }) });
   const fields = fieldsReader(table, text, said, mapping);
   const surplus = surplusOf(table);
-  const misfits = mapping.isOwn ? new Map<number, Misfit>() : surveyRows(table, mapping, hasHolders, numberOf);
+  const written = table.rows.map(numberOf);
+  const misfits = mapping.isOwn ? new Map<number, Misfit>() : surveyRows(table, mapping, hasHolders, written);
   const checks = mapping.isOwn
     ? []
     : [dittoFinder(table, mapping), mergeFinder(table, mapping, numberOf), endedFinder(table, mapping)];
-  const read = (given: Row): ReadRow | RefusedRow => {
+  const read = (given: Row, at: number): ReadRow | RefusedRow => {
     const misfit = misfits.get(given.row);
     if (misfit !== undefined) return { row: given.row, ...misfit };
     const [row, cells] = [given.row, table.converted?.(given) ?? given.cells];
-    const named = numberOf({ row, cells });
+    const named = written[at] ?? "";
     if (named === "") return { row, why: hasNumber ? "it has no number" : noNumber };
     if (table.repeatedHeads?.has(row)) return { row, why: "it repeats the heads of the columns" };
     if (/^\d([.,]\d+)?E\+\d+$/.test(named))
@@ -125,7 +127,8 @@ export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, d
       throw error;
     }
   };
-  return { read, numberOf: (row) => misfits.get(row.row)?.number ?? numberOf(row), notes: parcel.notes };
+  const numbers = table.rows.map(({ row }, at) => misfits.get(row)?.number ?? written[at] ?? "");
+  return { read, numbers, notes: parcel.notes };
 }
 
 /** Reads a row's state. If the mapping has `inForce`, the state is checked here and not sent to the notary. */

@@ -18,9 +18,8 @@ export function surveyRows(
   table: Table,
   mapping: Mapping,
   hasHolders: boolean,
-  numberOf: (row: Row) => string,
+  numbers: readonly string[],
 ): Map<number, Misfit> {
-  const numbers = table.rows.map(numberOf);
   const whyElsewhere = sectionFinder(table, mapping);
   const whyStray = strayFinder(table, mapping, hasHolders, numbers);
   const records = follower(table, mapping, hasHolders);

@@ -18,7 +18,7 @@ export function hasAll(cells: readonly string[], wanted: readonly string[]): boo
 }
 
 /** A column's letters in a spreadsheet: A for 0, AA for 26. */
-export function lettersOf(at: number): string {
+function lettersOf(at: number): string {
   return (at < 26 ? "" : lettersOf(Math.floor(at / 26) - 1)) + String.fromCharCode(65 + (at % 26));
 }
 
