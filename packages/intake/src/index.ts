@@ -2,7 +2,8 @@
 export type { Database } from "./files/geopackage.ts";
 export { openTable } from "./files/open.ts";
 export { encodeCell } from "./register/cell.ts";
-export { type Mapping, mappingJson, parseMapping } from "./register/mapping.ts";
+export type { Mapping } from "./register/mapping.ts";
+export { mappingJson, parseMapping } from "./register/mapping-file.ts";
 export { moneyProblems } from "./register/money.ts";
 export type { DecimalMark } from "./register/numbers.ts";
 export { type OwnRow, ownColumns, rowsOf } from "./register/own-table.ts";

@@ -1,7 +1,7 @@
 /** Plans the import of a small table that a test writes as text. */
 import assert from "node:assert/strict";
 import type { OldRecord } from "@attestry/core/client";
-import { parseMapping } from "../src/register/mapping.ts";
+import { parseMapping } from "../src/register/mapping-file.ts";
 import { chooseMapping, type Plan, readFiles } from "../src/register/plan.ts";
 import type { Table } from "../src/table/table.ts";
 import { wholePlan } from "./whole.ts";

@@ -1,7 +1,7 @@
 // Rows that are not what their place suggests: continuations, totals, headings, further tables. The samples are made up.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { both, outcomeOf } from "../../test-kit/tables.ts";
+import { both, outcomeOf, plan } from "../../test-kit/tables.ts";
 
 const heads = "Title No,Owner,Parcel,Lender,Address,Remarks";
 const [first, last] = ["1,Al Ash,P1,,1 Elm St,", "9,Zoe Yew,P9,,9 Elm St,"];
@@ -95,4 +95,15 @@ test("rows under other heads, or under a heading of what has ended, are refused"
   assert.equal((await titles("Title,Lender,Deed,,,", other, heads)).numbers, "1 9");
   assert.equal((await titles("Closed titles", other, "Current titles")).numbers, "1 9");
   assert.equal((await titles("", "South ward", heads.toUpperCase())).numbers, "1 9");
+});
+
+test("amounts under a head that counts in thousands are refused", async () => {
+  const heads = ["Amount ($000)", "Loan in thousands", "Amount £m", "Amount (USD)"];
+  const counts = heads.map(async (amount) => {
+    const entry = { entry: { text: "mortgage" }, entryHolder: "Lender", amount, currency: { text: "USD" } };
+    const mapping = { number: "Title", holder: "Owner", ...entry };
+    return (await plan(`Title,Owner,Lender,${amount}\n1,Al Ash,Kent Bank,250`, { mapping, hasHolders: true })).records
+      .length;
+  });
+  assert.deepEqual(await Promise.all(counts), [0, 0, 0, 1]);
 });

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { wholePlan } from "../../test-kit/whole.ts";
 import { readTable } from "../table/table.ts";
-import { mappingJson, parseMapping } from "./mapping.ts";
+import { mappingJson, parseMapping } from "./mapping-file.ts";
 import { chooseMapping, type Plan } from "./plan.ts";
 
 /**

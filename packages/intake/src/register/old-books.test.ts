@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { wholePlan } from "../../test-kit/whole.ts";
 import { readTable } from "../table/table.ts";
-import { type Mapping, mappingJson, parseMapping } from "./mapping.ts";
+import type { Mapping } from "./mapping.ts";
+import { mappingJson, parseMapping } from "./mapping-file.ts";
 import { chooseMapping, type Plan } from "./plan.ts";
 
 const tableOf = (text: string) => readTable(new TextEncoder().encode(text), { wanted: [] });

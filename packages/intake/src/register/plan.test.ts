@@ -8,7 +8,7 @@ import { strFromU8, strToU8, unzipSync, zipSync } from "fflate";
 import { openDatabase } from "../../../cli/src/register/sqlite.ts";
 import { wholePlan } from "../../test-kit/whole.ts";
 import { readShape } from "../outline/polygons.ts";
-import { parseMapping } from "./mapping.ts";
+import { parseMapping } from "./mapping-file.ts";
 import { chooseMapping, type FileOptions, type Plan, type PlanOptions, planOptionsOf, readFiles } from "./plan.ts";
 
 const sample = (name: string): Buffer => readFileSync(join(import.meta.dirname, "../../samples", name));

@@ -12,6 +12,7 @@ import { holdersReader } from "./holder-columns.ts";
 import { isPlaceholder, whyNoName } from "./holder-names.ts";
 import {
   asDays,
+  columnsIn,
   type Mapping,
   type Read,
   readerOf,
@@ -157,6 +158,7 @@ function entryReader(text: TextOf, mapping: Mapping): (cells: readonly string[])
     mapping.until,
     mapping.text,
   ].map(text) as [Read, Read, Read, Read, Read, Read, Read];
+  const scaled = columnsIn(mapping.amount).find((column) => scaledHead.test(column));
   return (cells) => {
     const holder = mapping.isOwn || !isNo(name(cells)) ? name(cells) : "";
     const why = holder === "" || mapping.isOwn ? undefined : whyNoEntryHolder(holder);
@@ -169,10 +171,17 @@ function entryReader(text: TextOf, mapping: Mapping): (cells: readonly string[])
     if (what === "" && !isNone)
       throw new Unreadable('it has the particulars of an entry, but not its kind; map "entry"');
     if (what === "" || (isNone && mapping.entry !== undefined && "text" in mapping.entry)) return undefined;
+    if (sum !== "" && scaled !== undefined)
+      throw new Unreadable(
+        `"${scaled}" seems to count in thousands or millions; write the whole amounts, and rename it`,
+      );
     const said = Object.entries(about).filter(([, one]) => one !== "");
     return { kind: what, ...Object.fromEntries(said), ...(sum !== "" && readSum(sum, currency(cells), mapping)) };
   };
 }
+
+/** "Amount ($000)", "Loan in thousands", "Betrag (Tsd. EUR)", "Amount £m". */
+const scaledHead = /(?<![\d.,])000s?\b|\b(thousands?|millions?|tsd|mio|t(eur|chf))\b|[$£€(] ?[km]\b/i;
 
 function whyNoEntryHolder(name: string): string | undefined {
   if (/[;|]/.test(name)) return "seems to be several; give each entry a row";
