@@ -120,7 +120,21 @@ test("an owner splits a title and merges it with another, and each record links 
   await phone.getByLabel("Number", { exact: true }).press("Enter");
   await phone.getByText("1,600 of 1,600 m² are in the new records").waitFor();
   await phone.locator("#part-0").fill("KT3");
-  await phone.locator("input[type=file]").last().setInputFiles(deed);
+  const isHeldBack = await phone
+    .locator("input[type=file]")
+    .last()
+    .evaluate(async (input: HTMLInputElement) => {
+      for (const name of ["plan.txt", "consent.txt"]) {
+        const dropped = new DataTransfer();
+        dropped.items.add(new File([name], name));
+        input.files = dropped.files;
+        input.dispatchEvent(new Event("change", { bubbles: true }));
+      }
+      await Promise.resolve(); // lets the page render
+      return input.form?.querySelector<HTMLButtonElement>("[type=submit]")?.disabled;
+    });
+  assert.equal(isHeldBack, true, "the form is not sent while a document is being read");
+  for (const name of ["plan.txt", "consent.txt"]) await phone.locator(".files bdi", { hasText: name }).waitFor();
   await phone.locator(".outlook .approvals").waitFor();
   await look(phone, "apply-merge-phone");
   await phone.getByRole("button", { name: "Apply" }).click();

@@ -4,20 +4,22 @@ import { useState } from "preact/hooks";
 import { hashFile } from "../../../hash/hash-file.ts";
 import { FileDrop } from "../../../parts/file-drop.tsx";
 import { say } from "../terms.ts";
+import type { Draft } from "./draft.ts";
 import type { PartProps } from "./part.ts";
 
-export function DocumentsPart({ words, form, draft, change }: PartProps): VNode {
+export function DocumentsPart({ words, form, draft, change, changeAfter }: PartProps): VNode {
   const { apply } = words;
   const [told, setTold] = useState("");
   const take = async (files: readonly File[]): Promise<void> => {
     setTold(apply.hashing);
     try {
-      const taken = [...draft.documents];
-      for (const file of files) {
-        const hash = await hashFile(file);
-        if (!taken.some((one) => one.hash === hash)) taken.push({ file, hash });
-      }
-      change({ documents: taken });
+      await changeAfter(async () => {
+        const added: Draft["documents"][number][] = [];
+        for (const file of files) added.push({ file, hash: await hashFile(file) });
+        return ({ documents }) => ({
+          documents: [...new Map([...documents, ...added].map((one) => [one.hash, one])).values()],
+        });
+      });
       setTold("");
     } catch {
       setTold(apply.unreadable);

@@ -54,6 +54,7 @@ export function ApplyForm(props: ApplyFormProps): VNode {
   const [refused, setRefused] = useState<string>();
   const [number, setNumber] = useState("");
   const [isTried, setTried] = useState(false);
+  const [reads, setReads] = useState(0);
   const applicant = passkey?.party ?? somebody;
   const isParent = isDeclarant(form, rules, passkey?.party);
   const notified = isParent && form.opens ? notifiedRecord(rules, form.rule, number.trim()) : undefined;
@@ -126,6 +127,15 @@ export function ApplyForm(props: ApplyFormProps): VNode {
     own: passkey?.party,
     wrong: isTried ? asked.wrong : new Set(),
     change: (some) => setDraft((last) => ({ ...last, ...some })),
+    async changeAfter(read) {
+      setReads((count) => count + 1);
+      try {
+        const changeOf = await read();
+        setDraft((last) => ({ ...last, ...changeOf(last) }));
+      } finally {
+        setReads((count) => count - 1);
+      }
+    },
   };
   const people = createPeople({ record, joined: draft.joined, step, rules, values: asked.values, own: [applicant] });
   const { apply, terms } = words;
@@ -182,7 +192,7 @@ export function ApplyForm(props: ApplyFormProps): VNode {
               </div>
             )}
             <div class="buttons">
-              <button type="submit" class="usa-button usa-button--big" disabled={busy}>
+              <button type="submit" class="usa-button usa-button--big" disabled={busy || reads > 0}>
                 {apply.send}
               </button>
             </div>

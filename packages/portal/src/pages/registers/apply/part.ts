@@ -25,6 +25,11 @@ export interface PartProps extends ApplyFormProps {
   /** Validation errors, after the first attempt to submit. */
   readonly wrong: Asked["wrong"];
   change(part: Partial<Draft>): void;
+  /**
+   * Reads a file into the draft. The form cannot be sent meanwhile.
+   * @param read resolves to a function that gives the change, since the draft may have changed by then
+   */
+  changeAfter(read: () => Promise<(draft: Draft) => Partial<Draft>>): Promise<void>;
 }
 
 export interface PartWithPeopleProps extends PartProps {

@@ -136,21 +136,16 @@ function Areas({ words, record, draft }: PartWithPeopleProps): VNode | null {
 }
 
 /** The survey's outlines: each is found by the parcel's number. */
-function Outlines({ words, draft, change }: PartWithPeopleProps): VNode {
+function Outlines({ words, draft, changeAfter }: PartWithPeopleProps): VNode {
   const { succeed } = words.apply;
   const [problem, setProblem] = useState<string>();
-  const take = async ([file]: readonly File[]): Promise<void> => {
-    const features =
-      file &&
-      readFeatures(
-        await file.arrayBuffer().then(
-          (bytes) => decodeSavedText(new Uint8Array(bytes), "replace"),
-          () => "",
-        ),
-      );
-    setProblem(features === undefined ? succeed.noOutlines : undefined);
-    if (features !== undefined) change({ outlines: features });
-  };
+  const take = ([file]: readonly File[]): Promise<void> =>
+    changeAfter(async () => {
+      const bytes = await file?.arrayBuffer().catch(() => undefined);
+      const features = bytes && readFeatures(decodeSavedText(new Uint8Array(bytes), "replace"));
+      setProblem(features === undefined ? succeed.noOutlines : undefined);
+      return ({ outlines }) => ({ outlines: features ?? outlines });
+    });
   const parcels = draft.parts.flatMap((part) => readParcels(part.parcels));
   const found = parcels.filter((parcel) => findOutline(draft.outlines, [parcel]) !== undefined);
   return (
