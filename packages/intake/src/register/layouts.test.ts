@@ -48,6 +48,8 @@ test("headers of other shapes are found", async () => {
     ["Kent County,,Register of births,,\nNo,Name,Born,Sex,Mother\n1,Al,2001-02-03,M,Jo", undefined, "No|Name|Born|Sex|Mother"],
     [",Register of births,,\nNo,Name,Born,Sex\n1,Al,2001-02-03,M", "B1:C1", "No|Name|Born|Sex"],
     ["No,Name,2019,2020\n1,Al,100,200", undefined, "No|Name|2019|2020"],
+    ["No,Name,FY23,AV.2024\n1,Al,100,200", undefined, "No|Name|FY23|AV.2024"],
+    ["P1,Al,Deal", undefined, "(column A)|(column B)|(column C)"],
     ["1,Al,1985", undefined, "(column A)|(column B)|(column C)"],
     ["No,Owner,,\n,Name,,Town\n,First,Last,\n1,Al,Ash,Deal", "A1:A3 B1:D1 B2:C2", "No|Owner Name First|Owner Name Last|Owner Town"],
     ["No,Born,Parents,,,\n,,Mother,,Father,\n,,First,Last,First,Last\n1,2001-02-03,A,B,C,D", undefined, "No|Born|Parents Mother First|Parents Mother Last|Parents Father First|Parents Father Last"],

@@ -12,6 +12,7 @@ const placeholder = /^(unknown|not \w+|n\/?a|none|null|nil|unbekannt|inconnue?|d
 
 const hasDigit = (cell: string): boolean => /\p{Nd}/u.test(cell) && !/^\(?k?m2\)?$/i.test(cell);
 const isYear = (cell: string): boolean => /^(18|19|20)\d\d$/.test(cell);
+const beginsAsWord = (cell: string): boolean => /^\p{L}/u.test(cell);
 const shapeOf = (cell: string): string => cell.slice(0, 40).replace(/\p{Nd}+/gu, "9");
 
 /** @param sample the first lines of a table, with trimmed cells */
@@ -22,17 +23,18 @@ export function voter(sample: readonly Row[]): (line: Row) => Votes {
     const filled = lower.flatMap(({ cells }) => cells[at] || []);
     if (filled.length === 0 || filled.filter(hasDigit).length * 2 < filled.length) return undefined;
     const shapes = Map.groupBy(sample, ({ cells }) => shapeOf(cells[at] ?? ""));
-    return { shapes, hasYears: filled.filter(isYear).length * 2 > filled.length };
+    return { shapes, hasYears: filled.filter(isYear).length * 2 > filled.length, hasCodes: filled.some(beginsAsWord) };
   });
   return ({ cells }) => {
     let [heads, values] = [0, 0];
     for (const [at, cell] of cells.entries()) {
-      const { shapes, hasYears } = columns[at] ?? {};
+      const { shapes, hasYears, hasCodes } = columns[at] ?? {};
       // A year may head a column of amounts.
       if (shapes === undefined || (isYear(cell) && !hasYears)) continue;
+      const isWord = /\p{L}{3}/u.test(cell) || (beginsAsWord(cell) && !hasCodes);
       if (!hasDigit(cell)) heads += Number(!placeholder.test(cell));
-      // A word with digits may be either: the head "Owner 2", or the value "Lot 2" if others are like it.
-      else if (!/\p{L}{3}/u.test(cell) || (shapes.get(shapeOf(cell))?.length ?? 0) > 1) values++;
+      // A word with digits may be either: the head "Owner 2" or "FY24", or the value "Lot 2" if others are like it.
+      else if (!isWord || (shapes.get(shapeOf(cell))?.length ?? 0) > 1) values++;
     }
     return { heads, values };
   };
