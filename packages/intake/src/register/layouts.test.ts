@@ -83,6 +83,11 @@ test("a record is not taken for a part of the header", async () => {
     for (const file of both(text)) assert.deepEqual((await plan(file)).header, { rows: [1], skipped: [] }, text);
 });
 
+test("a first column without a head is not proposed as the number", async () => {
+  for (const file of both(",Name,Born\n0,Al,2001-02-03\n1,Bo,2001-02-04"))
+    assert.match((await plan(file)).refused[0]?.why ?? "", /no column is mapped to the number/);
+});
+
 test("a mapping may name a column by one of its heads", async () => {
   const lower = "Title,,Owner,\nNo,Date,Name,Address\n1,2001-02-03,Al Ash,Deal";
   const upper = "No,Name,Site,,Area\n,,Town,Street,m2\n1,Al Ash,Deal,Mill Lane,70";

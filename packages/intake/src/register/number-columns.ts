@@ -1,4 +1,5 @@
 /** Finds the columns with the records' numbers. A number is public and permanent, so a doubtful column is not proposed. */
+import { hasNoHead } from "../table/heads.ts";
 import type { Table } from "../table/table.ts";
 import { areMostlyDays } from "./dates.ts";
 import { cellsOf, findNamed, plainName, withoutRemarks } from "./named-columns.ts";
@@ -33,8 +34,11 @@ export function numberColumns(table: Table, hasHolders: boolean): string[] {
   const like = long
     .flatMap((name) => columns.filter((column) => plainName(withoutRemarks(column)).includes(name)))
     .find((column) => mayBeNumbers(cellsOf(table, column), hasHolders));
+  if (like !== undefined) return [like];
   const [first = ""] = table.columns;
-  return like !== undefined ? [like] : columns.includes(first) && areCodes(cellsOf(table, first)) ? [first] : [];
+  // pandas and R count the rows in a first column without a head.
+  const mayCountRows = hasNoHead(first) && !table.columns.every(hasNoHead);
+  return columns.includes(first) && !mayCountRows && areCodes(cellsOf(table, first)) ? [first] : [];
 }
 
 /** Many American cities number a parcel by its block and lot, and a flat by a qualifier too. */
