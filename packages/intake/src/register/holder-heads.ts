@@ -20,7 +20,7 @@ const nameWord = "(?:full)?(?:names?|nme|nam|nm|na)";
 
 /** The parts of a split name, in the order in which they are written. */
 const nameParts = {
-  given: "firstname|givennames?|forenames?|christiannames?|first|frst|fname|vornamen?|prenoms?|nombres?",
+  given: "firstnames?|givennames?|forenames?|christiannames?|first|frst|fname|vornamen?|prenoms?|nombres?",
   middle: "middlenames?|middleinitial|middle|mname|mi",
   family: "lastname|familyname|surname|last|lname|nachname|familienname|apellidos?|primerapellido|apellido1",
   secondFamily: "segundoapellido|apellido2",
@@ -35,7 +35,7 @@ const ordinals: Readonly<Record<string, number>> = {
 const ordinal = Object.keys(ordinals).filter(({ length }) => length > 1).join("|"); // biome-ignore format: one line
 
 const holderHead = new RegExp(
-  `^(?:nameof(?:the)?)?(?<before>${ordinal})?(?:${current})?(?<noun>${holderWord}|${shortWord})?s?(?<inner>\\d{1,2})?(?:${nameWord})?(?<part>${anyPart})?(?<after>\\d{1,2})?$`,
+  `^(?:nameof(?:the)?)?(?<before>(?!firstname)(?:${ordinal}))?(?:${current})?(?<noun>${holderWord}|${shortWord})?s?(?<inner>\\d{1,2})?(?:${nameWord})?(?<part>${anyPart})?(?<after>\\d{1,2})?$`,
 );
 const shareWord = "shares?|fraction|pct|perc|percent|percentage|interest|anteil|quotepart|cuota|participacion";
 const shareHead = new RegExp(

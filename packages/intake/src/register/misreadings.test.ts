@@ -43,7 +43,10 @@ test("holders are found under the column headers that offices use, and no other 
     assert.equal(await holdersOf(heads, "Al Ash,Bo Ash"), both, heads);
   const split = "Owner1 First Name,Owner1 MI,Owner1 Last Name,Owner2 Last Name,Owner2 First Name";
   assert.equal(await holdersOf(split, "Al,NULL,Ash,Ash,Bo"), both);
-  for (const heads of ["Name,Vorname", "Surname,Name"]) assert.equal(await holdersOf(heads, "Ash,Al"), "Al Ash 1/1");
+  assert.equal(await holdersOf("Name,First Name,Last Name", "Ash Al,Al,Ash"), "Ash Al 1/1");
+  assert.equal(await holdersOf("First Names,Last Name", "Al,Ash"), "Al Ash 1/1");
+  for (const heads of ["Name,Vorname", "Name,First name", "Surname,Name"])
+    assert.equal(await holdersOf(heads, "Ash,Al"), "Al Ash 1/1");
   for (const other of ["OWNER_ADDR", "OWNER_TYPE", "Previous Owner", "Last Owner", "Street Name"]) {
     assert.equal(await holdersOf(`${other},OWNER_NM`, "Cy Cox,Al Ash"), "Al Ash 1/1", other);
     assert.match(await holdersOf(other, "Cy Cox"), /no column is mapped to the holder/, other);
