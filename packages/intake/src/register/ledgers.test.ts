@@ -47,6 +47,13 @@ test("other land, another birth and a sum do not refuse the record above them", 
   assert.equal((await outcomeOf(map, { hasHolders: true })).numbers, "1");
 });
 
+test("where rows are the numbers, a row with nothing in the mapped columns is no record", async () => {
+  const book = "Book,Page,Child\nI,3,Al Ash\nI,4 is torn out,\nI,5,Bo Elm";
+  const { numbers, whys } = await outcomeOf(book, { mapping: { number: { row: "B" }, fields: { name: "Child" } } });
+  assert.equal(numbers, "B2 B4");
+  assert.match(whys, /nothing in the mapped columns/);
+});
+
 test("a ditto mark is neither a number nor a value", async () => {
   const marks = ['""""', "''", "〃", "do.", "Ditto", "idem"];
   for (const mark of [...marks, "1 cont.", "1 (continued)", "cont'd"])

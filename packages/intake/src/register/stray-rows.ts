@@ -2,7 +2,7 @@
 import type { Row } from "../table/csv.ts";
 import type { Table } from "../table/table.ts";
 import type { Mapping } from "./mapping.ts";
-import { countFilled, firstText, positionsOf, textAt } from "./row-cells.ts";
+import { countFilled, firstText, mappedPositions, positionsOf, textAt } from "./row-cells.ts";
 
 const sumWord =
   "((sub|grand)[ -]?)?(totals?|sum|summe|zwischensumme|gesamt(summe)?|insgesamt|suma|totaux|(row |record )?count|anzahl)";
@@ -39,6 +39,7 @@ export function strayFinder(
   const { rows, columns, header } = table;
   const isByRow = mapping.rowPrefix !== undefined;
   const ofHolder = positionsOf(table, mapping.holder);
+  const mapped = mappedPositions(table, mapping);
   const counts = rows.slice(0, 1000).map(({ cells }) => countFilled(cells));
   const usual = counts.sort((a, b) => a - b)[Math.floor(counts.length * 0.75)] ?? 0;
   let words: ReadonlySet<string | undefined> | undefined;
@@ -65,6 +66,8 @@ export function strayFinder(
       const isHeading = isByRow || /\p{L} \p{L}|^\d+ \p{L}{3}/u.test(first) || usual > 1;
       if (isHeading) return `it has only the text "${first}", as a heading or a footer does; ${cure}`;
     }
+    if (isByRow && mapped.length > 0 && textAt(row.cells, mapped) === "")
+      return `it has nothing in the mapped columns; ${cure}`;
     if (header !== undefined && !isByRow && isNote(row, number, isApart))
       return `it seems to be a heading or a note ("${first}"); ${cure}`;
     return undefined;
