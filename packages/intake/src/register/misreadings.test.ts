@@ -53,6 +53,11 @@ test("holders are found under the column headers that offices use, and no other 
   }
 });
 
+test("a holder's column whose number is out of sequence raises a question", async () => {
+  const why = await holdersOf("Year,Owner,Year6,Owner7", "2023,Al Ash,2022,Bo Elm");
+  assert.match(why, /"Owner7" names a further holder.* "ignore"/);
+});
+
 test("holders in one row get their own shares", async () => {
   const shares = "Al Ash 3/4 + Bo Ash 1/4";
   assert.equal(await holdersOf("OWNER1,PCT1,OWNER2,PCT2", "Al Ash,75,Bo Ash,25"), shares);

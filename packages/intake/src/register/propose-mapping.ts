@@ -62,7 +62,9 @@ function withFields(table: Table, mapping: Mapping, hasHolders: boolean): Mappin
 }
 
 function proposeHolders(columns: readonly string[]): Partial<Mapping> {
-  const [first, ...further] = holderColumnsOf(columns);
+  const [first, ...others] = holderColumnsOf(columns);
+  // A spreadsheet numbers repeated heads, so "Owner7" without an "Owner6" may be the owner of an earlier year.
+  const further = others.filter(({ holder }) => Number(/\d+/.exec(holder[0] ?? "")?.[0] ?? 0) <= others.length + 1);
   const share =
     findNamed(columns, names.share) ?? columns.find((one) => isPercentHead(one) && /own|interest|eigent/i.test(one));
   const fraction = [
