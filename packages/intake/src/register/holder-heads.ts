@@ -17,6 +17,7 @@ export const holderWord =
 const shortWord = "own|ow|eigen|party";
 const current = "current|curr|cur|registered|legal|record|land|property|parcel|lagfaren";
 const nameWord = "(?:full)?(?:names?|nme|nam|nm|na)";
+const ofLand = new RegExp(`^(?:land|property|parcel)${nameWord}\\d*$`);
 
 /** The parts of a split name, in the order in which they are written. */
 const nameParts = {
@@ -62,7 +63,9 @@ function headsOf(columns: readonly string[], pattern: RegExp): Head[] {
 
 /** The columns of each holder that a row can name, in order. Empty if no header clearly names a first holder. */
 export function holderColumnsOf(columns: readonly string[]): HolderColumns[] {
-  const all = headsOf(columns, holderHead).filter(({ column }) => !/[%#]/.test(column));
+  const all = headsOf(columns, holderHead).filter(
+    ({ column }) => !/[%#]/.test(column) && !ofLand.test(plainName(column)),
+  );
   const withNoun = all.filter(({ groups }) => groups["noun"] !== undefined);
   const hasFirst = withNoun.some(({ place }) => place === "1");
   // In a table that has OWNER, a column NAME is more likely the name of a street or an estate.

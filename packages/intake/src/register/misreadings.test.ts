@@ -47,7 +47,7 @@ test("holders are found under the column headers that offices use, and no other 
   assert.equal(await holdersOf("First Names,Last Name", "Al,Ash"), "Al Ash 1/1");
   for (const heads of ["Name,Vorname", "Name,First name", "Surname,Name"])
     assert.equal(await holdersOf(heads, "Ash,Al"), "Al Ash 1/1");
-  for (const other of ["OWNER_ADDR", "OWNER_TYPE", "Previous Owner", "Last Owner", "Street Name"]) {
+  for (const other of ["OWNER_ADDR", "OWNER_TYPE", "Previous Owner", "Last Owner", "Street Name", "Property Name"]) {
     assert.equal(await holdersOf(`${other},OWNER_NM`, "Cy Cox,Al Ash"), "Al Ash 1/1", other);
     assert.match(await holdersOf(other, "Cy Cox"), /no column is mapped to the holder/, other);
   }
