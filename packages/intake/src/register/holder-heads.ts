@@ -87,7 +87,10 @@ function nameOf(heads: readonly Head[]): string[] {
   const wholes = heads.filter(({ groups }) => groups["part"] === undefined).map(({ column }) => column);
   const isPart = (part: string, { groups }: Head): boolean => new RegExp(`^(${part})$`).test(groups["part"] ?? "");
   const split = joinParts((part) => heads.find((head) => isPart(part, head))?.column, wholes);
-  return split.length > 0 ? split : wholes.toSorted((a, b) => b.length - a.length).slice(0, 1);
+  if (split.length > 0) return split;
+  // Of "Name" and "Full Name", one may be shortened for letters, and lack a holder.
+  if (wholes.length > 1 && heads.every(({ groups }) => groups["noun"] === undefined)) return [];
+  return wholes.toSorted((a, b) => b.length - a.length).slice(0, 1);
 }
 
 /**

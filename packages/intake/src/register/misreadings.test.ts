@@ -44,6 +44,7 @@ test("holders are found under the column headers that offices use, and no other 
   const split = "Owner1 First Name,Owner1 MI,Owner1 Last Name,Owner2 Last Name,Owner2 First Name";
   assert.equal(await holdersOf(split, "Al,NULL,Ash,Ash,Bo"), both);
   assert.equal(await holdersOf("Name,First Name,Last Name", "Ash Al,Al,Ash"), "Ash Al 1/1");
+  assert.match(await holdersOf("Name,Full Name", "Ash Al+Bo,Al Ash"), /no column is mapped to the holder/);
   assert.equal(await holdersOf("First Names,Last Name", "Al,Ash"), "Al Ash 1/1");
   for (const heads of ["Name,Vorname", "Name,First name", "Surname,Name"])
     assert.equal(await holdersOf(heads, "Ash,Al"), "Al Ash 1/1");
