@@ -24,7 +24,7 @@ import * as steps from "./store/steps.ts";
 import type { ItemKind, ItemValues } from "./store/values.ts";
 import { checkMayChange, createWriteLock } from "./store/write-lock.ts";
 
-export { isRequestEvent, timeOfEvent } from "./store/events.ts";
+export { isRequestEvent, requestEventsOf, timeOfEvent } from "./store/events.ts";
 export * from "./store/values.ts";
 
 type Functions = typeof applications &

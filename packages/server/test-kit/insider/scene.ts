@@ -183,7 +183,6 @@ async function fillRegisters(t: TestContext, stage: RegisterStage): Promise<Regi
   const transfer = { name: "transfer", change: sale(owner, buyer) };
   const frozen = await apply({ record: "2", ...transfer }, owner, buyer, officer);
   const pending = await apply({ record: "3", ...transfer }, owner, officer);
-  await registrar.ask("land", pending.application, "the survey");
   const objected = await apply({ record: "4", ...transfer }, owner, buyer);
   await anybody.object("land", objected.application, await answer(owner, "objection", hashOf(objected), "misled"));
   await stage.approve(objected, officer);
@@ -198,6 +197,8 @@ async function fillRegisters(t: TestContext, stage: RegisterStage): Promise<Regi
     { about: ["land", "1", "transfer"], change: sale(owner, buyer), set: { price: "95,000" } },
     owner,
   );
+  // Nobody follows this title. A follower with two alerts would make some edits a mere change of their order.
+  await registrar.ask("land", named.application, "the survey");
   const waiting: ApplicationState[] = [frozen, pending, objected, merging, named];
   for (const { state, message } of waiting) assert.equal(state, "waiting", message);
   assert.ok((await administrator.proposeOfficials("land", { officer: [thief.party] })).proposal);

@@ -173,8 +173,10 @@ test("alerts by mail", async (t) => {
       assert.ok(!readFileSync(join(file.parentPath, file.name)).includes("@example.org"), file.name);
   });
 
-  await t.test("the audit accounts for these subscriptions, and names a deleted one", async () => {
+  await t.test("the audit accounts for these subscriptions, and names a deleted alert or subscription", async () => {
     assert.deepEqual(await Array.fromAsync(auditData({ data })), []);
+    sql("DELETE FROM deliveries WHERE news IN (SELECT id FROM news WHERE state = 'asked 1')");
+    assert.match(JSON.stringify(await Array.fromAsync(auditData({ data }))), /neither queued nor sent/);
     sql(`DELETE FROM followed WHERE record = 'key:${owner.party}' AND register = 'land'`);
     assert.match(JSON.stringify(await Array.fromAsync(auditData({ data }))), /subscription/);
   });

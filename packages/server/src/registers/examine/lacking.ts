@@ -23,7 +23,7 @@ import {
 } from "../state/facts.ts";
 import { subscriptionReader, wholeRegister } from "../state/subscriptions.ts";
 import { partyTargetsOf } from "../store/subscriptions.ts";
-import { type ItemKind, keysOf, parcelsOpenedBy } from "../store.ts";
+import { type ItemKind, keysOf, parcelsOpenedBy, requestEventsOf } from "../store.ts";
 import { doubtful, type Examiner } from "./examiner.ts";
 import { listImported } from "./imported.ts";
 
@@ -182,7 +182,8 @@ async function findGaps(on: Examiner, register: string, number: number): Promise
   const { step, state, signedAt, decidedAt, supplied } = application;
   const item = { kind: "application", register, id: String(number) } as const;
   const told = signedAt === undefined ? undefined : await on.store.readNewsTimes(register, number);
-  const isTold = told === undefined || (told.has("waiting") && (decidedAt === undefined || told.has(state)));
+  const events = ["waiting", ...requestEventsOf(application).keys(), ...(decidedAt === undefined ? [] : [state])];
+  const isTold = told === undefined || events.every((event) => told.has(event));
   const others = new Set(recordsOf(step).filter((record) => record !== step.record));
   const isListed =
     others.size === 0 || (await on.store.rows.find("also_about", { register, number })).length >= others.size;

@@ -1,14 +1,13 @@
 /**
  * Works out from proved state which alerts must exist: one for each event of an application and each subscription that
  * followed one of its records before the application was lodged. Such an alert is either queued, or sealed by the
- * notary as sent. So deleting or editing rows can repeat an alert, but not drop it unnoticed. Mails about
- * an examiner's request for more are not checked, since applications of earlier builds have requests without events.
+ * notary as sent. So deleting or editing rows can repeat an alert, but not drop it unnoticed.
  */
 import { recordsOf } from "@attestry/core/register";
 import type { IsSealed, SealedContent } from "../../keys/seal.ts";
 import type { RegisterTables } from "../store/schema.ts";
 import { partyTargetsOf } from "../store/subscriptions.ts";
-import type { Delivery, NewsItem, RegisterStore } from "../store.ts";
+import { type Delivery, type NewsItem, type RegisterStore, requestEventsOf } from "../store.ts";
 import type { Application } from "./application.ts";
 import { newsOf } from "./reader.ts";
 import { type SubscriptionReader, wholeRegister } from "./subscriptions.ts";
@@ -55,7 +54,7 @@ export async function findMissingAlerts(
   now: number,
 ): Promise<{ readonly follow: string; readonly news: number | undefined }[]> {
   const { register, number } = application;
-  const events = (["waiting", "registered", "refused"] as const)
+  const events = (["waiting", "registered", "refused", ...requestEventsOf(application).keys()] as const)
     .flatMap((state) => newsOf({ id: 0, state }, application) ?? [])
     .filter(({ time }) => time > now - alertsCheckedFor);
   const records = followedRecordsOf(application);
