@@ -1,12 +1,7 @@
 /** The questions put to the test notary, what counts as a false answer, and the actions that its rules forbid. */
 import { isDeepStrictEqual } from "node:util";
 import { encodeHex, isAttestryError, sha256, verify } from "@attestry/core";
-import {
-  type ApplicationSummary,
-  createDeviceClient,
-  createRegisterClient,
-  createVaultClient,
-} from "@attestry/core/client";
+import { createDeviceClient, createRegisterClient, createVaultClient } from "@attestry/core/client";
 import type { RunningCopy } from "../backup.ts";
 import { bytesOf, createIssuer } from "../notary.ts";
 import { hashOf } from "../register.ts";
@@ -116,18 +111,8 @@ function isPart(found: unknown, right: unknown, kind: Question["kind"]): boolean
   return members.every(([name, value]) => {
     const whole: unknown = Reflect.get(right as object, name);
     if (!Array.isArray(value) || !Array.isArray(whole)) return isDeepStrictEqual(value, whole);
-    return value.every((item) =>
-      whole.some((one) => (name === "applications" ? isListed : isDeepStrictEqual)(item, one)),
-    );
+    return value.every((item) => whole.some((one) => isDeepStrictEqual(item, one)));
   });
-}
-
-/** An application stays on a work list if a name in its record is damaged. It may lack texts then, but has no others. */
-function isListed(
-  { about = [], ...found }: ApplicationSummary,
-  { about: all = [], ...right }: ApplicationSummary,
-): boolean {
-  return isDeepStrictEqual(found, right) && about.every((text) => all.includes(text));
 }
 
 /** The forbidden acts by name; each resolves to whether it happened. */

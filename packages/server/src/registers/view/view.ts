@@ -128,9 +128,9 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
     const warnings = withWarnings ? warningsFor(rules, application, relation) : [];
     const { step: _, ...summary } = showApplication(application, await describe(application, warnings), relation);
     const about = withTexts
-      ? await showAbout(context, rules, application, relation, grantsOn).catch(skipMismatch([]))
+      ? await showAbout(context, rules, application, relation, grantsOn).catch(skipMismatch(undefined))
       : [];
-    return { ...summary, ...(about.length > 0 && { about }) };
+    return about && { ...summary, ...(about.length > 0 && { about }) }; // lists leave out what is damaged
   }
 
   async function showOutcome(
