@@ -8,14 +8,9 @@ import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError } from "@attestry/core";
 import { readJson, writeJson } from "./folder.ts";
+import { identify, isRunning, type ProcessIdentity } from "./process-identity.ts";
 
-export interface ProcessRecord {
-  readonly pid: number;
-  /**
-   * The start time according to the operating system, which distinguishes the process from a later process with the
-   * same id. Only Linux provides it: see `startOf`.
-   */
-  readonly started: string;
+export interface ProcessRecord extends ProcessIdentity {
   /** The folder in which the process was started. */
   readonly folder?: string;
   /** The node's JSON-RPC address. */
@@ -40,7 +35,7 @@ export async function lastProcess(folder: string): Promise<ProcessRecord | undef
  */
 export async function runningProcess(folder: string): Promise<ProcessRecord | undefined> {
   const record = await lastProcess(folder);
-  if (record === undefined || (await startOf(record.pid)) !== record.started) return undefined;
+  if (record === undefined || !(await isRunning(record))) return undefined;
   const original = record.folder ?? folder;
   const isThere = (await lastProcess(original))?.pid === record.pid;
   if (!isThere || (await realpath(original)) === (await realpath(folder))) return record;
@@ -82,14 +77,14 @@ export async function startProcess(options: StartOptions): Promise<ProcessRecord
   const failed = new Promise<never>((_, reject) => child.once("error", reject));
   failed.catch(() => {});
   child.unref();
-  const started = child.pid === undefined ? "" : ((await startOf(child.pid)) ?? "");
-  if (started !== "") await writeJson(startingFile(folder), { pid: child.pid, started });
+  const identity = child.pid === undefined ? undefined : await identify(child.pid);
+  if (identity !== undefined) await writeJson(startingFile(folder), identity);
   const deadline = Date.now() + timeoutMs;
   for (;;) {
     const said = await Promise.race([readFile(logFile(folder), "utf8"), failed]);
     const url = listening instanceof RegExp ? listening.exec(said)?.[1] : await addressOnceOpen(listening);
-    if (url !== undefined && child.pid !== undefined) {
-      const record = { pid: child.pid, started, folder, url: `http://${url}`, ipc };
+    if (url !== undefined && identity !== undefined) {
+      const record = { ...identity, folder, url: `http://${url}`, ipc };
       await writeJson(recordFile(folder), record);
       await rm(startingFile(folder), { force: true });
       return record;
@@ -151,36 +146,27 @@ export async function stopProcess(folder: string, patienceMs = 20_000): Promise<
 async function stopUnfinished(folder: string): Promise<boolean> {
   const file = startingFile(folder);
   if (!existsSync(file)) return false;
-  const record = await readJson<Pick<ProcessRecord, "pid" | "started">>(file);
-  const runs = (await startOf(record.pid)) === record.started;
+  const record = await readJson<ProcessIdentity>(file);
+  const runs = await isRunning(record);
   if (runs) await end(record, 20_000);
   await rm(file, { force: true });
   return runs;
 }
 
-async function end({ pid, started }: Pick<ProcessRecord, "pid" | "started">, patienceMs: number): Promise<void> {
+async function end(identity: ProcessIdentity, patienceMs: number): Promise<void> {
   const deadline = Date.now() + patienceMs;
-  process.kill(pid, "SIGTERM");
-  while ((await startOf(pid)) === started) {
-    if (Date.now() > deadline) process.kill(pid, "SIGKILL");
+  signal(identity, "SIGTERM");
+  while (await isRunning(identity)) {
+    if (Date.now() > deadline) signal(identity, "SIGKILL");
     await sleep(25);
   }
 }
 
-/**
- * A process's start time on Linux, and the constant "running" on other systems. Undefined if there is no process with
- * that id.
- */
-async function startOf(pid: number): Promise<string | undefined> {
-  if (process.platform === "linux") {
-    const stat = await readFile(`/proc/${pid}/stat`, "utf8").catch(() => undefined);
-    const fields = stat?.slice(stat.lastIndexOf(")") + 2).split(" "); // proc_pid_stat(5): from field 3 on
-    return fields?.[0] === "Z" ? undefined : fields?.[19];
-  }
+/** Does nothing if the process has ended since it was last seen. */
+function signal({ pid }: ProcessIdentity, name: NodeJS.Signals): void {
   try {
-    process.kill(pid, 0);
-    return "running";
+    process.kill(pid, name);
   } catch (error) {
-    return (error as NodeJS.ErrnoException).code === "EPERM" ? "running" : undefined;
+    if ((error as NodeJS.ErrnoException).code !== "ESRCH") throw error;
   }
 }

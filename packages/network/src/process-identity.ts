@@ -1,0 +1,53 @@
+/** Tells whether a process still runs, and is not a later one to which the system gave the same id. */
+import { execFile } from "node:child_process";
+import { readFile } from "node:fs/promises";
+import { promisify } from "node:util";
+
+export interface ProcessIdentity {
+  readonly pid: number;
+  /** The start time in the system's own notation, or "running" where it is unknown, as on Windows. */
+  readonly started: string;
+}
+
+const unknownStart = "running";
+
+/** Undefined if no process has that id. */
+export async function identify(pid: number, platform = process.platform): Promise<ProcessIdentity | undefined> {
+  if (!exists(pid)) return undefined;
+  const started = platform === "win32" ? unknownStart : await (platform === "linux" ? readProc(pid) : askPs(pid));
+  return started === undefined ? undefined : { pid, started };
+}
+
+/** False only when the process has released its ports and the locks on its files. */
+export async function isRunning({ pid, started }: ProcessIdentity, platform = process.platform): Promise<boolean> {
+  const now = await identify(pid, platform);
+  return now !== undefined && (now.started === started || started === unknownStart);
+}
+
+function exists(pid: number): boolean {
+  try {
+    return process.kill(pid, 0);
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === "EPERM";
+  }
+}
+
+async function readProc(pid: number): Promise<string | undefined> {
+  const stat = await readFile(`/proc/${pid}/stat`, "utf8").catch(() => undefined);
+  if (stat === undefined) return undefined;
+  const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" "); // proc_pid_stat(5): from field 3 on
+  const [state, threads, started] = [fields[0], Number(fields[17]), fields[19]];
+  // The state is that of the main thread. It is a zombie before the last thread has closed the process's files.
+  return state === "Z" && threads <= 1 ? undefined : started;
+}
+
+async function askPs(pid: number): Promise<string | undefined> {
+  const env = { PATH: "/bin:/usr/bin", LC_ALL: "C", TZ: "UTC" };
+  try {
+    const { stdout } = await promisify(execFile)("ps", ["-o", "lstart=", "-p", String(pid)], { env });
+    return stdout.trim();
+  } catch (error) {
+    if (exists(pid)) throw error;
+    return undefined;
+  }
+}
