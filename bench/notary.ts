@@ -2,7 +2,6 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { createPrivateKey, createPublicKey, sign } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { createServer } from "node:net";
 import { join } from "node:path";
 import {
   defaultSubject,
@@ -13,6 +12,7 @@ import {
   signStatement,
   thumbprintUri,
 } from "@attestry/core";
+import { findPort } from "../packages/network/src/ports.ts";
 
 export interface RunningNotary {
   readonly url: string;
@@ -29,7 +29,7 @@ export async function startNotary(
   more: readonly string[] = [],
   command: string = fromSource,
 ): Promise<RunningNotary> {
-  const port = await freePort();
+  const port = await findPort();
   const start = performance.now();
   const child: ChildProcess = spawn(command, ["up", "--data", data, "--port", String(port), ...more], {
     stdio: ["ignore", "ignore", "inherit"],
@@ -50,14 +50,6 @@ export async function startNotary(
       await ended;
     },
   };
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer();
-  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
-  const address = server.address();
-  await new Promise((resolve) => server.close(resolve));
-  return typeof address === "object" && address !== null ? address.port : 0;
 }
 
 /** The key that `up` made and enrolled. */

@@ -11,7 +11,7 @@ import { parseProofFile } from "@attestry/core";
 import { collectEntries, createNotaryClient } from "@attestry/core/client";
 import { findAddOn, loadAddOn } from "@attestry/server/add-ons";
 import { hasBroker, startBroker } from "../packages/agent/test-kit/broker.ts";
-import { freePort } from "../packages/agent/test-kit/free-port.ts";
+import { findPort } from "../packages/network/src/ports.ts";
 import type { Bench, Figure } from "./figure.ts";
 import { residentMiB, startNotary } from "./notary.ts";
 
@@ -37,7 +37,7 @@ export const benchRecordings: Bench = async ({ folder, quick }) => {
     segment: "10s",
   }));
   const [out, config] = [join(folder, "recordings"), join(folder, "recorder.json")];
-  const settings = { server: notary.url, data, out, health: String(await freePort()) };
+  const settings = { server: notary.url, data, out, health: String(await findPort()) };
   writeFileSync(config, JSON.stringify({ ...settings, sources: [{ name: "cam", source: camera.url }, ...sources] }));
   const recorder = spawn(command, ["record", "--config", config], { stdio: ["ignore", "ignore", "inherit"] });
   stack.defer(() => void recorder.kill("SIGKILL"));
@@ -120,7 +120,7 @@ async function startCamera(folder: string): Promise<{ readonly url: string; read
   const picture = ["-f", "lavfi", "-i", "testsrc2=size=640x360:rate=25", "-t", "20"];
   const encoder = ["-c:v", "libx264", "-preset", "ultrafast", "-g", "25", ...rate];
   execFileSync("ffmpeg", ["-loglevel", "error", "-nostdin", ...picture, ...encoder, clip]);
-  const url = `tcp://127.0.0.1:${await freePort()}`;
+  const url = `tcp://127.0.0.1:${await findPort()}`;
   const loop = ["-re", "-stream_loop", "-1", "-i", clip, "-c", "copy", "-f", "mpegts", `${url}?listen=1`];
   return { url, process: spawn("ffmpeg", ["-loglevel", "error", "-nostdin", ...loop], { stdio: "ignore" }) };
 }

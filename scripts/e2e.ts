@@ -15,10 +15,10 @@ import {
   rmSync,
   writeFileSync,
 } from "node:fs";
-import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { resolve as absolute, join } from "node:path";
 import { parseArgs } from "node:util";
+import { findPort } from "../packages/network/src/ports.ts";
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
@@ -46,14 +46,6 @@ function copyDependencies(): void {
   mkdirSync(to);
   if (spawnSync("cp", ["-al", ...names, to], { cwd: from, stdio: "ignore" }).status === 0) return;
   execFileSync("cp", ["-af", ...names, to], { cwd: from });
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer();
-  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
-  const address = server.address();
-  await new Promise((resolve) => server.close(resolve));
-  return typeof address === "object" && address !== null ? address.port : 0;
 }
 
 /** Runs the installed command, which must succeed. */
@@ -148,7 +140,7 @@ try {
   mkdirSync(deeds);
   for (let i = 1; i <= 20; i++) writeFileSync(join(deeds, `deed-${i}.pdf`), `%PDF-1.7 deed number ${i}\n`);
 
-  const port = await freePort();
+  const port = await findPort();
   const server = `http://127.0.0.1:${port}`;
   await startNotary(port);
   say(`a notary is running, ${server}`);

@@ -3,7 +3,7 @@ import type { ChildProcess } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { chownSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { freePorts } from "../../packages/server/test-kit/free-ports.ts";
+import { findPort } from "../../packages/network/src/ports.ts";
 import { unprivilegedUser } from "../../packages/server/test-kit/postgres/server.ts";
 import { type Stage, waitFor } from "./drill.ts";
 import { fromTemplate, kill, killFamily, pathOf, startLogged } from "./programs.ts";
@@ -51,7 +51,7 @@ export async function startDatabases(stage: Stage, tls: Record<"cert" | "key", s
 
 /** Returns the members' addresses for clients. */
 async function startEtcd({ folder, after }: Stage): Promise<string[]> {
-  const addresses = (await freePorts(6)).map((port) => `127.0.0.1:${port}`);
+  const addresses = (await Promise.all(Array.from({ length: 6 }, findPort))).map((port) => `127.0.0.1:${port}`);
   const members = [0, 1, 2].map((at) => ({ name: `etcd-${at + 1}`, client: addresses[at], peer: addresses[at + 3] }));
   const cluster = members.map(({ name, peer }) => `${name}=http://${peer}`).join(",");
   for (const { name, client, peer } of members) {
@@ -72,7 +72,7 @@ interface Shared extends Record<"password" | "cert" | "key", string> {
 }
 
 async function prepareServer(stage: Stage, name: string, shared: Shared): Promise<DatabaseServer> {
-  const [port = 0, apiPort = 0] = await freePorts(2);
+  const [port = 0, apiPort = 0] = await Promise.all(Array.from({ length: 2 }, findPort));
   const [home, user] = [join(stage.folder, name), unprivilegedUser()];
   const settings = fromTemplate("patroni.yml", [
     ...shared.etcd.map((address, at) => [`etcd-${at + 1}:2379`, address] as const),

@@ -6,8 +6,8 @@ import { join } from "node:path";
 import { setDefaultCACertificates } from "node:tls";
 import { type Json, type Ran, type RunningNotary, run, startNotary } from "../../packages/cli/test-kit/program.ts";
 import { startChain } from "../../packages/ledger/test-kit/chain.ts";
+import { findPort } from "../../packages/network/src/ports.ts";
 import { buildIfNeeded } from "../../packages/portal/build.ts";
-import { freePorts } from "../../packages/server/test-kit/free-ports.ts";
 import { type Seaweed, startSeaweed } from "../../packages/server/test-kit/s3/seaweedfs.ts";
 import { type Stage, step, waitFor } from "./drill.ts";
 import { type Databases, startDatabases } from "./patroni.ts";
@@ -49,7 +49,7 @@ export async function startSite(stage: Stage): Promise<Site> {
   await databases.settled();
   step("three PostgreSQL servers under Patroni and etcd; a bucket with Object Lock on SeaweedFS");
 
-  const [port = 0, databasePort = 0, ...notaryPorts] = await freePorts(5);
+  const [port = 0, databasePort = 0, ...notaryPorts] = await Promise.all(Array.from({ length: 5 }, findPort));
   startBalancer(stage, databases, { port, databasePort, notaryPorts });
   const url = `https://127.0.0.1:${port}`;
   const verified = `sslmode=verify-full&sslrootcert=${join(folder, "cert.pem")}`;

@@ -3,9 +3,10 @@ import { randomBytes } from "node:crypto";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { openFolder, stopNetwork } from "@attestry/network";
-import { checkPorts, findPorts } from "../../packages/network/src/checks.ts";
+import { checkPorts } from "../../packages/network/src/checks.ts";
 import { pathsOf, writePlan } from "../../packages/network/src/folder.ts";
 import { findPlanned, withNodes } from "../../packages/network/src/plan.ts";
+import { findPort } from "../../packages/network/src/ports.ts";
 import { runningProcess } from "../../packages/network/src/process.ts";
 import { onOneMachine } from "../../packages/network/test-kit/one-machine.ts";
 import { docker } from "./docker.ts";
@@ -82,7 +83,7 @@ export async function inContainers(story: Story, product: Product): Promise<Mach
  * @throws if one of the resulting ports belongs to another node
  */
 async function placePorts({ ports }: Product, taken: readonly number[]): Promise<Map<number, number>> {
-  const [{ first } = { first: 0 }] = await findPorts(["first"], 1);
+  const first = await findPort();
   const placed = new Map(ports.map((port) => [port, port - ports[0] + first]));
   if ([...placed.values()].some((port) => taken.includes(port))) throw new Error("The ports belong to another node.");
   await checkPorts("a node", [...placed.values()]);

@@ -5,7 +5,7 @@ import { randomBytes } from "node:crypto";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { findPorts } from "../../packages/network/src/checks.ts";
+import { findPort } from "../../packages/network/src/ports.ts";
 import { docker } from "./docker.ts";
 import { openOffice, verifyOffline } from "./notary.ts";
 import type { Play, Story } from "./story.ts";
@@ -46,7 +46,7 @@ export async function startSqlServer(story: Story): Promise<DatabaseServer> {
   const password = `Pw-1${randomBytes(12).toString("hex")}`;
   story.hide(password);
   story.note(`Image ${image}`);
-  const [{ port } = { port: 0 }] = await findPorts(["port"], 1);
+  const port = await findPort();
   const options = { env: { MSSQL_SA_PASSWORD: password, SQLCMDPASSWORD: password }, signal: story.signal };
   const variables = ["ACCEPT_EULA", "MSSQL_SA_PASSWORD"].flatMap((variable) => ["--env", variable]);
   await docker(

@@ -4,7 +4,7 @@ import { EventEmitter, once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { freePort } from "./free-port.ts";
+import { findPort } from "../../network/src/ports.ts";
 
 export interface Broker {
   /** mqtt://127.0.0.1:PORT */
@@ -22,7 +22,7 @@ export function hasBroker(): boolean {
 
 export async function startBroker(): Promise<Broker> {
   const folder = mkdtempSync(join(tmpdir(), "attestry-broker-"));
-  const port = await freePort();
+  const port = await findPort();
   const config = join(folder, "mosquitto.conf");
   writeFileSync(config, `listener ${port} 127.0.0.1\nallow_anonymous true\npersistence false\n`);
   const child = spawn("mosquitto", ["-c", config, "-v"], { env: { PATH: path }, stdio: ["ignore", "ignore", "pipe"] });

@@ -2,9 +2,10 @@
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
-import { connect, createServer } from "node:net";
+import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { findPortRange } from "../../network/src/ports.ts";
 
 /** Why tests with a TPM are skipped; false if there is one. */
 export const lacksTpm: string | false = ["swtpm", "tpm2_quote"].every(
@@ -22,7 +23,7 @@ export interface TestTpm {
 /** Starts a TPM for this process only; tpm2-tools find it through TPM2TOOLS_TCTI. */
 export async function startTpm(t: { after(done: () => void | Promise<void>): void }): Promise<TestTpm> {
   const folder = mkdtempSync(join(tmpdir(), "attestry-swtpm-"));
-  const port = await freePair();
+  const port = await findPortRange(2); // swtpm uses the second as its control port
   const address = (at: number): string => `type=tcp,port=${at},bindaddr=127.0.0.1`;
   const child = spawn(
     "swtpm",
@@ -49,22 +50,6 @@ export async function startTpm(t: { after(done: () => void | Promise<void>): voi
       spawnSync("tpm2_flushcontext", ["-t"]); // there is no resource manager to flush the TPM's transient objects
     },
   };
-}
-
-/** Finds two consecutive free ports; swtpm uses the second as its control port. */
-async function freePair(): Promise<number> {
-  for (;;) {
-    const [first, second] = [createServer(), createServer()];
-    first.listen(0, "127.0.0.1");
-    await once(first, "listening");
-    const { port } = first.address() as { port: number };
-    const isFree = await new Promise<boolean>((resolve) => {
-      second.once("error", () => resolve(false)).listen(port + 1, "127.0.0.1", () => resolve(true));
-    });
-    first.close();
-    second.close();
-    if (isFree) return port;
-  }
 }
 
 /** Waits until swtpm accepts connections on the port. @throws if it exits first */

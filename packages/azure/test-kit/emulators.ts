@@ -3,11 +3,10 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
-import type { AddressInfo } from "node:net";
-import { createServer } from "node:net";
 import { join } from "node:path";
 import { engineOptions } from "../../../scripts/test/node-options.ts";
 import { temporaryFolder } from "../../files/test-kit/folder.ts";
+import { findPort } from "../../network/src/ports.ts";
 import type { BlobStoreOptions } from "../src/blob-store.ts";
 import type { CosmosStoreOptions } from "../src/cosmos-store.ts";
 import { hasSdk } from "../src/sdk.ts";
@@ -26,7 +25,7 @@ export interface Emulator {
 
 /** Starts an emulator, and waits until it prints that it is listening. */
 async function startEmulator(program: string, args: (port: number) => readonly string[]): Promise<Emulator> {
-  const port = await freePort();
+  const port = await findPort();
   const path = join(import.meta.dirname, "../sdk/node_modules", program);
   const child = spawn(process.execPath, [...engineOptions, path, ...args(port)], { stdio: ["ignore", "pipe", "pipe"] });
   await listening(child);
@@ -86,13 +85,4 @@ function listening(child: ChildProcess): Promise<void> {
     child.stderr?.on("data", read);
     child.once("exit", (code) => reject(new Error(`the emulator ended with ${code}: ${output}`)));
   });
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address() as AddressInfo;
-  server.close();
-  await once(server, "close");
-  return port;
 }

@@ -3,7 +3,6 @@ import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { createECDH } from "node:crypto";
 import { once } from "node:events";
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
@@ -11,6 +10,7 @@ import { concatBytes, encodeHex } from "@attestry/core";
 import { encodeExtraData } from "../../core/src/anchor/evm/extra-data.ts";
 import { encodeRlp } from "../../core/src/anchor/evm/rlp.ts";
 import { addressOf, validatorKey } from "../../core/test-kit/ledger.ts";
+import { findPort } from "../../network/src/ports.ts";
 
 // In .nodes, where scripts/get-geth.sh puts geth, unless an environment variable names another folder.
 const nodes = join(import.meta.dirname, "../../../.nodes");
@@ -94,7 +94,7 @@ export async function startQuorum(consensus: QuorumConsensus, count: number): Pr
   const validators = keys.map(addressOf).sort((a, b) => Buffer.compare(a, b));
   const genesis = join(folder, "genesis.json");
   writeFileSync(genesis, JSON.stringify(genesisOf(consensus, chainId, validators)));
-  const ports = await Promise.all(keys.map(freePort));
+  const ports = await Promise.all(keys.map(findPort));
   const peers = keys.map((key, n) => `enode://${nodeId(key)}@127.0.0.1:${ports[n]}?discport=0`);
   const nodes = await Promise.all(
     keys.map((key, n) => {
@@ -177,12 +177,3 @@ function nodeId(key: Uint8Array): string {
 
 const newFolder = (): string => mkdtempSync(join(tmpdir(), "attestry-geth-"));
 const remove = (folder: string): void => rmSync(folder, { recursive: true, force: true });
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address() as { port: number };
-  server.close();
-  await once(server, "close");
-  return port;
-}

@@ -3,12 +3,11 @@
  * message that says what to do.
  */
 import { execFile } from "node:child_process";
-import { once } from "node:events";
 import { stat, statfs } from "node:fs/promises";
-import { type AddressInfo, createServer, type Server } from "node:net";
 import { promisify } from "node:util";
 import { AttestryError } from "@attestry/core";
 import { listNodeFolders, type NetworkFolder, pathsOf } from "./folder.ts";
+import { isFree } from "./ports.ts";
 import { logFile } from "./process.ts";
 
 const refuse = (message: string, cause?: unknown): AttestryError =>
@@ -40,36 +39,12 @@ export async function checkClock({ path }: NetworkFolder): Promise<void> {
   }
 }
 
-async function listen(port: number): Promise<Server> {
-  const server = createServer().listen(port, "127.0.0.1");
-  await once(server, "listening");
-  return server;
-}
-
 export async function checkPorts(node: string, ports: readonly number[]): Promise<void> {
-  for (const port of ports) {
-    const server = await listen(port).catch((cause: unknown) => {
+  for (const port of ports)
+    if (!(await isFree(port)))
       throw refuse(
         `Port ${port} of ${node} is taken, and the other nodes expect this port. Stop the program that listens there.`,
-        cause,
       );
-    });
-    await once(server.close(), "close");
-  }
-}
-
-/** For each node, finds one free port per name. */
-export async function findPorts<Name extends string>(
-  names: readonly Name[],
-  nodes: number,
-): Promise<Record<Name, number>[]> {
-  const servers = await Promise.all(Array.from({ length: nodes * names.length }, () => listen(0)));
-  const ports = servers.map((server) => (server.address() as AddressInfo).port);
-  await Promise.all(servers.map((server) => once(server.close(), "close")));
-  return Array.from(
-    { length: nodes },
-    () => Object.fromEntries(names.map((name) => [name, ports.pop()])) as Record<Name, number>,
-  );
 }
 
 export const isAtLeast = (version: string, oldest: string): boolean =>

@@ -12,14 +12,20 @@ export interface ProcessIdentity {
 const unknownStart = "running";
 
 /** Undefined if no process has that id. */
-export async function identify(pid: number, platform = process.platform): Promise<ProcessIdentity | undefined> {
+export async function identify(
+  pid: number,
+  platform: NodeJS.Platform = process.platform,
+): Promise<ProcessIdentity | undefined> {
   if (!exists(pid)) return undefined;
   const started = platform === "win32" ? unknownStart : await (platform === "linux" ? readProc(pid) : askPs(pid));
   return started === undefined ? undefined : { pid, started };
 }
 
 /** False only when the process has released its ports and the locks on its files. */
-export async function isRunning({ pid, started }: ProcessIdentity, platform = process.platform): Promise<boolean> {
+export async function isRunning(
+  { pid, started }: ProcessIdentity,
+  platform: NodeJS.Platform = process.platform,
+): Promise<boolean> {
   const now = await identify(pid, platform);
   return now !== undefined && (now.started === started || started === unknownStart);
 }

@@ -9,8 +9,8 @@ import { userInfo } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { parseEnv } from "node:util";
-import { freePort } from "../../../agent/test-kit/free-port.ts";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
+import { findPort } from "../../../network/src/ports.ts";
 import { makeCertificate } from "../../test-kit/certificate.ts";
 import { firstLine, type Json, run, runJson, start, temporaryHome } from "../../test-kit/program.ts";
 
@@ -82,7 +82,7 @@ for (const [program, argumentsFor] of Object.entries(proxies)) {
     `${program} streams uploads of any size, hides the metrics, and names the real client`,
     needs(program),
     async (t) => {
-      const port = await freePort();
+      const port = await findPort();
       const config = (name: string): string => read(`proxy/${name}`).replace("127.0.0.1:8080", new URL(url).host);
       const proxy = spawn(program, argumentsFor(config, port), {
         env: { PATH: process.env["PATH"], HOME: home },

@@ -1,9 +1,10 @@
 /** Starts and configures the bridge: the Java program through which a member's notary reaches its Corda node. */
 import { join } from "node:path";
 import { type NetworkFolder, pathsOf, writeWhole } from "../folder.ts";
+import { isFree } from "../ports.ts";
 import { lastProcess, type ProcessRecord, runningProcess, startProcess } from "../process.ts";
 import { readSecrets } from "./keys.ts";
-import { formatProperties, isFree, portOffsets } from "./nodes.ts";
+import { formatProperties, portOffsets } from "./nodes.ts";
 import type { LocalNode } from "./prepare.ts";
 import { bridgeArguments, loggingFile, type Programs } from "./programs.ts";
 

@@ -16,7 +16,7 @@ import {
   privateKeyOf,
   type Use,
 } from "./certificates.ts";
-import { findPorts, type NamedNode, notaryName, type Site } from "./nodes.ts";
+import { findNodePorts, type NamedNode, notaryName, type Site } from "./nodes.ts";
 
 export interface Secrets {
   /** The password of the node's RPC user, with which the bridge signs in. */
@@ -62,8 +62,7 @@ export async function readAuthority(path: string, member: string): Promise<Autho
 
 /** Creates the keys and cards of all founding members. */
 export async function makeFounders({ path, plan }: NetworkFolder): Promise<void> {
-  const ports = new Set<number>();
-  for (const [at, member] of plan.members.entries()) await makeKeys(path, member, ports, at === 0);
+  for (const [at, member] of plan.members.entries()) await makeKeys(path, member, [], at === 0);
 }
 
 /**
@@ -73,7 +72,7 @@ export async function makeFounders({ path, plan }: NetworkFolder): Promise<void>
 export async function makeKeys(
   path: string,
   { name: member, nodes }: Member,
-  ports: Set<number>,
+  ports: readonly number[],
   hasNotary: boolean,
 ): Promise<Card> {
   const authority = makeAuthority(member);
@@ -89,7 +88,8 @@ export async function makeKeys(
     ...(hasNotary ? [{ name: notaryName, beside: nodes[0]?.name }] : []),
   ];
   const cards: NodeCard[] = [];
-  for (const node of named) cards.push(await certifyNode(path, authority, { ...node, port: await findPorts(ports) }));
+  for (const node of named)
+    cards.push(await certifyNode(path, authority, { ...node, port: await findNodePorts(ports) }));
   return writeCard(path, { member, authority: authority.certificate, nodes: cards });
 }
 

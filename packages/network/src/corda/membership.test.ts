@@ -79,7 +79,7 @@ test("a card with a second notary, another notary's key or an address that its n
   };
   await refuses(founders, police, await replaceKeys(founders, county, "notary"));
   await refuses(police, founders, { ...own, nodes: own.nodes.map((node) => ({ ...node, port: node.port + 1 })) });
-  await refuses(police, founders, await makeKeys(police, makeMember({ member: "police", nodes: 1 }), new Set(), true));
+  await refuses(police, founders, await makeKeys(police, makeMember({ member: "police", nodes: 1 }), [], true));
 });
 
 test("a member can leave unless it runs Corda's notary; the members who must also remove it are named", async (t) => {

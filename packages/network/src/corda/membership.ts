@@ -21,7 +21,7 @@ export const membership: Membership = {
     checkNames(cards);
     await createFolder(path, plan);
     for (const card of cards) await writeCard(path, card);
-    const ports = new Set(cards.flatMap(({ nodes }) => nodes.map(({ port }) => port)));
+    const ports = cards.flatMap(({ nodes }) => nodes.map(({ port }) => port));
     return { card: await makeKeys(path, member, ports, false) };
   },
 

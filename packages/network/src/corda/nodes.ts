@@ -1,7 +1,4 @@
-/** The nodes' addresses and configuration files. */
-import { randomInt } from "node:crypto";
-import { createServer } from "node:net";
-import { AttestryError } from "@attestry/core";
+import { findPortRange } from "../ports.ts";
 import { legalName } from "./certificates.ts";
 import type { Address } from "./node-info.ts";
 
@@ -55,24 +52,13 @@ export function formatProperties(values: Readonly<Record<string, string>>): stri
 }
 
 /**
- * Finds a free range of ports for a trial node, and returns its first port. The node signs its address, so its ports
- * can never change. They are chosen below the ephemeral range, where outgoing connections do not take them.
- * @param taken The first ports of other nodes; the chosen port is added.
+ * Finds the ports of a trial node, and returns the first. The node signs its address, so they can never change.
+ * @param others The first ports of other nodes.
  */
-export async function findPorts(taken: Set<number>): Promise<number> {
-  for (let attempt = 0; attempt < 1000; attempt++) {
-    const first = 20_000 + 5 * randomInt(2000);
-    if (taken.has(first)) continue;
-    taken.add(first);
-    const free = await Promise.all(Object.values(portOffsets).map((offset) => isFree(first + offset)));
-    if (free.every(Boolean)) return first;
-  }
-  throw new AttestryError("UNAVAILABLE_LEDGER", "No ports from 20000 to 29999 are free at 127.0.0.1.");
-}
-
-export function isFree(port: number): Promise<boolean> {
-  return new Promise((resolve) => {
-    const server = createServer().once("error", () => resolve(false));
-    server.listen(port, "127.0.0.1", () => server.close(() => resolve(true)));
-  });
+export function findNodePorts(others: readonly number[]): Promise<number> {
+  const offsets = Object.values(portOffsets);
+  return findPortRange(
+    offsets.length,
+    others.flatMap((first) => offsets.map((offset) => first + offset)),
+  );
 }

@@ -6,11 +6,12 @@ import { AttestryError, cordaContract } from "@attestry/core";
 import { type NetworkFolder, pathsOf } from "../folder.ts";
 import type { StartedNetwork } from "../kind.ts";
 import { nodesOf } from "../plan.ts";
+import { isFree } from "../ports.ts";
 import { type ProcessRecord, runningProcess, startProcess, stopProcess } from "../process.ts";
 import { bridgeFolder, startBridge, writeBridgeSettings } from "./bridge.ts";
 import { hasCards } from "./cards.ts";
 import { makeFounders } from "./keys.ts";
-import { isFree, notaryName, portOffsets } from "./nodes.ts";
+import { notaryName, portOffsets } from "./nodes.ts";
 import {
   hasCurrentMap,
   hasCurrentPrograms,

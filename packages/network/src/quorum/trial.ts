@@ -1,11 +1,12 @@
 /** Runs a trial's Besu nodes as processes of this machine, on loopback. */
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { checkPorts, checkProgram, findPorts } from "../checks.ts";
+import { checkPorts, checkProgram } from "../checks.ts";
 import { type EvmNetwork, evmPathsOf, ownNodes } from "../evm/cards.ts";
 import { pathsOf, readJson, writeJson, writeWhole } from "../folder.ts";
 import { installedBesu } from "../install/install.ts";
 import { runsElsewhere } from "../plan.ts";
+import { findPorts } from "../ports.ts";
 import { runningProcess, startAll, startProcess } from "../process.ts";
 import { type BesuPorts, besuFiles, enode, oldestBesu } from "./besu.ts";
 

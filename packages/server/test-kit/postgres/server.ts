@@ -6,11 +6,11 @@ import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { chownSync, existsSync, globSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
-import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { after } from "node:test";
 import pg from "pg";
+import { findPort } from "../../../network/src/ports.ts";
 import { until } from "./until.ts";
 
 export interface TestPostgres {
@@ -148,7 +148,7 @@ async function startStandby(cluster: Cluster, primary: number): Promise<Standby>
 async function run(cluster: Cluster): Promise<Running> {
   const { binaries, folder, user, password, settings } = cluster;
   const data = join(folder, "data");
-  const port = await freePort();
+  const port = await findPort();
   const options = ["listen_addresses=127.0.0.1", "unix_socket_directories=", ...settings];
   let child: ChildProcess;
   let databases = 0;
@@ -235,14 +235,4 @@ function untilReady(child: ChildProcess): Promise<void> {
       if (/ready to accept (read.only )?connections/.test(output)) resolve();
     });
   });
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer();
-  server.listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const address = server.address();
-  server.close();
-  await once(server, "close");
-  return typeof address === "object" && address !== null ? address.port : 0;
 }

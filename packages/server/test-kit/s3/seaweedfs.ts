@@ -6,7 +6,7 @@ import { closeSync, existsSync, openSync, readFileSync, rmSync, writeFileSync } 
 import { delimiter, join } from "node:path";
 import { pause } from "@attestry/core/retry";
 import { AwsClient } from "aws4fetch";
-import { freePorts } from "../free-ports.ts";
+import { findPort } from "../../../network/src/ports.ts";
 
 /** Where `.ci/tools` installs it, or on the path. */
 export const weed: string | undefined = [
@@ -39,7 +39,7 @@ export async function startSeaweed(folder: string): Promise<Seaweed> {
   const credentials = [{ accessKey: accessKeyId, secretKey: secretAccessKey }];
   const identities = [{ name: "notary", credentials, actions: ["Admin", "Read", "Write", "List"] }];
   writeFileSync(join(folder, "identities.json"), JSON.stringify({ identities }), { mode: 0o600 });
-  const ports = await freePorts(8);
+  const ports = await Promise.all(Array.from({ length: 8 }, findPort));
   const port = ports[0] ?? 0;
   const endpoint = `http://127.0.0.1:${port}`;
   const args = [

@@ -1,0 +1,46 @@
+/** Ports on loopback for programs that cannot pick their own. */
+import { randomInt } from "node:crypto";
+import { createServer } from "node:net";
+import { AttestryError } from "@attestry/core";
+
+/**
+ * A node keeps its ports while it is stopped, since the others know them. These lie below the ephemeral ranges of
+ * Linux, macOS and Windows, so the system gives them to no outgoing connection or other listener in the meantime.
+ */
+const [lowest, beyond] = [20_000, 30_000];
+
+/** The ports that this process has found. Their programs may not be listening yet. */
+const found = new Set<number>();
+
+/**
+ * Finds consecutive free ports, and returns the first.
+ * @param taken Ports of programs that may be stopped.
+ */
+export async function findPortRange(count: number, taken: readonly number[] = []): Promise<number> {
+  for (let attempt = 0; attempt < 1000; attempt++) {
+    const first = randomInt(lowest, beyond - count);
+    const ports = Array.from({ length: count }, (_, at) => first + at);
+    if (ports.some((port) => found.has(port) || taken.includes(port))) continue;
+    for (const port of ports) found.add(port);
+    if ((await Promise.all(ports.map(isFree))).every(Boolean)) return first;
+  }
+  throw new AttestryError("UNAVAILABLE_LEDGER", `No ports from ${lowest} to ${beyond - 1} are free at 127.0.0.1.`);
+}
+
+export const findPort = (): Promise<number> => findPortRange(1);
+
+/** For each node, finds one free port per name. */
+export async function findPorts<Name extends string>(
+  names: readonly Name[],
+  nodes: number,
+): Promise<Record<Name, number>[]> {
+  const firsts = await Promise.all(Array.from({ length: nodes }, () => findPortRange(names.length)));
+  return firsts.map((first) => Object.fromEntries(names.map((name, at) => [name, first + at])) as Record<Name, number>);
+}
+
+export function isFree(port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const server = createServer().once("error", () => resolve(false));
+    server.listen(port, "127.0.0.1", () => server.close(() => resolve(true)));
+  });
+}
