@@ -132,6 +132,7 @@ function noMapping(
 
 const warningTexts: Readonly<Record<ImportWarning["code"], string>> = {
   crossed: "its outline crosses itself",
+  deceased: "a holder seems to have died, and is imported as written:",
   "doubtful-name": "its names may not be one holder each, and are taken as the mapping says",
   duplicate: "it has the same name and date of birth as",
   overlap: "its outline overlaps that of",

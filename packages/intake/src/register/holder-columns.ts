@@ -2,7 +2,15 @@
 import type { OldHolder } from "@attestry/core/client";
 import { isSameName, type Table } from "../table/table.ts";
 import { isPercentHead, withOwnUnit } from "./column-units.ts";
-import { findDoubt, isAddition, linkBetweenPeople, whyNoName, withoutCareOf, withoutLink } from "./holder-names.ts";
+import {
+  findDoubt,
+  isAddition,
+  isPlaceholder,
+  linkBetweenPeople,
+  whyNoName,
+  withoutCareOf,
+  withoutLink,
+} from "./holder-names.ts";
 import { headOf, type Mapping, type Read, type Source, type TextOf, Unreadable } from "./mapping.ts";
 import { parseShare, type Share } from "./share.ts";
 
@@ -173,5 +181,6 @@ function cureOf(names: readonly string[]): string {
         : `${asOne} to join the cells, or "doubtfulNames": "a holder in each cell"`;
   const apart =
     separator === undefined && link !== undefined ? `, or "holderSeparator": "${link}" to split every name there` : "";
-  return `give each holder a row, or add to the mapping ${line}${apart}`;
+  const mend = names.some(isPlaceholder) ? "correct the cell" : "give each holder a row";
+  return `${mend}, or add to the mapping ${line}${apart}`;
 }

@@ -26,8 +26,15 @@ const conjunction = /\s*(?:[&+;|\n]|(?<=\p{L}{2})\s?\/\s?(?=\p{L}{2})|\s(?:and|o
 const careOf = /(?:^|[\s,;(]+)(?:c\/o\b|care of\b|attn\b|attention\b|z\. ?hd\.|(?<!\d\s*)%(?=\s*[\p{L}\p{N}]))/iu;
 const postal =
   /^(p\.? ?o\.? )?box \d|^(suite|ste|apt|unit) #?\d+$|^\d+\w? .*\b(st|street|rd|road|ave|avenue|ln|lane|dr|drive|way|blvd|ct|court|hwy)\.?$|\b[A-Z]{2},? \d{5}(-\d{4})?$/i;
-const placeholder =
-  /^(\(?(name |owner )?(unknown|unk|not (known|available|stated|on file)|withheld|redacted|confidential|suppressed|tbd|unbekannt|inconnu|desconocido)( owners?)?\)?|(current|property|no) (owner|resident)|owner( of record)?|occupant|x{3,}|yes|no|true|false)$/i;
+const missing =
+  "unknown|unk|unidentified|unavailable|unassigned|unclaimed|unowned|vacant( (land|lot|parcel|property))?|not (known|available|stated|given|listed|recorded|found|on file)|withheld|redacted|confidential|suppressed|tbd|to be determined|unbekannt|inconnu|desconocido";
+/** It must be the whole cell: "Vacant Land Holdings LLC" is an owner. */
+const placeholder = new RegExp(
+  `^([(\\[<* -]*((name|owner|unknown)[ ,:-]+)?(${missing})( (owners?|name))?[)\\]>*.? -]*|(current|property|no) (owner|resident|occupant)|no name|owner( of record)?|occupant|taxpayer|x{3,}|yes|no|true|false)$`,
+  "i",
+);
+const death = /\b(deceased|dec['’]?d|verstorben|fallecid[oa])\b|\((dec|dead|died|late)\b|^the late \S+ \S|†/i;
+const successor = anyOf("estate|est|executors?|executrix|administrat(ors?|rix)|representatives?|heirs");
 const lifeTenant = anyOf("(life|lf) (est|estate|tenant|use)|l/e|(?<=\\()life(?=\\))");
 const ditto = /^((the )?same( as .*)?|as above|see .*above|ditto|do\.|dito|idem|desgl\.|dto\.|["〃]+)$/i;
 
@@ -39,6 +46,11 @@ export function whyNoName(text: string): string | undefined {
 
 export function isPlaceholder(text: string): boolean {
   return placeholder.test(text);
+}
+
+/** Whether the name is that of a person who has died, like "ASH AL DECD". Their estate or executor is a holder. */
+export function isDeceased(name: string): boolean {
+  return death.test(name) && !successor.test(name) && !legalForm.test(name);
 }
 
 /** Splits "ACME LLC C/O J DOE" into the name and the "care of" line. Either may be empty. */

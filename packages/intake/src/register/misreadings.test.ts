@@ -139,6 +139,29 @@ test("cells that are not clearly one holder each are refused, unless the mapping
     assert.match(await holdersOf("OWNER", cell, apart), /^its (holder|OWNER) "/);
 });
 
+test("a placeholder for an owner raises a question, and a holder who has died a warning", async () => {
+  for (const cell of [
+    "Vacant",
+    "VACANT LOT",
+    "Unknown Owner",
+    "Owner - not recorded",
+    "** CONFIDENTIAL **",
+    "Taxpayer",
+  ])
+    assert.match(await holdersOf("OWNER", cell), /names nobody; correct the cell, or .*"doubtfulNames"/, cell);
+  const dead = ["Al Ash (deceased)", "ASH AL DECD", "ASH AL DEC’D", "Al Ash (dec.)", "The late Al Ash", "Al Ash †"];
+  const others = ["Vacant Land Holdings LLC", "Estate of Al Ash", "Estate of Al Ash (deceased)", "Late Harvest Wines Ltd", "LATE JOHN A", "Dec Ash"]; // biome-ignore format: a list
+  for (const name of [...dead, ...others]) {
+    const { records, warnings } = await plan(`APN,OWNER\n1,${name}`);
+    assert.deepEqual(records[0]?.record.holders, [{ name, share: [1, 1] }]);
+    assert.deepEqual(
+      warnings,
+      dead.includes(name) ? [{ code: "deceased", row: 2, number: "1", other: name }] : [],
+      name,
+    );
+  }
+});
+
 /** A square with sides of about 100 feet. */
 const square = '"POLYGON ((0 0,0.000274 0,0.000274 0.000274,0 0.000274,0 0))"';
 

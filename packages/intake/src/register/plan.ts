@@ -7,6 +7,7 @@ import { type Polygon, readShape } from "../outline/polygons.ts";
 import { isSameName, type Table } from "../table/table.ts";
 import { addressNotes } from "./address-columns.ts";
 import { childNotes } from "./field-columns.ts";
+import { isDeceased } from "./holder-names.ts";
 import { type Joined, joinParcels } from "./join.ts";
 import { columnsOf, headOf, type Mapping, usual } from "./mapping.ts";
 import type { DecimalMark } from "./numbers.ts";
@@ -50,10 +51,18 @@ export function chooseMapping(
  * the file of parcels.
  */
 export interface ImportWarning {
-  readonly code: "crossed" | "doubtful-name" | "duplicate" | "overlap" | "no-outline" | "no-value" | "unowned";
+  readonly code:
+    | "crossed"
+    | "deceased"
+    | "doubtful-name"
+    | "duplicate"
+    | "overlap"
+    | "no-outline"
+    | "no-value"
+    | "unowned";
   readonly row: number;
   readonly number: string;
-  /** The record that it overlaps or repeats, or the field that has no value. */
+  /** The record that it overlaps or repeats, the field that has no value, or the holder who has died. */
   readonly other?: string;
 }
 
@@ -109,6 +118,7 @@ export async function planImport(read: Joined, mapping: Mapping, options: PlanOp
       ...gathered,
       warnings: [
         ...doubtful.map((row) => ({ code: "doubtful-name" as const, ...row })),
+        ...findDeceased(gathered.records),
         ...(field === undefined ? [] : yield* checkOutlines(gathered.records, field, column >= 0)),
         ...findMissingValues(gathered.records, options.expected ?? []),
         ...(options.hasHolders ? [] : findDuplicates(gathered.records)),
@@ -153,6 +163,14 @@ function findMissingValues(records: readonly GatheredRecord[], expected: readonl
     records
       .filter(({ record }) => record.fields?.[field] === undefined)
       .map(({ rows: [row = 0], record }) => ({ code: "no-value" as const, row, number: record.number, other: field })),
+  );
+}
+
+function findDeceased(records: readonly GatheredRecord[]): ImportWarning[] {
+  return records.flatMap(({ rows: [row = 0], record: { number, holders } }) =>
+    holders.flatMap(({ name = "" }) =>
+      isDeceased(name) ? { code: "deceased" as const, row, number, other: name } : [],
+    ),
   );
 }
 

@@ -79,6 +79,7 @@ export const words: typeof en = {
   row: ({ row, number }) => `Fila ${row}${number ? `, ${number}` : ""}:`,
   warnings: {
     crossed: "su contorno se cruza consigo mismo",
+    deceased: "parece que un titular ha fallecido; se importa tal como está escrito:",
     "doubtful-name": "puede que sus nombres no sean un titular cada uno; se toman como indica la correspondencia",
     duplicate: "tiene el mismo nombre y la misma fecha de nacimiento que",
     overlap: "su contorno se superpone al de",
