@@ -79,7 +79,7 @@ function addImport(command: Command): void {
   made.option("--encoding <name>", "the file's encoding, if not Unicode: windows-1252, iso-8859-2, …");
   made.option("--decimal <mark>", 'the decimal mark, "." or ",", if the table is ambiguous');
   made.option("--sheet <name>", "the sheet, if the workbook has several");
-  made.option("--header-rows <rows>", "the rows that name the columns: 5, or 5-6 (default: detected)");
+  made.option("--header-rows <rows>", "the rows that name the columns: 5, 5-6, or none (default: detected)");
   made.option("--layer <name>", "the layer, if the GeoPackage or archive has several");
   made.option(
     "--crs <system>",

@@ -20,6 +20,13 @@ test("an import says which rows are the header, which it skips, and which column
     const { stdout, stderr } = await run([...args, ...more], { home });
     assert.match(stdout + stderr, /Header: row 3\. Skipped above it: row 1\..*left out: \(column C\)/s);
   }
+  writeFileSync(join(home, "births.csv"), "first,Al,Deal\nB2,Bo,Deal\n");
+  for (const more of [["--dry-run"], []]) {
+    const { stdout, stderr } = await run([...args, ...more], { home });
+    assert.match(stdout + stderr, /looks like data\. If the table has no header, pass --header-rows none\./);
+  }
+  const { stdout } = await run([...args, "--dry-run", "--header-rows", "none"], { home });
+  assert.match(stdout, /^No header: .*\(column B\): Al/s);
 });
 
 test("after the notary was killed during an import, the same command adds exactly the missing records", async (t) => {

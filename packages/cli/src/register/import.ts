@@ -22,7 +22,7 @@ import { bearerToken } from "../settings/administrator.ts";
 import { readBytes, readText, serverUrl } from "../settings/settings.ts";
 import { type Output, plain, quoted } from "../terminal/output.ts";
 import { count, createProgress } from "../terminal/progress.ts";
-import { counted, describeTable, printHeader, printRecords, printTable } from "./preview.ts";
+import { counted, describeTable, headerInDoubt, printHeader, printRecords, printTable } from "./preview.ts";
 import { openDatabase } from "./sqlite.ts";
 
 const largeFile = 2 ** 20;
@@ -82,7 +82,7 @@ export async function importTable(
   output.value({ ...done, ...Object.fromEntries(remarks), ...seen });
   // The mapping is not shown for a table with the usual columns, unless a row's error says to edit the mapping.
   const needsMapping = named === undefined && done.refused.some(({ why }) => why.includes("the mapping"));
-  if (dryRun || skipped.length > 0) printHeader(table, output);
+  if (dryRun || skipped.length > 0 || table.header?.mayBeData) printHeader(table, output);
   if (dryRun) printTable(table, mapping, isProposed || needsMapping, output);
   printRecords(accepted, output);
   printWarnings(warnings, output);
@@ -117,7 +117,7 @@ function decimalMark(given: string | undefined): DecimalMark | undefined {
 }
 
 function noMapping(
-  { columns }: Table,
+  { columns, header }: Table,
   hasHolders: boolean,
   [register, path]: readonly [string, string],
   options: ImportOptions,
@@ -126,7 +126,7 @@ function noMapping(
   const given = (["parcels", "on", "sheet", "headerRows", "layer", "crs", "encoding"] as const).map((name) =>
     options[name] === undefined ? "" : ` --${name.replace("headerRows", "header-rows")} ${quoted(options[name])}`,
   );
-  const message = `The table has the columns ${columns.join(", ")}, ${wanted}. For a proposed mapping, run: attestry register import ${register} ${quoted(path)}${given.join("")} --dry-run`;
+  const message = `The table has the columns ${columns.join(", ")}, ${wanted}.${header?.mayBeData ? ` ${headerInDoubt}` : ""} For a proposed mapping, run: attestry register import ${register} ${quoted(path)}${given.join("")} --dry-run`;
   return new AttestryError("USAGE", message);
 }
 

@@ -10,13 +10,13 @@ export function printHeader({ header }: Table, output: Output): void {
   if (header === undefined) return;
   const { rows, skipped } = header;
   const list = (all: readonly number[]): string => `${all.length === 1 ? "row" : "rows"} ${all.join(", ")}`;
-  const found =
-    rows.length === 0
-      ? "No row looks like a header, so the columns are named by their letters."
-      : `Header: ${list(rows)}.`;
-  const above = skipped.length === 0 ? "" : ` Skipped above it: ${list(skipped)}.`;
-  output.line(`${found}${above} If that is wrong, pass --header-rows.`);
+  const found = rows.length === 0 ? "No header: the columns are named by their letters." : `Header: ${list(rows)}.`;
+  const above = skipped.length === 0 ? "" : ` Skipped${rows.length === 0 ? "" : " above it"}: ${list(skipped)}.`;
+  const cure = `If that is wrong, pass --header-rows with the header's rows${rows.length === 0 ? "" : ", or with none"}.`;
+  output.line(`${found}${above} ${header.mayBeData ? headerInDoubt : cure}`);
 }
+
+export const headerInDoubt = "The header looks like data. If the table has no header, pass --header-rows none.";
 
 export function describeTable({ columns, header, rows, encoding, separator }: Table): object {
   return { encoding, separator, header, columns, rows: rows.slice(0, 3).map(({ cells }) => cells) };

@@ -66,6 +66,7 @@ test("headers of other shapes are found", async () => {
     for (const file of both(text, merged)) {
       const read = await plan(file, { mapping: { number: { row: "R" } } });
       assert.deepEqual([read.columns.join("|"), read.records.length, read.refused], [columns, 1, []], text);
+      assert.equal(read.header?.mayBeData, undefined, text);
     }
 });
 
@@ -109,6 +110,26 @@ test("the user can name the header's rows", async () => {
     for (const headerRows of ["x", "3-2", "0", "9"])
       await assert.rejects(plan(file, { headerRows }), { code: "USAGE" });
   }
+});
+
+test("the user can say that there is no header, and is told to if the header looks like data", async () => {
+  const mapping = { number: { row: "R" }, fields: { name: "(column B)" } };
+  for (const [text, skipped] of [
+    ["COMMON,Al,Deal\nK2,Bo,Deal", []],
+    ["KEN,Al,,unknown\nKEN,Bo,2,5 Mar 1789", []],
+    ["+INFO,jo@example.org,SEQUENCED,BAPTISMS\n#,CREDIT\nKEN,Al,1,F\nKEN,Bo,2,M", [1, 2]],
+  ] as const)
+    for (const file of both(text)) {
+      assert.equal((await plan(file)).header?.mayBeData, true, text);
+      await assert.rejects(plan(file, { mapping }), /set --header-rows to none/);
+      const { header, records } = await plan(file, { mapping, headerRows: "none" });
+      assert.deepEqual(
+        [header, records.map(({ fields }) => fields?.["name"]).join()],
+        [{ rows: [], skipped }, "Al,Bo"],
+      );
+    }
+  assert.deepEqual((await plan("#1,Al\n# 2,Bo", { mapping, headerRows: "none" })).records.length, 2);
+  assert.deepEqual((await plan("#,Name\n1,Al\n#,Name\n2,Bo")).header, { rows: [1], skipped: [] });
 });
 
 test("a filled column without a head is reported as left out, and can be mapped", async () => {

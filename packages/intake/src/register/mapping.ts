@@ -1,5 +1,6 @@
 /** Column mappings, and the functions that read a row's values according to a mapping. */
 import { AttestryError } from "@attestry/core";
+import { hasNoHead } from "../table/heads.ts";
 import { isSameName, type Table } from "../table/table.ts";
 import { decodeCell } from "./cell.ts";
 import { areDays, type DayOrder, dayOrderOf, isZeroDay, parseDay, withoutTime } from "./dates.ts";
@@ -151,13 +152,15 @@ export function asDays(table: Table, source: Source, isDate = false): Source {
   return isDate || areDays(table.rows.map(({ cells }) => cells[position]?.trim() ?? "")) ? { date } : source;
 }
 
-function columnIndex({ columns, rows }: Table, name: string): number {
+function columnIndex({ columns, header, rows }: Table, name: string): number {
   const at = columns.findIndex((column) => isSameName(column, name));
   const last = columns.findLastIndex((column) => isSameName(column, name));
   if (last !== at && rows.some(({ cells }) => cells[at] !== cells[last]))
     throw new AttestryError("USAGE", `The table has two columns "${name}". Rename one.`);
   if (at >= 0) return at;
-  throw new AttestryError("USAGE", `The table has no column "${name}". It has ${columns.join(", ")}.`);
+  const mayLackHeader = header?.mayBeData || (hasNoHead(name) && header?.rows[0] !== undefined);
+  const cure = mayLackHeader ? " If the table has no header, set --header-rows to none." : "";
+  throw new AttestryError("USAGE", `The table has no column "${name}". It has ${columns.join(", ")}.${cure}`);
 }
 
 /** Thrown for a cell that should be a date. */

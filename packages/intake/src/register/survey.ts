@@ -49,7 +49,7 @@ export function surveyRows(
   }
 
   const misfits = new Map<number, Misfit>();
-  let last = table.header?.rows.at(-1) ?? 0; // the last row that may be a record
+  let last = table.header?.rows.at(-1) ?? table.header?.skipped.at(-1) ?? 0; // the last row that may be a record
   for (const [at, row] of table.rows.entries()) {
     const misfit = misfitOf(row, numbers[at] ?? "", row.row > last + 1);
     if (misfit === undefined) last = row.row;

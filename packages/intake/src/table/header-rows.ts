@@ -127,12 +127,30 @@ function isGap({ cells }: Row, at: number): boolean {
   return !cells[at] || cells[at] === cells[at - 1];
 }
 
-/** The lines that the user names as the header: "5", or "5-6". @throws USAGE */
+/** Whether the line is a remark of the kind that precedes records without a header: "# …", or FreeREG's "+INFO". */
+export const isRemark = ({ cells }: Row): boolean => /^(#($|\s+\D)|\+[A-Z]+$)/.test(cells[0]?.trim() ?? "");
+
+/** Whether what was found as the header may be none: it has values like those of the records, or is among remarks. */
+export function mayBeData(header: readonly Row[], sample: readonly Row[]): boolean {
+  const [first] = header;
+  if (first === undefined) return false;
+  const votesOf = voter(sample);
+  const { heads, values } = votesOf(first);
+  const records = sample.filter((line) => line.row > (header.at(-1)?.row ?? 0) && votesOf(line).heads === 0);
+  const isAlike = ({ cells }: Row): boolean => {
+    const shared = first.cells.filter((cell, at) => cell !== "" && cell === cells[at]).length;
+    return shared > 0 && shared < filled(first); // with all of them, it is the header of another page
+  };
+  return values > heads || records.some(isAlike) || (isRemark(first) && sample.slice(0, 2).every(isRemark));
+}
+
+/** The lines that the user names as the header: "5", "5-6", or "none". @throws USAGE */
 export function namedHeader(lines: readonly Row[], rows: string): Row[] {
+  if (isSameName(rows, "none")) return [];
   const [, from = "0", to = from] = /^(\d+)(?:\s*[-–,]\s*(\d+))?$/.exec(rows.trim()) ?? [];
   const [first, last] = [Number(from), Number(to)];
   if (first < 1 || last < first)
-    throw new AttestryError("USAGE", `--header-rows takes a row such as 5, or rows such as 5-6, not "${rows}".`);
+    throw new AttestryError("USAGE", `--header-rows takes a row such as 5, rows such as 5-6, or none, not "${rows}".`);
   const header = lines.filter(({ row }) => row >= first && row <= last);
   if (header.length > 0) return header;
   throw new AttestryError("USAGE", `--header-rows names ${rows}, but the table has nothing there.`);

@@ -1,13 +1,13 @@
 /** Divides the lines of a sheet or a CSV file into title, header and rows. */
 import { AttestryError } from "@attestry/core";
 import type { Row } from "./csv.ts";
-import { findHeader, longestTitle, namedHeader } from "./header-rows.ts";
+import { findHeader, isRemark, longestTitle, mayBeData, namedHeader } from "./header-rows.ts";
 import { hasAll, type Merge, nameByLetter, nameColumns } from "./heads.ts";
 
 export interface LayoutOptions {
   /** Expected columns. The header is where they all are; otherwise it is guessed. */
   readonly wanted: readonly string[];
-  /** The header's rows as the user names them: "5", or "5-6". */
+  /** The header's rows as the user names them: "5", "5-6", or "none". */
   readonly headerRows?: string | undefined;
   /**
    * Reads a program's export as it is stored, so that two readings can be compared: its header is one row, merged cells
@@ -19,8 +19,10 @@ export interface LayoutOptions {
 export interface Header {
   /** The rows that name the columns; none if the table has no header. */
   readonly rows: readonly number[];
-  /** The rows above them that are not blank. They are not read. */
+  /** The rows above them that are not blank; without a header, the remarks above the records. They are not read. */
   readonly skipped: readonly number[];
+  /** Set if the rows were detected, but look like data: the table may have no header. */
+  readonly mayBeData?: true;
 }
 
 interface Layout {
@@ -38,8 +40,9 @@ export function layoutOf(all: readonly Row[], options: LayoutOptions, merges?: r
   const lines = all.filter(isFilled);
   if (lines.length === 0) throw new AttestryError("USAGE_FILE", "The file is empty: it has no row of column names.");
   if (options.isExact) return exactLayout(all, options.wanted);
-  const { header, names } = readHeader(lines, options, merges ?? []);
-  const [first = 0, last = 0] = [header[0]?.row, header.at(-1)?.row];
+  const { header, names, sample } = readHeader(lines, options, merges ?? []);
+  const first = (header[0] ?? lines.find((line) => !isRemark(line)))?.row ?? 0;
+  const last = header.at(-1)?.row ?? first - 1;
   const rows = lines.filter(({ row }) => row > last);
   // In CSV, cells beyond the last head may come from an unquoted separator. They get no name, so their row is refused.
   const isOpenEnded = merges !== undefined || header.length === 0;
@@ -55,17 +58,20 @@ export function layoutOf(all: readonly Row[], options: LayoutOptions, merges?: r
   return {
     columns,
     rows,
-    header: { rows: header.map(({ row }) => row), skipped: lines.flatMap(({ row }) => (row < first ? row : [])) },
+    header: {
+      rows: header.map(({ row }) => row),
+      skipped: lines.flatMap(({ row }) => (row < first ? row : [])),
+      ...(options.headerRows === undefined && mayBeData(header, sample) && { mayBeData: true }),
+    },
     repeatedHeads: new Set(columns.length > 1 ? repeats.map(({ row }) => row) : []),
   };
 }
 
 function readHeader(lines: readonly Row[], { wanted, headerRows }: LayoutOptions, merges: readonly Merge[]) {
+  const sample = lines.slice(0, 200).map(trimmed);
   const header =
-    headerRows === undefined
-      ? findHeader(lines.slice(0, 200).map(trimmed), wanted, merges)
-      : namedHeader(lines, headerRows).map(trimmed);
-  return { header, names: nameColumns(header, merges, wanted) };
+    headerRows === undefined ? findHeader(sample, wanted, merges) : namedHeader(lines, headerRows).map(trimmed);
+  return { header, names: nameColumns(header, merges, wanted), sample };
 }
 
 /** Whether the lines have a header with the wanted columns. */
