@@ -62,8 +62,10 @@ export function parseMapping(text: string, path: string): Mapping {
   const kept = Object.values(sources(fields)).flatMap((source) => ("date" in source && source.otherwise) || []);
   const twice = kept.find((name, at) => name in fields || kept.indexOf(name) < at);
   if (twice !== undefined) refuse(`"otherwise" must name a field of its own, but "${twice}" is in use.`);
+  // A proposal that found no column has an empty list. Each row is then refused with the ways to number it.
+  const isOpen = Array.isArray(number) && number.length === 0;
   return {
-    ...(rowPrefix === undefined ? { number: readSource(number, "number") } : { number: [], rowPrefix }),
+    ...(rowPrefix === undefined ? { number: isOpen ? [] : readSource(number, "number") } : { number: [], rowPrefix }),
     ...sources(others),
     ...(furtherHolders && { furtherHolders: furtherHolders.map((one) => sources(one) as { holder: Source }) }),
     ...(holderSeparator !== undefined && { holderSeparator }),
