@@ -23,8 +23,39 @@ test("a registrar previews and imports a county, and its parcels are on the inde
   await page.getByRole("alert").getByText("This is a PDF document.").waitFor();
   await table.setInputFiles(testFile("lots.csv", new TextEncoder().encode("APN,OWNER,AREA\n1-1,Al Ash,1000")));
   await page.getByText('"AREA" does not say its unit').waitFor();
-  await page.getByLabel(words.areaUnit).selectOption("sq ft");
+  await page.getByLabel(words.areaUnit).selectOption(words.areaUnits["sq ft"]);
   await page.getByText("1-1, 93 m²").waitFor();
+
+  const bare = "Deal,Di,Fir,,,,none,none\nDeal,Al,Ash,Bo Elm (deceased),1/4,3/4,Kent Bank,80000\nDeal,Cy,Oak,,1/1,,,";
+  await table.setInputFiles(testFile("bare.csv", new TextEncoder().encode(bare)));
+  await page.getByText(words.mayBeData).waitFor();
+  await page.getByLabel(words.noHeader).check();
+  await page.getByText(words.header({ rows: [], skipped: [] })).waitFor();
+  const choose = (label: string, option: string): Promise<unknown> =>
+    page.getByLabel(label, { exact: true }).selectOption({ label: option });
+  await choose(words.parts.holder, "(column B)");
+  await page.getByRole("button", { name: `${words.addColumn}: ${words.parts.holder}` }).click();
+  await choose(words.nthColumn(words.parts.holder, 2), "(column C)");
+  await choose(words.parts.number, words.byRow);
+  await page.getByText("Di Fir, 1/1").waitFor();
+  await choose(words.nthHolder(2), "(column D)");
+  await choose(words.doubtfulNames.label, words.doubtfulNames.options["a holder in each cell"]);
+  await page.getByText("Al Ash, 1/2, jointly").waitFor();
+  await page.getByText(`${words.warnings.deceased} Bo Elm (deceased)`).waitFor();
+  await choose(words.parts.share, "(column E)");
+  await choose(words.nthShare(2), "(column F)");
+  await choose(words.parts.entryHolder, "(column G)");
+  await choose(words.parts.amount, "(column H)");
+  await page.getByText("does not say which currency").waitFor();
+  await choose(words.parts.currency, "GBP · British Pound");
+  await page.getByLabel(words.rowPrefix.label).fill("DEAL-");
+  await page.keyboard.press("Tab");
+  await heading(words.record("DEAL-2"));
+  await page.getByText("Bo Elm (deceased), 3/4").waitFor();
+  await page.getByText("Kent Bank, £80,000").waitFor();
+  assert.doesNotMatch((await page.locator("option").allTextContents()).join(), /[[{]/, "no choice is shown as JSON");
+  await look(page, "register-import-mapping");
+
   await table.setInputFiles(sample("owners.xlsx"));
   await page.getByText(words.mustChoose).waitFor();
   const sheet = page.getByLabel(words.settings.sheet.label, { exact: true });
@@ -49,7 +80,7 @@ test("a registrar previews and imports a county, and its parcels are on the inde
   await page.getByText("its outline overlaps that of 4713").waitFor();
   await page.getByLabel(words.parts.parcel, { exact: true }).selectOption("APN");
   await page.getByText("02-022-001, 4,994 m²").waitFor();
-  await page.getByLabel(words.parts.address).selectOption("ADDRESS");
+  await page.getByLabel(words.parts.address, { exact: true }).selectOption("ADDRESS");
   await page.locator("dt", { hasText: /^Address$/ }).first().waitFor(); // biome-ignore format: one line
   await look(page, "register-import");
   await assert.rejects(notary.record("land", "4711"), { code: "NOT_FOUND" }, "a preview changes nothing");

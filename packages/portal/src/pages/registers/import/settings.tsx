@@ -2,6 +2,7 @@
 import type { VNode } from "preact";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import type { ImportWords } from "../context.ts";
+import { MappingFields } from "./mapping.tsx";
 import type { Read } from "./use-import.ts";
 import type { Choices, Settings } from "./worker.ts";
 
@@ -17,13 +18,6 @@ interface SettingsProps {
   onInput(settings: Settings): void;
   onCheck(settings: Settings): void;
 }
-
-type Sources = Readonly<Record<string, unknown>>;
-type MappingFile = Sources & { readonly fields?: Sources };
-
-const members = ["number", "holder", "share", "parcel", "area"] as const;
-const fields = ["address", "outline"] as const;
-const askedUnit = { text: "?" };
 
 export function SettingsForm({
   words,
@@ -59,24 +53,6 @@ export function SettingsForm({
     event.preventDefault();
     onCheck(settings);
   };
-  const mapping: MappingFile = JSON.parse(read?.mapping ?? "{}");
-  const column = (name: keyof ImportWords["parts"], source: unknown): VNode => {
-    const value = typeof source === "string" ? source : source === undefined ? "" : JSON.stringify(source);
-    const known = [...new Set([...(read?.columns ?? []), value])].filter((one) => one !== "");
-    return (
-      <ChoiceField
-        key={name}
-        id={`column-${name}`}
-        label={words.parts[name]}
-        options={[["", words.noColumn], ...known.map((one) => [one, one] as const)]}
-        value={value}
-        onChange={(next) => onCheck({ ...settings, mapping: JSON.stringify(remap(mapping, name, next), undefined, 2) })}
-      />
-    );
-  };
-  const unit = (mapping["areaUnit"] as { readonly text?: string } | undefined)?.text;
-  const setUnit = (next: string): void =>
-    onCheck({ ...settings, mapping: JSON.stringify({ ...mapping, areaUnit: { text: next } }, undefined, 2) });
   return (
     <form onSubmit={submit}>
       {choice("sheet", read?.sheet)}
@@ -85,20 +61,30 @@ export function SettingsForm({
       {read && (
         <>
           <h2>{words.columns}</h2>
-          {read.header && <p>{words.header(read.header)}</p>}
-          <div class="import__fields">
-            {members.slice(0, read.hasHolders ? undefined : 1).map((name) => column(name, mapping[name]))}
-            {unit !== undefined && (
-              <ChoiceField
-                id="area-unit"
-                label={words.areaUnit}
-                options={Object.entries(words.areaUnits)}
-                value={unit}
-                onChange={setUnit}
-              />
-            )}
-            {read.hasHolders && fields.map((name) => column(name, mapping.fields?.[name]))}
-          </div>
+          {read.header && (
+            <div class="choices">
+              <p>{words.header(read.header)}</p>
+              {read.header.mayBeData && <p>{words.mayBeData}</p>}
+              <label>
+                <input
+                  type="checkbox"
+                  checked={settings.headerRows === "none"}
+                  onChange={({ currentTarget }) =>
+                    onCheck({ ...settings, headerRows: currentTarget.checked ? "none" : "", mapping: "" })
+                  }
+                />
+                {words.noHeader}
+              </label>
+            </div>
+          )}
+          {!read.isOwn && (
+            <MappingFields
+              words={words}
+              read={read}
+              given={settings.mapping}
+              onChange={(mapping) => onCheck({ ...settings, mapping })}
+            />
+          )}
         </>
       )}
       <details open={isOpen}>
@@ -120,15 +106,4 @@ export function SettingsForm({
       </button>
     </form>
   );
-}
-
-/** Maps `name` to a column. That column is then no longer imported as an extra field under its own name. */
-function remap({ fields: kept = {}, ...parts }: MappingFile, name: string, column: string): MappingFile {
-  const others = Object.fromEntries(Object.entries(kept).filter(([field]) => field !== column));
-  // When another area column is chosen, its unit is reset. The user is asked for it, unless the column's heading or the
-  // outlines show it.
-  const chosen = { [name]: column || undefined, ...(name === "area" && { areaUnit: column ? askedUnit : undefined }) };
-  return fields.some((field) => field === name)
-    ? { ...parts, fields: { ...others, ...chosen } }
-    : { ...parts, ...chosen, fields: others };
 }

@@ -53,7 +53,12 @@ export type ImportMessage =
       /** The sheet that was read. */
       readonly sheet: string | undefined;
       readonly mapping: string;
+      /** Whether the table is a register's export. Its columns have a fixed meaning. */
+      readonly isOwn: boolean;
       readonly hasHolders: boolean;
+      readonly isBirths: boolean;
+      /** The kinds of entries that the rules have. */
+      readonly entries: readonly string[];
     }
   /** With `isNeeded`, the files cannot be read until the user has chosen, and nothing follows. */
   | { readonly type: "choices"; readonly choices: Choices; readonly isNeeded: boolean }
@@ -81,7 +86,8 @@ async function run({ register, session, table, parcels, settings, dryRun }: Impo
     Object.entries(settings).flatMap(([name, value]) => (value.trim() === "" ? [] : [[name, value.trim()]])),
   );
   const client = createRegisterClient({ url: location.origin, fetch: fetchAs(session), timeout: 120_000 });
-  const { hasHolders, expected } = planOptionsOf(parseRules((await client.rules(register)).text));
+  const rules = parseRules((await client.rules(register)).text);
+  const { hasHolders, expected } = planOptionsOf(rules);
   const named = text === undefined ? undefined : parseMapping(text, "The mapping");
   const bytes = await bytesOf(table);
   const read = await readFiles(bytes, {
@@ -100,7 +106,10 @@ async function run({ register, session, table, parcels, settings, dryRun }: Impo
     header,
     sheet: sheets?.read,
     mapping: JSON.stringify(mappingJson(mapping), undefined, 2),
+    isOwn: mapping.isOwn === true,
     hasHolders,
+    isBirths: expected?.includes("date-of-birth") === true,
+    entries: Object.keys(rules.entries),
   });
   const planning = await planImport(read, mapping, {
     hasHolders,

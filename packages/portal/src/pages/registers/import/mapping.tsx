@@ -1,0 +1,184 @@
+/** A mapping as form controls: which column has what. */
+import { currencies } from "@attestry/core/register";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { ChoiceField, TextField } from "../../../parts/field.tsx";
+import { useShell } from "../../../shell.ts";
+import type { ImportWords } from "../context.ts";
+import { say } from "../terms.ts";
+import { columnsIn, type Fixed, type Source, SourceField, type SourceFieldProps } from "./source-field.tsx";
+import type { Read } from "./use-import.ts";
+
+type Part = Exclude<keyof ImportWords["parts"], "address" | "outline"> | "areaUnit";
+type Further = { readonly holder?: Source | undefined; readonly share?: Source | undefined };
+
+type MappingFile = { readonly [part in Part | "jointHolders"]?: Source | undefined } & {
+  readonly furtherHolders?: readonly Further[] | undefined;
+  readonly holderSeparator?: string | undefined;
+  readonly doubtfulNames?: string | undefined;
+  readonly fields?: Readonly<Record<string, Source | undefined>>;
+};
+
+type Looks = Pick<SourceFieldProps, "fixed" | "none" | "mayJoin" | "isDate">;
+
+const asked = { text: "?" };
+const joined = { mayJoin: true };
+const birthFields = ["name", "date-of-birth", "place-of-birth", "mother", "father"];
+
+interface MappingProps {
+  readonly words: ImportWords;
+  readonly read: Read;
+  /** The mapping in the settings. It may be empty, or half typed. */
+  readonly given: string;
+  /** Gets the whole mapping as JSON. */
+  onChange(mapping: string): void;
+}
+
+export function MappingFields({ words, read, given, onChange }: MappingProps): VNode {
+  const { language } = useShell();
+  // Reading a large file again takes seconds. A choice made meanwhile must not undo the one before.
+  const [edited, setEdited] = useState<string>();
+  const mapping: MappingFile = JSON.parse(edited === given ? given : read.mapping);
+  // A column that gets a meaning is no longer imported as an extra field under its own name.
+  const change = ({ fields, ...parts }: MappingFile, taken?: Source): void => {
+    const kept = Object.entries(mapping.fields ?? {}).filter(([name]) => !columnsIn(taken).includes(name));
+    const next = { ...mapping, ...parts, fields: { ...Object.fromEntries(kept), ...fields } };
+    const text = JSON.stringify({ ...next, number: next.number ?? [] }, undefined, 2);
+    setEdited(text);
+    onChange(text);
+  };
+  const control = (
+    id: string,
+    label: string,
+    source: Source | undefined,
+    changed: (next: Source | undefined) => MappingFile,
+    looks?: Looks,
+  ): VNode => (
+    <SourceField
+      key={id}
+      id={`column-${id}`}
+      {...{ words, label, source, columns: read.columns, ...looks }}
+      onChange={(next) => change(changed(next), next)}
+    />
+  );
+  const part = (name: Part, looks?: Looks): VNode => {
+    const label = name === "areaUnit" ? words.areaUnit : words.parts[name];
+    return control(name, label, mapping[name], (next) => withPart(mapping, name, next), looks);
+  };
+  const field = (name: string, label: string, looks?: Looks): VNode =>
+    control(`field-${name}`, label, mapping.fields?.[name], (next) => ({ fields: { [name]: next } }), looks);
+  const prefix = typeof mapping.number === "object" && "row" in mapping.number ? mapping.number.row : undefined;
+  const number = (
+    <>
+      {part("number", { ...joined, fixed: [[{ row: prefix ?? "OLD-" }, words.byRow]] })}
+      {prefix !== undefined && (
+        <PrefixField key={prefix} words={words} prefix={prefix} onChange={(row) => change({ number: { row } })} />
+      )}
+    </>
+  );
+  if (!read.hasHolders)
+    return (
+      <div class="import__fields">
+        {number}
+        {read.isBirths &&
+          birthFields.map((name) =>
+            field(name, say(words.terms.fields, name), { ...joined, isDate: name === "date-of-birth" }),
+          )}
+      </div>
+    );
+
+  const further: Further[] = [
+    ...columnsIn(mapping.jointHolders).map((holder) => ({ holder })),
+    ...(mapping.furtherHolders ?? []),
+  ];
+  const withFurther = (at: number, changed: Further): MappingFile => {
+    const all = further.toSpliced(at, 1, { ...further[at], ...changed }).filter(({ holder }) => holder !== undefined);
+    return { jointHolders: undefined, furtherHolders: all.length > 0 ? all : undefined };
+  };
+  const choice = (name: "holderSeparator" | "doubtfulNames"): VNode => {
+    const { label, options } = words[name];
+    const value = mapping[name] ?? "";
+    return (
+      <ChoiceField
+        id={name}
+        label={label}
+        options={Object.entries(value in options ? options : { ...options, [value]: `“${value}”` })}
+        value={value}
+        onChange={(next) => change({ [name]: next || undefined })}
+      />
+    );
+  };
+  const names = new Intl.DisplayNames([language], { type: "currency" });
+  const money = currencies().map((text): Fixed => [{ text }, `${text} · ${names.of(text)}`]);
+  const units = Object.entries(words.areaUnits).map(([text, label]): Fixed => [{ text }, label]);
+  const kinds = read.entries.map((text): Fixed => [{ text }, words.inEveryRow(say(words.terms.entries, text))]);
+  return (
+    <>
+      <div class="import__fields">
+        {number}
+        {part("parcel", joined)}
+        {part("area", joined)}
+        {mapping.area && part("areaUnit", { fixed: units })}
+        {field("address", words.parts.address, joined)}
+        {field("outline", words.parts.outline)}
+      </div>
+      <h3>{words.holders}</h3>
+      <div class="import__fields">
+        {part("holder", joined)}
+        {part("share", joined)}
+        {choice("holderSeparator")}
+        {choice("doubtfulNames")}
+      </div>
+      {[...further, {}].map(({ holder, share }: Further, at) => (
+        <div key={at} class="import__fields">
+          {control(
+            `holder${at + 2}`,
+            words.nthHolder(at + 2),
+            holder,
+            (next) => withFurther(at, { holder: next }),
+            joined,
+          )}
+          {holder &&
+            control(`share${at + 2}`, words.nthShare(at + 2), share, (next) => withFurther(at, { share: next }), {
+              ...joined,
+              none: words.withFirst,
+            })}
+        </div>
+      ))}
+      <h3>{words.entries}</h3>
+      <div class="import__fields">
+        {part("entryHolder", joined)}
+        {part("entry", { fixed: kinds })}
+        {part("amount")}
+        {mapping.amount && part("currency", { fixed: [[asked, words.ownCurrency], ...money], none: words.noCurrency })}
+        {mapping.entry && part("until")}
+      </div>
+    </>
+  );
+}
+
+/** The change that maps a part, with the parts that depend on it. */
+function withPart({ entry, currency, amount }: MappingFile, name: Part, source: Source | undefined): MappingFile {
+  // Another area column has another unit. The user is asked for it, unless the heading or the outlines show it.
+  if (name === "area") return { area: source, areaUnit: source && asked };
+  // Without a currency, whole amounts would be read as cents.
+  if (name === "amount") return { amount: source, currency: amount ? currency : (currency ?? asked) };
+  if (name === "entryHolder" && source) return { entryHolder: source, entry: entry ?? { text: "mortgage" } };
+  return { [name]: source };
+}
+
+interface PrefixProps {
+  readonly words: ImportWords;
+  readonly prefix: string;
+  onChange(prefix: string): void;
+}
+
+/** Reports its text when it is complete, since each change reads the files again. */
+function PrefixField({ words, prefix, onChange }: PrefixProps): VNode {
+  const [text, setText] = useState(prefix);
+  return (
+    <div onChange={() => onChange(text)}>
+      <TextField id="row-prefix" {...words.rowPrefix} value={text} onInput={setText} />
+    </div>
+  );
+}

@@ -1,0 +1,98 @@
+/** The form control for one part of a mapping: its columns, or a value for all rows. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { ChoiceField } from "../../../parts/field.tsx";
+import type { ImportWords } from "../context.ts";
+
+/** Where a value comes from, as a mapping file writes it. */
+export type Source =
+  | string
+  | readonly string[]
+  | { readonly text: string }
+  | { readonly row: string }
+  | { readonly date: string | readonly string[] };
+
+/** A source that is no column, and its label. */
+export type Fixed = readonly [source: Source, label: string];
+
+export interface SourceFieldProps {
+  readonly words: ImportWords;
+  readonly id: string;
+  readonly label: string;
+  readonly columns: readonly string[];
+  readonly source: Source | undefined;
+  readonly fixed?: readonly Fixed[];
+  /** The label of having no source. */
+  readonly none?: string;
+  /** Offers to add columns, whose texts are joined. */
+  readonly mayJoin?: boolean;
+  readonly isDate?: boolean;
+  onChange(source: Source | undefined): void;
+}
+
+export function SourceField(props: SourceFieldProps): VNode {
+  const { words, id, label, columns, source, fixed = [], none = words.noColumn, mayJoin, isDate, onChange } = props;
+  const [isAdding, setAdding] = useState(false);
+  const chosen = columnsIn(source);
+  const own = fixedOf(words, source);
+  const others = new Map([...own, ...fixed].map((one) => [JSON.stringify(one[0]), one]));
+  const known = [...new Set([...columns, ...chosen])].filter((one) => one !== "").map((one) => [one, one] as const);
+  const choose = (at: number, value: string): void => {
+    setAdding(false);
+    const next = chosen.toSpliced(at, 1, value).filter((one) => one !== "");
+    onChange(others.get(value)?.[0] ?? sourceOf(next, source, isDate));
+  };
+  const first = own.length > 0 ? JSON.stringify(source) : (chosen[0] ?? "");
+  return (
+    <div>
+      <ChoiceField
+        id={id}
+        label={label}
+        options={[["", none], ...known, ...[...others].map(([value, [, text]]) => [value, text] as const)]}
+        value={first}
+        onChange={(value) => choose(0, value)}
+      />
+      {[...chosen.slice(1), ...(isAdding ? [""] : [])].map((column, at) => (
+        <ChoiceField
+          key={at}
+          id={`${id}-${at + 2}`}
+          label={words.nthColumn(label, at + 2)}
+          options={[["", words.noColumn], ...known]}
+          value={column}
+          onChange={(value) => choose(at + 1, value)}
+        />
+      ))}
+      {mayJoin && chosen.length > 0 && (
+        <button
+          type="button"
+          class="usa-button usa-button--unstyled"
+          aria-label={`${words.addColumn}: ${label}`}
+          onClick={() => setAdding(true)}
+        >
+          {words.addColumn}
+        </button>
+      )}
+    </div>
+  );
+}
+
+export function columnsIn(source: Source | undefined): readonly string[] {
+  if (typeof source === "string") return [source];
+  if (source === undefined || "text" in source || "row" in source) return [];
+  return "date" in source ? columnsIn(source.date) : source;
+}
+
+function fixedOf(words: ImportWords, source: Source | undefined): Fixed[] {
+  if (typeof source !== "object") return [];
+  if ("row" in source) return [[source, words.byRow]];
+  return "text" in source ? [[source, words.inEveryRow(source.text)]] : [];
+}
+
+/** A date is in one column or in three, and keeps what the mapping says of its order. */
+function sourceOf(columns: readonly string[], last: Source | undefined, isDate = false): Source | undefined {
+  const plain = columns.length > 1 ? columns : columns[0];
+  const dated = typeof last === "object" && "date" in last ? last : undefined;
+  return plain !== undefined && (isDate || dated) && [1, 3].includes(columns.length)
+    ? { ...dated, date: plain }
+    : plain;
+}
