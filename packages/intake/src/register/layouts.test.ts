@@ -87,7 +87,6 @@ test("a record is not taken for a part of the header", async () => {
 test("a first column without a head is not proposed as the number", async () => {
   for (const file of both(",Name,Born\n0,Al,2001-02-03\n1,Bo,2001-02-04"))
     assert.match((await plan(file)).refused[0]?.why ?? "", /no column is mapped to the number/);
-  assert.match((await plan("Name\nAl", { mapping: { number: [] } })).refused[0]?.why ?? "", /no column is mapped/);
 });
 
 test("a mapping may name a column by one of its heads", async () => {

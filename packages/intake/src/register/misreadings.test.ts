@@ -225,7 +225,7 @@ test("a lender cell such as No, a second spelling of a lender, or an amount with
 
 test("row ids and coordinates are not proposed as the record's number, nor an owner's address as the land's", async () => {
   for (const first of ["OBJECTID", "House Number"])
-    await assert.rejects(plan(`${first},OWNER\n1,Al`), /"number" must be a column's name/);
+    assert.match((await plan(`${first},OWNER\n1,Al`)).refused[0]?.why ?? "", /no column is mapped to the number/);
   const { records } = await plan('CENTROID,print_key,OWNER,po_box,street_add\n"6.5,9.1",65.69-1,Al,,9 Elm St');
   assert.deepEqual([records[0]?.record.number, records[0]?.record.fields?.["address"]], ["65.69-1", undefined]);
 });
