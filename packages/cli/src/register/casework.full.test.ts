@@ -88,7 +88,10 @@ for (const [where, args] of [
     const number = String(sale.application);
     assert.deepEqual(sale.missing, [{ as: "losers", party: bank }, { as: "officer" }, { as: "senior" }]);
     await json("ask", "land", number, "--for", "the power of attorney", "--key", "officer.pem");
-    assert.match(await text("work", "land"), /the power of attorney \(not answered yet\)/);
+    assert.match(
+      await text("work", "land"),
+      /awaits Old Savings Bank, who loses by it.*the power of attorney \(not answered yet\)/s,
+    );
     await json("documents", "land", number, "--add", "id.pdf", "--key", "clerk.pem");
     const { documents } = await json("documents", "land", number, "--out", "case", "--key", "officer.pem");
     assert.deepEqual(

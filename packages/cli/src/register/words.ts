@@ -42,6 +42,15 @@ const reasons: Readonly<Record<string, string>> = {
   applicant: "who applies for it",
 };
 
+function whyNeeded({ as, entry }: Missing): string {
+  return reasons[as] ?? (entry === undefined ? as : `because of the ${as} ${entry}`);
+}
+
+/** A line for each missing approver whom a list names. */
+export function awaitedTexts(missing: readonly Missing[]): string[] {
+  return missing.flatMap((one) => (one.name === undefined ? [] : `awaits ${one.name}, ${whyNeeded(one)}`));
+}
+
 /**
  * @param values the values behind the change's hashes; one that does not match its hash is not shown
  * @param record the record's current state
@@ -122,8 +131,8 @@ export function wordsFor(
     changes: change.map(changeText),
     isChoice: ({ as }, other) =>
       other !== undefined && as !== other.as && needs.some((need) => need.includes(as) && need.includes(other.as)),
-    missing({ as, party, entry }) {
-      const why = reasons[as] ?? (entry === undefined ? as : `because of the ${as} ${entry}`);
+    missing(one) {
+      const [{ as, party }, why] = [one, whyNeeded(one)];
       if (party !== undefined && isByName(party))
         return `${person(party)}, ${why}, but has no key yet: withdraw this, have them identified, and apply again`;
       if (party !== undefined) return `${person(party)}, ${why}`;

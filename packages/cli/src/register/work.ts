@@ -15,7 +15,7 @@ import { partyFrom } from "./party.ts";
 import { addReaderKey, openParty, type ReadingOptions, readerWithKey, type SigningOptions } from "./pass.ts";
 import { print } from "./print.ts";
 import { whenIndexed } from "./search.ts";
-import { registrationCommand, requestText } from "./words.ts";
+import { awaitedTexts, registrationCommand, requestText } from "./words.ts";
 
 const states = ["waiting", "received", "registered", "refused"] as const;
 
@@ -131,6 +131,7 @@ async function list(register: string, options: WorkOptions, output: Output): Pro
     about = [],
     lodgedAt,
     message,
+    missing = [],
     warnings = [],
     objections = [],
     requests = [],
@@ -139,6 +140,7 @@ async function list(register: string, options: WorkOptions, output: Output): Pro
       `${String(application).padStart(6)}  ${plain(`${record}: ${name}`)}, ${lodgedAt.slice(0, 10)}. ${plain(message)}`,
     );
     if (about.length > 0) output.line(`        ${plain(about.join("  "))}`);
+    for (const awaited of awaitedTexts(missing)) output.line(`        ${plain(awaited)}`);
     for (const warning of warnings) output.line(`        ${output.style("yellow", plain(warning.message))}`);
     for (const request of requests) output.line(`        ${plain(requestText(request))}`);
     for (const { reason } of objections)

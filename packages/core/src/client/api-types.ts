@@ -110,6 +110,8 @@ export interface ApplicationNeed {
   /** 32 bytes, lower-case hexadecimal */
   readonly party?: string | undefined;
   readonly entry?: string | undefined;
+  /** In lists: the party's name, if the caller may see it */
+  readonly name?: string;
 }
 
 /** Applications, newest first; the last page has no `next` */

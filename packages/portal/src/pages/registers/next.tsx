@@ -1,6 +1,6 @@
 /** Who must do what next, for an application that waits. */
-import type { ApplicationSummary } from "@attestry/core/client";
-import { findVacancies, type Missing, type Need, type Party, type Rules, stepsToEnd } from "@attestry/core/register";
+import type { ApplicationNeed, ApplicationSummary } from "@attestry/core/client";
+import { findVacancies, type Need, type Party, type Rules, stepsToEnd } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useShell } from "../../shell.ts";
 import { anyOf } from "./approvals.tsx";
@@ -13,7 +13,7 @@ export interface NextProps {
   readonly application: Pick<ApplicationSummary, "name" | "reason" | "missing" | "requests">;
   /** Undefined until the rules are loaded. */
   readonly rules: Rules | undefined;
-  /** The parties' names. If left out, parties are described by their role in the step. */
+  /** The parties' names. Without a name here or in `missing`, a party is described by their role in the step. */
   readonly people?: People | undefined;
   readonly applicant?: Party | undefined;
 }
@@ -33,11 +33,13 @@ function describeNext(props: NextProps, language: string): string {
   const endings = missing.map((one) => rules && stepsToEnd(rules, one));
   const steps = [...new Set(endings.flatMap((some) => some ?? []))].map((step) => `“${say(terms.steps, step)}”`);
   const approvals = missing.filter((_, at) => endings[at] === undefined);
-  const who = ({ as, party }: Missing): string => {
+  const who = ({ as, party, name: listed }: ApplicationNeed): string => {
     if (party !== undefined && people?.isYou(party)) return terms.people.you;
     const choice = needs.find((need) => need.includes(as)) ?? [as];
     const offices = choice.filter((word) => word === as || approvals.some((one) => one.as === word && !one.party));
-    return (party && people?.nameOf(party)) || officesText(terms, party === undefined ? offices : [as], language);
+    return (
+      listed || (party && people?.nameOf(party)) || officesText(terms, party === undefined ? offices : [as], language)
+    );
   };
   const vacancies = rules === undefined || missing.length === 0 ? [] : findVacancies(rules, needs, applicant);
   return [

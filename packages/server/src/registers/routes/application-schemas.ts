@@ -107,6 +107,7 @@ const summary = {
         as: Type.String(),
         party: Type.Optional(hash),
         entry: Type.Optional(Type.String()),
+        name: Type.Optional(Type.String({ description: "In lists: the party's name, if the caller may see it" })),
       }),
     ),
   ),

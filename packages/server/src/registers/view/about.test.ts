@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ApplicationQuery, RegisterClient } from "@attestry/core/client";
+import { type ApplicationQuery, createRegisterClient, type RegisterClient, recordStateOf } from "@attestry/core/client";
+import { nameFieldOf, succeed } from "@attestry/core/register";
 import { startTestServer } from "../../../test-kit/notary.ts";
-import { clientOf, hashOf } from "../../../test-kit/register.ts";
+import { clientOf, hashOf, person, tokenWith } from "../../../test-kit/register.ts";
 import { countyAt, createPeople, opening, populate } from "../../../test-kit/registers/county.ts";
 
 test("lists of pending applications", async (t) => {
@@ -52,6 +53,34 @@ test("lists of pending applications", async (t) => {
     assert.deepEqual(await list(clientOf(server, buyer), "land", { own: true }), ["1 Mill Lane 3"]);
     for (const client of [clientOf(server, stranger), county.anybody])
       assert.deepEqual(await list(client, "land", { own: true }), []);
+  });
+
+  await t.test("those who must approve are named only to readers who may see their names", async () => {
+    const [second, bank] = [person(), person()];
+    const holders = [{ name: "B. Diaz", key: second.party, share: [1, 1] as const }];
+    const records = ["2", "3", "4", "5"].map((number) => ({
+      ...{ number, holders, parcels: [{ number: `P${number}` }] },
+      entries: number === "5" ? [{ kind: "mortgage", name: "Old Bank", key: bank.party }] : [],
+    }));
+    await county.admin.importRecords("land", { records });
+    const change = [{ ...move, from: { party: second.party } }];
+    const set = { [nameFieldOf(buyer.party)]: "C. Okafor", [nameFieldOf(second.party)]: "A false name" };
+    await county.apply({ about: ["land", "2", "transfer"], change, set }, people.officer);
+    await county.apply({ about: ["land", "3", "transfer"], change }, buyer, people.senior);
+    const joined = await Promise.all(["4", "5"].map((number) => county.admin.record("land", number)));
+    const merge = succeed(joined.map(recordStateOf), [{ number: "6", parcels: [{ number: "P6" }] }]);
+    await county.apply({ about: ["land", "4", "merge"], change: merge }, second);
+    const awaited = async (client: RegisterClient): Promise<string[]> =>
+      (await client.applications("land", { state: "waiting" })).applications
+        .slice(0, 3)
+        .map(({ record, missing = [] }) => [record, ...missing.flatMap(({ name }) => name ?? [])].join(" "));
+    const auditor = createRegisterClient({ url: server.url, token: await tokenWith(server, "auditor") });
+    assert.deepEqual(await awaited(auditor), ["4 Old Bank", "3 B. Diaz", "2 B. Diaz C. Okafor"]);
+    // The officer alone has signed the sale of title 2, so its page does not show her the owner either.
+    assert.deepEqual(await awaited(clientOf(server, people.officer)), ["4 Old Bank", "3 B. Diaz", "2 C. Okafor"]);
+    assert.deepEqual(await awaited(clientOf(server, buyer)), ["4", "3", "2 C. Okafor"]);
+    for (const client of [clientOf(server, people.judge), clientOf(server, stranger), county.anybody])
+      assert.deepEqual(await awaited(client), ["4", "3", "2"]);
   });
 
   await t.test(

@@ -1,16 +1,27 @@
 /** The names, places and dates by which people recognize a pending application in a list. */
 import { decodeBase64Url } from "@attestry/core";
-import type { RegisterValue } from "@attestry/core/client";
-import { type Grants, hashOfValue, type RecordState, type Rules, type Step, valuesIn } from "@attestry/core/register";
+import type { ApplicationNeed, ApplicationSummary, RegisterValue } from "@attestry/core/client";
+import {
+  type Grants,
+  hashOfValue,
+  isGranted,
+  nameFieldOf,
+  type Party,
+  type RecordState,
+  type Rules,
+  type Step,
+  valuesIn,
+} from "@attestry/core/register";
 import { signersOf } from "../applications/approvals.ts";
 import { isBacked } from "../applications/strangers.ts";
-import { isOfficial } from "../audience/grants.ts";
+import { isExaminer, isOfficial } from "../audience/grants.ts";
 import type { Viewer } from "../audience/viewer.ts";
 import { isWordedField } from "../fields/words.ts";
+import { openTexts, type Texts } from "../records/texts.ts";
 import { type Application, isDecided } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
 import { type Relation, showValues } from "./application.ts";
-import { showBirth, showTexts } from "./approver.ts";
+import { showBirth, showNames } from "./approver.ts";
 
 const [mostTexts, longestText] = [8, 100];
 
@@ -20,29 +31,68 @@ interface NamedValue {
 }
 
 /**
- * Returns only texts that the viewer also gets from the record's or the application's own page.
+ * Adds `about`, and the names of those who must still approve. The viewer also gets each of these texts from a record's
+ * or the application's own page.
  * @param grantsOn the viewer's grants on a record; undefined if it is hidden from them
  * @throws UNAVAILABLE_MISMATCH
  */
-export async function showAbout(
+export async function addTexts(
   context: ReadContext,
   rules: Rules,
   application: Application,
   relation: Relation,
+  summary: ApplicationSummary,
   grantsOn: (record: RecordState) => Promise<Grants | undefined>,
-): Promise<string[]> {
-  if (isDecided(application)) return [];
-  const [record] = await context.reader.readIntact(application.register, [application.record]);
-  const granted = record && (await grantsOn(record));
+): Promise<ApplicationSummary> {
+  if (isDecided(application)) return summary;
+  const { register, step } = application;
+  const open = async (number: string): Promise<Texts | undefined> => {
+    const [record] = await context.reader.readIntact(register, [number]);
+    const granted = record && (await grantsOn(record));
+    return record && granted && (await openTexts(context, [record], granted))(record);
+  };
   const [stored, birth, supplied] = await Promise.all([
-    record && granted ? showTexts(context, record, granted) : [],
+    open(step.record),
     showBirth(context, rules, application, relation),
     (await isUnsolicited(context, rules, application, relation.viewer))
       ? []
       : showValues(context, rules, application, relation),
   ]);
-  const fields = [...(birth?.facts ?? []), ...fieldsSetBy(application.step, supplied)];
-  return [...new Set([...stored, ...textsOf(fields)])].slice(0, mostTexts);
+  const fields = [...(birth?.facts ?? []), ...fieldsSetBy(step, supplied)];
+  const texts = [...(stored?.fields ?? []), ...(stored?.names.values() ?? []), ...textsOf(fields)];
+  const about = [...new Set(texts)].slice(0, mostTexts);
+
+  // More is decrypted only if the step's own record does not name everybody.
+  const { missing } = summary;
+  const lacksName = missing?.some(({ as, party }) => party && as !== "taker" && !stored?.names.has(party));
+  const others = lacksName ? await findOtherNames(context, rules, application, relation, open) : [];
+  const names = new Map([...others, ...(stored?.names ?? [])]);
+  const addName = (need: ApplicationNeed): ApplicationNeed => {
+    if (need.party === undefined) return need;
+    // An applicant can write any name for any key, so the step's own values name only those who gain by it.
+    const field = need.as === "taker" ? nameFieldOf(need.party) : undefined;
+    const name = names.get(need.party) ?? fields.find((one) => one.name === field)?.value;
+    return name === undefined ? need : { ...need, name: shorten(name) };
+  };
+  return { ...summary, ...(about.length > 0 && { about }), ...(missing && { missing: missing.map(addName) }) };
+}
+
+/** The names in the records that the step merges, or those that the application's page shows to an examiner. */
+async function findOtherNames(
+  context: ReadContext,
+  rules: Rules,
+  application: Application,
+  relation: Relation,
+  open: (record: string) => Promise<Texts | undefined>,
+): Promise<(readonly [Party, string])[]> {
+  const { step } = application;
+  if (isGranted(relation.grants, "names")) {
+    const merged = step.change.flatMap((one) => (one.verb === "close" && one.record) || []);
+    return (await Promise.all(merged.map(open))).flatMap((texts) => [...(texts?.names ?? [])]);
+  }
+  if (!isExaminer(rules, relation.viewer, step)) return [];
+  const { names = [] } = await showNames(context, rules, application, relation);
+  return names.map(({ party, name }) => [party, name]);
 }
 
 /** Whether only strangers have signed. Anybody can name a key in a step, and must not get a message into its lists. */
@@ -69,5 +119,9 @@ export function fieldsSetBy({ change }: Step, values: readonly RegisterValue[]):
 export function textsOf(fields: readonly NamedValue[]): string[] {
   const rank = ({ name }: NamedValue): number => ["date-of-birth", "name"].indexOf(name);
   const worded = fields.filter(({ name }) => isWordedField(name)).sort((a, b) => rank(b) - rank(a));
-  return worded.map(({ value }) => Array.from(value).slice(0, longestText).join(""));
+  return worded.map(({ value }) => shorten(value));
+}
+
+function shorten(text: string): string {
+  return Array.from(text).slice(0, longestText).join("");
 }

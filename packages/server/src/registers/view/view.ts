@@ -36,7 +36,7 @@ import type { ReadContext } from "../state/context.ts";
 import { skipMismatch } from "../state/mismatch.ts";
 import { newsOf } from "../state/reader.ts";
 import { isRequestEvent, type NewsItem } from "../store.ts";
-import { showAbout } from "./about.ts";
+import { addTexts } from "./about.ts";
 import { type Relation, relationTo, type Sent, showApplication, showReason, showValues } from "./application.ts";
 import { accessTo, showNames, showTexts, warningsFor, withKnownNames } from "./approver.ts";
 
@@ -127,10 +127,9 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
     if (relation === undefined) return undefined;
     const warnings = withWarnings ? warningsFor(rules, application, relation) : [];
     const { step: _, ...summary } = showApplication(application, await describe(application, warnings), relation);
-    const about = withTexts
-      ? await showAbout(context, rules, application, relation, grantsOn).catch(skipMismatch(undefined))
-      : [];
-    return about && { ...summary, ...(about.length > 0 && { about }) }; // lists leave out what is damaged
+    if (!withTexts) return summary;
+    // Lists leave out what is damaged.
+    return addTexts(context, rules, application, relation, summary, grantsOn).catch(skipMismatch(undefined));
   }
 
   async function showOutcome(
