@@ -93,6 +93,7 @@ for (const [where, args] of [
       /awaits Old Savings Bank, who loses by it.*the power of attorney \(not answered yet\)/s,
     );
     await json("documents", "land", number, "--add", "id.pdf", "--key", "clerk.pem");
+    assert.match(await text("work", "land"), /Answered: it is the office's turn/);
     const { documents } = await json("documents", "land", number, "--out", "case", "--key", "officer.pem");
     assert.deepEqual(
       documents.map(({ file, signed }: Json) => [readFileSync(join(home, file), "utf8"), signed]),

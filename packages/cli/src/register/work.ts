@@ -135,6 +135,7 @@ async function list(register: string, options: WorkOptions, output: Output): Pro
     warnings = [],
     objections = [],
     requests = [],
+    officesTurn,
   } of applications) {
     output.line(
       `${String(application).padStart(6)}  ${plain(`${record}: ${name}`)}, ${lodgedAt.slice(0, 10)}. ${plain(message)}`,
@@ -143,6 +144,7 @@ async function list(register: string, options: WorkOptions, output: Output): Pro
     for (const awaited of awaitedTexts(missing)) output.line(`        ${plain(awaited)}`);
     for (const warning of warnings) output.line(`        ${output.style("yellow", plain(warning.message))}`);
     for (const request of requests) output.line(`        ${plain(requestText(request))}`);
+    if (officesTurn) output.line(`        ${output.style("green", "Answered: it is the office's turn.")}`);
     for (const { reason } of objections)
       output.line(`        ${output.style("red", "objection")}${reason === "" ? "" : `: ${plain(reason)}`}`);
   }

@@ -173,6 +173,8 @@ export interface ApplicationState {
   }[];
   /** While the application is pending. Only the parties and the officers get their texts */
   readonly requests?: readonly ApplicationRequest[];
+  /** The requests for more are answered, and an official has yet to approve */
+  readonly officesTurn?: boolean;
   /** When it is decided again at the latest, ISO 8601 */
   readonly until?: string;
   /** ISO 8601 */
@@ -230,6 +232,8 @@ export interface ApplicationSummary {
   }[];
   /** While the application is pending. Only the parties and the officers get their texts */
   readonly requests?: readonly ApplicationRequest[];
+  /** The requests for more are answered, and an official has yet to approve */
+  readonly officesTurn?: boolean;
   /** When it is decided again at the latest, ISO 8601 */
   readonly until?: string;
   /** ISO 8601 */

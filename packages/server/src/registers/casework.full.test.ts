@@ -158,7 +158,7 @@ async function startSale(t: TestContext, options: Parameters<typeof startRegiste
 }
 
 test("only a document's sender and the examiners can read it, and examiners can ask for more", async (t) => {
-  const { server, registrar, anybody, apply, officer, surveyor, owner, buyer, deed, hash, asked, sale } =
+  const { server, registrar, anybody, apply, approve, officer, surveyor, owner, buyer, deed, hash, asked, sale } =
     await startSale(t);
   const as = (who: Person): RegisterClient => clientOf(server, who);
   const about = ["land", sale.application] as const;
@@ -187,9 +187,15 @@ test("only a document's sender and the examiners can read it, and examiners can 
   assert.equal((await anybody.application(...about)).requests?.[0]?.text, "");
   const answeredAt = async () =>
     (await as(owner).application(...about)).requests?.map((one) => one.answeredAt !== undefined);
-  assert.deepEqual(await answeredAt(), [false]);
+  const isOfficesTurn = async () =>
+    (await as(officer).applications("land", { state: "waiting" })).applications.find(
+      ({ application }) => application === sale.application,
+    )?.officesTurn;
+  assert.deepEqual([await answeredAt(), await isOfficesTurn()], [[false], undefined]);
   await as(owner).addDocument(...about, survey, "survey.pdf");
-  assert.deepEqual(await answeredAt(), [true]);
+  assert.deepEqual([await answeredAt(), await isOfficesTurn()], [[true], true]);
+  await approve(sale, officer);
+  assert.equal(await isOfficesTurn(), undefined, "only the owner has yet to approve");
 
   const [first] = await registrar.documents(...about);
   const erased = await fetch(`${server.url}/v1/objects/${first?.object}/erase`, {

@@ -54,7 +54,7 @@ export function Awaits({
       {problem && <Problem error={problem} />}
       <p role="status">{awaiting?.length === 0 && own.nothing}</p>
       <ul class="found">
-        {awaiting?.map(({ register, application, record, name, about, lodgedAt, requests }) => (
+        {awaiting?.map(({ register, application, record, name, about, lodgedAt, requests, officesTurn }) => (
           <li key={`${register} ${application}`} class="found__one">
             <h3>
               <a href={applicationHref(register, application)}>{say(inRegister(words, register).terms.steps, name)}</a>
@@ -65,6 +65,11 @@ export function Awaits({
               <Time at={lodgedAt} day />
             </p>
             {hasOpenRequest({ requests }) && <p class="next">{words.terms.next.asked}</p>}
+            {officesTurn && (
+              <p class="next">
+                <strong>{`${words.terms.next.answered} ${words.terms.next.officesTurn}`}</strong>
+              </p>
+            )}
           </li>
         ))}
       </ul>

@@ -107,6 +107,10 @@ test("an office identifies a bank once, acts on a signed paper, reads the deed a
   await counter.locator("input[type=file]").first().setInputFiles(file("passport.txt", "A passport"));
   await counter.getByText(spanish.requests.answered).waitFor();
   await look(counter, "casework-answered-es");
+  await desk.goto(`${site}/land/work`);
+  await desk.getByText("The request for more is answered. It is the office’s turn.").waitFor();
+  await desk.getByText("Still to approve: Old Bank; The registrar").waitFor();
+  await look(desk, "casework-work-list");
   for (const who of [officer, senior, bank]) await approveAs(who, sale);
   await desk.goto(`${site}/land/records/1`);
   await desk.getByText("The clerk acted for those without a passkey, on a signed paper.").waitFor();

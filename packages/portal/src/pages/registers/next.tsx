@@ -10,7 +10,7 @@ import { say, type Terms } from "./terms.ts";
 
 export interface NextProps {
   readonly terms: Terms;
-  readonly application: Pick<ApplicationSummary, "name" | "reason" | "missing" | "requests">;
+  readonly application: Pick<ApplicationSummary, "name" | "reason" | "missing" | "requests" | "officesTurn">;
   /** Undefined until the rules are loaded. */
   readonly rules: Rules | undefined;
   /** The parties' names. Without a name here or in `missing`, a party is described by their role in the step. */
@@ -20,7 +20,18 @@ export interface NextProps {
 
 export function Next(props: NextProps): VNode {
   const { language } = useShell();
-  return <p class="next">{describeNext(props, language)}</p>;
+  return (
+    <p class="next">
+      <Answered {...props} /> {describeNext(props, language)}
+    </p>
+  );
+}
+
+/** Says that the office's requests for more are answered. It stands out while an official has yet to approve. */
+function Answered({ terms, application }: Pick<NextProps, "terms" | "application">): VNode | null {
+  if (application.requests === undefined || hasOpenRequest(application)) return null;
+  const { answered, officesTurn } = terms.next;
+  return application.officesTurn ? <strong>{`${answered} ${officesTurn}`}</strong> : <span>{answered}</span>;
 }
 
 function describeNext(props: NextProps, language: string): string {

@@ -335,6 +335,8 @@ export const terms = {
     vacant: (offices: string): string =>
       `Nobody can give this approval: ${offices}. Nobody fills two offices, or one for their own application. An administrator must appoint somebody, or a party must apply instead.`,
     asked: "The office has asked the parties for more.",
+    answered: "The request for more is answered.",
+    officesTurn: "It is the office’s turn.",
     ledger: "Everybody has approved, and nobody has to act. The notary is sending it to the register’s ledger.",
   },
   mail: {

@@ -332,6 +332,8 @@ export const terms: typeof en = {
     vacant: (offices) =>
       `Nadie puede dar esta aprobación: ${offices}. Nadie actúa en dos cargos, ni en uno para su propia solicitud. Un administrador debe nombrar a alguien, o debe solicitarlo una parte.`,
     asked: "La oficina ha pedido algo más a las partes.",
+    answered: "Ya se ha respondido a la petición de la oficina.",
+    officesTurn: "Ahora le toca a la oficina.",
     ledger:
       "Todos lo han aprobado y nadie tiene que hacer nada. El servicio lo está enviando a la cadena de bloques del registro.",
   },

@@ -60,6 +60,7 @@ export function createDescriber(context: ReadContext, rules: Rules): Describe {
       ...outlook,
       ...(await objectionsTo(context, application)),
       ...requestsOf(application),
+      ...(isOfficesTurn(rules, application, outlook.missing) && { officesTurn: true }),
     };
     if (warnings.length === 0) return described;
     return {
@@ -106,6 +107,12 @@ export function canApprove(party: Party, missing: readonly Missing[], { official
 
 export function hasOpenRequest(application: Application): boolean {
   return isPending(application) && application.notes?.at(-1)?.kind === "request";
+}
+
+/** Whether every request for more is answered, and an official has yet to approve. */
+function isOfficesTurn({ officials }: Rules, application: Application, missing: readonly Missing[] = []): boolean {
+  const wasAsked = application.notes?.some(({ kind }) => kind === "request") === true;
+  return wasAsked && !hasOpenRequest(application) && missing.some(({ as }) => Object.hasOwn(officials, as));
 }
 
 /** A request counts as answered once a document is added after it. */

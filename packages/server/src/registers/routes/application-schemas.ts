@@ -126,6 +126,9 @@ const summary = {
       { description: "While the application is pending. Only the parties and the officers get their texts" },
     ),
   ),
+  officesTurn: Type.Optional(
+    Type.Boolean({ description: "The requests for more are answered, and an official has yet to approve" }),
+  ),
   until: Type.Optional({ ...time, description: "When it is decided again at the latest, ISO 8601" }),
   lodgedAt: time,
   signedByApplicant: Type.Optional(

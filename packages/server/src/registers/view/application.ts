@@ -110,6 +110,7 @@ export function showApplication(
     until,
     objections,
     requests,
+    officesTurn,
     warnings,
     signedByApplicant,
   } = described;
@@ -140,6 +141,8 @@ export function showApplication(
       ),
     }),
     ...(requests && { requests: requests.map((one) => (readsFreeText ? one : { ...one, text: "" })) }),
+    // It tells no more than `requests` and the offices in `missing`, which every viewer gets.
+    ...(officesTurn && { officesTurn }),
     // Staff get even an empty list of warnings, which tells them that there is nothing to check.
     ...(warnings &&
       (warnings.length > 0 || viewer.roles.length > 0) && {
