@@ -637,6 +637,12 @@ export interface ImportAnswer {
   }[];
 }
 
+/** A confirmed address that gets alerts */
+export interface MailSubscription {
+  /** The address's first letter and its domain, such as `a…@example.org` */
+  readonly hint: string;
+}
+
 /** A record on the index map */
 export interface MappedRecord {
   readonly number: string;

@@ -14,6 +14,7 @@ import type {
   ExtractStatus,
   FoundRecord,
   ImportAnswer,
+  MailSubscription,
   MappedRecord,
   NewFollow,
   NewsQuery,
@@ -109,6 +110,8 @@ export interface RegisterClient extends CaseworkClient {
    *   every register
    */
   followByMail(register: string, address: string, language?: "en" | "es", record?: string): Promise<void>;
+  /** The confirmed addresses that the caller (the key that signed the pass) has subscribed without a `record`. */
+  mailSubscriptions(register: string): Promise<{ readonly subscriptions: readonly MailSubscription[] }>;
   /** @param token what follows `#confirm=` in the link that the notary mails after `followByMail` */
   confirmMail(token: string): Promise<void>;
   /** @param token what follows `#stop=` in the link of every alert */
@@ -250,6 +253,7 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
     async followByMail(register, address, language, record) {
       await postJson(send, at(register, "/mail-alerts"), { address, language, record });
     },
+    mailSubscriptions: (register) => getJson(send, at(register, "/mail-alerts"), ["subscriptions"]),
     confirmMail: async (token) => void (await postJson(send, "/v1/mail-alerts/confirmation", { token })),
     stopMail: async (token) => void (await postJson(send, "/v1/mail-alerts/end", { token })),
     extractStatus: (file) => getJson(send, `/v1/extracts/${file}`, ["register", "standing"]),

@@ -110,11 +110,20 @@ export async function sell(day: Day): Promise<void> {
   await press(page, "Send me alerts");
   await sees(page, "An email is on its way.");
   await look(page, "my-titles");
+  const showOwn = async (who: typeof jose, text: string): Promise<void> => {
+    await phone.open(who, "/registers/mine");
+    await press(page, "Show with your passkey");
+    await sees(page, text);
+  };
+  await showOwn(ana, "Send me alerts"); // the other owner, in the same browser
+  await showOwn(jose, "You have asked for alerts.");
   await verify(day, [own], "verified");
   await phone.open(undefined, linkIn(await smtp.mailTo("jose@example.org", /#confirm=/), "#confirm="));
   await look(page, "mail-confirm");
   await press(page, "Confirm my address");
   await heading(page, "Your address is confirmed");
+  await showOwn(jose, "You already get alerts for your titles at j…@example.org.");
+  await look(page, "my-titles-subscribed");
 
   await phone.open(undefined, "/registers/passkey");
   await heading(page, "Create one");

@@ -13,9 +13,10 @@ export interface ByMailProps {
   readonly register: string;
   /** If undefined, the alerts cover everything that concerns the passkey used in this tab. */
   readonly record?: string;
+  onSent?(): void;
 }
 
-export function ByMail({ words, register, record }: ByMailProps): VNode | null {
+export function ByMail({ words, register, record, onSent }: ByMailProps): VNode | null {
   const { language } = useShell();
   const { value: all } = useRemote(() => registers.registers(), "registers");
   const { busy, error, run } = useAction();
@@ -24,11 +25,10 @@ export function ByMail({ words, register, record }: ByMailProps): VNode | null {
   if (!all?.some(({ mailsAlerts }) => mailsAlerts)) return null;
   const send = async (event: Event): Promise<void> => {
     event.preventDefault();
-    setSent(await run(() => registers.followByMail(register, address.trim(), language, record)));
+    setSent(await run(() => registers.followByMail(register, address.trim(), language, record).then(onSent)));
   };
   return (
     <form class="by-mail" onSubmit={send}>
-      {record === undefined && <h2>{words.heading}</h2>}
       <p>{record === undefined ? words.own : words.record}</p>
       <div class="field">
         <label class="field__label" for="mail">

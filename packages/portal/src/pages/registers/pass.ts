@@ -1,5 +1,5 @@
 /** The pass by which the notary recognizes a party in this tab. It is signed with their passkey, and expires. */
-import { encodePass, passHash, passSeconds } from "@attestry/core/register";
+import { encodePass, type Party, partyOf, passHash, passSeconds } from "@attestry/core/register";
 import { notary } from "../../api.ts";
 import { signAsOwner } from "./passkeys.ts";
 
@@ -22,7 +22,14 @@ export function currentPass(): string | undefined {
 export async function signPass(): Promise<void> {
   const { origin } = await notary.status();
   const until = Math.floor(Date.now() / 1000) + passSeconds;
-  sessionStorage.setItem(storageKey, `${until} ${encodePass(until, await signAsOwner(passHash(origin, until)))}`);
+  const approvals = await signAsOwner(passHash(origin, until));
+  const signers = approvals.map(({ key }) => partyOf(key));
+  sessionStorage.setItem(storageKey, [until, encodePass(until, approvals), ...signers].join(" "));
+}
+
+/** Whose the current pass is. For a passkey that this browser does not know, there are two candidates. */
+export function passSigners(): Party[] {
+  return currentPass() === undefined ? [] : (sessionStorage.getItem(storageKey) ?? "").split(" ").slice(2);
 }
 
 export function forgetPass(): void {

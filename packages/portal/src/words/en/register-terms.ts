@@ -347,6 +347,10 @@ export const terms = {
     hint: "It is stored encrypted, and used only for these alerts. Each has a link that stops them.",
     go: "Send me alerts",
     sent: "An email is on its way. Open the link in it to confirm your address.",
+    awaited: "You have asked for alerts. They begin once you open the link in our email, which works for a day.",
+    subscribed: (addresses: string): string =>
+      `You already get alerts for your titles at ${addresses}. Each alert has a link that stops them.`,
+    another: "Enter another address",
     errors: {
       MALFORMED_REQUEST: "Write the address like name@example.org.",
       POLICY_UNAUTHORISED: "Reload the page, and show your passkey again.",

@@ -346,6 +346,10 @@ export const terms: typeof en = {
     hint: "Se guarda cifrada y solo se usa para estos avisos. Cada uno trae un enlace para cancelarlos.",
     go: "Enviarme avisos",
     sent: "Le hemos enviado un correo. Abra el enlace que contiene para confirmar su dirección.",
+    awaited: "Ya ha pedido los avisos. Empezarán cuando abra el enlace de nuestro correo, que vale durante un día.",
+    subscribed: (addresses) =>
+      `Ya recibe avisos sobre sus títulos en ${addresses}. Cada aviso trae un enlace para cancelarlos.`,
+    another: "Escribir otra dirección",
     errors: {
       MALFORMED_REQUEST: "Escriba la dirección como nombre@example.org.",
       POLICY_UNAUTHORISED: "Recargue la página y muestre de nuevo su llave de acceso.",

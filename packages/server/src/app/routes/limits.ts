@@ -64,6 +64,7 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
       ...get(`${register}/search`, `${register}/records/:number/map`, `${register}/applications`),
       ...get(
         `${register}/own-records`,
+        `${register}/mail-alerts`,
         `${register}/declared`,
         `${register}/records/:number/holders`,
         `${register}/news`,

@@ -107,6 +107,15 @@ test("alerts by mail", async (t) => {
     assert.deepEqual(await news(), { buyer: [lodged], officer: [needed], bank: spanish });
   });
 
+  await t.test("a person is shown their own confirmed subscriptions, and nobody else's", async () => {
+    const hints = async (client: RegisterClient): Promise<string[]> =>
+      (await client.mailSubscriptions("land")).subscriptions.map(({ hint }) => hint);
+    assert.deepEqual(await hints(clientOf(server, buyer)), ["b…@example.org"], "not the bank, which follows the title");
+    await ask(clientOf(server, people.neighbour), "unconfirmed");
+    assert.deepEqual(await hints(clientOf(server, people.neighbour)), []);
+    for (const client of [anybody, county.admin]) await assert.rejects(hints(client), { code: "POLICY_UNAUTHORISED" });
+  });
+
   await t.test("a mail about a birth names no record, and is retried if the mail server is down", async () => {
     smtp.isDown = true;
     await Promise.all([smtp.refusal(), county.apply({ about: ["births", "B1", "certify"] }, mother, clerk)]);

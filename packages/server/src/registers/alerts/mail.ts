@@ -5,6 +5,7 @@
  */
 import { createHash, randomBytes } from "node:crypto";
 import { AttestryError } from "@attestry/core";
+import type { MailSubscription } from "@attestry/core/client";
 import type { Logger } from "pino";
 import { createRateLimiter } from "../../http/rate-limit.ts";
 import { isMailAddress } from "../../notices/config.ts";
@@ -43,6 +44,12 @@ export interface MailAlerts {
    * @throws NOT_FOUND for a link that is wrong or has expired, POLICY_TOO_LARGE, PUSHBACK
    */
   confirm(link: string, network?: string): Promise<void>;
+  /**
+   * The confirmed subscriptions that were asked for with a pass of the viewer's keys. Those to a single record belong to
+   * no key, and are never listed.
+   * @throws POLICY_UNAUTHORISED without a pass
+   */
+  list(register: string, viewer: Viewer): Promise<MailSubscription[]>;
   /** Ends the subscriptions, and deletes the address with them. @throws NOT_FOUND if there are none */
   stop(token: string): Promise<void>;
   deliver: MailDelivery;
@@ -66,6 +73,11 @@ const linkId = "confirmation";
 function inboxOf(address: string): string {
   const plain = address.toLowerCase().replace(/\+.*(?=@)|\.(?=.*@)/g, "");
   return createHash("sha256").update(plain).digest("hex");
+}
+
+/** Enough of an address for its owner to recognize it, such as "a…@example.org". */
+function hintOf(address: string): string {
+  return address.replace(/^(.).*@/u, "$1…@");
 }
 
 export function createMailAlerts(parts: MailAlertParts): MailAlerts {
@@ -166,6 +178,17 @@ export function createMailAlerts(parts: MailAlertParts): MailAlerts {
           ]);
         }
       });
+    },
+
+    async list(register, { parties }) {
+      if (parties.length === 0) throw new AttestryError("POLICY_UNAUTHORISED", "Show a pass.");
+      const all = await Promise.all(parties.map((party) => reader.listSubscriptions(register, partyTarget(party))));
+      const own: MailSubscription[] = [];
+      for (const { id, url } of new Map(all.flat().map((one) => [one.id, one])).values()) {
+        const mailbox = isMailbox(url) ? await openMailbox(await context.secrets(), id, url) : undefined;
+        if (mailbox?.parties.some((party) => parties.includes(party))) own.push({ hint: hintOf(mailbox.address) });
+      }
+      return own;
     },
 
     async stop(token) {

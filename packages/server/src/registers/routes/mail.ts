@@ -1,6 +1,7 @@
-/** Alerts by mail: asking for them, confirming the address, and stopping them. */
+/** Alerts by mail: asking for them, confirming the address, listing one's own, and stopping them. */
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
+import { resource } from "../../http/resource.ts";
 import { failures } from "../../http/schemas.ts";
 import type { MailRequest } from "../alerts/mail.ts";
 import type { Registers } from "../registers.ts";
@@ -19,6 +20,9 @@ const tokenBody = Type.Object(
   { token: Type.String({ maxLength: 4000, description: "What follows the `=` in the link's fragment" }) },
   strict,
 );
+const subscription = resource("MailSubscription", "A confirmed address that gets alerts", {
+  hint: Type.String({ description: "The address's first letter and its domain, such as `a…@example.org`" }),
+});
 const response = { 200: Type.Object({}), ...failures };
 
 export function addMailAlerts(app: FastifyInstance, registers: Registers): void {
@@ -43,6 +47,20 @@ export function addMailAlerts(app: FastifyInstance, registers: Registers): void 
       },
     },
   );
+
+  app.get<{ Params: RegisterParams }>("/v1/registers/:register/mail-alerts", {
+    schema: {
+      tags,
+      summary: "List the caller's own alerts by mail",
+      description:
+        "The confirmed ones that were asked for with the key in the header `x-attestry-pass`, and without `record`.",
+      params: registerParams,
+      response: { 200: Type.Object({ subscriptions: Type.Array(subscription) }), ...failures },
+    },
+    handler: async (request) => ({
+      subscriptions: await mailAlerts.list(request.params.register, await viewerOf(registers, request)),
+    }),
+  });
 
   app.post<{ Body: { readonly token: string } }>("/v1/mail-alerts/confirmation", {
     schema: { tags, summary: "Confirm an address for alerts by mail", body: tokenBody, response },

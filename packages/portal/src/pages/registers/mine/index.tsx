@@ -11,7 +11,6 @@ import { useRemote } from "../../../remote.ts";
 import { useAction } from "../../../use-action.ts";
 import { findSigningPage, registers } from "../api.ts";
 import { Awaits, listEverywhere } from "../awaits.tsx";
-import { ByMail } from "../by-mail.tsx";
 import type { ApplicationWords } from "../context.ts";
 import { Elsewhere } from "../elsewhere.tsx";
 import { declareHref, passkeyHref } from "../hrefs.ts";
@@ -19,6 +18,7 @@ import { NewPasskey } from "../own-passkey.tsx";
 import { currentPass, forgetPass, signPass } from "../pass.ts";
 import { canSignAt, ownPasskeys } from "../passkeys.ts";
 import { Applied } from "./applied.tsx";
+import { OwnAlerts } from "./own-alerts.tsx";
 import { OwnRecords } from "./own-records.tsx";
 import "../../../style/registers.scss";
 
@@ -49,7 +49,7 @@ export function Page({ words }: PageProps<ApplicationWords>): VNode {
         <>
           <Awaits words={words} passkeys={passkeys} />
           <Recognized key={pass} words={words} />
-          {signing?.register && <ByMail words={terms.mail} register={signing.register} />}
+          {signing?.register && <OwnAlerts key={`alerts ${pass}`} words={terms.mail} register={signing.register} />}
         </>
       )}
       {error && <Failure words={terms.passkey} error={error} />}

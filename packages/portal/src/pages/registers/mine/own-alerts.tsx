@@ -1,0 +1,37 @@
+/** Whether the person gets alerts by mail already, and the form that asks for them. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { Problem } from "../../../parts/problem.tsx";
+import { useRemote } from "../../../remote.ts";
+import { registers } from "../api.ts";
+import { ByMail, type ByMailProps } from "../by-mail.tsx";
+import { awaitsConfirmation, setAwaitsConfirmation } from "./unconfirmed.ts";
+
+/** The confirmed addresses, in part. Undefined if the notary sends no alerts by mail. */
+async function findAddresses(register: string): Promise<string[] | undefined> {
+  if (!(await registers.registers()).some(({ mailsAlerts }) => mailsAlerts)) return undefined;
+  const { subscriptions } = await registers.mailSubscriptions(register);
+  if (subscriptions.length > 0) setAwaitsConfirmation(false);
+  return subscriptions.map(({ hint }) => hint);
+}
+
+export function OwnAlerts({ words, register }: Pick<ByMailProps, "words" | "register">): VNode | null {
+  const { value: addresses, problem } = useRemote(() => findAddresses(register), register);
+  const [isAwaited] = useState(awaitsConfirmation);
+  const [wantsForm, setWantsForm] = useState(false);
+  if (addresses === undefined) return problem ? <Problem error={problem} /> : null;
+  const status = addresses.length > 0 ? words.subscribed(addresses.join(", ")) : isAwaited && words.awaited;
+  return (
+    <section aria-labelledby="own-alerts">
+      <h2 id="own-alerts">{words.heading}</h2>
+      {status && <p>{status}</p>}
+      {status && !wantsForm ? (
+        <button type="button" class="usa-button usa-button--outline" onClick={() => setWantsForm(true)}>
+          {words.another}
+        </button>
+      ) : (
+        <ByMail words={words} register={register} onSent={() => setAwaitsConfirmation(true)} />
+      )}
+    </section>
+  );
+}
