@@ -639,7 +639,7 @@ export interface ImportAnswer {
 
 /** A confirmed address that gets alerts */
 export interface MailSubscription {
-  /** The address's first letter and its domain, such as `a…@example.org` */
+  /** The address's first letter and its domain, such as `a***@example.org` */
   readonly hint: string;
 }
 

@@ -122,7 +122,7 @@ export async function sell(day: Day): Promise<void> {
   await look(page, "mail-confirm");
   await press(page, "Confirm my address");
   await heading(page, "Your address is confirmed");
-  await showOwn(jose, "You already get alerts for your titles at j…@example.org.");
+  await showOwn(jose, "You already get alerts for your titles at j***@example.org.");
   await look(page, "my-titles-subscribed");
 
   await phone.open(undefined, "/registers/passkey");

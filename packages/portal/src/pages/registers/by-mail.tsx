@@ -16,13 +16,16 @@ export interface ByMailProps {
   onSent?(): void;
 }
 
-export function ByMail({ words, register, record, onSent }: ByMailProps): VNode | null {
-  const { language } = useShell();
+export function ByMail(props: ByMailProps): VNode | null {
   const { value: all } = useRemote(() => registers.registers(), "registers");
+  return all?.some(({ mailsAlerts }) => mailsAlerts) ? <MailForm {...props} /> : null;
+}
+
+export function MailForm({ words, register, record, onSent }: ByMailProps): VNode {
+  const { language } = useShell();
   const { busy, error, run } = useAction();
   const [address, setAddress] = useState("");
   const [isSent, setSent] = useState(false);
-  if (!all?.some(({ mailsAlerts }) => mailsAlerts)) return null;
   const send = async (event: Event): Promise<void> => {
     event.preventDefault();
     setSent(await run(() => registers.followByMail(register, address.trim(), language, record).then(onSent)));

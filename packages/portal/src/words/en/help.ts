@@ -145,6 +145,7 @@ export const words: HelpWords = {
           points: [
             "Your language and currency, the notary’s public keys, and a trust file if you install one.",
             "A copy of these pages, so that they work offline.",
+            "That your passkey has asked for alerts by email, but not the address.",
             "Which passkeys you used here. Their secret part stays on your device.",
             "For staff: cookies for signing in, a signing key, and the list of files being notarized.",
           ],

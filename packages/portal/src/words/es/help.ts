@@ -122,6 +122,7 @@ export const words: typeof en = {
           points: [
             "Su idioma y su moneda, las claves públicas del servicio y, si instala uno, un archivo de confianza.",
             "Una copia de estas páginas, para que funcionen sin conexión.",
+            "Que su llave de acceso ha pedido avisos por correo, pero no la dirección.",
             "Qué llaves de acceso usó aquí. Su parte secreta queda en su dispositivo.",
             "Para el personal: cookies de inicio de sesión, una clave de firma y la lista de archivos que se están certificando.",
           ],

@@ -110,7 +110,7 @@ test("alerts by mail", async (t) => {
   await t.test("a person is shown their own confirmed subscriptions, and nobody else's", async () => {
     const hints = async (client: RegisterClient): Promise<string[]> =>
       (await client.mailSubscriptions("land")).subscriptions.map(({ hint }) => hint);
-    assert.deepEqual(await hints(clientOf(server, buyer)), ["b…@example.org"], "not the bank, which follows the title");
+    assert.deepEqual(await hints(clientOf(server, buyer)), ["b***@example.org"], "not the title's other follower");
     await ask(clientOf(server, people.neighbour), "unconfirmed");
     assert.deepEqual(await hints(clientOf(server, people.neighbour)), []);
     for (const client of [anybody, county.admin]) await assert.rejects(hints(client), { code: "POLICY_UNAUTHORISED" });

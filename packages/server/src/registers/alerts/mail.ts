@@ -75,9 +75,9 @@ function inboxOf(address: string): string {
   return createHash("sha256").update(plain).digest("hex");
 }
 
-/** Enough of an address for its owner to recognize it, such as "a…@example.org". */
+/** Enough of an address for its owner to recognize it, such as "a***@example.org". */
 function hintOf(address: string): string {
-  return address.replace(/^(.).*@/u, "$1…@");
+  return address.replace(/^(.).*@/u, "$1***@");
 }
 
 export function createMailAlerts(parts: MailAlertParts): MailAlerts {

@@ -21,7 +21,7 @@ const tokenBody = Type.Object(
   strict,
 );
 const subscription = resource("MailSubscription", "A confirmed address that gets alerts", {
-  hint: Type.String({ description: "The address's first letter and its domain, such as `a…@example.org`" }),
+  hint: Type.String({ description: "The address's first letter and its domain, such as `a***@example.org`" }),
 });
 const response = { 200: Type.Object({}), ...failures };
 

@@ -1,10 +1,10 @@
 /** Whether the person gets alerts by mail already, and the form that asks for them. */
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { Problem } from "../../../parts/problem.tsx";
 import { useRemote } from "../../../remote.ts";
 import { registers } from "../api.ts";
-import { ByMail, type ByMailProps } from "../by-mail.tsx";
+import { type ByMailProps, MailForm } from "../by-mail.tsx";
 import { awaitsConfirmation, setAwaitsConfirmation } from "./unconfirmed.ts";
 
 /** The confirmed addresses, in part. Undefined if the notary sends no alerts by mail. */
@@ -19,6 +19,9 @@ export function OwnAlerts({ words, register }: Pick<ByMailProps, "words" | "regi
   const { value: addresses, problem } = useRemote(() => findAddresses(register), register);
   const [isAwaited] = useState(awaitsConfirmation);
   const [wantsForm, setWantsForm] = useState(false);
+  useEffect(() => {
+    if (wantsForm) document.querySelector<HTMLElement>("#mail")?.focus();
+  }, [wantsForm]);
   if (addresses === undefined) return problem ? <Problem error={problem} /> : null;
   const status = addresses.length > 0 ? words.subscribed(addresses.join(", ")) : isAwaited && words.awaited;
   return (
@@ -26,11 +29,13 @@ export function OwnAlerts({ words, register }: Pick<ByMailProps, "words" | "regi
       <h2 id="own-alerts">{words.heading}</h2>
       {status && <p>{status}</p>}
       {status && !wantsForm ? (
-        <button type="button" class="usa-button usa-button--outline" onClick={() => setWantsForm(true)}>
-          {words.another}
-        </button>
+        <div class="buttons">
+          <button type="button" class="usa-button usa-button--outline" onClick={() => setWantsForm(true)}>
+            {words.another}
+          </button>
+        </div>
       ) : (
-        <ByMail words={words} register={register} onSent={() => setAwaitsConfirmation(true)} />
+        <MailForm words={words} register={register} onSent={() => setAwaitsConfirmation(true)} />
       )}
     </section>
   );
