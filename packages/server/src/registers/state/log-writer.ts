@@ -36,7 +36,7 @@ export interface RegisterLogWriterParts {
   readonly blinding: Blinding;
   /** Called when there are new rule files, before anything depends on them. */
   readonly onRules: () => Promise<void>;
-  /** Called when pending entries need a transaction that finishes them. */
+  /** Called when pending entries in a shared store need a transaction that finishes them. */
   readonly onLeftOver: () => void;
 }
 
@@ -116,7 +116,8 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
    */
   async function apply(taken: readonly Pending[], indexes: readonly number[]): Promise<void> {
     try {
-      await store.settle(taken, indexes);
+      // The entries stay queued until their rows are durable: a full disk may refuse the rows only at the commit.
+      await store.durably(() => store.settle(taken, indexes));
     } catch (error) {
       if (isAttestryError(error) && (error.code.startsWith("UNAVAILABLE_") || error.code === "FATAL_CORRUPT"))
         throw error;
@@ -159,7 +160,9 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
   }
 
   async function hasLoggedPending(): Promise<boolean> {
-    for (const pending of await store.listPending()) {
+    // An embedded store does not list entries whose rows await a commit, although that commit may fail.
+    const queued = store.isShared ? [] : queue.map(({ pending }) => pending);
+    for (const pending of [...queued, ...(await store.listPending())]) {
       const statement = parseOwn(pending);
       if (statement !== undefined && (await issuer.state.findEvent(statement)) !== undefined) return true;
     }
@@ -186,6 +189,26 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
     }
   }
 
+  async function settle(): Promise<void> {
+    if (!isStuck) return;
+    settling ??= (async () => {
+      if (!isRead) await readLeftOver();
+      isRead = true;
+      await work();
+    })().finally(() => {
+      settling = undefined;
+    });
+    await settling;
+  }
+
+  /** Waits for what is pending, and returns whether it was finished. A shared store needs the write lock for that. */
+  async function finishPending(): Promise<boolean> {
+    if (!store.isShared) return settle().then(() => true, () => false); // biome-ignore format: one line
+    if (await othersSettle(store)) return true;
+    parts.onLeftOver();
+    return false;
+  }
+
   return {
     async write(entries, secrets = []) {
       if (entries.length === 0) return undefined;
@@ -201,17 +224,7 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
       if (failure !== undefined) throw (failure as PromiseRejectedResult).reason;
       return indexes.at(-1);
     },
-    async settle() {
-      if (!isStuck) return;
-      settling ??= (async () => {
-        if (!isRead) await readLeftOver();
-        isRead = true;
-        await work();
-      })().finally(() => {
-        settling = undefined;
-      });
-      await settling;
-    },
+    settle,
     lookAgain() {
       queue.length = 0; // the waiting callers already have the error
       staging.forgetTallies();
@@ -220,8 +233,7 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
     },
     async settled() {
       await queue.at(-1)?.done.promise.catch(() => {});
-      if (store.isShared ? await othersSettle(store) : !isStuck) return;
-      parts.onLeftOver();
+      if (await finishPending()) return;
       if (!(await hasLoggedPending())) return; // the log accepts no entries, as in a retired copy
       throw new AttestryError("UNAVAILABLE_STORAGE", "A change of the registers is still being stored. Try again.");
     },
