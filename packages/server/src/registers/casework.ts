@@ -4,6 +4,7 @@
  */
 import { AttestryError, encodeHex, sha256 } from "@attestry/core";
 import type { ApplicationDocument, ApplicationState } from "@attestry/core/client";
+import { createKeyedLock } from "@attestry/core/lock";
 import type { Hash, Party } from "@attestry/core/register";
 import {
   addNote,
@@ -66,6 +67,8 @@ export interface Casework {
 
 export function createCasework(context: RegisterContext, vault: DocumentVault): Casework {
   const rulesOf = (register: string) => context.rules.current(register).rules;
+  /** An application takes one document at a time, so that none is stored twice, or beyond the limit. */
+  const adding = createKeyedLock();
 
   async function find({ register, number, viewer }: Case): Promise<[Application, Relation]> {
     const application = await viewFor(context, register, viewer).readApplication(number);
@@ -83,6 +86,25 @@ export function createCasework(context: RegisterContext, vault: DocumentVault): 
   const whoIs = ({ account, viewer }: Case): string =>
     account ?? (viewer.parties.length === 0 ? "somebody who has the file" : `key ${viewer.parties.join(" or ")}`);
 
+  async function addDocument(about: Case, content: Uint8Array, name: string): Promise<Shown<ApplicationDocument[]>> {
+    const { viewer, address } = about;
+    const [application, { isParty }] = await find(about);
+    const { instruments, applicant } = application.step;
+    const hash = encodeHex(sha256(content));
+    const [isNamed, isRegistrar] = [instruments.includes(hash), viewer.roles.includes("officers")];
+    if (!isNamed && !isParty && !isRegistrar && !(await isAskedForMore(context, application, viewer)))
+      throw new AttestryError("POLICY_FORBIDDEN", "Only a party or a registrar can add a further document.");
+    if (documentsOf(application).some((note) => note.hash === hash)) return list(about, application);
+    checkTakesNotes(application, isNamed);
+    const isKnown = isRegistrar || (await isBacked(context, application));
+    if (!isKnown && !context.allowance.admitDocument(content.length, address)) {
+      const message = "The register takes no more documents today. Add it once an officer or a holder has signed.";
+      throw new AttestryError("POLICY_TOO_LARGE", message);
+    }
+    const by = isNamed ? [applicant] : viewer.parties;
+    return list(about, await storeDocument(context, vault, application, { content, name, by, who: whoIs(about) }));
+  }
+
   return {
     unidentified: async (register, name, viewer, isLost = false) =>
       viewFor(context, register, viewer).everything(() => findUnidentified(context, rulesOf(register), name, isLost)),
@@ -90,24 +112,8 @@ export function createCasework(context: RegisterContext, vault: DocumentVault): 
       findNamedHolders(context, viewFor(context, register, viewer), number, name),
     declared: async (register, viewer) => listDeclared(context, viewFor(context, register, viewer)),
     documents: async (about) => list(about, (await find(about))[0]),
-    async addDocument(about, content, name) {
-      const { viewer, address } = about;
-      const [application, { isParty }] = await find(about);
-      const { instruments, applicant } = application.step;
-      const hash = encodeHex(sha256(content));
-      const [isNamed, isRegistrar] = [instruments.includes(hash), viewer.roles.includes("officers")];
-      if (!isNamed && !isParty && !isRegistrar && !(await isAskedForMore(context, application, viewer)))
-        throw new AttestryError("POLICY_FORBIDDEN", "Only a party or a registrar can add a further document.");
-      if (documentsOf(application).some((note) => note.hash === hash)) return list(about, application);
-      checkTakesNotes(application, isNamed);
-      const isKnown = isRegistrar || (await isBacked(context, application));
-      if (!isKnown && !context.allowance.admitDocument(content.length, address)) {
-        const message = "The register takes no more documents today. Add it once an officer or a holder has signed.";
-        throw new AttestryError("POLICY_TOO_LARGE", message);
-      }
-      const by = isNamed ? [applicant] : viewer.parties;
-      return list(about, await storeDocument(context, vault, application, { content, name, by, who: whoIs(about) }));
-    },
+    addDocument: (about, content, name) =>
+      adding.run([`${about.register} ${about.number}`], () => addDocument(about, content, name)),
     async readDocument(about, hash) {
       const [application] = await find(about);
       const document = (await list(about, application)).find((one) => one.sha256 === hash);

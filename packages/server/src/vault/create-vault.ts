@@ -48,10 +48,10 @@ export async function createVault(options: VaultOptions): Promise<Vault> {
     logger,
   };
   const { abandon, wipe, ...uploads } = createUploads(parts);
-  const { recover, ...housekeeping } = createHousekeeping({ ...parts, abandon });
+  const housekeeping = createHousekeeping({ ...parts, abandon });
   const rotation = createRotation({ ...parts, rewrap: housekeeping.rewrap });
   const { searchTerms, ...labels } = createLabels(parts);
-  await recover();
+  await housekeeping.recover();
   return {
     recordClasses,
     setRecordClass(name, retention): Promise<void> {

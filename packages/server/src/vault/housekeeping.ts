@@ -22,12 +22,9 @@ export interface HousekeepingParts extends Pick<VaultOptions, "objects" | "keys"
 
 const pageSize = 500;
 
-export function createHousekeeping(
-  parts: HousekeepingParts,
-): Pick<Vault, "sweep" | "rewrap"> & { recover(): Promise<void> } {
+export function createHousekeeping(parts: HousekeepingParts): Pick<Vault, "recover" | "sweep" | "rewrap"> {
   const { catalogue, objects, recorder, abandon, clock, uploadLife } = parts;
 
-  /** Completes the events that a crash interrupted, and applies their effects. */
   async function recover(): Promise<void> {
     for (const { storageId, state } of await recorder.recover()) {
       if (state === "erased") await discard(objects, storageId).catch(unlessInUse);

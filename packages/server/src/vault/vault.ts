@@ -193,6 +193,8 @@ export interface Vault extends Labels {
   /** All custody events of the objects that have the id or hash, in the order of the log. */
   custodyOf(ref: string): Promise<CustodyRecord[]>;
 
+  /** Completes the events that a crash or a full disk interrupted, and applies their effects. */
+  recover(): Promise<void>;
   /**
    * Completes what a crash interrupted, and removes abandoned uploads and unused segments, such as those of an object
    * whose key was destroyed just before a crash. To be run after each start, and daily.

@@ -3,7 +3,6 @@
  * listed in the application's notes can be read through it, so naming somebody else's document by its hash gives no
  * access.
  */
-import { randomBytes } from "node:crypto";
 import { AttestryError, concatBytes, encodeHex, encodeUtf8, isAttestryError, sha256 } from "@attestry/core";
 import type { ApplicationDocument } from "@attestry/core/client";
 import { type Party, recordsOf } from "@attestry/core/register";
@@ -19,7 +18,7 @@ import { hasOpenRequest } from "./describe.ts";
 
 export type DocumentVault = Pick<
   Vault,
-  "begin" | "append" | "addLabel" | "commit" | "cancel" | "label" | "object" | "read"
+  "begin" | "append" | "addLabel" | "commit" | "cancel" | "recover" | "label" | "object" | "read"
 >;
 
 export type DocumentAccess = "read" | "list" | "none";
@@ -36,6 +35,9 @@ export interface NewDocument {
 
 /** The maximum number of notes (documents and requests) on one application. */
 const mostNotes = 64;
+
+/** Seconds after which the same open request counts as a reminder, and is sent again. */
+const reminderAfter = 24 * 3600;
 
 /** The content type of the notary's statements about stored documents. */
 const documentContentType = "application/vnd.attestry.register-document";
@@ -66,20 +68,28 @@ export function checkTakesNotes({ number, state, notes = [] }: Application, isNa
     throw new AttestryError("POLICY_TOO_LARGE", `An application has at most ${mostNotes} documents and requests.`);
 }
 
-/** Reads the application again and adds the note. A document that is already attached is not added twice. */
+/** Reads the application again and adds the note, unless it repeats one that is there. */
 export function addNote(context: RegisterContext, known: Application, note: Note): Promise<Application> {
   return context.transact(async (tx) => {
     const application = await findApplication(tx, known.register, known.number);
+    if (isRepeated(application, note)) return application;
+    // A document is already in the vault, so it is attached even if the application was decided in the meantime.
     if (note.kind === "request") checkTakesNotes(application);
-    else if (documentsOf(application).some(({ hash }) => hash === note.hash)) return application;
-    else checkTakesNotes(application, true); // the document is already in the vault, so it must be attached even to a registered application
     return tx.addNote(application, note);
   }, known.step);
 }
 
+/** A note that was answered with a storage error may still have been added, so sending it again must be safe. */
+function isRepeated(application: Application, note: Note): boolean {
+  if (note.kind === "document") return documentsOf(application).some(({ hash }) => hash === note.hash);
+  const last = hasOpenRequest(application) ? application.notes?.at(-1) : undefined;
+  return last?.kind === "request" && last.text === note.text && note.time - last.time < reminderAfter;
+}
+
 /**
- * Stores the document inside a message (RFC 5322) with a random id. The notary registers that message, not the file.
- * Registering the file itself would let anybody have a forged extract registered under the notary's own key.
+ * Stores the document inside a message (RFC 5322) with an id that nobody can guess. The notary registers that message,
+ * not the file. Registering the file itself would let anybody have a forged extract registered under the notary's own
+ * key. Repeated after a failure, it makes the same message, and attaches the object that is already in the vault.
  */
 export async function storeDocument(
   context: RegisterContext,
@@ -87,27 +97,48 @@ export async function storeDocument(
   application: Application,
   { content, name, by, who }: NewDocument,
 ): Promise<Application> {
+  const hash = encodeHex(sha256(content));
+  const ids = (await context.secrets()).messageIdOf(`${application.register} ${application.number} ${hash} ${name}`);
+  const [messageId, subject] = [ids.slice(0, 32), `document ${ids.slice(32)}`]; // only the subject is public
   const headers = [
-    `Message-ID: <${randomBytes(16).toString("hex")}@attestry.invalid>`,
+    `Message-ID: <${messageId}@attestry.invalid>`,
     "MIME-Version: 1.0",
     "Content-Type: application/octet-stream",
     `Content-Disposition: attachment; filename*=UTF-8''${Buffer.from(name).toString("hex").replace(/../g, "%$&")}`,
     "Content-Transfer-Encoding: binary",
   ];
   const message = concatBytes(encodeUtf8(`${headers.join("\r\n")}\r\n\r\n`), content);
-  const { id } = await vault.begin({ who, contentType: "message/rfc822", size: message.length });
+  const [registered] = await context.issuer.state.indexesOf(documentContentType, subject);
+
+  async function upload(): Promise<string> {
+    const { id } = await vault.begin({ who, contentType: "message/rfc822", size: message.length });
+    try {
+      await vault.append(id, 0, [message]);
+      await vault.addLabel(id, { file: { name } });
+      const about = { contentType: documentContentType, subject };
+      const entryIndex = registered ?? (await context.issuer.register(message, about)).index;
+      return (await vault.commit(id, { entryIndex }, actorFor(application, who))).id;
+    } catch (error) {
+      await vault.cancel(id);
+      throw error;
+    }
+  }
+
+  const object = (registered === undefined ? undefined : await findStored(vault, message)) ?? (await upload());
+  const note = { kind: "document", hash, size: content.length, object, by, time: context.now() } as const;
+  return addNote(context, application, note);
+}
+
+/** The id of the object that an earlier attempt stored, unless it is erased. */
+async function findStored(vault: DocumentVault, message: Uint8Array): Promise<string | undefined> {
+  await vault.recover();
   try {
-    await vault.append(id, 0, [message]);
-    await vault.addLabel(id, { file: { name } });
-    const about = { contentType: documentContentType, subject: `document ${randomBytes(16).toString("hex")}` };
-    const { index } = await context.issuer.register(message, about);
-    await vault.commit(id, { entryIndex: index }, actorFor(application, who));
+    const { id, state } = await vault.object(encodeHex(sha256(message)));
+    return state === "whole" ? id : undefined;
   } catch (error) {
-    await vault.cancel(id);
+    if (isAttestryError(error) && error.code === "NOT_FOUND") return undefined;
     throw error;
   }
-  const note = { kind: "document", hash: encodeHex(sha256(content)), size: content.length, object: id, by } as const;
-  return addNote(context, application, { ...note, time: context.now() });
 }
 
 const actorFor = ({ register, number }: Application, who: string): Actor => ({

@@ -60,6 +60,8 @@ export interface Sealer {
   lookUpOfCell(cell: string): Uint8Array;
   /** A made-up hash for a missing item. An item always gets the same one, and it cannot be told from a real hash. */
   decoyOf(item: string): Hash;
+  /** The id of a stored document's message. A document always gets the same one, and it looks random. */
+  messageIdOf(document: string): Hash;
 }
 
 /** Derives a 32-byte key for one purpose from the registers' key. */
@@ -106,6 +108,8 @@ export function createSealer(dataKey: Uint8Array): Sealer {
     lookUpsOf: (name) => [lookUpOf(name), keyed(plainName(name))],
     lookUpOfCell: keyed,
     decoyOf: (item) => createHmac("sha256", deriveKey(dataKey, "register decoys")).update(item).digest("hex"),
+    messageIdOf: (document) =>
+      createHmac("sha256", deriveKey(dataKey, "register documents")).update(document).digest("hex"),
   };
 }
 
