@@ -11,7 +11,6 @@ import {
   encodeStep,
   type Hash,
   hashesIn,
-  isPublicRegister,
   parseStep,
   partyOf,
   type Rules,
@@ -21,7 +20,7 @@ import {
   type WrittenApproval,
 } from "@attestry/core/register";
 import { isoTime } from "../../system/iso-time.ts";
-import { readRights } from "../audience/damage.ts";
+import { readRightsToExamine } from "../audience/damage.ts";
 import { mayExamine, seesAllRecords } from "../audience/grants.ts";
 import { standInHash } from "../audience/stand-in.ts";
 import { anybody, type Viewer, withParties } from "../audience/viewer.ts";
@@ -106,7 +105,7 @@ async function receive(
   if (fault !== undefined) throw new AttestryError("MALFORMED_STEP", `The application is refused: ${fault}.`);
   const secrets = await sealValues(tx, draft, values);
   const evaluator = createEvaluator(tx, rules);
-  const rights = isPublicRegister(rules) ? [] : await readRights(tx, rules, draft);
+  const rights = await readRightsToExamine(tx, rules, draft);
   const isExamined = mayExamine(rules, sender, draft, rights);
   if (isExamined) await evaluator.expect(recordsOf(draft));
   return tx.withNextNumber(draft.register, async (number) => {

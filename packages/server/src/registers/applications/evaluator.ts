@@ -5,7 +5,6 @@ import {
   deadline,
   decide,
   decideUnexamined,
-  isPublicRegister,
   listMissing,
   objectionMessage,
   type Party,
@@ -17,7 +16,7 @@ import {
   recordsOf,
   type Step,
 } from "@attestry/core/register";
-import { readRights } from "../audience/damage.ts";
+import { readRightsToExamine } from "../audience/damage.ts";
 import { isBackedBy, mayExamine } from "../audience/grants.ts";
 import type { Application } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
@@ -141,7 +140,7 @@ export function createEvaluator(
 
   const ask: Evaluator["ask"] = async (step, signed) => {
     const { approvals } = "approvals" in signed ? signed : { approvals: signed };
-    const rights = isPublicRegister(inForce) ? [] : await readRights({ reader }, inForce, step);
+    const rights = await readRightsToExamine({ reader }, inForce, step);
     if (mayExamine(inForce, { roles: [], parties: approvals }, step, rights))
       return examine(await question(step, signed));
     return decideUnexamined({ rules: rulesOf(step), step, approvals, now: now() });
