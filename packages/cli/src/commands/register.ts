@@ -2,7 +2,7 @@
 
 import { type Command, Option } from "commander";
 import { action, type ExitCode } from "../command.ts";
-import { writeFileWhole } from "../files/write-file.ts";
+import { writeWithProof } from "../files/write-file.ts";
 import { examples } from "../help.ts";
 import { type ApplyOptions, type ApproveOptions, applyFor, approveApplication } from "../register/apply.ts";
 import { addDataCommands } from "../register/data-commands.ts";
@@ -125,8 +125,7 @@ async function writeExtract(
   if (options.key !== undefined) return writeDocument("ownExtract", [register, number], options, output);
   const { out, lang } = options;
   const { pdf, proof } = await withRole(options).extract(register, number, lang === "es" ? "es" : "en");
-  writeFileWhole(`${out}.proof`, proof);
-  writeFileWhole(out, pdf);
+  writeWithProof(out, pdf, proof);
   output.value({ file: out, proof: `${out}.proof` });
   output.line(`Wrote ${plain(out)} and ${plain(out)}.proof`);
   return 0;

@@ -4,7 +4,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { saveCopy, writeFileWhole } from "./write-file.ts";
+import { saveCopy, writeFileWhole, writeWithProof } from "./write-file.ts";
 
 function folder(t: TestContext): string {
   const root = mkdtempSync(join(tmpdir(), "attestry-write-"));
@@ -66,6 +66,10 @@ test("a full disk is reported with the file's name, and leaves no partial file",
     code: "UNAVAILABLE_STORAGE",
     message: /b\.proof cannot be written: the disk is full/,
   });
+  // A file and its proof are written together or not at all, whichever of them finds no room.
+  const [small, large] = [Buffer.alloc(100, 2), Buffer.alloc(60_000, 2)];
+  assert.throws(() => writeWithProof(join(root, "a"), large, small), { code: "UNAVAILABLE_STORAGE" });
+  assert.throws(() => writeWithProof(join(root, "a"), small, large), full);
   assert.deepEqual(readdirSync(root), ["a.proof"]);
   assert.deepEqual(readFileSync(path), Buffer.alloc(20_000, 1));
 });

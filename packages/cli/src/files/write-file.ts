@@ -27,6 +27,23 @@ export function writeFileWhole(
 }
 
 /**
+ * Writes a file and `path.proof`. Neither is replaced until both have found room, because an earlier file would verify
+ * as altered beside the new proof.
+ * @throws as `writeFileWhole`
+ */
+export function writeWithProof(path: string, data: Uint8Array, proof: Uint8Array): void {
+  const writeBoth = (write: (piece: Uint8Array) => void): void => {
+    write(data); // into a temporary file, which gets its name after the proof
+    writeFileWhole(`${path}.proof`, proof);
+  };
+  try {
+    writeAtomicallySync(path, writeBoth, { folderMode: 0o777 });
+  } catch (error) {
+    throw fileError(error, path, "written");
+  }
+}
+
+/**
  * Copies an existing file to the first free of `path.1`, `path.2`, …; returns that name, or undefined when the file
  * does not exist or is empty.
  * @throws as `writeFileWhole`

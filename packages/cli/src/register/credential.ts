@@ -7,7 +7,7 @@ import { encodeBase64Url, encodeCoseKey } from "@attestry/core";
 import { createRegisterDataClient } from "@attestry/core/client";
 import { discloseOnly, readCredential } from "@attestry/core/credential";
 import type { ExitCode } from "../command.ts";
-import { writeFileWhole } from "../files/write-file.ts";
+import { writeFileWhole, writeWithProof } from "../files/write-file.ts";
 import { type AdministratorOptions, bearerToken } from "../settings/administrator.ts";
 import { publicKeyFrom } from "../settings/public-key.ts";
 import { readBytes, readText, serverUrl } from "../settings/settings.ts";
@@ -49,8 +49,9 @@ export async function discloseParts(
 
 async function write(text: string, proof: Uint8Array | undefined, out: string, output: Output): Promise<void> {
   const { claims, hidden } = await readCredential(text);
-  if (proof !== undefined) writeFileWhole(`${out}.proof`, proof);
-  writeFileWhole(out, new TextEncoder().encode(`${text}\n`));
+  const content = new TextEncoder().encode(`${text}\n`);
+  if (proof === undefined) writeFileWhole(out, content);
+  else writeWithProof(out, content, proof);
   output.value({ file: out, ...(proof && { proof: `${out}.proof` }), shown: claims, hidden });
   output.line(`Wrote ${plain(out)}${proof === undefined ? "" : ` and ${plain(out)}.proof`}. It shows:`);
   for (const { name, value } of claims) output.line(`  ${plain(name)}: ${plain(describeValue(value))}`);
