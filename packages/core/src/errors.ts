@@ -241,7 +241,7 @@ export const errorCatalogue: Readonly<Record<ErrorCode, CodeFacts>> = {
   UNAVAILABLE_STORAGE: cannotTell(
     503,
     true,
-    "The storage refused the write (disk full, or not permitted). Nothing was lost.",
+    "The storage refused the write (disk full, or not permitted). Nothing was lost. Try again once its operator has corrected that.",
   ),
   UNAVAILABLE_STOPPING: cannotTell(503, true, "The notary is stopping. Send the statement again to the next one."),
   UNAVAILABLE_TIMEOUT: cannotTell(504, true, "No answer came in time. Sending the same statement again is safe."),

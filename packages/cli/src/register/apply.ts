@@ -59,9 +59,11 @@ export async function applyFor(target: Target, options: ApplyOptions, output: Ou
     if (state.state === "received" && documents.length > 0)
       throw new AttestryError(
         "POLICY_FORBIDDEN",
-        `The documents were not stored, because the application is not listed yet. Once it is: attestry register documents ${register} ${state.application} --add FILE --key KEY.pem`,
+        `The documents were not stored, because the application is not listed yet. Once it is: ${addCommand(register, state.application)}`,
       );
-    await storeDocuments(client, register, state.application, documents);
+    await storeDocuments(client, register, state.application, documents).catch((error: unknown) => {
+      throw withWayToFinish(error, state.application, [addCommand(register, state.application)]);
+    });
     // Applying also approves the step, so the applicant is shown the warnings: they can still withdraw, or tell a
     // registrar.
     if (state.state !== "received") printWarnings(await client.application(register, state.application), output);
@@ -81,7 +83,7 @@ export async function submitApplication(
   [register, number, name]: Target,
   client: RegisterClient,
   options: ChangeOptions &
-    Pick<ApplyOptions, "instrument" | "assign" | "notified"> & { readonly entitlesApplicant?: boolean },
+    Pick<ApplyOptions, "instrument" | "store" | "assign" | "notified"> & { readonly entitlesApplicant?: boolean },
   openKey: () => Promise<Signer>,
 ): Promise<{ readonly state: ApplicationState; readonly words?: ApplicationWords }> {
   const rules = parseRules((await client.rules(register)).text);
@@ -130,7 +132,24 @@ export async function submitApplication(
   if (lodged.state === "refused") return { state: lodged };
   const step = parseStep(decodeBase64Url(lodged.step));
   const words = wordsFor(step.change, values, record, rule.needs, barredOffices(rules, step));
-  return { state: await sign(client, register, lodged, signer), words: { ...words, ...remarksOn(rules, step) } };
+  const state = await sign(client, register, lodged, signer).catch((error: unknown) => {
+    throw withWayToFinish(error, lodged.application, [
+      `attestry register approve ${register} ${lodged.application} --key KEY.pem`,
+      ...(options.store === true && instruments.length > 0 ? [addCommand(register, lodged.application)] : []),
+    ]);
+  });
+  return { state, words: { ...words, ...remarksOn(rules, step) } };
+}
+
+function addCommand(register: string, application: number): string {
+  return `attestry register documents ${register} ${application} --add FILE --key KEY.pem`;
+}
+
+/** An error that invites another try gets the commands for it, since applying again would lodge a second application. */
+function withWayToFinish(error: unknown, application: number, commands: readonly string[]): unknown {
+  if (!isAttestryError(error) || !error.facts.retry) return error;
+  const message = `${error.message} Application ${application} is already lodged. Instead of applying again, finish it with: ${commands.join(", then ")}`;
+  return new AttestryError(error.code, message, { data: { ...error.data, application }, cause: error });
 }
 
 export async function hashInstruments(paths: readonly string[]): Promise<string[]> {
