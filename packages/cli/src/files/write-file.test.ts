@@ -71,5 +71,5 @@ test("a full disk is reported with the file's name, and leaves no partial file",
   assert.throws(() => writeWithProof(join(root, "a"), large, small), { code: "UNAVAILABLE_STORAGE" });
   assert.throws(() => writeWithProof(join(root, "a"), small, large), full);
   assert.deepEqual(readdirSync(root), ["a.proof"]);
-  assert.deepEqual(readFileSync(path), Buffer.alloc(20_000, 1));
+  assert.ok(readFileSync(path).equals(Buffer.alloc(20_000, 1)), "the earlier file is unchanged");
 });
