@@ -98,5 +98,5 @@ test("the office works on after a full disk, and nothing is lost or doubled", as
   });
 
   await server.close();
-  assert.deepEqual(await findingsOf(server), []);
+  assert.deepEqual(await findingsOf({ data: server.data }), []);
 });
