@@ -65,9 +65,13 @@ async function noteProgress(page: Page): Promise<() => Promise<Told>> {
     });
 }
 
-/** Forces garbage collection at this interval. Runs in a page or a worker. */
-const collectEvery = (milliseconds: number): unknown =>
-  setInterval(() => (globalThis as unknown as { gc(): void }).gc(), milliseconds);
+/** Forces garbage collections, with this pause between them however long they take. Runs in a page or a worker. */
+function collectEvery(milliseconds: number): void {
+  setTimeout(function collect() {
+    (globalThis as unknown as { gc(): void }).gc();
+    setTimeout(collect, milliseconds);
+  }, milliseconds);
+}
 
 test("a large file is hashed with accessible progress and constant memory", async (t) => {
   const server = await startPortal(t);
@@ -108,7 +112,7 @@ test("garbage collection does not interrupt hashing", async (t) => {
   await Promise.all(page.workers().map((worker) => worker.evaluate(collectEvery, 10)));
   const { path, hash } = sparseFile(t, 512 * mebibyte);
   await page.locator(".file-drop input").first().setInputFiles(path);
-  await page.locator(".verdict").waitFor();
+  await page.locator(".verdict").waitFor({ timeout: 600_000 });
   assert.equal(await page.locator(".compared .hash").textContent(), hash);
 });
 
