@@ -43,3 +43,28 @@ test("in a closed register, a damaged record takes away no right in a step's oth
   const draft = { ...about, change, instruments: ["1".repeat(64)], applicant: owner.party, at: { number: 0, time: 0 } };
   assert.equal((await clientOf(server, owner).apply(register, encodeStep(draft), [])).state, "received");
 });
+
+test("one damaged record leaves the others on the work list, in the feed and in searches", async (t) => {
+  const { server, registrar, anybody, apply, officer } = await startRegister(t);
+  const [seller, buyer] = [person(), person()];
+  const holders = [{ name: "A. Moreau", key: seller.party, share: [1, 1] as const }];
+  await registrar.importRecords("land", { records: ["1", "2"].map((number) => ({ number, holders })) });
+  const change: Change[] = [{ verb: "move", from: { party: seller.party }, to: { party: buyer.party }, share: [1, 1] }];
+  for (const record of ["1", "2"]) await apply({ record, name: "transfer", change }, seller);
+
+  using database = new DatabaseSync(join(server.data, "registers.db"), { timeout: 10_000 });
+  database.exec(`UPDATE records SET state = replace(state, '"state":"open"', '"state":"closed"') WHERE record = '1'`);
+  for (const reader of [registrar, clientOf(server, officer), clientOf(server, buyer), anybody]) {
+    const { applications } = await reader.applications("land", { state: "waiting" });
+    assert.deepEqual(
+      applications.map(({ record }) => record),
+      ["2"],
+    );
+    await assert.rejects(reader.applications("land", { record: "1" }), { code: "UNAVAILABLE_MISMATCH" });
+    assert.ok((await reader.news("land", {})).some(({ record }) => record === "2"));
+  }
+  assert.deepEqual(
+    (await registrar.search("land", "Moreau")).map(({ number }) => number),
+    ["2"],
+  );
+});

@@ -9,6 +9,7 @@ import { type IssueExtractOptions, issueExtract } from "../extracts/extracts.ts"
 import { openNames } from "../records/describe.ts";
 import { findOwnRecords } from "../records/own.ts";
 import { noRecord, type ReadContext, type RegisterContext } from "../state/context.ts";
+import { skipMismatch } from "../state/mismatch.ts";
 import { coversRecord, type Shown, viewFor } from "./view.ts";
 
 type DocumentOptions = Pick<IssueExtractOptions, "language" | "base">;
@@ -46,7 +47,7 @@ export function createOwnRecords(context: RegisterContext, notary: IssueExtractO
       const seesAll = seesAllRecords(view.rules, viewer);
       if (!seesAll && viewer.parties.length > 0) await context.words.complete(register);
       const { records, isComplete } = await findOwnRecords(context, register, viewer.parties);
-      const found = await Promise.all(records.map((record) => view.found(record)));
+      const found = await Promise.all(records.map((record) => view.found(record).catch(skipMismatch(undefined))));
       return {
         records: found.filter((one) => one !== undefined),
         ...(seesAll && !isComplete && { incomplete: true as const }),

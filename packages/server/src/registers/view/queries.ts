@@ -63,18 +63,16 @@ export async function listApplications(
   const isFiltered = own || q !== undefined || party !== undefined || first !== undefined;
   const isPendingOnly = state !== "received" && (isFiltered || (!seesOthers && record === undefined));
   if (isPendingOnly && party === undefined && (state ?? "waiting") !== "waiting") return { applications: [] };
-  // Somebody else's damaged record must neither block a party's list nor show in it.
   const summarize = async (application: Application): Promise<Shown<ApplicationSummary> | undefined> => {
     if (first !== undefined && !isTogether(rules, first, application)) return undefined;
     if (own && !namesAny(application.step, viewer.parties) && !(await isAskedForMore(context, application, viewer)))
       return undefined;
-    const summary = view.applicationSummary(application, true);
-    return seesOthers || record !== undefined ? summary : summary.catch(skipMismatch(undefined));
+    return view.applicationSummary(application, true);
   };
   for (let last = before; ; ) {
     const which = { record, state: isPendingOnly ? "waiting" : state, before: last } as const;
     const page = await reader.listApplications(rules.register, which, pageLength);
-    const summaries = await Promise.all(page.map(summarize));
+    const summaries = await showEach(page, summarize, record);
     for (const [at, { approvals }] of page.entries()) {
       const summary = summaries[at];
       if (summary === undefined || (q !== undefined && !isAbout(summary, q))) continue;
@@ -90,6 +88,20 @@ export async function listApplications(
     last = page.at(-1)?.number;
     if (page.length < pageLength) return { applications: found };
   }
+}
+
+/**
+ * Leaves out the items of damaged records, which must not block a list of many records.
+ * @param record the one record that the list is about, if any; its damage is an error
+ */
+function showEach<T, S>(
+  items: readonly T[],
+  show: (item: T) => Promise<S>,
+  record?: string,
+): Promise<(S | undefined)[]> {
+  return Promise.all(
+    items.map((item) => (record === undefined ? show(item).catch(skipMismatch(undefined)) : show(item))),
+  );
 }
 
 function isAbout({ about = [] }: ApplicationSummary, text: string): boolean {
@@ -117,9 +129,7 @@ export async function search(context: ReadContext, view: View, typed: string): P
   const found = new Map<string, Shown<FoundRecord>>();
   const add = async (records: readonly RecordState[]): Promise<void> => {
     const unseen = records.filter(({ number }) => !found.has(number));
-    for (const one of await Promise.all(
-      unseen.map((record) => view.found(record, true).catch(skipMismatch(undefined))),
-    ))
+    for (const one of await showEach(unseen, (record) => view.found(record, true)))
       if (one !== undefined && found.size < mostFound) found.set(one.number, one);
   };
   await add(await searchRecords(context, register, text, searched, seesAll ? mostFound : mostExamined));
@@ -157,7 +167,7 @@ export async function listNews(
   const found: Shown<RegisterNews>[] = [];
   for (let { before } = which; ; ) {
     const page = await reader.listNews(view.rules.register, { ...which, before }, mostNews);
-    const news = await Promise.all(page.map((item) => view.news(item, base)));
+    const news = await showEach(page, (item) => view.news(item, base), which.record);
     found.push(...news.filter((one) => one !== undefined));
     if (page.length < mostNews || found.length >= mostNews) return found.slice(0, mostNews);
     before = page.at(-1)?.id;
