@@ -25,6 +25,15 @@ async function openConnection(url: string): Promise<{ socket: Socket; answer: Pr
   return { socket, answer };
 }
 
+/** Posts to /slow in one packet, so that no time limit can pass between the request's head and its body. */
+async function postAtOnce(url: string): Promise<string> {
+  const { socket, answer } = await openConnection(url);
+  socket.write(
+    "POST /slow HTTP/1.1\r\nhost: x\r\nconnection: close\r\ncontent-type: text/plain\r\ncontent-length: 1\r\n\r\nx",
+  );
+  return answer;
+}
+
 test("slow headers are answered 408", async (t) => {
   const server = await startTestServer(t, { headersTimeout: 200, requestTimeout: 400 });
   const { socket, answer } = await openConnection(server.url);
@@ -45,17 +54,16 @@ test("a slow body is answered 408, and others are served meanwhile", async (t) =
 });
 
 test("time limits do not apply to the response", async (t) => {
-  const { app } = createHttp({ requestTimeout: 100 }, { reading: undefined });
-  app.post("/slow", async () => await setTimeout(600, "answered"));
+  const { app } = createHttp({ requestTimeout: 1000 }, { reading: undefined });
+  app.post("/slow", async () => await setTimeout(2000, "answered"));
   const url = await listen(app, "127.0.0.1", 0);
   t.after(() => app.close());
-  const response = await fetch(`${url}/slow`, { method: "POST", body: "taken" });
-  assert.equal(await response.text(), "answered");
+  assert.match(await postAtOnce(url), /^HTTP\/1\.1 200 .*answered$/s);
 });
 
 test("a client that waits for its answer is not idle, but one that stops sending or reading is", async (t) => {
   const { app } = createHttp({}, { reading: undefined });
-  app.server.setTimeout(300);
+  app.server.on("request", ({ socket }) => socket.setTimeout(300));
   app.post("/slow", { config: { longBody: true } }, async () => await setTimeout(900, "answered"));
   const closed = Promise.withResolvers<void>();
   app.get("/large", async (_request, reply) => {
@@ -68,7 +76,7 @@ test("a client that waits for its answer is not idle, but one that stops sending
   sender.socket.write("POST /slow HTTP/1.1\r\nhost: x\r\ncontent-type: text/plain\r\ncontent-length: 9\r\n\r\nx");
   reader.socket.pause().write("GET /large HTTP/1.1\r\nhost: x\r\n\r\n");
   t.after(() => reader.socket.destroy());
-  assert.equal(await (await fetch(`${url}/slow`, { method: "POST", body: "taken" })).text(), "answered");
+  assert.match(await postAtOnce(url), /^HTTP\/1\.1 200 .*answered$/s);
   assert.equal(await sender.answer, "");
   await closed.promise;
 });
