@@ -1,4 +1,5 @@
 /** Finds the land's address in a table of titles. That field is public, so it must not be an owner's postal address. */
+import type { OldRecord } from "@attestry/core/client";
 import type { Table } from "../table/table.ts";
 import { columnsOf, type Mapping } from "./mapping.ts";
 import { cellsOf, findNamed, plainName } from "./named-columns.ts";
@@ -83,4 +84,15 @@ export function addressNotes({ columns }: Table, { fields = {}, isOwn }: Mapping
       (one) =>
         `${one} is taken as the land's address, which is public. If it is where the owners live, map it to another field.`,
     );
+}
+
+/** A warning if records have an address but no parcel: a notary publishes an address only as that of a parcel. */
+export function hiddenAddressNotes(records: readonly OldRecord[]): string[] {
+  const hidden = records.find(
+    ({ parcels = [], fields = {} }) => parcels.length === 0 && (fields["address"] ?? fields["place"]),
+  );
+  if (hidden === undefined) return [];
+  return [
+    `Records without a parcel, such as ${hidden.number}, keep their address private, so the public cannot find them by it. To publish it, map a column to the parcel; the record's number will do.`,
+  ];
 }

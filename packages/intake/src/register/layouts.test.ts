@@ -151,7 +151,10 @@ test("a repeated header, and notes under the table, are no records", async () =>
 });
 
 test("a cell that is merged over several rows counts for each", async () => {
-  const sheet = sheetOf("number,holder,share,place\n1,Al Ash,1/2,Deal\n,Bo Elm,1/2,\n2,Cy Oak,1,", "A2:A3 D2:D3");
+  const sheet = sheetOf(
+    "number,holder,share,place,parcel\n1,Al Ash,1/2,Deal,7\n,Bo Elm,1/2,,7\n2,Cy Oak,1,,8",
+    "A2:A3 D2:D3",
+  );
   const { records, refused, notes } = await plan(workbookOf([sheet]), { hasHolders: true });
   assert.deepEqual([records.map(({ holders }) => holders.length), refused], [[2, 1], []]);
   assert.deepEqual(

@@ -216,10 +216,12 @@ test("the land's address is proposed for searches, and an owner's postal address
     ["address", "P.O. Box 7", undefined, /^A search will not look in address/],
     ["MAIL_ADDR,Owner Address", "9 Elm St,9 Elm St", undefined, /^$/],
   ] as const) {
-    const { records, notes } = await plan(`APN,OWNER,${head}\n1-1,Al Ash,${cells}`);
+    const { records, notes } = await plan(`APN,OWNER,Acres,${head}\n1-1,Al Ash,1,${cells}`);
     assert.equal(records[0]?.record.fields?.["address"], address, head);
     assert.match(notes.join(), note, head);
   }
+  const withoutParcel = await plan("APN,OWNER,SITUS\n1-1,Al Ash,1 Mill St");
+  assert.match(withoutParcel.notes.join(), /^Records without a parcel, such as 1-1, keep their address private/);
   const joined = await plan("APN,OWNER,ADDRESS\n1-1,Al,9 Elm St", {
     parcels: strToU8("APN,ADDRESS\n1-1,1 Mill St"),
     on: "APN",

@@ -5,7 +5,7 @@ import { convertOutlines } from "../outline/column.ts";
 import { findFaults } from "../outline/faults.ts";
 import { type Polygon, readShape } from "../outline/polygons.ts";
 import { isSameName, type Table } from "../table/table.ts";
-import { addressNotes } from "./address-columns.ts";
+import { addressNotes, hiddenAddressNotes } from "./address-columns.ts";
 import { childNotes } from "./field-columns.ts";
 import { isDeceased } from "./holder-names.ts";
 import { type Joined, joinParcels } from "./join.ts";
@@ -129,6 +129,9 @@ export async function planImport(read: Joined, mapping: Mapping, options: PlanOp
         ...notes,
         ...firstOfCentury(gathered.records),
         ...(options.hasHolders ? addressNotes(table, mapping) : []),
+        ...(options.hasHolders && !mapping.isOwn
+          ? hiddenAddressNotes(gathered.records.map(({ record }) => record))
+          : []),
         ...(options.expected?.includes("date-of-birth") && !mapping.isOwn ? childNotes(mapping) : []),
         ...(hasBareAmounts(gathered) && !mapping.isOwn ? [bareAmounts] : []),
       ],
