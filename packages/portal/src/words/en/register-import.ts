@@ -57,7 +57,11 @@ export const words = {
   },
   entries: "Mortgages and other entries",
   ownCurrency: "As the amounts show",
-  noCurrency: "None: amounts are cents",
+  noCurrency: "None: whole amounts are cents",
+  dayOrder: {
+    label: (column: string): string => `Order of the dates in ${column}`,
+    options: { "": "As the column shows", "day-month-year": "Day first", "month-day-year": "Month first" },
+  },
   parts: {
     number: "Record’s number",
     holder: "Holder",

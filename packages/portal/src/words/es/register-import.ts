@@ -57,7 +57,11 @@ export const words: typeof en = {
   },
   entries: "Hipotecas y otros asientos",
   ownCurrency: "Según los importes",
-  noCurrency: "Ninguna: son céntimos",
+  noCurrency: "Ninguna: los importes enteros son céntimos",
+  dayOrder: {
+    label: (column) => `Orden de las fechas en ${column}`,
+    options: { "": "Según la columna", "day-month-year": "Primero el día", "month-day-year": "Primero el mes" },
+  },
   parts: {
     number: "Número de la inscripción",
     holder: "Titular",

@@ -94,6 +94,15 @@ test("a registrar previews and imports a county, and its parcels are on the inde
   assert.deepEqual(record.holders.map(({ name }) => name).sort(), ["Ana Moreau", "José Müller"]);
   assert.equal(record.fields.find(({ name }) => name === "address")?.value, "1 Cañada Road");
 
+  await page.goto(`${server.url}/registers/births/import`);
+  await table.setInputFiles(testFile("births.csv", new TextEncoder().encode("No,Name,Born\nB1,Al Ash,01/02/1990")));
+  await page.getByText("does not tell whether the day or the month comes first").waitFor();
+  await look(page, "register-import-dates");
+  await choose(words.dayOrder.label("Born"), words.dayOrder.options["day-month-year"]);
+  await page.getByRole("button", { name: words.go(1) }).click();
+  await heading(words.imported(1));
+  assert.ok((await notary.record("births", "B1")).fields.some(({ value }) => value === "1990-02-01"));
+
   const stranger = await openPage(t, `${server.url}/registers/land/records/4711`);
   assert.ok(stranger);
   const neighbour = stranger.getByLabel("Map of parcel 02-022-001").getByRole("link", { name: "Record 4712" });

@@ -67,6 +67,21 @@ export function MappingFields({ words, read, given, onChange }: MappingProps): V
   };
   const field = (name: string, label: string, looks?: Looks): VNode =>
     control(`field-${name}`, label, mapping.fields?.[name], (next) => ({ fields: { [name]: next } }), looks);
+  const dayOrder = (id: string, source: Source | undefined, changed: (next: Source) => MappingFile): VNode | false =>
+    typeof source === "object" &&
+    "date" in source && (
+      <ChoiceField
+        key={id}
+        id={`order-${id}`}
+        label={words.dayOrder.label(columnsIn(source).join(", "))}
+        options={Object.entries(words.dayOrder.options)}
+        value={source.order ?? ""}
+        onChange={(order) => change(changed({ ...source, order: order || undefined }))}
+      />
+    );
+  const dayOrders = Object.entries(mapping.fields ?? {}).map(([name, source], at) =>
+    dayOrder(`field${at}`, source, (next) => ({ fields: { [name]: next } })),
+  );
   const prefix = typeof mapping.number === "object" && "row" in mapping.number ? mapping.number.row : undefined;
   const number = (
     <>
@@ -84,6 +99,7 @@ export function MappingFields({ words, read, given, onChange }: MappingProps): V
           birthFields.map((name) =>
             field(name, say(words.terms.fields, name), { ...joined, isDate: name === "date-of-birth" }),
           )}
+        {dayOrders}
       </div>
     );
 
@@ -121,6 +137,7 @@ export function MappingFields({ words, read, given, onChange }: MappingProps): V
         {mapping.area && part("areaUnit", { fixed: units })}
         {field("address", words.parts.address, joined)}
         {field("outline", words.parts.outline)}
+        {dayOrders}
       </div>
       <h3>{words.holders}</h3>
       <div class="import__fields">
@@ -152,6 +169,7 @@ export function MappingFields({ words, read, given, onChange }: MappingProps): V
         {part("amount")}
         {mapping.amount && part("currency", { fixed: [[asked, words.ownCurrency], ...money], none: words.noCurrency })}
         {mapping.entry && part("until")}
+        {dayOrder("until", mapping.until, (until) => ({ until }))}
       </div>
     </>
   );

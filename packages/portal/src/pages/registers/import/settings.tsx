@@ -94,7 +94,7 @@ export function SettingsForm({
           {words.mapping}
         </label>
         <textarea
-          class="usa-textarea"
+          class="usa-textarea import__mapping"
           id="mapping"
           spellcheck={false}
           value={settings.mapping || (read?.mapping ?? "")}

@@ -10,7 +10,7 @@ export type Source =
   | readonly string[]
   | { readonly text: string }
   | { readonly row: string }
-  | { readonly date: string | readonly string[] };
+  | { readonly date: string | readonly string[]; readonly order?: string | undefined };
 
 /** A source that is no column, and its label. */
 export type Fixed = readonly [source: Source, label: string];
