@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeBase64Url } from "@attestry/core";
 import { type Change, hashOfValue, nameFieldOf } from "@attestry/core/register";
-import { nameLimitText, wordsFor } from "./words.ts";
+import { awaitedTexts, nameLimitText, wordsFor } from "./words.ts";
 
 test("people are called by their names, and a name that does not match its hash is not shown", () => {
   const [owner, buyer] = ["a".repeat(64), "b".repeat(64)];
@@ -28,6 +28,8 @@ test("people are called by their names, and a name that does not match its hash 
   assert.match(wordsFor([], [], undefined, [], ["officer"]).missing(officer), /^somebody else .* the applicant cannot/);
   const byName = `00000000${"a".repeat(56)}`;
   assert.match(wordsFor(change, [], record).missing({ as: "losers", party: byName }), /has no key yet: withdraw this/);
+  const listed = awaitedTexts([{ as: "losers", party: byName, name: "Kent Bank" }, { as: "officer" }]);
+  assert.match(listed.join("\n"), /^awaits Kent Bank, who loses by it, but has no key yet: withdraw .*again$/);
 });
 
 test("a split says who gets each part, and a new order of charges says which comes first", () => {

@@ -46,9 +46,15 @@ function whyNeeded({ as, entry }: Missing): string {
   return reasons[as] ?? (entry === undefined ? as : `because of the ${as} ${entry}`);
 }
 
-/** A line for each missing approver whom a list names. */
+const lacksKey = "but has no key yet: withdraw this, have them identified, and apply again";
+
+/** A line for each missing approver whom a list names, or who cannot approve. */
 export function awaitedTexts(missing: readonly Missing[]): string[] {
-  return missing.flatMap((one) => (one.name === undefined ? [] : `awaits ${one.name}, ${whyNeeded(one)}`));
+  return missing.flatMap((one) => {
+    const awaited = `awaits ${one.name ?? "somebody"}, ${whyNeeded(one)}`;
+    if (one.party !== undefined && isByName(one.party)) return `${awaited}, ${lacksKey}`;
+    return one.name === undefined ? [] : awaited;
+  });
 }
 
 /**
@@ -133,8 +139,7 @@ export function wordsFor(
       other !== undefined && as !== other.as && needs.some((need) => need.includes(as) && need.includes(other.as)),
     missing(one) {
       const [{ as, party }, why] = [one, whyNeeded(one)];
-      if (party !== undefined && isByName(party))
-        return `${person(party)}, ${why}, but has no key yet: withdraw this, have them identified, and apply again`;
+      if (party !== undefined && isByName(party)) return `${person(party)}, ${why}, ${lacksKey}`;
       if (party !== undefined) return `${person(party)}, ${why}`;
       if (barred.includes(as))
         return `somebody else in office as ${as}: the applicant cannot also approve. If there is nobody else, withdraw this, and let a party apply`;
@@ -168,7 +173,7 @@ export function nameLimitText(
 
 export function requestText({ text, askedAt, answeredAt }: ApplicationRequest): string {
   const answer = answeredAt === undefined ? "not answered yet" : `answered on ${answeredAt.slice(0, 10)}`;
-  return `asked for on ${askedAt.slice(0, 10)}: ${text || "more"} (${answer})`;
+  return `asked for more on ${askedAt.slice(0, 10)}${text && `: ${text}`} (${answer})`;
 }
 
 /** Tells the user how a birth that has been declared is then registered, with the command. */

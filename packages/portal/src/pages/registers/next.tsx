@@ -1,6 +1,6 @@
 /** Who must do what next, for an application that waits. */
 import type { ApplicationNeed, ApplicationSummary } from "@attestry/core/client";
-import { findVacancies, type Need, type Party, type Rules, stepsToEnd } from "@attestry/core/register";
+import { findVacancies, isByName, type Need, type Party, type Rules, stepsToEnd } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useShell } from "../../shell.ts";
 import { anyOf } from "./approvals.tsx";
@@ -52,6 +52,7 @@ function describeNext(props: NextProps, language: string): string {
       listed || (party && people?.nameOf(party)) || officesText(terms, party === undefined ? offices : [as], language)
     );
   };
+  const keyless = approvals.filter(({ party }) => party !== undefined && isByName(party));
   const vacancies = rules === undefined || missing.length === 0 ? [] : findVacancies(rules, needs, applicant);
   return [
     steps.length > 0 && reason === "RESTRICTED"
@@ -61,6 +62,7 @@ function describeNext(props: NextProps, language: string): string {
         : say(terms.waits, reason),
     steps.length > 0 ? terms.next.ending(new Intl.ListFormat(language, { type: "disjunction" }).format(steps)) : "",
     approvals.length > 0 ? terms.next.approvals([...new Set(approvals.map(who))].join("; ")) : "",
+    keyless.length > 0 ? terms.next.stuck([...new Set(keyless.map(who))].join("; ")) : "",
     hasOpenRequest(application) ? terms.next.asked : "",
     describeVacancies(terms, vacancies, language),
   ]

@@ -334,6 +334,8 @@ export const terms = {
     ending: (steps: string): string => `The office must first settle an entry in the record, with ${steps}.`,
     vacant: (offices: string): string =>
       `Nobody can give this approval: ${offices}. Nobody fills two offices, or one for their own application. An administrator must appoint somebody, or a party must apply instead.`,
+    stuck: (people: string): string =>
+      `Cannot approve without a passkey: ${people}. The application has to be withdrawn first; then a registrar can add the passkey.`,
     asked: "The office has asked the parties for more.",
     answered: "The request for more is answered.",
     officesTurn: "It is the office’s turn.",

@@ -329,6 +329,8 @@ export const terms: typeof en = {
     approvals: (people) => `Falta que apruebe: ${people}.`,
     first: (people) => `Cuenta cuando la apruebe una de estas personas: ${people}.`,
     ending: (steps) => `Antes, la oficina debe resolver un asiento de la inscripción, con ${steps}.`,
+    stuck: (people) =>
+      `No puede aprobar sin llave de acceso: ${people}. Primero hay que retirar la solicitud; después un registrador puede añadir la llave.`,
     vacant: (offices) =>
       `Nadie puede dar esta aprobación: ${offices}. Nadie actúa en dos cargos, ni en uno para su propia solicitud. Un administrador debe nombrar a alguien, o debe solicitarlo una parte.`,
     asked: "La oficina ha pedido algo más a las partes.",
