@@ -4,8 +4,9 @@ import { serverFailure } from "./server-failure.ts";
 
 const codeOf = async (body: string) => (await serverFailure(new Response(body, { status: 503 }))).code;
 
-test("a refusal of tampered data is not reported as an unreachable notary", async () => {
-  assert.equal(await codeOf('{"code":"UNAVAILABLE_MISMATCH"}'), "UNAVAILABLE_MISMATCH");
+test("tampered data or a full disk is not reported as an unreachable notary", async () => {
+  for (const code of ["UNAVAILABLE_MISMATCH", "UNAVAILABLE_STORAGE"])
+    assert.equal(await codeOf(JSON.stringify({ code })), code);
 });
 
 test("any other failure, including a gateway's error page, means that the notary cannot be reached", async () => {

@@ -2,10 +2,11 @@
 import { AttestryError } from "@attestry/core";
 
 /**
- * Returns UNAVAILABLE_MISMATCH if the notary says that its stored data differs from its log, and UNAVAILABLE_SERVER for
- * any other failure. The two are told apart because a mismatch needs a repair, and retrying does not help.
+ * Returns the notary's own code if its stored data differs from its log or its storage refuses writes, since then its
+ * operator must act. Any other failure is UNAVAILABLE_SERVER.
  */
 export async function serverFailure(response: Response): Promise<AttestryError> {
   const problem: { readonly code?: unknown } | null = await response.json().catch(() => null);
-  return new AttestryError(problem?.code === "UNAVAILABLE_MISMATCH" ? "UNAVAILABLE_MISMATCH" : "UNAVAILABLE_SERVER");
+  const known = (["UNAVAILABLE_MISMATCH", "UNAVAILABLE_STORAGE"] as const).find((code) => code === problem?.code);
+  return new AttestryError(known ?? "UNAVAILABLE_SERVER");
 }

@@ -13,8 +13,12 @@ export function Problem({
   readonly since?: number | undefined;
 }): VNode {
   const { words } = useShell();
-  const { unreachable, mismatch, rate, refused, shown } = words.problem;
-  const byCode: Partial<Record<AttestryError["code"], string>> = { UNAVAILABLE_MISMATCH: mismatch, POLICY_RATE: rate };
+  const { unreachable, mismatch, storage, rate, refused, shown } = words.problem;
+  const byCode: Partial<Record<AttestryError["code"], string>> = {
+    UNAVAILABLE_MISMATCH: mismatch,
+    UNAVAILABLE_STORAGE: storage,
+    POLICY_RATE: rate,
+  };
   const text = byCode[error.code] ?? (error.code.startsWith("UNAVAILABLE") ? unreachable : refused);
   return (
     <div class="usa-alert usa-alert--warning usa-alert--slim" role="alert">

@@ -88,7 +88,14 @@ test("an office identifies a bank once, acts on a signed paper, reads the deed a
   await look(counter, "casework-on-paper");
   await press(counter, "Apply");
   await counter.getByText("once an official who decides this, other than you, has approved").waitFor();
+  const fullDisk = { status: 503, contentType: "application/problem+json", json: { code: "UNAVAILABLE_STORAGE" } };
+  await counter.route(/\/documents\?name=/, (route) => route.fulfill(fullDisk));
   await press(counter, "Approve with your passkey");
+  await counter.getByText("The notary cannot save anything right now.").waitFor();
+  await counter.getByRole("heading", { name: "the office lacks your documents" }).waitFor();
+  await look(counter, "casework-unsent");
+  await counter.unrouteAll();
+  await press(counter, "Send again: deed.txt");
   await counter.getByText("The office has received what you sent.").waitFor();
   const sale = Number(/applications\/(\d+)/.exec(counter.url())?.[1]);
 

@@ -38,6 +38,7 @@ export const words = {
     unreachable: "The notary cannot be reached.",
     mismatch:
       "What the notary has stored about this differs from its log, so it is neither shown nor acted on. The notary’s operator can mend it: ask the agency.",
+    storage: "The notary cannot save anything right now. Keep this page open and try again later, or tell the agency.",
     rate: "Too many requests. Wait a few seconds.",
     refused: "The notary could not answer this.",
     shown: "What you see is as of",

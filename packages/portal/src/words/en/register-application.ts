@@ -56,6 +56,7 @@ export const words = {
     fingerprints: "Digital fingerprint",
     busy: "One moment…",
     stored: "The office has received what you sent.",
+    again: (names: string): string => `Send again: ${names}`,
     unsent: "Your documents are sent once the application is approved by you and listed. Keep this page open.",
     lacking: (count: number): string =>
       count === 1
@@ -107,6 +108,7 @@ export const words = {
       text: "Your device asks for your finger, face or PIN, and signs exactly this change.",
     },
     done: { heading: "You have approved", text: "There is nothing more for you to do." },
+    unsent: { heading: "You have approved, but the office lacks your documents", text: "Send them again, above." },
     asked: { heading: "The office needs more", text: "Read its request, and add the document above." },
     unchecked: {
       heading: "You have approved",

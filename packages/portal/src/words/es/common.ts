@@ -38,6 +38,8 @@ export const words: typeof en = {
     unreachable: "No se puede contactar con el servicio.",
     mismatch:
       "Lo que el servicio tiene guardado sobre esto no concuerda con su bitácora, así que no se muestra ni se tramita. Quien opera el servicio puede repararlo: pregunte a la oficina.",
+    storage:
+      "El servicio no puede guardar nada ahora. No cierre esta página e inténtelo más tarde, o avise a la oficina.",
     rate: "Fue demasiado a la vez. Espere unos segundos.",
     refused: "El servicio no pudo responder a esto.",
     shown: "Lo que ve es del",

@@ -56,6 +56,7 @@ export const words: typeof en = {
     fingerprints: "Huella digital",
     busy: "Un momento…",
     stored: "La oficina ha recibido lo que usted envió.",
+    again: (names) => `Enviar de nuevo: ${names}`,
     unsent:
       "Sus documentos se envían cuando usted apruebe la solicitud y esta figure en la lista. No cierre esta página.",
     lacking: (count) =>
@@ -110,6 +111,10 @@ export const words: typeof en = {
       text: "Su dispositivo le pide el dedo, la cara o el PIN, y firma exactamente este cambio.",
     },
     done: { heading: "Usted lo ha aprobado", text: "No tiene que hacer nada más." },
+    unsent: {
+      heading: "Usted lo ha aprobado, pero a la oficina le faltan sus documentos",
+      text: "Envíelos de nuevo, más arriba.",
+    },
     asked: { heading: "La oficina necesita algo más", text: "Lea su petición y añada el documento más arriba." },
     unchecked: {
       heading: "Usted lo ha aprobado",

@@ -1,4 +1,5 @@
 /** An application's documents: lists those in the vault, adds more, and compares them with the user's own copy. */
+import { isAttestryError } from "@attestry/core";
 import type { ApplicationDocument } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
@@ -23,12 +24,15 @@ export interface DocumentsProps {
   readonly words: Words;
   readonly shown: Loaded;
   readonly session: Session | undefined;
+  /** The files whose upload has failed, and may succeed if it is repeated. */
+  readonly unsent: readonly File[];
+  onUnsent(files: readonly File[]): void;
   /** Shows the document beside the application. */
   onRead(file: File): void;
   onAdded(): Promise<void>;
 }
 
-export function Documents({ words, shown, session, onRead, onAdded }: DocumentsProps): VNode | null {
+export function Documents({ words, shown, session, unsent, onUnsent, onRead, onAdded }: DocumentsProps): VNode | null {
   const { application: number, state } = shown.application;
   const { register, instruments } = shown.step;
   const { busy, error, run } = useAction();
@@ -41,7 +45,12 @@ export function Documents({ words, shown, session, onRead, onAdded }: DocumentsP
   );
   const add = (files: readonly File[]): Promise<boolean> =>
     run(async () => {
-      await sendDocuments(register, number, files, session);
+      const others = unsent.filter((file) => !files.includes(file));
+      await sendDocuments(register, number, files, session).catch((error: unknown) => {
+        onUnsent(isAttestryError(error) && error.facts.retry ? [...others, ...files] : others);
+        throw error;
+      });
+      onUnsent(others);
       holdFiles(register, number, []);
       setAdded((count) => count + 1);
       if (shown.application.requests !== undefined) await onAdded(); // the upload may answer an examiner's request
@@ -61,8 +70,19 @@ export function Documents({ words, shown, session, onRead, onAdded }: DocumentsP
     <section aria-labelledby="documents">
       <h2 id="documents">{words.heading(Math.max(1, lacking.length + (stored?.length ?? 0)))}</h2>
       {failure && <Failure words={words} error={failure} />}
+      {unsent.length > 0 && (
+        <p>
+          <button type="button" class="usa-button" disabled={busy} onClick={() => add(unsent)}>
+            {words.again(unsent.map(({ name }) => name).join(", "))}
+          </button>
+        </p>
+      )}
       <p role="status">
-        {busy ? words.busy : added > 0 ? words.stored : held.length > 0 && state === "received" && words.unsent}
+        {busy
+          ? words.busy
+          : added > 0 && unsent.length === 0
+            ? words.stored
+            : held.length > 0 && state === "received" && words.unsent}
       </p>
       {stored !== undefined && stored.length > 0 && (
         <ul class="files">

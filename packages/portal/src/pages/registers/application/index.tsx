@@ -148,6 +148,7 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
   const { terms } = words;
   const rule = rules.steps[step.name];
   const [reading, setReading] = useState<File>();
+  const [unsent, setUnsent] = useState<readonly File[]>([]);
   const own = ownPasskeys().map(({ party }) => party);
   const people = peopleIn(shown, readValues(location.hash));
   const telling = { terms, people };
@@ -174,7 +175,8 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
   const isByOffice = Object.values(rules.officials).flat().includes(step.applicant);
   const answering = [step.applicant, ...partiesIn(step.change), ...(isByOffice && before ? partiesOf(before) : [])];
   const isAskedForMore = hasOpenRequest(application) && answering.some(people.isYou);
-  const afterApproval = isAskedForMore ? "asked" : awaitsCheck ? "unchecked" : "done";
+  const afterSending = awaitsCheck ? "unchecked" : "done";
+  const afterApproval = isAskedForMore ? "asked" : unsent.length > 0 ? "unsent" : afterSending;
   // The page can show the parties' names only with a pass, so the user is offered one before approving.
   const offersPass = isOpen && currentPass() === undefined && session !== undefined && !may(session, "register:read");
   const identify = (
@@ -224,7 +226,15 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
       )}
       {isOpen && <Unnamed words={words.unnamed} shown={shown} people={people} />}
       {offersPass && identify}
-      <Documents words={words.documents} shown={shown} session={session} onRead={setReading} onAdded={onChanged} />
+      <Documents
+        words={words.documents}
+        shown={shown}
+        session={session}
+        unsent={unsent}
+        onUnsent={setUnsent}
+        onRead={setReading}
+        onAdded={onChanged}
+      />
       {rule?.replaces && <Together words={words} shown={shown} onSigned={onChanged} />}
       {isOpen && (
         <Sign

@@ -17,9 +17,9 @@ export interface SignProps {
   /**
    * How the person at this device is involved. `yours`: must approve. `barred`: may not approve, being the applicant.
    * `done`: has approved. `unchecked`: has approved, and the office must still check who they are.
-   * `asked`: must answer a request for more. `others`: is not involved.
+   * `asked`: must answer a request for more. `unsent`: must send documents again. `others`: is not involved.
    */
-  readonly whoSigns: "yours" | "barred" | "done" | "asked" | "unchecked" | "others";
+  readonly whoSigns: "yours" | "barred" | "done" | "asked" | "unsent" | "unchecked" | "others";
   onSigned(): Promise<void>;
 }
 
