@@ -79,9 +79,12 @@ test("changing any one byte of a proof never gives verified or an earlier time, 
     return at >= start && at < start + part.length;
   };
   const kindAt = Buffer.from(proof).indexOf("evm", Buffer.from(proof).indexOf(anchor));
+  const versionAt = Buffer.from(proof).indexOf(token) + Buffer.from(token).indexOf("02010331", "hex") + 2;
   const earliest = original.notAfter?.time ?? 0;
   const check = async (at: number, flip: number): Promise<void> => {
     const report = await verify({ proof: proof.with(at, (proof[at] ?? 0) ^ flip), digest, trust });
+    // Nothing signs a time stamp's CMS version, and some authorities get it wrong, so all defined ones mean the same.
+    if (at === versionAt && [1, 4, 5].includes(3 ^ flip)) return assert.deepEqual(report.checks, original.checks);
     const what = `byte ${at} ^ ${flip}: ${report.verdict}`;
     assert.ok(report.notAfter === undefined || report.notAfter.time >= earliest, what);
     if (isWithin(at, anchor)) assert.ok(!passes(report, "anchors"), what);
@@ -93,6 +96,7 @@ test("changing any one byte of a proof never gives verified or an earlier time, 
     else assert.ok(["invalid", "untrusted", "incomplete"].includes(report.verdict), what);
   };
   await check(kindAt, 1);
+  for (let flip = 1; flip < 8; flip++) await check(versionAt, flip);
   await fc.assert(fc.asyncProperty(fc.nat(proof.length - 1), fc.integer({ min: 1, max: 255 }), check), {
     numRuns: runs(1500),
   });
