@@ -53,7 +53,7 @@ export const drivers: Drivers = {
     try {
       return await openTable(bytes, reading);
     } catch (error) {
-      if (!isAttestryError(error) || !error.message.includes("--sheet")) throw error;
+      if (!isAttestryError(error) || error.data["choice"] !== "sheet") throw error;
       const refusal = new AttestryError(error.code, error.message.replace("--sheet", "--table"));
       if (!options.isOnlyTable) throw refusal;
       // If only one table is guarded, the workbook's sheet need not have that table's name.

@@ -220,7 +220,7 @@ test("three notaries behind a balancer act as one", { skip }, async (t) => {
 
   await t.test("an alarm shows on all notaries, is sent even if its notary stops, and any audit ends it", async () => {
     smtp.isDown = true;
-    one.notary.state.mismatches.report("vault", "the stored record 4711");
+    one.notary.state.mismatches.report({ part: "vault", kind: "object", id: "4711" });
     await until(async () => (await statusAt(other)).repairNeeded);
     await server.sql(database, "DELETE FROM attestry.note WHERE name = 'mismatches'");
     await until(
@@ -305,7 +305,7 @@ test("folders of an earlier version bring their tokens and anchors into the data
     await server.sql(database, "DELETE FROM attestry.access_action WHERE sequence = 1");
     await joinWith({ data: third, file, passphrase });
     const joined = await startCopy(t, { data: third, database });
-    assert.match(joined.notary.state.mismatches.list()[0]?.what ?? "", /^the action of entry/);
+    assert.equal(joined.notary.state.mismatches.list()[0]?.kind, "action");
     assert.match(String(await findingsOf(where)), /administrative action .* is missing from the database/);
     await joined.close();
     await pause(1000); // a repair ends only alarms raised before the current second

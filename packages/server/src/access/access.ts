@@ -107,8 +107,8 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
     if (next === known) return next;
     const { mismatches } = notary.state;
     for (const entry of known?.lost ?? [])
-      if (!next.lost.includes(entry)) mismatches.clear("access", `the action of entry ${entry}`);
-    for (const entry of next.lost) mismatches.report("access", `the action of entry ${entry}`);
+      if (!next.lost.includes(entry)) mismatches.clear({ part: "access", kind: "action", id: String(entry) });
+    for (const entry of next.lost) mismatches.report({ part: "access", kind: "action", id: String(entry) });
     known = next;
     return next;
   }

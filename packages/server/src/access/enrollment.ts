@@ -73,8 +73,8 @@ export async function guardIssuers(parts: GuardParts, interrupted: Set<string>):
       const proof = await proveIssuer(known, stored, now());
       const { proved } = proof;
       const row = proof.row === "edited" && interrupted.delete(stored.id) ? "unsealed" : proof.row;
-      if (row === "edited") mismatches.report("access", `the issuer ${stored.id}`);
-      else mismatches.clear("access", `the issuer ${stored.id}`);
+      if (row === "edited") mismatches.report({ part: "access", kind: "issuer", id: stored.id });
+      else mismatches.clear({ part: "access", kind: "issuer", id: stored.id });
       if (proved === undefined) continue;
       all.push(proved);
       if (row !== "edited") intact.push(proved);
@@ -85,7 +85,7 @@ export async function guardIssuers(parts: GuardParts, interrupted: Set<string>):
     await parts.noteEnrollments(intact);
     const ids = new Set(rows.map(({ id }) => id));
     for (const id of known.mark?.issuers.keys() ?? [])
-      if (!ids.has(id)) mismatches.report("access", `the issuer ${id}`);
+      if (!ids.has(id)) mismatches.report({ part: "access", kind: "issuer", id });
     return all;
   }
 

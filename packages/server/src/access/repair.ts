@@ -52,8 +52,10 @@ export async function repairAccess(parts: AccessRepairParts): Promise<Repaired> 
   repair.needsBackup.push(...history.lost.map((entry) => `the action of entry ${entry}`));
   await repairCredentials(repair, access, history);
   await removeUnsealed(repair, access);
+  const lacking = repair.needsBackup.length;
   await repairIssuers(repair, issuers, olderIssuers, { history, mark });
-  await repairChains(repair, issuers, olderIssuers);
+  // While an issuer's root certificate may be missing, the chains under that root cannot be validated.
+  if (repair.needsBackup.length === lacking) await repairChains(repair, issuers, olderIssuers);
   return { mended: [...new Set(repair.mended)], needsBackup: repair.needsBackup };
 }
 
@@ -189,12 +191,10 @@ async function repairIssuers(
 
 /** Repairs the stored certificate chains. The audit reports any chain that is still missing afterwards. */
 async function repairChains(
-  { saveEvidence, mended, needsBackup }: Repair,
+  { saveEvidence, mended }: Repair,
   tables: Tables<IssuerTables>,
   older: Tables<IssuerTables> | undefined,
 ): Promise<void> {
-  // While an issuer's root certificate may be missing, the chains under that root cannot be validated.
-  if (needsBackup.some((what) => what.startsWith("the issuer "))) return;
   const issuers = await issuerStore(tables).list();
   const rowOf = ({ db }: Tables<IssuerTables>, x5t: Uint8Array) =>
     db.selectFrom("chains").selectAll().where("x5t", "=", x5t).executeTakeFirstOrThrow();

@@ -22,7 +22,7 @@ import {
 } from "./ledger-worker.ts";
 import { type AnchorStoreOptions, openAnchorStore, removeMovedAnchors } from "./open-store.ts";
 import { createAnchorSealCheck, sealedStore } from "./seals.ts";
-import { describeAnchor, type StoredAnchors, storedAnchors } from "./stored-anchors.ts";
+import { anchorItem, type StoredAnchors, storedAnchors } from "./stored-anchors.ts";
 
 export interface AnchoringOptions extends AnchorStoreOptions {
   readonly ledgers: readonly LedgerConfig[];
@@ -76,7 +76,7 @@ export async function createAnchoring(options: AnchoringOptions): Promise<Anchor
     await using opening = new AsyncDisposableStack();
     const isSealed = createAnchorSealCheck(signer.publicKey, options.keyChanges);
     const sealed = (rows: AnchorStore): AnchorStore =>
-      sealedStore(rows, signer, isSealed, (record) => options.mismatches?.report("anchors", describeAnchor(record)));
+      sealedStore(rows, signer, isSealed, (record) => options.mismatches?.report(anchorItem(record)));
     const store = sealed(await openAnchorStore(options, isSealed, (file) => checkSent(sealed(file), options)));
     opening.defer(store.close);
     const names = await store.ledgers(origin);

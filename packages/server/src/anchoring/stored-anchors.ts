@@ -5,6 +5,7 @@ import type { AnchorRecord, AnchorState, AnchorStore, LedgerKind } from "@attest
 import type { Logger } from "pino";
 import type { AnchoredHead } from "../log/anchored-head.ts";
 import type { Mismatches } from "../log/map/mismatches.ts";
+import type { StoredItem } from "../log/map/stored-item.ts";
 import { createProofCheck } from "./check.ts";
 import type { CoveringAnchor } from "./covering.ts";
 
@@ -47,7 +48,7 @@ export function storedAnchors({ store, origin, ledgers, mismatches, logger }: St
     const err = state === "final" ? await checkProof(record).catch((error: unknown) => error) : undefined;
     if (err === undefined) return true;
     logger.error({ err, ledger, size }, "a stored anchor is damaged; it is left out of proofs");
-    mismatches?.report("anchors", describeAnchor(record));
+    mismatches?.report(anchorItem(record));
     return false;
   }
 
@@ -91,8 +92,8 @@ export function storedAnchors({ store, origin, ledgers, mismatches, logger }: St
   };
 }
 
-export function describeAnchor({ size, ledger }: AnchorRecord): string {
-  return `the anchor of size ${size} on ${ledger}`;
+export function anchorItem({ size, ledger }: AnchorRecord): StoredItem {
+  return { part: "anchors", kind: "anchor", id: String(size), place: ledger };
 }
 
 function groupByHead(records: readonly AnchorRecord[]): AnchoredHead[] {

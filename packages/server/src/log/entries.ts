@@ -49,7 +49,8 @@ export function createEntries(options: EntriesOptions): Entries {
   }
 
   /** Reports a failed check as damage to the notary's storage, so that nobody suspects the file being verified. */
-  async function proved<T>(what: string, prove: () => Promise<T | undefined>): Promise<T> {
+  async function proved<T>(index: number, prove: () => Promise<T | undefined>): Promise<T> {
+    const item = { part: "log", kind: "entry", id: String(index) };
     let cause: unknown;
     const value = await prove().catch((error: unknown) => {
       if (!isAttestryError(error) || error.code.startsWith("UNAVAILABLE")) throw error;
@@ -57,12 +58,14 @@ export function createEntries(options: EntriesOptions): Entries {
       return undefined;
     });
     if (value !== undefined) {
-      state.mismatches.clear("log", what);
+      state.mismatches.clear(item);
       return value;
     }
     reader.forget(); // so that a damaged tile does not stay cached after its repair
-    state.mismatches.report("log", what);
-    throw new AttestryError("FATAL_CORRUPT", `The stored data of ${what} is damaged. Run attestry audit.`, { cause });
+    state.mismatches.report(item);
+    throw new AttestryError("FATAL_CORRUPT", `The stored data of entry ${index} is damaged. Run attestry audit.`, {
+      cause,
+    });
   }
 
   async function checkedHead(index: number): Promise<SignedHead | undefined> {
@@ -81,7 +84,7 @@ export function createEntries(options: EntriesOptions): Entries {
 
   async function ofEntry<T>(index: number, prove: () => Promise<T | undefined>): Promise<T> {
     if (!(await hasSize(index + 1))) throw new AttestryError("NOT_FOUND", `The log has no entry ${index}.`);
-    return proved(`entry ${index}`, prove);
+    return proved(index, prove);
   }
 
   async function readChecked(index: number): Promise<FoundEntry | undefined> {

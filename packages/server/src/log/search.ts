@@ -85,7 +85,7 @@ export async function findEntries(
 async function checkRow(store: LogStore, { index, statement }: FoundEntry, mismatches: Mismatches): Promise<void> {
   const range = { from: index, to: index + 1, limit: 1, order: "ascending" } as const;
   const rows = await store.lookUp(digestKey(statement.digest), range);
-  if (rows.length === 0) mismatches.report("log", "the search index");
+  if (rows.length === 0) mismatches.report({ part: "log", kind: "search-index" });
 }
 
 /** The newest matching entry. Follows `next` past empty pages, which are not the end of the search. */

@@ -63,7 +63,7 @@ test("after any edit of the log's rows, an answer is unchanged or refused", asyn
     assert.equal(after.includes("refused"), expected === "refused", edit);
     const { mismatches } = server.notary.state;
     assert.ok(mismatches.list().length > 0, edit);
-    mismatches.clear("log", "the search index");
+    mismatches.clear({ part: "log", kind: "search-index" });
     for (const reach of [reachNotary, reachNotaryForMany])
       assert.equal((await ask(server, proofs[0]!, reach))[1], expected === "served" ? "fail" : "unknown", edit);
     db.exec(`DELETE FROM ${table}; INSERT INTO ${table} SELECT * FROM kept; DROP TABLE kept`);

@@ -41,7 +41,7 @@ export async function openPeers(
   if (!storage.isShared) return undefined;
   const { signer, mismatches } = parts;
   const tables = opening.adopt(await openTables(storage, peersSchema), (one) => one.close());
-  const notes = openNotes(tables, parts, () => mismatches.report("peers", "a note that the notaries share"));
+  const notes = openNotes(tables, parts, () => mismatches.report({ part: "peers", kind: "note" }));
   const rows = sealedRows("peer", { ...tables, signer });
   const peers = createPeers({ ...parts, rows, notes });
   opening.defer(peers.leave);

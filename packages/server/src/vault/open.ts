@@ -104,7 +104,7 @@ export async function openVault({
 /** A retention that an administrator's logged action has set overrides `vault.json`; a difference is reported. */
 function provedClasses(stored: RecordClasses, logged: RecordClasses, { state }: NotaryIssuer): RecordClasses {
   for (const [name, retention] of logged)
-    if (stored.get(name) !== retention) state.log.mismatches.report("vault", `the record class "${name}"`);
+    if (stored.get(name) !== retention) state.log.mismatches.report({ part: "vault", kind: "class", id: name });
   return new Map([...stored, ...logged]);
 }
 

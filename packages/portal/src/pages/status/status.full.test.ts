@@ -174,7 +174,7 @@ test("an empty log shows no charts", async (t) => {
 test("anybody sees that data needs repair, and an administrator sees which data, in both languages", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const server = await startPortal(t);
-  server.notary.state.mismatches.report("registers", 'record <b>4711</b> of the register "land"');
+  server.notary.state.mismatches.report({ part: "registers", kind: "record", register: "land", id: "<b>4711</b>" });
   const page = await openPage(t, `${server.url}/status`);
   assert.ok(page);
   await page.getByText("Stored data needs repair.").waitFor();

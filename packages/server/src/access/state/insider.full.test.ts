@@ -8,6 +8,7 @@ import { findingsOf } from "../../../test-kit/backup.ts";
 import { createIssuer, type Issuer, now, startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
 import { edit } from "../../../test-kit/tampering.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
+import { describeStored } from "../../log/map/stored-item.ts";
 import { actionContentType, actionSubject, encodeAction } from "../action-event.ts";
 import { openNotaryIssuer } from "../notary-issuer.ts";
 import { localPrincipal } from "../roles.ts";
@@ -37,7 +38,7 @@ async function setScene(t: TestContext) {
     whileStopped,
     server: () => server,
     sql: (file: string, statement: string) => edit(join(data, file), statement),
-    mismatches: () => server.notary.state.mismatches.list().map(({ what }) => what),
+    mismatches: () => server.notary.state.mismatches.list().map(describeStored),
     async asAdministrator<T>(path: string, body?: object): Promise<T> {
       const response = await ask(path, bearer(server.token), body);
       assert.ok(response.ok, path);

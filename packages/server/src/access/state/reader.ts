@@ -44,7 +44,8 @@ export interface AccessReaderParts {
 }
 
 export function createAccessReader({ store, issuer, history, checkCurrent }: AccessReaderParts): AccessReader {
-  const report = (what: string): AttestryError => issuer.state.log.mismatches.report("access", what);
+  const report = (kind: string, id?: string): AttestryError =>
+    issuer.state.log.mismatches.report({ part: "access", kind, id });
   // Only the current key's seals count for sessions and codes, since a replaced key may have been stolen.
   const isSealedNow = createSealCheck([issuer.publicKey]);
 
@@ -66,7 +67,7 @@ export function createAccessReader({ store, issuer, history, checkCurrent }: Acc
     if (row === undefined) return undefined;
     const content = sessionContent(row);
     if (!(await isSealedNow(content, row.seal)))
-      return (await issuer.isSealed(content, row.seal)) ? undefined : void report("a session");
+      return (await issuer.isSealed(content, row.seal)) ? undefined : void report("session");
     return (await readEnding(issuer.state, `session ${row.key}`)) === undefined ? (row as Proved<Session>) : undefined;
   }
 
@@ -77,17 +78,16 @@ export function createAccessReader({ store, issuer, history, checkCurrent }: Acc
       await checkCurrent?.();
       const { expected, unknownAt } = await history();
       const token = expected.tokens.get(row.id);
-      if (token === undefined) throw report("a token that no administrator created");
+      if (token === undefined) throw report("token");
       const proved = await logged(row.id, token, row);
-      const what = `the ${token.kind} ${JSON.stringify(token.name)}`;
-      if (token.revokedBy !== undefined && (await lacksRevocation(row))) report(what);
+      if (token.revokedBy !== undefined && (await lacksRevocation(row))) report(token.kind, token.name);
       if (proved.revokedAt !== undefined) return proved;
-      if (token.addedBy < unknownAt || !isSameCredential(row, proved)) throw report(what);
+      if (token.addedBy < unknownAt || !isSameCredential(row, proved)) throw report(token.kind, token.name);
       // The action that adopted the token (logged the hash of its secret) may be lost. Its fact in the log cannot be,
       // so the row is compared with that fact.
       const adopted = token.key === undefined ? await readEnding(issuer.state, `unrecorded ${row.id}`) : undefined;
-      if (adopted?.hasReason(row.key) === false) throw report(what);
-      issuer.state.log.mismatches.clear("access", what);
+      if (adopted?.hasReason(row.key) === false) throw report(token.kind, token.name);
+      issuer.state.log.mismatches.clear({ part: "access", kind: token.kind, id: token.name });
       return proved;
     },
 
@@ -113,7 +113,7 @@ export function createAccessReader({ store, issuer, history, checkCurrent }: Acc
       if (!isSealed && (await issuer.isSealed(invitationContent(row), row.seal))) return undefined;
       if (isSealed && (await readEnding(issuer.state, `code ${key}`)) === undefined) return row as Proved<Invitation>;
       // Another request may have used the code since its row was read.
-      if ((await store.findInvitation(key)) !== undefined) report("an enrollment code");
+      if ((await store.findInvitation(key)) !== undefined) report("code");
       return undefined;
     },
   };

@@ -17,6 +17,7 @@ import { diagnose } from "../doctor/doctor.ts";
 import { noteAuditResult } from "./stored.ts";
 
 const noticeTimes = { gather: 1, quiet: 1, retry: 1 };
+const record = { part: "registers", kind: "record", register: "land", id: "4711" };
 const what = 'record 4711 of the register "land"';
 
 async function statusOf(server: TestServer, token?: string): Promise<NotaryStatus> {
@@ -35,7 +36,7 @@ test("administrators and auditors see which data a mismatch concerns, and others
   const metrics = async (): Promise<string> => (await server.fetch("/metrics")).text();
   assert.equal((await statusOf(server)).repairNeeded, undefined);
   assert.match(await metrics(), /^attestry_repair_needed 0$/m);
-  server.notary.state.mismatches.report("registers", what);
+  server.notary.state.mismatches.report(record);
   for (const role of [undefined, ...roles.filter((one) => one !== "device")]) {
     const token = role && (await server.tokenFor(`a ${role}`, role));
     const status = await statusOf(server, token);
@@ -59,8 +60,9 @@ test("mismatches are mailed once, and survive a restart until they are repaired"
   smtp.configure(data);
   smtp.isDown = true;
   const first = await startTestServer(t, { data, noticeTimes });
-  for (let at = 0; at < 999; at++) first.notary.state.mismatches.report("vault", `object ${at}`);
-  first.notary.state.mismatches.report("registers", what);
+  for (let at = 0; at < 999; at++)
+    first.notary.state.mismatches.report({ part: "vault", kind: "object", id: String(at) });
+  first.notary.state.mismatches.report(record);
   await smtp.refusal().then(smtp.refusal);
   assert.match(await (await first.fetch("/metrics")).text(), /^attestry_notices_failing 1$/m);
   await first.close();
@@ -71,13 +73,13 @@ test("mismatches are mailed once, and survive a restart until they are repaired"
   smtp.isDown = false;
   const second = await startTestServer(t, { data, noticeTimes });
   const { mismatches } = second.notary.state;
-  assert.match((await smtp.mail(1)).body, /object 0 differs.*and 900 more.*attestry repair/s);
+  assert.match((await smtp.mail(1)).body, /stored record 0 differs.*and 900 more.*attestry repair/s);
   assert.equal((await statusOf(second, second.token)).alarms?.length, 1000);
-  mismatches.report("registers", what);
-  for (let at = 0; at < 999; at++) mismatches.clear("vault", `object ${at}`);
-  mismatches.report("access", "the token of camera-1");
+  mismatches.report(record);
+  for (let at = 0; at < 999; at++) mismatches.clear({ part: "vault", kind: "object", id: String(at) });
+  mismatches.report({ part: "access", kind: "token", id: "camera-1" });
   assert.match((await smtp.mail(2)).body, /^- [^\n]*camera-1[^\n]*\n\n/, "what was told is not told again");
-  mismatches.clear("access", "the token of camera-1");
+  mismatches.clear({ part: "access", kind: "token", id: "camera-1" });
   await second.close();
   const third = await startTestServer(t, { data });
   assert.deepEqual(
@@ -109,7 +111,7 @@ test("after a failed audit the people on duty are alerted and no snapshot is rem
   assert.match((await smtp.mail(2)).body, /An audit found inconsistencies: 1\. The first: /);
   assert.deepEqual(await backup(), [false, 3]);
   log.exec("INSERT INTO seen SELECT * FROM kept");
-  server.notary.state.mismatches.report("registers", what);
+  server.notary.state.mismatches.report(record);
   noteAuditResult(data, true);
   await audit(server);
   assert.equal((await statusOf(server)).repairNeeded, undefined);

@@ -7,18 +7,19 @@ import type { Logger } from "pino";
 import { Gauge, type Registry } from "prom-client";
 import { can, type Principal } from "../../access/roles.ts";
 import type { DataFolder } from "../../folder/data-folder.ts";
-import type { Mismatch, Mismatches } from "../../log/map/mismatches.ts";
+import { ledgerPart, type Mismatch, type Mismatches } from "../../log/map/mismatches.ts";
+import { keyOfStored } from "../../log/map/stored-item.ts";
 import type { Notices } from "../../notices/notices.ts";
 import { createSaver } from "../../notices/saved-file.ts";
 import type { Peers } from "../../peers/peers.ts";
+import { isoTime } from "../../system/iso-time.ts";
 import { type AuditReport, readReport } from "../audit/report.ts";
-import { hideInAlarm, hideInReport, type IsOpen } from "./closed-items.ts";
-import { itemOf } from "./items.ts";
+import { hideInMismatch, hideInReport, type IsOpen } from "./closed-items.ts";
 import { shareMismatches } from "./shared.ts";
 import { auditAlarms, cureOf, describeAlarm, noteAuditResult, readSavedAlarms, toAlarm } from "./stored.ts";
 
 export interface Alarms {
-  /** Failed audits, then mismatches, oldest first. */
+  /** Failed audits, then mismatches, oldest first. No item of a closed register is named. */
   list(): Alarm[];
   /** Administrators and auditors see the list. Others learn only that there is an alarm, never what it concerns. */
   show(who: Principal | undefined): Pick<NotaryStatus, "repairNeeded" | "alarms">;
@@ -78,7 +79,7 @@ export function openAlarms(parts: AlarmParts): Alarms {
   };
 
   function tell(alarm: Alarm): void {
-    const line = `${alarm.time} ${describeAlarm(hideInAlarm(alarm, isPublicRegister))}`;
+    const line = `${alarm.time} ${describeAlarm(alarm)}`;
     told = notices.send({ subject: `Attestry: ${subjects[alarm.kind]}`, line, advice: cureOf(alarm) });
     save();
   }
@@ -91,22 +92,22 @@ export function openAlarms(parts: AlarmParts): Alarms {
     return alarms;
   }
 
-  const isSaved = ({ part, what }: Mismatch): boolean =>
-    saved.mismatches.some((one) => one.part === part && one.what === what);
-  for (const mismatch of mismatches.list()) if (!isSaved(mismatch)) tell(toAlarm(mismatch));
+  const toClosedAlarm = (mismatch: Mismatch): Alarm => toAlarm(hideInMismatch(mismatch, isPublicRegister));
+  const savedKeys = new Set(saved.mismatches.map(keyOfStored));
+  for (const mismatch of mismatches.list()) if (!savedKeys.has(keyOfStored(mismatch))) tell(toClosedAlarm(mismatch));
   mismatches.restore(saved.mismatches);
-  mismatches.watch((mismatch) => tell(toAlarm(mismatch)), save);
+  mismatches.watch((mismatch) => tell(toClosedAlarm(mismatch)), save);
   lookAtAudits();
   const timer = setInterval(lookAtAudits, lookEvery).unref();
   if (peers !== undefined) shareMismatches(peers, mismatches, save);
   // `attestry audit` may only read the database, so it notes its failure in one notary's folder. That notary tells the
   // others.
   peers?.tell("failed audit", () => auditAlarms(folder, undefined));
-  const others = (): Alarm[] => [
+  const others = (word: (mismatch: Mismatch) => Alarm): Alarm[] => [
     ...(peers?.heard<Alarm[]>("failed audit").flat() ?? []),
-    ...mismatches.list().map(toAlarm),
+    ...mismatches.list().map(word),
   ];
-  const list = (): Alarm[] => [...lookAtAudits(), ...others()];
+  const list = (): Alarm[] => [...lookAtAudits(), ...others(toClosedAlarm)];
   addMetrics(registry, list, notices);
   return {
     list,
@@ -114,10 +115,8 @@ export function openAlarms(parts: AlarmParts): Alarms {
       const alarms = list();
       if (alarms.length === 0) return {};
       if (who === undefined || !can(who, "audit:run")) return { repairNeeded: true };
-      const shown = can(who, "register:read")
-        ? [...auditAlarms(folder, last), ...others()]
-        : alarms.map((alarm) => hideInAlarm(alarm, isPublicRegister));
-      return { repairNeeded: true, alarms: shown.map(withItem) };
+      const shown = can(who, "register:read") ? [...auditAlarms(folder, last), ...others(toAlarm)] : alarms;
+      return { repairNeeded: true, alarms: shown };
     },
     auditEnded(report, isTold = false) {
       last = report;
@@ -126,8 +125,8 @@ export function openAlarms(parts: AlarmParts): Alarms {
       if (report?.findings === 0 && report.problem === undefined) {
         const isOlder = (time: string): boolean => Date.parse(time) <= Date.parse(report.startedAt);
         if (auditAlarms(folder, undefined).every(({ time }) => isOlder(time))) noteAuditResult(folder.folder, false);
-        for (const { kind, part, what, time } of mismatches.list().map(toAlarm))
-          if (kind !== "ledger" && isOlder(time)) mismatches.clear(part, what);
+        for (const mismatch of mismatches.list())
+          if (mismatch.part !== ledgerPart && isOlder(isoTime(mismatch.time))) mismatches.clear(mismatch);
       }
       lookAtAudits();
     },
@@ -137,8 +136,6 @@ export function openAlarms(parts: AlarmParts): Alarms {
     },
   };
 }
-
-const withItem = (alarm: Alarm): Alarm => (alarm.part === "audit" ? alarm : { ...alarm, item: itemOf(alarm.what) });
 
 /** Anybody can read the metrics, so they say only whether there is an alarm. */
 function addMetrics(registry: Registry, list: () => Alarm[], notices: Notices): void {

@@ -2,17 +2,17 @@
  * Administrators and the people on duty may not read registers. So alarms and audit reports tell them that a non-public
  * register is damaged, but not which of its items.
  */
-import type { Alarm } from "@attestry/core/client";
 import type { Finding } from "../../log/audit/finding.ts";
+import type { Mismatch } from "../../log/map/mismatches.ts";
 import type { AuditReport } from "../audit/report.ts";
 
 /** Whether the reader may know of every record of that register. */
 export type IsOpen = (register: string) => boolean;
 
-export function hideInAlarm(alarm: Alarm, isOpen: IsOpen): Alarm {
-  const [, item, register] = /^(.*) of the register "(.*)"$/.exec(alarm.what) ?? [];
-  if (register === undefined || item === "the rules" || isOpen(register)) return alarm;
-  return { ...alarm, what: `an item of the register "${register}"` };
+export function hideInMismatch(mismatch: Mismatch, isOpen: IsOpen): Mismatch {
+  const { part, kind, register, time } = mismatch;
+  if (register === undefined || isOpen(register)) return mismatch;
+  return { part, kind: kind === "rules" ? kind : "hidden", register, time };
 }
 
 export function hideInReport(report: AuditReport, isOpen: IsOpen): AuditReport {

@@ -4,36 +4,46 @@ import type { Alarm } from "@attestry/core/client";
 import { type TSchema, Type } from "typebox";
 import { type DataFolder, dataFolder, isWitnessFolder } from "../../folder/data-folder.ts";
 import { ledgerPart, type Mismatch } from "../../log/map/mismatches.ts";
+import { describeStored, toAlarmItem } from "../../log/map/stored-item.ts";
 import { readSaved } from "../../notices/saved-file.ts";
 import { isoTime } from "../../system/iso-time.ts";
 import { type AuditReport, readReport } from "../audit/report.ts";
+import { type SavedMismatch, upgradeMismatch } from "../upgrade/mismatches.ts";
 
-export interface SavedAlarms {
-  readonly mismatches: readonly Mismatch[];
+export interface SavedAlarms<M = Mismatch> {
+  readonly mismatches: readonly M[];
   /** The times of the failed audits that the people on duty were notified of. */
   readonly toldAudits: readonly string[];
 }
 
+const common = { part: Type.String(), time: Type.Integer({ minimum: 0, maximum: 2 ** 40 }) };
+const code = Type.Optional(Type.String());
 const schema: TSchema = Type.Object({
   mismatches: Type.Array(
-    Type.Object({ part: Type.String(), what: Type.String(), time: Type.Integer({ minimum: 0, maximum: 2 ** 40 }) }),
+    Type.Union([
+      Type.Object({ ...common, kind: Type.String(), register: code, id: code, place: code }),
+      Type.Object({ ...common, what: Type.String() }, { additionalProperties: false }),
+    ]),
   ),
   toldAudits: Type.Array(Type.String()),
 });
 
-export const readSavedAlarms = ({ alarms }: DataFolder): SavedAlarms =>
-  readSaved<SavedAlarms>(alarms, schema) ?? { mismatches: [], toldAudits: [] };
+export function readSavedAlarms({ alarms }: DataFolder): SavedAlarms {
+  const { mismatches = [], toldAudits = [] } = readSaved<SavedAlarms<SavedMismatch>>(alarms, schema) ?? {};
+  return { mismatches: mismatches.map(upgradeMismatch), toldAudits };
+}
 
 /** All alarms of a folder, whether or not its notary runs. */
 export function readAlarms(folder: DataFolder): Alarm[] {
   return [...auditAlarms(folder, readReport(folder.lastAudit)), ...readSavedAlarms(folder).mismatches.map(toAlarm)];
 }
 
-export const toAlarm = ({ part, what, time }: Mismatch): Alarm => ({
-  kind: part === ledgerPart ? "ledger" : "mismatch",
-  part,
-  what,
-  time: isoTime(time),
+export const toAlarm = (mismatch: Mismatch): Alarm => ({
+  kind: mismatch.part === ledgerPart ? "ledger" : "mismatch",
+  part: mismatch.part,
+  what: describeStored(mismatch),
+  item: toAlarmItem(mismatch),
+  time: isoTime(mismatch.time),
 });
 
 /** @param last the notary's own last audit */

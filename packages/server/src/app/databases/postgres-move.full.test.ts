@@ -88,7 +88,7 @@ test("an action deleted before the move is reported missing before and after it,
   edit(join(where.data, "access.db"), "DELETE FROM actions WHERE sequence = 2");
   assert.match(String(await findingsOf(where)), /administrative action .* is missing/);
   const moved = await startCopy(t, where);
-  assert.match(moved.notary.state.mismatches.list()[0]?.what ?? "", /^the action of entry/);
+  assert.equal(moved.notary.state.mismatches.list()[0]?.kind, "action");
   await moved.close();
   rmSync(join(where.data, "notary.mark")); // from now on the log says that the action belongs in the database
   assert.match(String(await findingsOf(where)), /administrative action .* is missing from the database/);

@@ -18,6 +18,7 @@ import { timeStampAuthority } from "../../anchoring/time-stamps.ts";
 import { openStorage } from "../../db/storage.ts";
 import { openTables } from "../../db/tables.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
+import { describeStored } from "../../log/map/stored-item.ts";
 import { openNotes } from "../../peers/open.ts";
 import { peersSchema } from "../../peers/schema.ts";
 import { mendedNote } from "../audit/report.ts";
@@ -89,10 +90,10 @@ test("a stolen, replaced log key cannot end alarms, stop anchoring or trigger an
   await openNotes(peers, { signer, keyChanges: [] }).write(mendedNote, 2 ** 39);
   const server = await startCopy(t, { ...options, anchoring: [stamping] });
   const { mismatches } = server.notary.state;
-  mismatches.report("vault", "the stored record 4711");
+  mismatches.report({ part: "vault", kind: "object", id: "4711" });
   const isShared = async () => (await sql("SELECT 1 FROM attestry.note WHERE content LIKE '%4711%'")).length > 0;
   await until(isShared);
-  assert.deepEqual(mismatches.list().map(({ what }) => what), ["the stored record 4711"]); // biome-ignore format: one line
+  assert.deepEqual(mismatches.list().map(describeStored), ["the stored record 4711"]); // biome-ignore format: one line
   assert.deepEqual(await findingsOf(options), [], "the notes from before the change are no edit");
 
   const forged = { ledger: stamping.name, kind: "authority", origin, rootHash: new Uint8Array(32), submittedAt: 0 } as const; // biome-ignore format: one line
@@ -125,7 +126,7 @@ test("restoring a notary's old row repeats neither its notices nor its finished 
   const first = await startTestServer(t, { ...options, auditEvery: 86_400 });
   smtp.isDown = true;
   const access = createAccessClient({ url: first.url, token: first.token });
-  first.notary.state.mismatches.report("ledger", "record 4711");
+  first.notary.state.mismatches.report({ part: "ledger", kind: "record", id: "4711" });
   await access.startAudit();
   await first.notary.peers?.beat();
   await sql("CREATE TABLE public.kept AS SELECT * FROM attestry.peer");
@@ -138,7 +139,7 @@ test("restoring a notary's old row repeats neither its notices nor its finished 
   const second = await startCopy(t, { ...options, auditEvery: 86_400 });
   await smtp.mailTo(duty, /record 4711/);
   await until(async () => (await sql("SELECT 1 FROM attestry.peer JOIN public.kept USING (name)")).length === 0);
-  second.notary.state.mismatches.report("ledger", "record 4712");
+  second.notary.state.mismatches.report({ part: "ledger", kind: "record", id: "4712" });
   await smtp.mailTo(duty, /record 4712/);
   assert.equal(smtp.received.flatMap(({ body }) => body.match(/record 4711/g) ?? []).length, 1);
   const after = await createAccessClient(second).audit();

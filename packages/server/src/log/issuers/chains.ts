@@ -1,6 +1,7 @@
 /** Stored certificate chains. The log has only the hash of the first certificate; signatures tie the others to an enrolled root. */
 import { encodeHex, equalBytes, isAttestryError, type Statement, sha256 } from "@attestry/core";
 import type { Mismatches } from "../map/mismatches.ts";
+import { describeStored } from "../map/stored-item.ts";
 import type { Issuer } from "./issuer-store.ts";
 import type { Issuers } from "./issuers.ts";
 
@@ -27,7 +28,9 @@ export function unlessInvalid<T>(attempt: () => Promise<T>): Promise<T | undefin
   });
 }
 
-export const describeChain = (x5t: Uint8Array): string => `the certificate chain ${encodeHex(x5t)}`;
+const chainItem = (x5t: Uint8Array) => ({ part: "log", kind: "chain", id: encodeHex(x5t) });
+
+export const describeChain = (x5t: Uint8Array): string => describeStored(chainItem(x5t));
 
 /** Whether a proof of the statement needs a stored chain. */
 export function needsChain({ key, signedChain }: Statement): boolean {
@@ -49,18 +52,18 @@ export function createChainReader(
   const valid = new Map<string, Chain>();
   return async (statement) => {
     const { thumbprint } = statement.key;
-    const what = describeChain(thumbprint);
-    const known = valid.get(what);
+    const item = chainItem(thumbprint);
+    const known = valid.get(item.id);
     if (known !== undefined) return known;
     const chain = await unlessInvalid(() => issuers.readChain(thumbprint));
     if (chain === undefined || !(await isValidChain(thumbprint, chain, issuers.list()))) {
-      const refusal = chain !== undefined || needsChain(statement) ? mismatches.report("log", what) : undefined;
+      const refusal = chain !== undefined || needsChain(statement) ? mismatches.report(item) : undefined;
       if (needsChain(statement)) throw refusal;
       return undefined;
     }
-    mismatches.clear("log", what);
+    mismatches.clear(item);
     if (valid.size >= maxRemembered) valid.clear();
-    valid.set(what, chain);
+    valid.set(item.id, chain);
     return chain;
   };
 }

@@ -10,6 +10,7 @@ import { createLogReader } from "../reader.ts";
 import { openLogStore } from "../store/open.ts";
 import { createDigestIndex, indexKey } from "./digest-index.ts";
 import { createMismatches } from "./mismatches.ts";
+import { describeStored } from "./stored-item.ts";
 
 test("every entry of a file is found, whatever happens to the index file", async (t) => {
   const folder = dataFolder(temporaryFolder(t));
@@ -30,7 +31,7 @@ test("every entry of a file is found, whatever happens to the index file", async
   const logger = { error() {} };
   const mismatches = createMismatches(() => 0, logger);
   const alarms: string[] = [];
-  mismatches.watch(({ what }) => alarms.push(what));
+  mismatches.watch((mismatch) => alarms.push(describeStored(mismatch)));
 
   /** Opens the index and checks its searches. Returns the lowest index that it had to read from the log. */
   async function search(head = notary.status.head, signer = clerk.signer): Promise<number | undefined> {

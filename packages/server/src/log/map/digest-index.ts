@@ -44,7 +44,7 @@ export interface DigestIndexOptions extends ProvedSource {
 const [issuerAt, positionAt] = [6, 10];
 /** Milliseconds that a search waits for the index to catch up. */
 const patience = 10_000;
-const what = "the index of files' hashes";
+const item = { part: "log", kind: "digest-index" };
 
 /** The prefix of the index records for the file with that hash: those of one issuer, or of all issuers. */
 export function indexKey(digest: Uint8Array, issuer?: string): Uint8Array {
@@ -132,11 +132,11 @@ export function createDigestIndex(options: DigestIndexOptions): OpenDigestIndex 
   /** Drops the damaged block and all later ones. */
   function discard(all: Block[], number: number): void {
     if (all !== blocks) return;
-    mismatches.report("log", what);
+    mismatches.report(item);
     isFileDamaged = true;
     blocks = blocks.slice(0, number);
     size = number * blockLength;
-    mismatches.clear("log", what);
+    mismatches.clear(item);
   }
 
   async function lookUp(key: Uint8Array, range: Omit<LookUpRange, "order">): Promise<number[]> {

@@ -95,12 +95,12 @@ export async function openLogState(options: LogStateOptions): Promise<OpenLogSta
   }
 
   function discard(): void {
-    mismatches.report("log", "the map of current state");
+    mismatches.report({ part: "log", kind: "map" });
     file.close();
     file = startMapFile(path, signer);
     map = createStateMap(file);
     covered = nothing;
-    mismatches.clear("log", "the map of current state");
+    mismatches.clear({ part: "log", kind: "map" });
   }
 
   async function add({ from, entries, covered: after }: EntryRun): Promise<void> {

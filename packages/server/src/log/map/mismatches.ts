@@ -4,21 +4,20 @@
  */
 import { AttestryError } from "@attestry/core";
 import type { Logger } from "pino";
+import { describeStored, keyOfStored, type StoredItem } from "./stored-item.ts";
 
-export interface Mismatch {
-  /** The feature that stores the data: "registers", "vault", "access", "log". */
-  readonly part: string;
-  /** A description of the data, for people, without personal data: `record 4711 of the register "land"`. */
-  readonly what: string;
+export interface Mismatch extends StoredItem {
   /** Whole seconds of Unix time. */
   readonly time: number;
 }
 
 export interface Mismatches {
   /** Notes the mismatch, and returns the error to refuse with: UNAVAILABLE_MISMATCH. */
-  report(part: string, what: string): AttestryError;
+  report(item: StoredItem): AttestryError;
   /** Removes a mismatch once the data passes its check again. */
-  clear(part: string, what: string): void;
+  clear(item: StoredItem): void;
+  /** Whether a listed mismatch has all of these codes. */
+  has(codes: Partial<StoredItem>): boolean;
   /** The newest thousand mismatches, oldest first. */
   list(): Mismatch[];
   /** Calls `listener` for each new mismatch, and `onCleared` when one is cleared. Neither may throw. */
@@ -37,10 +36,11 @@ export function createMismatches(now: () => number, logger: Pick<Logger, "error"
   const listeners: ((mismatch: Mismatch) => void)[] = [];
   const clearListeners: (() => void)[] = [];
   return {
-    report(part, what) {
-      if (!open.has(`${part} ${what}`)) {
-        const mismatch = { part, what, time: now() };
-        open.set(`${part} ${what}`, mismatch);
+    report(item) {
+      const [key, what, { part }] = [keyOfStored(item), describeStored(item), item];
+      if (!open.has(key)) {
+        const mismatch = { ...item, time: now() };
+        open.set(key, mismatch);
         if (open.size > maxListed) open.delete(open.keys().next().value as string);
         logger.error({ part, what }, `stored data differs from the ${part === ledgerPart ? "ledger" : "log"}`);
         for (const listener of listeners) listener(mismatch);
@@ -48,8 +48,12 @@ export function createMismatches(now: () => number, logger: Pick<Logger, "error"
       const message = `The notary's copy of ${what} differs from its log, so it is neither shown nor acted on. Its operator can mend that with attestry repair.`;
       return new AttestryError("UNAVAILABLE_MISMATCH", message);
     },
-    clear(part, what) {
-      if (open.size > 0 && open.delete(`${part} ${what}`)) for (const listener of clearListeners) listener();
+    clear(item) {
+      if (open.size > 0 && open.delete(keyOfStored(item))) for (const listener of clearListeners) listener();
+    },
+    has(codes) {
+      const names = Object.keys(codes) as (keyof StoredItem)[];
+      return open.values().some((one) => names.every((name) => one[name] === codes[name]));
     },
     list: () => [...open.values()],
     watch(listener, onCleared) {
@@ -57,7 +61,7 @@ export function createMismatches(now: () => number, logger: Pick<Logger, "error"
       if (onCleared !== undefined) clearListeners.push(onCleared);
     },
     restore(earlier) {
-      open = new Map([...earlier, ...open.values()].slice(-maxListed).map((one) => [`${one.part} ${one.what}`, one]));
+      open = new Map([...earlier, ...open.values()].slice(-maxListed).map((one) => [keyOfStored(one), one]));
     },
   };
 }

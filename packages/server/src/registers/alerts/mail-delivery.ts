@@ -76,7 +76,7 @@ export function createMailDelivery({ context, mail, base, logger }: DeliveryPart
   return async (to, application, item, signal) => {
     const mailbox = await openMailbox(await context.secrets(), to.id, to.url);
     if (mailbox === undefined) {
-      context.issuer.state.log.mismatches.report("registers", "a subscription to alerts");
+      context.issuer.state.log.mismatches.report({ part: "registers", kind: "subscription" });
       return 0;
     }
     if (item.state === "registered") await followNewRights(to, mailbox, application);

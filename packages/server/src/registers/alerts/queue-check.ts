@@ -2,7 +2,6 @@
 import { createSealCheck } from "../../keys/seal.ts";
 import type { ReadContext, RegisterContext } from "../state/context.ts";
 import { alertsCheckedFor, findMissingAlerts, queueable } from "../state/due-alerts.ts";
-import { describeItem } from "../state/facts.ts";
 import { skipMismatch } from "../state/mismatch.ts";
 import type { RegisterStore } from "../store.ts";
 
@@ -40,8 +39,7 @@ export function createQueueCheck(context: RegisterContext, store: RegisterStore,
     await context.transact(async (tx) => {
       const missing = await findMissing(tx, register, number);
       if (missing.length === 0) return;
-      const what = `the alerts about ${describeItem({ kind: "application", register, id: String(number) })}`;
-      issuer.state.log.mismatches.report("registers", what);
+      issuer.state.log.mismatches.report({ part: "registers", kind: "alerts", register, id: String(number) });
       await store.queueAlerts(queueable(missing));
     });
   }

@@ -19,6 +19,7 @@ import { auditData } from "../../app/audit/data-folder.ts";
 import { repair } from "../../app/repair/repair.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
 import type { Mismatch } from "../../log/map/mismatches.ts";
+import { describeStored } from "../../log/map/stored-item.ts";
 import { strangerLimits } from "../state/allowance.ts";
 import { blindingSubject } from "../state/blinding.ts";
 import { stateContentType } from "../state/facts.ts";
@@ -171,7 +172,7 @@ test("a deleted subscription raises an alarm at the next application, and can be
   edit(database, `DELETE FROM follows WHERE id = '${id}'; DELETE FROM followed WHERE follow = '${id}'`);
   const alarm = new Promise<Mismatch>((resolve) => stage.server.notary.state.mismatches.watch(resolve));
   await apply();
-  assert.equal((await alarm).what, 'the subscriptions to record 1 of the register "land"');
+  assert.equal(describeStored(await alarm), 'the subscriptions to record 1 of the register "land"');
   await own.next();
   await stage.server.close();
   const { ok, canWriteOff } = await repair({ data });
@@ -196,7 +197,7 @@ test("an alert that was deleted from the queue or marked as sent is named by the
   await createRegisterClient({ url: again.url }).follow("land", `${own.url}/wake`); // any change wakes the sender
   const told = [await own.next(), await own.next()].map(({ headers }) => String(headers["webhook-id"]).split(".")[0]);
   assert.deepEqual(new Set(told), new Set(follows.map(({ id }) => id)));
-  assert.match(String(again.notary.state.mismatches.list()[0]?.what), /^the alerts about application/);
+  assert.equal(again.notary.state.mismatches.list()[0]?.kind, "alerts");
 });
 
 test("the follower of a merged title follows its successor, until it answers 410", async (t) => {

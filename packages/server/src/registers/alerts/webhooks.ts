@@ -143,7 +143,7 @@ export function createAlerts({ context, store, own, base, mail, logger }: Alerts
     const application = row && (await reader.readApplication(to.register, row.application));
     const item = row && newsOf(row, application);
     if (application === undefined || item === undefined || !followsAny(to, followedRecordsOf(application))) {
-      issuer.state.log.mismatches.report("registers", "a subscription to alerts");
+      issuer.state.log.mismatches.report({ part: "registers", kind: "subscription" });
       return store.delivered(delivery, now());
     }
     const isMail = isMailbox(to.url);

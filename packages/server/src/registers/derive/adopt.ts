@@ -12,7 +12,6 @@ import { type Blinding, blindingSubject } from "../state/blinding.ts";
 import { outdatedEntry } from "../state/changes.ts";
 import { stateEntry } from "../state/entries.ts";
 import {
-  describeItem,
   digestOf,
   encodeTally,
   encodeValueMark,
@@ -20,6 +19,7 @@ import {
   nameOf,
   registersSubject,
   stateContentType,
+  storedItem,
   tallyName,
   unknown,
   valueName,
@@ -135,7 +135,7 @@ async function adoptRecords(
   for (const { number: id, state } of records) {
     const item = { kind: "record", register, id } as const;
     firsts.push({ name: nameOf(item), value: state === undefined ? unknown : digestOf(state) });
-    if (state === undefined) issuer.state.log.mismatches.report("registers", describeItem(item));
+    if (state === undefined) issuer.state.log.mismatches.report(storedItem(item));
     const extracts = scratch.listExtracts(register, id);
     const value = extracts.filter(({ version }) => version >= (state?.since ?? 0));
     if (value.length > 0) firsts.push(firstOf({ kind: "extracts", register, id, value }));

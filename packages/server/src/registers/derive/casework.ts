@@ -24,7 +24,7 @@ import {
   isPending,
   parseApplication,
 } from "../state/application.ts";
-import { describeItem, type ItemId } from "../state/facts.ts";
+import { type ItemId, storedItem } from "../state/facts.ts";
 import type { LoggedRules } from "../state/rule-files.ts";
 import { sealApplication } from "../state/seal.ts";
 import {
@@ -193,5 +193,5 @@ async function orReport<T>(
 }
 
 function report({ issuer }: CaseworkParts, item: ItemId): void {
-  issuer.state.log.mismatches.report("registers", describeItem(item));
+  issuer.state.log.mismatches.report(storedItem(item));
 }

@@ -19,8 +19,7 @@ export async function startRegisters(
 ): Promise<void> {
   const { store, issuer, logger } = parts;
   const damaged = [...state.ruleFiles].flatMap(([register, files]) => (files === "damaged" ? [register] : []));
-  for (const register of damaged)
-    issuer.state.log.mismatches.report("registers", `the rules of the register "${register}"`);
+  for (const register of damaged) issuer.state.log.mismatches.report({ part: "registers", kind: "rules", register });
   const mustAdopt = await needsAdoption(issuer.state, state.ruleFiles);
   const [register] = damaged;
   if (register !== undefined && (mustAdopt || (await store.listRules()).length === 0)) {

@@ -45,7 +45,7 @@ export async function eraseValues(
  * erasure that finds nothing gets it.
  */
 function isDamaged({ issuer }: ReadContext, register: string): boolean {
-  return issuer.state.log.mismatches.list().some(({ what }) => what.endsWith(` of the register "${register}"`));
+  return issuer.state.log.mismatches.has({ register });
 }
 
 /**

@@ -3,6 +3,7 @@ import { AttestryError } from "@attestry/core";
 import type { RecordOnLedger } from "@attestry/core/client";
 import { headOf, isSameAddress, ledgerRecord, type RecordState, recordsOf, type Step } from "@attestry/core/register";
 import { ledgerPart } from "../../log/map/mismatches.ts";
+import { describeStored, type StoredItem } from "../../log/map/stored-item.ts";
 import type { ReadContext } from "../state/context.ts";
 
 type Named = Pick<RecordState, "register" | "number">;
@@ -14,20 +15,24 @@ export interface Comparison {
   readonly isMismatch: boolean;
 }
 
-const describe = ({ register, number }: Named): string => `record ${number} of the register "${register}"`;
+const itemOf = ({ register, number }: Named): StoredItem => ({
+  part: ledgerPart,
+  kind: "record",
+  register,
+  id: number,
+});
 
 export function reportLedgerMismatch({ issuer }: ReadContext, record: Named): void {
-  issuer.state.log.mismatches.report(ledgerPart, describe(record));
+  issuer.state.log.mismatches.report(itemOf(record));
 }
 
 /** Whether any record of the register is known to differ from its ledger. */
 export function hasLedgerMismatch({ issuer }: ReadContext, register: string): boolean {
-  const ending = ` of the register "${register}"`;
-  return issuer.state.log.mismatches.list().some(({ part, what }) => part === ledgerPart && what.endsWith(ending));
+  return issuer.state.log.mismatches.has({ part: ledgerPart, register });
 }
 
 export function clearLedgerMismatch({ issuer }: ReadContext, record: Named): void {
-  issuer.state.log.mismatches.clear(ledgerPart, describe(record));
+  issuer.state.log.mismatches.clear(itemOf(record));
 }
 
 /** Also reports a mismatch, or clears one that has ended. Undefined for a register without a ledger. */
@@ -94,6 +99,6 @@ export async function checkNoLedgerMismatch(context: ReadContext, step: Step): P
 }
 
 function mismatch(record: Named): AttestryError {
-  const message = `The ledger has another version of ${describe(record)} than this notary, so it gets no extract, credential or step. The operator must restore the newest copy of the notary, or of the ledger.`;
+  const message = `The ledger has another version of ${describeStored(itemOf(record))} than this notary, so it gets no extract, credential or step. The operator must restore the newest copy of the notary, or of the ledger.`;
   return new AttestryError("UNAVAILABLE_MISMATCH", message);
 }

@@ -46,7 +46,7 @@ export function createBlinding({ store, state, path, readOnly = false }: Blindin
     const { digest } = (await state.log.entry(index)).statement;
     const filed = Uint8Array.from(Buffer.from(await readFile(path, "utf8").catch(() => ""), "hex"));
     const secret = [filed, ...(await store.listBlindings())].find((one) => equalBytes(sha256(one), digest));
-    if (secret === undefined) throw state.log.mismatches.report("registers", "the secret of the registers' facts");
+    if (secret === undefined) throw state.log.mismatches.report({ part: "registers", kind: "blinding" });
     // A failed write is ignored: the file is only a backup copy, and the registers work without it.
     if (secret !== filed && !readOnly)
       await replacePrivateFile(path, `${Buffer.from(secret).toString("hex")}\n`).catch(() => {});

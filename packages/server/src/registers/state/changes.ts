@@ -14,7 +14,7 @@ import { type Extract, parcelsOpenedBy, type Secret } from "../store.ts";
 import { type Application, encodeApplication, isPending } from "./application.ts";
 import type { Draft } from "./draft.ts";
 import type { NewEntry } from "./entries.ts";
-import { describeItem, type ItemId, type ValueMark } from "./facts.ts";
+import type { ItemId, ValueMark } from "./facts.ts";
 import type { Prover } from "./prover.ts";
 import { draftSuccession } from "./subscriptions.ts";
 import { hashesOf, markValues, newHashes } from "./values.ts";
@@ -160,7 +160,7 @@ async function draftValues(
   const { supplied, number } = application;
   const stored = await findStored([...supplied, ...added], application);
   if (supplied.some((hash) => !stored.has(hash)))
-    throw prover.refusal(`a name or value of ${describeItem({ kind: "application", register, id: String(number) })}`);
+    throw prover.refusal({ kind: "application-value", register, id: String(number) });
   const withheld = [...added].filter((hash) => !stored.has(hash));
   const nextMark = (hash: string, mark: ValueMark): ValueMark => {
     if (names.includes(hash)) return "stored";

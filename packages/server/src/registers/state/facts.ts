@@ -5,6 +5,7 @@
 import { encodeHex, encodeUtf8, equalBytes, sha256 } from "@attestry/core";
 import { type Hash, isByName, type RecordState } from "@attestry/core/register";
 import type { Fact } from "../../log/map/own-state.ts";
+import { describeStored, type StoredItem } from "../../log/map/stored-item.ts";
 import type { ItemKind, ItemValues } from "../store.ts";
 
 /** The content type of entries that only state facts. They all have one subject, so they do not say what changed. */
@@ -30,26 +31,16 @@ export function nameOf({ kind, register, id }: ItemId): string {
   return `${kind} ${register}/${id}`;
 }
 
-const descriptions: Readonly<Record<ItemKind, (id: string) => string>> = {
-  record: (id) => `record ${id}`,
-  titles: (id) => `the titles of parcel ${id}`,
-  application: (id) => `application ${id}`,
-  objections: (id) => `the objections to application ${id}`,
-  line: (id) => `the applications on record ${id}`,
-  claims: (id) => `the applications for parcel ${id}`,
-  order: (id) => `order ${id}`,
-  orders: (id) => `the orders on record ${id}`,
-  proposals: () => "the proposed rules",
-  erasures: (id) => `the erasures of record ${id}`,
-  extracts: (id) => `the extracts of record ${id}`,
-  subscription: (id) => `the subscription ${id}`,
-  followers: (id) => (id === "" ? "the subscriptions to all events" : `the subscriptions to record ${id}`),
-};
+/** Something of the registers that can differ from the log: an item, or what is checked along with one. */
+export type RegisterData = Omit<StoredItem, "part">;
 
-/** Describes an item for messages, such as `record 4711 of the register "land"`. */
-export function describeItem({ kind, register, id }: ItemId): string {
-  return `${descriptions[kind](id)} of the register "${register}"`;
+/** Its name among all stored data. An empty id stands for the whole register. */
+export function storedItem({ kind, register, id }: RegisterData): StoredItem {
+  return { part: "registers", kind, register, id: id === "" ? undefined : id };
 }
+
+/** Describes it for messages, such as `record 4711 of the register "land"`. */
+export const describeItem = (item: RegisterData): string => describeStored(storedItem(item));
 
 /** The value of an item that does not exist, or of an empty list. */
 const nothing = new Uint8Array(32);

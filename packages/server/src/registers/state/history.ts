@@ -12,7 +12,6 @@ import {
 } from "@attestry/core/register";
 import type { OwnState, Proved } from "../../log/map/own-state.ts";
 import type { RegisterStore, StoredStep } from "../store.ts";
-import { describeItem } from "./facts.ts";
 import type { Prover } from "./prover.ts";
 
 /** A step of a record's history. */
@@ -36,7 +35,7 @@ export function proveSteps(
   record: Proved<RecordState>,
 ): Promise<Proved<HistoryStep>[]> {
   const { register, number, version, changed } = record;
-  return prover.confirm(`the history of ${describeItem({ kind: "record", register, id: number })}`, async () => {
+  return prover.confirm({ kind: "history", register, id: number }, async () => {
     const stored = (await store.readSteps(register, number)).slice(0, version); // the record may have more steps by now
     const steps: HistoryStep[] = [];
     for (const row of stored) {
@@ -70,7 +69,7 @@ export async function proveErasures(
   const [item] = await prover.items("erasures", register, [record]);
   const bodies = item?.value ?? [];
   if (bodies.length === 0) return [];
-  return prover.confirm(describeItem({ kind: "erasures", register, id: record }), async () => {
+  return prover.confirm({ kind: "erasures", register, id: record }, async () => {
     const rows = await store.listErasures(register, record);
     const erasures = bodies.map((body, at) => ({ body, entry: rows[at]?.entry ?? -1 }));
     const logged = erasures.map(({ body, entry }) => isLogged(prover.state, entry, erasureContentType, body));

@@ -18,6 +18,7 @@ import { openNotaryIssuer } from "../../access/notary-issuer.ts";
 import { auditData } from "../../app/audit/data-folder.ts";
 import { repair as repairAll } from "../../app/repair/repair.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
+import { describeStored } from "../../log/map/stored-item.ts";
 import { createNotary } from "../../notary/create-notary.ts";
 import { repairRegisters } from "../repair/repair.ts";
 
@@ -88,7 +89,7 @@ test("only the edited record is refused; the audit names it, and the repair deri
   const page = await records.exportRecords("land", undefined, { skipDamaged: true });
   assert.deepEqual([page.records.map(({ number }) => number), page.damaged], [["other"], ["frozen", "mortgaged"]]);
   assert.equal((await apply(sale("other", owner, buyer), owner, buyer, officer)).state, "registered");
-  const told = server.notary.state.mismatches.list().map(({ what }) => what);
+  const told = server.notary.state.mismatches.list().map(describeStored);
   assert.deepEqual(told, ['record mortgaged of the register "land"', 'record frozen of the register "land"']);
   await server.close();
 

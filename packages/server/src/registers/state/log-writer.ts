@@ -123,7 +123,7 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
         throw error;
       if (taken.length > 1) for (const [at, one] of taken.entries()) await apply([one], indexes.slice(at, at + 1));
       else {
-        issuer.state.log.mismatches.report("registers", `the rows of entry ${indexes[0]}`);
+        issuer.state.log.mismatches.report({ part: "registers", kind: "rows", id: String(indexes[0]) });
         await store.withdraw(taken);
       }
     }

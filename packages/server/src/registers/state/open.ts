@@ -54,7 +54,8 @@ export async function openRegisterState(parts: RegisterStateParts): Promise<Regi
   const blinding = createBlinding({ store, state, path: parts.blindingPath });
   const readFiles = createRuleFiles(state, [store]);
   const ruleFiles = await readFiles((await store.listRules()).map(({ register }) => String(register)));
-  const refusal = (what: string): AttestryError => state.log.mismatches.report("registers", what);
+  const refusal = (register: string): AttestryError =>
+    state.log.mismatches.report({ part: "registers", kind: "rules", register });
   const rules = await openRuleBook({ readFiles, refusal, isShared: store.isShared }, parts.keeper, parts.page);
   const locks = createKeyedLock();
   let isFinishing = false;

@@ -7,7 +7,7 @@ import type { AttestryError } from "@attestry/core";
 import type { Fact, OwnState, Proved } from "../../log/map/own-state.ts";
 import type { ItemKind, ItemValues, RegisterStore } from "../store.ts";
 import type { Blinding } from "./blinding.ts";
-import { describeItem, fits, type ItemId, isNothing, nameOf } from "./facts.ts";
+import { fits, type ItemId, isNothing, nameOf, type RegisterData, storedItem } from "./facts.ts";
 
 /** An item as the log has it now. */
 export interface ProvedItem<K extends ItemKind = ItemKind> {
@@ -44,11 +44,11 @@ export interface Prover {
    * have finished.
    * @param check resolves to undefined if the rows do not match
    */
-  confirm<T>(what: string, check: () => Promise<T | undefined>): Promise<T>;
+  confirm<T>(item: RegisterData, check: () => Promise<T | undefined>): Promise<T>;
   /** Resolves when everything that is in the log by now has its rows. */
   settled(): Promise<void>;
   /** Reports a mismatch, and returns the error with which the request is refused. */
-  refusal(what: string): AttestryError;
+  refusal(item: RegisterData): AttestryError;
 }
 
 export interface ProverParts {
@@ -62,8 +62,6 @@ export interface ProverParts {
  * The items that a transaction has read and written, by the facts' names. Its writes build on exactly these versions.
  */
 export type ReadSet = Map<string, ProvedItem>;
-
-const part = "registers";
 
 /**
  * @param seen The read set of a transaction, during which no other notary writes. Without it, each read asks for the
@@ -82,7 +80,7 @@ export function createProver({ store, state, blinding, settled }: ProverParts, s
   function accept<K extends ItemKind>(item: ItemId<K>, fact: Fact, stored: ItemValues[K] | undefined): ProvedItem<K> {
     const proved = { fact, value: isNothing(fact) ? undefined : (stored as Proved<ItemValues[K]>) };
     seen?.set(fact.name, proved as ProvedItem);
-    if (fact.version > 0) mismatches.clear(part, describeItem(item));
+    if (fact.version > 0) mismatches.clear(storedItem(item));
     return proved;
   }
 
@@ -97,7 +95,7 @@ export function createProver({ store, state, blinding, settled }: ProverParts, s
       await refresh();
       const [fact = before] = await facts([before.name]);
       if (isNothing(fact) || fits(fact, stored)) return accept(item, fact, stored);
-      if (fact.version === before.version) return mismatches.report(part, describeItem(item));
+      if (fact.version === before.version) return mismatches.report(storedItem(item));
       before = fact;
     }
   }
@@ -132,12 +130,12 @@ export function createProver({ store, state, blinding, settled }: ProverParts, s
       }),
     fitting: async (...query) =>
       (await check(...query)).flatMap((one) => (one instanceof Error || one.value === undefined ? [] : [one.value])),
-    async confirm(what, attempt) {
+    async confirm(item, attempt) {
       const found = (await attempt()) ?? (await settled().then(attempt));
-      if (found === undefined) throw mismatches.report(part, what);
-      mismatches.clear(part, what);
+      if (found === undefined) throw mismatches.report(storedItem(item));
+      mismatches.clear(storedItem(item));
       return found;
     },
-    refusal: (what) => mismatches.report(part, what),
+    refusal: (item) => mismatches.report(storedItem(item)),
   };
 }

@@ -20,7 +20,7 @@ import {
   timeOfEvent,
 } from "../store.ts";
 import { type Application, parseApplication } from "./application.ts";
-import { describeItem, parseTally, type Tally, tallyName } from "./facts.ts";
+import { parseTally, type Tally, tallyName } from "./facts.ts";
 import { type HistoryStep, type LoggedErasure, proveErasures, proveSteps } from "./history.ts";
 import { skipMismatch } from "./mismatch.ts";
 import type { Prover } from "./prover.ts";
@@ -124,7 +124,7 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
     if (logged !== undefined || received === undefined) return parsed(logged ? [logged] : [])[0];
     const { application, seal } = received;
     if (!(await isSealed(application, seal, prover.state.keys)))
-      throw prover.refusal(describeItem({ kind: "application", register, id: String(number) }));
+      throw prover.refusal({ kind: "application", register, id: String(number) });
     return application.time < now() - longestUnsigned
       ? undefined
       : (parseApplication(application) as Proved<Application>);
@@ -151,7 +151,7 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
       const [stored, { records }] = [await store.countRecords(register), await tally(register)];
       if (stored >= records) return 0;
       if (records === before) {
-        prover.refusal(`the list of records of the register "${register}"`);
+        prover.refusal({ kind: "records", register });
         return records - stored;
       }
       before = records;
@@ -168,7 +168,7 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
       const records = await prover.fitting("record", register, numbers);
       const whole = new Set(records.map(({ number }) => number));
       const damaged = numbers.filter((number) => !whole.has(number));
-      for (const id of damaged) prover.refusal(describeItem({ kind: "record", register, id }));
+      for (const id of damaged) prover.refusal({ kind: "record", register, id });
       return { records, damaged, next: numbers.length < limit ? undefined : numbers.at(-1) };
     },
     countMissing,

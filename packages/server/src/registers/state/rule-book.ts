@@ -61,7 +61,7 @@ export interface RuleBook {
 export interface RuleBookParts {
   /** @param more names of registers to look for, besides those that the log lists */
   readonly readFiles: (more?: readonly string[]) => Promise<RuleFiles>;
-  readonly refusal: (what: string) => AttestryError;
+  readonly refusal: (register: string) => AttestryError;
   readonly isShared: boolean;
 }
 
@@ -103,7 +103,7 @@ export async function openRuleBook(
 
   function all(register: string): readonly RuleFile[] {
     const found = files.get(register) ?? [];
-    if (found === "damaged") throw refusal(`the rules of the register "${register}"`);
+    if (found === "damaged") throw refusal(register);
     return found;
   }
 

@@ -8,12 +8,12 @@ import type { Openings, Secrets } from "../secrets/secrets.ts";
 import type { Secret } from "../store.ts";
 import type { Draft } from "./draft.ts";
 import {
-  describeItem,
   encodeValueMark,
   fitsTag,
   hashesWithValues,
   parseValueMark,
   partiesWithKeys,
+  type RegisterData,
   type ValueMark,
   valueName,
 } from "./facts.ts";
@@ -43,15 +43,15 @@ export function checkSecrets(
   reader: Pick<RegisterReader, "readApplication">,
 ): CheckedSecrets {
   /** Maps each hash that should have a value to the record or application that it belongs to. */
-  async function findOwners([, of, records = []]: Open): Promise<Map<Hash, string>> {
-    const owners = new Map<Hash, string>();
+  async function findOwners([, of, records = []]: Open): Promise<Map<Hash, RegisterData>> {
+    const owners = new Map<Hash, RegisterData>();
     for (const record of records) {
-      const owner = describeItem({ kind: "record", register: record.register, id: record.number });
+      const owner = { kind: "record-value", register: record.register, id: record.number };
       for (const hash of hashesWithValues(record)) owners.set(hash, owner);
     }
     const application = of && (await reader.readApplication(of.register, of.number));
     if (application === undefined || application.state === "refused") return owners;
-    const owner = describeItem({ kind: "application", register: application.register, id: String(application.number) });
+    const owner = { kind: "application-value", register: application.register, id: String(application.number) };
     for (const hash of application.supplied) owners.set(hash, owner);
     return owners;
   }
@@ -61,7 +61,7 @@ export function checkSecrets(
     hashes: readonly Hash[],
     query: Open,
     supplied: readonly Hash[] = [],
-  ): Promise<Openings | string> {
+  ): Promise<Openings | RegisterData> {
     const opened = await secrets.open(hashes, query[1]);
     const [marks, owners] = await Promise.all([prover.facts(hashes.map(valueName)), findOwners(query)]);
     const values = new Map<Hash, ReturnType<Openings>>();
@@ -72,7 +72,7 @@ export function checkSecrets(
       const value = openOrDamaged(opened, hash);
       const isExpected = mark === "stored" || (mark === "usual" && (owners.has(hash) || supplied.includes(hash)));
       if (value === "damaged" || (value === undefined ? isExpected : !fitsTag(fact, value.tag)))
-        return owners.get(hash) ?? describeHolder(hash, query[2]);
+        return owners.get(hash) ?? holderOf(hash, query[2]);
       values.set(hash, value);
     }
     return (hash) => values.get(hash);
@@ -81,8 +81,8 @@ export function checkSecrets(
   async function open(...query: Open): Promise<Openings> {
     const hashes = [...new Set(query[0])];
     let found = await attempt(hashes, query);
-    if (typeof found === "string") found = await prover.settled().then(() => attempt(hashes, query));
-    if (typeof found === "string") throw prover.refusal(`a name or value of ${found}`);
+    if (typeof found !== "function") found = await prover.settled().then(() => attempt(hashes, query));
+    if (typeof found !== "function") throw prover.refusal(found);
     return found;
   }
 
@@ -95,15 +95,15 @@ export function checkSecrets(
     },
     async lost(hashes, records, supplied) {
       const found = await Promise.all(hashes.map((hash) => attempt([hash], [[hash], undefined, records], supplied)));
-      return new Set(hashes.filter((_, at) => typeof found[at] === "string"));
+      return new Set(hashes.filter((_, at) => typeof found[at] !== "function"));
     },
   };
 }
 
-/** Names the record in which this party appears, for messages. */
-function describeHolder(party: Hash, records: readonly RecordState[] = []): string {
+/** Names the record in which this party appears. */
+function holderOf(party: Hash, records: readonly RecordState[] = []): RegisterData {
   const record = records.find((one) => partiesWithKeys(one).includes(party));
-  return record ? describeItem({ kind: "record", register: record.register, id: record.number }) : "a register";
+  return record ? { kind: "record-value", register: record.register, id: record.number } : { kind: "value" };
 }
 
 function openOrDamaged(opened: Openings, hash: Hash): ReturnType<Openings> | "damaged" {

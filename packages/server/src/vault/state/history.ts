@@ -103,7 +103,7 @@ export function createHistories({ catalogue, issuer }: HistoryParts): Histories 
   /** Applies all events of a subject. A result with lost events is not cached, since they may be restored. */
   async function fold(subject: string, known?: Uint8Array) {
     const { mismatches, entry } = issuer.state.log;
-    const what = `the custody events of ${JSON.stringify(subject)}`;
+    const item = { part: "vault", kind: "custody", id: subject };
     const indexes = await issuer.state.indexesOf(custodyContentType, subject);
     let folded = take(subject);
     if (folded === undefined || indexes[folded.count - 1] !== folded.last)
@@ -114,9 +114,9 @@ export function createHistories({ catalogue, issuer }: HistoryParts): Histories 
       folded.count += 1;
       folded.last = index;
     }
-    if (lost.length > 0) return { objects: folded.objects, lost, refusal: mismatches.report("vault", what) };
+    if (lost.length > 0) return { objects: folded.objects, lost, refusal: mismatches.report(item) };
     cacheHistory(subject, folded);
-    mismatches.clear("vault", what);
+    mismatches.clear(item);
     return { objects: folded.objects, lost, refusal: undefined };
   }
 

@@ -48,15 +48,15 @@ export interface ReaderParts {
 export function createReader(parts: ReaderParts): Reader {
   const { catalogue, issuer } = parts;
   const histories = createHistories(parts);
-  const nameOf = (id: string, part = "stored record"): string => `the ${part} ${id}`;
-  const mismatch: Reader["mismatch"] = (id, part) => issuer.state.log.mismatches.report("vault", nameOf(id, part));
+  const mismatch: Reader["mismatch"] = (id, part) =>
+    issuer.state.log.mismatches.report({ part: "vault", kind: part ?? "object", id });
   const subjectAt = async (index: number): Promise<string> => (await issuer.state.log.entry(index)).statement.subject;
 
   /** Checks the row against the log. Undefined if it does not match the object's current state. */
   async function prove(row: StoredObject): Promise<ProvedObject | undefined> {
     const history = await histories.ofObject(row.subject, row.id);
     if (history === undefined || !isCurrent(issuer.state, row, history)) return undefined;
-    issuer.state.log.mismatches.clear("vault", nameOf(row.id));
+    issuer.state.log.mismatches.clear({ part: "vault", kind: "object", id: row.id });
     return row as ProvedObject;
   }
 
