@@ -77,7 +77,7 @@ export async function openConnection(options: ConnectionOptions): Promise<Record
       return learnName(notary);
     });
     connection.catch(() => {
-      connection = undefined; // so that the next call connects again
+      connection = undefined; // harmless: awaited elsewhere; so that the next call connects again
     });
     return connection;
   };
@@ -91,6 +91,7 @@ export async function openConnection(options: ConnectionOptions): Promise<Record
     const answers = await client.register(statements);
     if (performance.now() - lastClockCheck > clockCheckInterval) {
       lastClockCheck = performance.now();
+      // harmless: optional
       client.status().then((status) => compareClocks(status, true), () => {}); // biome-ignore format: one line
     }
     return answers;
@@ -125,7 +126,7 @@ async function withQuoted(notary: NotaryClient, { proof, index }: Registered): P
     const whole = await notary.proofFile(index);
     return hasQuoted(whole) ? whole : proof;
   } catch {
-    return proof; // the proof then lacks only the evidence for the earliest time of signing
+    return proof; // harmless: optional; the proof then lacks only the evidence for the earliest time of signing
   }
 }
 
@@ -166,6 +167,6 @@ async function ifInTime<T>(answer: Promise<T>): Promise<T | undefined> {
     return undefined;
   } finally {
     clearTimeout(timer);
-    answer.catch(() => {});
+    answer.catch(() => {}); // harmless: awaited elsewhere
   }
 }

@@ -9,7 +9,7 @@ export function cachedName(data: string, server: string): string | undefined {
     const { server: of, issuer } = JSON.parse(readFileSync(cachePath(data), "utf8")) as Record<string, unknown>;
     return of === server && typeof issuer === "string" ? issuer : undefined;
   } catch {
-    return undefined;
+    return undefined; // harmless: cache
   }
 }
 
@@ -18,6 +18,7 @@ export function cacheName(data: string, server: string, issuer: string): void {
   try {
     writeAtomicallySync(cachePath(data), `${JSON.stringify({ server, issuer })}\n`, { mode: 0o600, folderMode: 0o700 });
   } catch {
+    // harmless: cache
     // A full disk must not stop registration. Statements under an outdated name are signed again once online.
   }
 }

@@ -2,10 +2,12 @@
  * Ends a recording that an interrupted run left open. Unsigned content on disk is signed now, after a mark that records
  * the interruption.
  */
+
 import { createHash, type Hash } from "node:crypto";
 import { createReadStream, rmSync, statSync } from "node:fs";
 import { dirname } from "node:path";
 import { equalBytes, parseMark, parseStatement, type StartMark } from "@attestry/core";
+import { fallbackIf, hasCode, isMissing } from "@attestry/core/fallback";
 import { endOf, openRecorder, type RecorderOptions, type ResumeState } from "./recorder.ts";
 import type { Head } from "./signing.ts";
 import type { Spooled } from "./spool.ts";
@@ -49,7 +51,9 @@ export async function resume(spooled: Spooled, options: Options): Promise<void> 
   // The frames are signed only if they were read from the same bytes as the segments. A transport stream counts as a
   // video even if its segments are measured in bytes, as they are for a growing file.
   const isVideo = start.unit === "seconds" || contentType === "video/mp2t";
-  const file = isVideo ? await readVideoFile(path).catch(() => undefined) : undefined;
+  const file = isVideo
+    ? await readVideoFile(path).catch(fallbackIf(hasCode("CONFLICT_FILE_CHANGED"), undefined))
+    : undefined;
   const isSame = file && "running" in resumeFrom && equalBytes(file.segment.digest, resumeFrom.running.copy().digest());
   await recorder.end("interrupted", isSame ? file.video : undefined);
 }
@@ -89,7 +93,8 @@ async function hashUpTo(path: string, length: number): Promise<Hash | undefined>
       hash.update(bytes as Uint8Array);
       read += (bytes as Uint8Array).length;
     }
-  } catch {
+  } catch (error) {
+    if (!isMissing(error)) throw error;
     return undefined;
   }
   return read === length ? hash : undefined;

@@ -216,7 +216,7 @@ function fill(path: string): boolean {
     fsyncSync(descriptor);
     return true;
   } catch {
-    rmSync(path, { force: true });
+    rmSync(path, { force: true }); // harmless: probe
     return false;
   } finally {
     if (descriptor !== undefined) closeSync(descriptor);

@@ -189,7 +189,7 @@ function report(thrown: unknown): number {
   try {
     printError(error, running.output);
   } catch {
-    printError(error, createOutput(false)); // standard output itself cannot be written
+    printError(error, createOutput(false)); // harmless: tried again; standard output itself cannot be written
   }
   if (process.env["ATTESTRY_DEBUG"]) process.stderr.write(`${plain(String(error.stack)).replaceAll("\ufffd", "\n")}\n`);
   return error.facts.exit;

@@ -107,7 +107,7 @@ function decodeStrictly(text: string, alphabet: "base64" | "base64url", code: Er
     const last = (alphabet === "base64" ? encodeBase64 : encodeBase64Url)(bytes.subarray(3 * whole));
     if (text.length === 4 * whole + last.length && text.endsWith(last)) return bytes;
   } catch {
-    // the error is thrown below
+    // harmless: reported; the error is thrown below
   }
   throw new AttestryError(code, `The text is not canonical ${alphabet}.`);
 }

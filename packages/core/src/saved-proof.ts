@@ -13,7 +13,7 @@ export function decodeSavedProof(bytes: Uint8Array): Uint8Array {
     const body = withoutMimeHeaders(text);
     return body.startsWith("0o") ? decodeBase64(body.replace(/\s/g, "")) : bytes; // 0xd2 in base64
   } catch {
-    return bytes;
+    return bytes; // harmless: probe
   }
 }
 

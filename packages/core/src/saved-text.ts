@@ -42,6 +42,6 @@ function isValid(bytes: Uint8Array, encoding: string): boolean {
     new TextDecoder(encoding, { fatal: true }).decode(bytes);
     return true;
   } catch {
-    return false;
+    return false; // harmless: probe
   }
 }

@@ -40,7 +40,7 @@ export async function writeAtomically(
   options: AtomicOptions = {},
 ): Promise<void> {
   const temporary = temporaryPath(path, options);
-  const remove = (): Promise<void> => unlink(temporary).catch(() => {});
+  const remove = (): Promise<void> => unlink(temporary).catch(() => {}); // harmless: clean-up
   const create = (): Promise<FileHandle> => open(temporary, "wx", options.mode);
   if (options.soleWriter) await remove();
   try {
@@ -144,6 +144,7 @@ function removeSync(path: string): void {
   try {
     unlinkSync(path);
   } catch {
+    // harmless: clean-up
     // The temporary file may never have been created, and a failure here must not hide the write's own error.
   }
 }

@@ -108,7 +108,7 @@ function parseKey(text: string, { name, key }: TableDescription): string[] {
   try {
     values = JSON.parse(text);
   } catch {
-    values = text.split(",");
+    values = text.split(","); // harmless: probe
   }
   if (Array.isArray(values) && values.length === key.length) return values.map(String);
   throw usage(`The key of ${name} is ${key.join(",")}. Give a value for each, with commas or as a JSON array.`);

@@ -39,6 +39,6 @@ export async function runGuard(guard: Guard, issuer: Issuer, options: ServiceOpt
       options.onFailure(error);
       pause = Math.min(pause * 2 ** failures++, Math.max(pause, longestPause * 1000));
     }
-    await sleep(Math.ceil(pause), undefined, { signal }).catch(() => {});
+    await sleep(Math.ceil(pause), undefined, { signal }).catch(() => {}); // harmless: probe
   }
 }

@@ -2,10 +2,12 @@
  * Checks before a node starts on this machine: disk, clock, ports, versions. All throw UNAVAILABLE_LEDGER with a
  * message that says what to do.
  */
+
 import { execFile } from "node:child_process";
 import { stat, statfs } from "node:fs/promises";
 import { promisify } from "node:util";
 import { AttestryError } from "@attestry/core";
+import { fallbackIf, isMissing } from "@attestry/core/fallback";
 import { listNodeFolders, type NetworkFolder, pathsOf } from "./folder.ts";
 import { isFree } from "./ports.ts";
 import { logFile } from "./process.ts";
@@ -32,7 +34,7 @@ export async function checkDisk({ path }: NetworkFolder): Promise<void> {
 export async function checkClock({ path }: NetworkFolder): Promise<void> {
   for (const name of await listNodeFolders(path)) {
     const file = logFile(pathsOf(path).node(name));
-    const written = (await stat(file).catch(() => undefined))?.mtime;
+    const written = (await stat(file).catch(fallbackIf(isMissing, undefined)))?.mtime;
     if (written === undefined || written.getTime() < Date.now() + 60_000) continue;
     const times = `The clock says ${new Date().toISOString()}, and ${name} last ran at ${written.toISOString()}.`;
     throw refuse(`${times} Set the clock. If it is right now, delete ${file}.`);

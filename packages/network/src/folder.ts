@@ -6,6 +6,7 @@
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
+import { fallbackIf, isMissing } from "@attestry/core/fallback";
 import { writeAtomically } from "@attestry/files";
 import { formatPlan, nodesOf, type Plan } from "./plan.ts";
 
@@ -35,7 +36,7 @@ export function pathsOf(folder: string): Paths {
 
 /** The names below `nodes/`: one for each program that has run here. */
 export async function listNodeFolders(path: string): Promise<string[]> {
-  return (await readdir(join(path, "nodes")).catch(() => [])).sort();
+  return (await readdir(join(path, "nodes")).catch(fallbackIf(isMissing, []))).sort();
 }
 
 /**
@@ -49,7 +50,7 @@ export function nodeOfFolder(plan: Plan, folder: string): string | undefined {
 
 /** @throws CONFLICT_EXISTS */
 export async function checkEmpty(path: string): Promise<void> {
-  if ((await readdir(path).catch(() => [])).length === 0) return;
+  if ((await readdir(path).catch(fallbackIf(isMissing, []))).length === 0) return;
   throw new AttestryError("CONFLICT_EXISTS", `${path} is not empty. Name a new folder, or delete what is in it.`);
 }
 

@@ -1,7 +1,9 @@
 /** Tells whether a process still runs, and is not a later one to which the system gave the same id. */
+
 import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { promisify } from "node:util";
+import { fallbackIf, hasCode } from "@attestry/core/fallback";
 
 export interface ProcessIdentity {
   readonly pid: number;
@@ -39,7 +41,9 @@ function exists(pid: number): boolean {
 }
 
 async function readProc(pid: number): Promise<string | undefined> {
-  const stat = await readFile(`/proc/${pid}/stat`, "utf8").catch(() => undefined);
+  const stat = await readFile(`/proc/${pid}/stat`, "utf8").catch(
+    fallbackIf(hasCode("ENOENT", "ESRCH", "EPERM", "EACCES"), undefined),
+  );
   if (stat === undefined) return undefined;
   const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" "); // proc_pid_stat(5): from field 3 on
   const [state, threads, started] = [fields[0], Number(fields[17]), fields[19]];

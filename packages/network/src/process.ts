@@ -75,7 +75,7 @@ export async function startProcess(options: StartOptions): Promise<ProcessRecord
   });
   closeSync(log);
   const failed = new Promise<never>((_, reject) => child.once("error", reject));
-  failed.catch(() => {});
+  failed.catch(() => {}); // harmless: awaited elsewhere
   child.unref();
   const identity = child.pid === undefined ? undefined : await identify(child.pid);
   if (identity !== undefined) await writeJson(startingFile(folder), identity);
@@ -113,7 +113,7 @@ async function addressOnceOpen(ports: readonly number[]): Promise<string | undef
     const socket = connect(port, "127.0.0.1");
     const isOpen = await once(socket, "connect").then(
       () => true,
-      () => false,
+      () => false, // harmless: probe
     );
     socket.destroy();
     if (!isOpen) return undefined;
@@ -126,7 +126,7 @@ async function addressOnceOpen(ports: readonly number[]): Promise<string | undef
  * be stopped.
  */
 export async function startAll<T>(starts: readonly Promise<T>[]): Promise<T[]> {
-  await Promise.allSettled(starts);
+  await Promise.allSettled(starts); // harmless: awaited elsewhere
   return Promise.all(starts);
 }
 
@@ -137,7 +137,7 @@ export async function stopProcess(folder: string, patienceMs = 20_000): Promise<
   await end(record, patienceMs);
   if (record.ipc !== "") {
     await rm(record.ipc, { force: true });
-    await rmdir(dirname(record.ipc)).catch(() => {}); // the folder was created for the socket
+    await rmdir(dirname(record.ipc)).catch(() => {}); // harmless: clean-up; the folder was created for the socket
   }
   return true;
 }

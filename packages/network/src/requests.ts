@@ -86,7 +86,7 @@ export async function checkRequest({ path, plan }: NetworkFolder, { member, fiel
   const isOwn = isSigned
     ? await Promise.try(() =>
         kindFor(plan).requests?.verify(asObject(known), signedPart(fields), String(signature)),
-      ).catch(() => false)
+      ).catch(() => false) // harmless: reported
     : canonical(known) === canonical(card);
   if (isOwn !== true) {
     const message = `This request is not signed by ${isMember ? "the member " : ""}${name}, or was changed in transit. Nothing was voted. Ask ${name} for its own.`;

@@ -139,10 +139,10 @@ export function problemOf(
 }
 
 async function sizeOf(path: string): Promise<number> {
-  const found = await stat(path).catch(() => undefined);
+  const found = await stat(path).catch(() => undefined); // harmless: optional
   if (found === undefined) return 0;
   if (!found.isDirectory()) return found.size;
-  const names = await readdir(path).catch(() => []);
+  const names = await readdir(path).catch(() => []); // harmless: optional
   return sizeOfAll(names.map((name) => join(path, name)));
 }
 

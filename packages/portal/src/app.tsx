@@ -42,7 +42,7 @@ export function App(): VNode | null {
       if (moved) main.current?.focus();
       if (moved) scrollTo(0, 0);
     } catch {
-      setFailed(true);
+      setFailed(true); // harmless: reported
     }
   }, []);
 

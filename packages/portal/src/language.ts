@@ -15,7 +15,7 @@ export function chooseLanguage(language: Language): void {
   try {
     localStorage.setItem(key, language);
   } catch {
-    // Without storage, only the address keeps the choice.
+    // harmless: optional; without storage, only the address keeps the choice.
   }
   const url = new URL(location.href);
   url.searchParams.set("lang", language);
@@ -26,7 +26,7 @@ function stored(): string | null {
   try {
     return localStorage.getItem(key);
   } catch {
-    return null;
+    return null; // harmless: optional
   }
 }
 

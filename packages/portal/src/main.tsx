@@ -12,5 +12,6 @@ if (root !== null) render(<App />, root);
 // The service worker is registered after the page has loaded, so that its caching does not delay the first page.
 addEventListener("load", () => {
   if (isMirror) return;
-  navigator.serviceWorker?.register(scriptUrl("/sw.js")).catch(() => {}); // without it the portal works, but only online
+  // harmless: optional; without it the portal works, but only online
+  navigator.serviceWorker?.register(scriptUrl("/sw.js")).catch(() => {});
 });

@@ -6,7 +6,7 @@ import { AttestryError } from "@attestry/core";
  * operator must act. Any other failure is UNAVAILABLE_SERVER.
  */
 export async function serverFailure(response: Response): Promise<AttestryError> {
-  const problem: { readonly code?: unknown } | null = await response.json().catch(() => null);
+  const problem: { readonly code?: unknown } | null = await response.json().catch(() => null); // harmless: reported
   const known = (["UNAVAILABLE_MISMATCH", "UNAVAILABLE_STORAGE"] as const).find((code) => code === problem?.code);
   return new AttestryError(known ?? "UNAVAILABLE_SERVER");
 }

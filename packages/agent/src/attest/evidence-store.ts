@@ -81,6 +81,6 @@ function readIfThere(path: string): Uint8Array | undefined {
   try {
     return new Uint8Array(readFileSync(path));
   } catch {
-    return undefined; // the proof then lacks the evidence, and the verdict says so
+    return undefined; // harmless: reported; the proof then lacks the evidence, and the verdict says so
   }
 }

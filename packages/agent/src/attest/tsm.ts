@@ -1,7 +1,9 @@
 /** Evidence of TDX and SEV-SNP machines through Linux's configfs-tsm (kernel 6.7 or later; Documentation/ABI/testing/configfs-tsm-report). */
+
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { encodeUtf8 } from "@attestry/core";
+import { fallbackIf, isMissing } from "@attestry/core/fallback";
 import { amdCollateral, certificatesIn } from "./collateral/amd.ts";
 import { intelCollateral } from "./collateral/intel.ts";
 import { type Driver, type Parts, storedPart, unavailable } from "./reading.ts";
@@ -30,13 +32,14 @@ async function read(kind: TsmKind, folder: string, data: Uint8Array): Promise<Pa
   if (provider !== providers[kind])
     throw unavailable(`This machine is not a ${kind} machine: its provider is ${provider}, not ${providers[kind]}.`);
   // A guest under an SVSM or a paravisor may not ask for a report of the default level, 0. TDX has no such file.
-  const floor = await readNumber(entry, "privlevel_floor").catch(() => 0);
+  const floor = await readNumber(entry, "privlevel_floor").catch(fallbackIf(isMissing, 0));
   const writes: Parts = [...(floor > 0 ? [["privlevel", encodeUtf8(`${floor}`)] as const] : []), ["inblob", data]];
   for (let left = tries; left > 0; left--) {
     const before = await readNumber(entry, "generation");
     for (const [name, value] of writes) await writeFile(join(entry, name), value);
     const report = await readBlob(entry, "outblob");
-    const table = kind === "sev-snp" ? await readBlob(entry, "auxblob").catch(() => undefined) : undefined;
+    const table =
+      kind === "sev-snp" ? await readBlob(entry, "auxblob").catch(fallbackIf(isMissing, undefined)) : undefined;
     if ((await readNumber(entry, "generation")) !== before + writes.length) continue;
     if (report.length === 0) throw unavailable(`The provider ${provider} returned an empty report.`);
     if (kind === "tdx") return [["quote", report]];

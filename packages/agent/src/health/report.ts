@@ -14,7 +14,7 @@ export async function reportHealth(
 ): Promise<void> {
   const devices = createDeviceClient(connection);
   while (!stop.aborted) {
-    await devices.report(summaryOf(look())).catch(() => {});
+    await devices.report(summaryOf(look())).catch(() => {}); // harmless: tried again
     await pause(every, { signal: stop });
   }
 }

@@ -147,7 +147,7 @@ async function similarNumbers(url: string, subject: string): Promise<string[]> {
     const { entries } = (await response.json()) as { entries: readonly EntrySummary[] };
     return [...new Set(entries.map((entry) => String(entry.subject)))].filter((one) => one !== subject).slice(0, 5);
   } catch {
-    return [];
+    return []; // harmless: optional
   }
 }
 

@@ -138,7 +138,7 @@ function describeCertificate(der: Uint8Array): Value {
     const { subject, issuer, validFrom, validTo } = new X509Certificate(pem);
     return { subject: subject.replaceAll("\n", ", "), issuer: issuer.replaceAll("\n", ", "), validFrom, validTo };
   } catch {
-    return "a certificate that cannot be read";
+    return "a certificate that cannot be read"; // harmless: reported
   }
 }
 

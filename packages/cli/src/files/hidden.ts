@@ -25,6 +25,6 @@ async function* filesAt(path: string): AsyncGenerator<PresentFile> {
     } else if (found.size > maxCompanionLength || !isCompanion(basename(path), readFileSync(path)))
       yield [path, encodeHex((await hashFile(path)).digest)];
   } catch {
-    yield [path, undefined];
+    yield [path, undefined]; // harmless: reported
   }
 }

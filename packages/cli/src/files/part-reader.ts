@@ -51,7 +51,7 @@ export async function openParts(path: string, onBytes: (count: number) => void):
     const buffer = older.length >= length ? older : Buffer.allocUnsafeSlow(length);
     buffers = [newer, buffer];
     const bytes = fill(file, buffer.subarray(0, length), at);
-    bytes.catch(() => {}); // avoids an unhandled rejection if this part is never requested
+    bytes.catch(() => {}); // harmless: awaited elsewhere; avoids an unhandled rejection if this part is never requested
     return bytes;
   }
 
@@ -89,7 +89,7 @@ export async function openParts(path: string, onBytes: (count: number) => void):
       return digest;
     },
     async close(): Promise<void> {
-      await next?.bytes.catch(() => {});
+      await next?.bytes.catch(() => {}); // harmless: awaited elsewhere
       await file.close();
     },
   };

@@ -5,10 +5,12 @@
  * loop or leave the folder. Proof files are skipped too, and temporary files of systems and office programs. Anything
  * else that cannot be used is reported as a problem, and the search continues.
  */
+
 import { closeSync, type Dirent, existsSync, openSync, readSync, type Stats, statSync } from "node:fs";
 import { glob, readdir, stat } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { AttestryError, decodeSavedText, isProofFileName, whyLitter } from "@attestry/core";
+import { fallbackIf, isMissing } from "@attestry/core/fallback";
 import { fileError } from "../errors.ts";
 import { inBagProofs, outOfBagProofs } from "./bag.ts";
 import { isExcluded, isInExcluded } from "./exclude.ts";
@@ -106,7 +108,7 @@ export function beginsLikeProof(path: string): boolean {
       /^\s*(c2sp\.org\/tlog-proof@v1\s+extra )?0o/.test(decodeSavedText(start, "replace"))
     );
   } catch {
-    return true; // reading it later reports the error
+    return true; // harmless: reported; reading it later reports the error
   } finally {
     if (descriptor !== undefined) closeSync(descriptor);
   }
@@ -134,9 +136,17 @@ async function* walkGlob(pattern: string, events: Search): AsyncGenerator<FoundF
     );
   }
   for (const path of matches) {
-    const found = await stat(path).catch(() => undefined);
+    const found = await statFound(path, events);
     if (found?.isFile()) yield* oneFile(path, found, events);
   }
+}
+
+/** Undefined if the file has gone since it was found, or cannot be examined; the latter is reported. */
+export function statFound(path: string, events: Pick<Search, "onProblem">): Promise<Stats | undefined> {
+  return stat(path).catch((error: unknown) => {
+    if (!isMissing(error)) events.onProblem(path, fileError(error, path, "read"));
+    return undefined;
+  });
 }
 
 function* oneFile(path: string, found: Stats, events: Search): Generator<FoundFile> {
@@ -158,7 +168,8 @@ async function* walkFolder(root: string, below: string, events: Search): AsyncGe
   }
   items.sort((a, b) => (a.name < b.name ? -1 : 1));
   const proven = outOfBagProofs(folder);
-  const files = proven === folder ? items : await readdir(proven, { withFileTypes: true }).catch(() => []);
+  const files =
+    proven === folder ? items : await readdir(proven, { withFileTypes: true }).catch(fallbackIf(isMissing, []));
   const names = new Set(files.map(({ name }) => name.normalize("NFC")));
   const isThere = (name: string): boolean => names.has(name.normalize("NFC"));
   const isUnwanted = (relative: string): boolean =>

@@ -1,7 +1,9 @@
 /** `attestry ledger cordapp`: what a consortium builds for its Corda nodes. */
+
 import { mkdir, readdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { AttestryError } from "@attestry/core";
+import { fallbackIf, isMissing } from "@attestry/core/fallback";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
@@ -19,7 +21,7 @@ export function addCordapp(ledger: Command): void {
 }
 
 async function write({ output }: Context, dir: string): Promise<ExitCode> {
-  if ((await readdir(dir).catch(() => [])).length > 0)
+  if ((await readdir(dir).catch(fallbackIf(isMissing, []))).length > 0)
     throw new AttestryError("CONFLICT_EXISTS", `${dir} is not empty. Name a new folder.`);
   const { readCordapp } = await import("@attestry/ledger/corda");
   for (const [path, text] of Object.entries(await readCordapp())) {

@@ -91,7 +91,8 @@ function folderStore(root: string): MirrorStore {
     isEmpty: async () => ((await readdir(root).catch(unlessMissing(""))) ?? []).every((name) => nobodys.test(name)),
     async remove(name) {
       await rm(join(root, name), { force: true }).catch(refuse(name, "deleted"));
-      await rmdir(dirname(join(root, name))).catch(() => {}); // fails unless the folder is now empty
+      // harmless: clean-up; fails unless the folder is now empty
+      await rmdir(dirname(join(root, name))).catch(() => {});
     },
   };
 }

@@ -34,8 +34,8 @@ export async function postReport(webhook: URL, path: string): Promise<void> {
     body,
     redirect: "manual",
     signal: AbortSignal.timeout(30_000),
-  }).catch(() => undefined);
-  await response?.body?.cancel().catch(() => {});
+  }).catch(() => undefined); // harmless: reported
+  await response?.body?.cancel().catch(() => {}); // harmless: clean-up
   if (response?.ok) return;
   const why = response === undefined ? "cannot be reached" : `answered with status ${response.status}`;
   throw new AttestryError(

@@ -64,7 +64,7 @@ export function reportIn({ text }: Note): MonitorReport | undefined {
     const report = JSON.parse(text);
     return report.format === format ? report : undefined;
   } catch {
-    return undefined;
+    return undefined; // harmless: probe
   }
 }
 

@@ -27,7 +27,7 @@ export function readState(path: string): Saved {
     const { format: found, checksum, ...saved } = JSON.parse(text);
     if (found === format && checksum === checksumOf(saved)) return saved;
   } catch {
-    // not JSON: reported as damaged below
+    // harmless: reported; not JSON: reported as damaged below
   }
   const message = `${path} is damaged, or not the state of this monitor. Restore it, or name a new file and continue from the last report: --from REPORT`;
   throw new AttestryError("USAGE_FILE", message, { data: { path } });

@@ -46,7 +46,8 @@ export async function* hashFiles(
   onBytes: (count: number) => void,
   signing?: Promise<SigningContext | undefined>,
 ): AsyncGenerator<readonly HashOutcome[]> {
-  signing?.catch(() => {}); // `signing` may never be awaited, which would leave its rejection unhandled
+  // harmless: awaited elsewhere; `signing` may never be awaited, which would leave its rejection unhandled
+  signing?.catch(() => {});
   const iterator = files[Symbol.asyncIterator]();
   const first = await take(iterator, fewFiles);
   if (first.length < fewFiles && totalSize(first) <= fewBytes) {
@@ -182,7 +183,7 @@ function createPool(onBytes: (count: number) => void, signing?: Promise<SigningC
       queue.push({ files, done: resolve, failed: reject });
       startNext();
       const outcomes = promise.then((result) => outcomesOf(files, result));
-      outcomes.catch(() => {}); // a group that nobody waits for any more may fail silently
+      outcomes.catch(() => {}); // harmless: awaited elsewhere; a group that nobody waits for any more may fail silently
       return outcomes;
     },
     widen() {
@@ -210,7 +211,7 @@ function startThread(all: Worker[], signing?: Promise<SigningContext | undefined
   all.push(worker);
   signing?.then(
     (opened) => send(worker, { signing: opened }),
-    () => {}, // `hashFiles` awaits `signing` and throws this error
+    () => {}, // harmless: awaited elsewhere; `hashFiles` awaits `signing` and throws this error
   );
   return worker;
 }

@@ -90,7 +90,7 @@ export async function notarizeFiles(
   events: NotarizeEvents,
 ): Promise<AttestryError | undefined> {
   const running = runPipeline(files, options, events);
-  running.catch(() => {}); // awaited below, unless the connection fails first
+  running.catch(() => {}); // harmless: awaited elsewhere; awaited below, unless the connection fails first
   await options.connection;
   return running;
 }

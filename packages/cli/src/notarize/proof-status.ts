@@ -82,6 +82,6 @@ function statementAt(proofPath: string): Statement | undefined {
     const { statement, receipts } = parseProofFile(decodeSavedProof(readFileSync(proofPath)));
     return receipts.length > 0 ? statement : undefined;
   } catch {
-    return undefined;
+    return undefined; // harmless: reported; `writeProof` fails unless it can keep a copy of this file
   }
 }

@@ -155,7 +155,8 @@ async function knownUpload({ file, parts, options, connection }: Storing): Promi
   const known = options.journal.find(file.path);
   if (known === undefined || (known.size === parts.size && known.mtime === parts.mtime)) return known;
   options.journal.remove(file.path);
-  if (known.stored === undefined) await connection.vault.cancelUpload(known.id).catch(() => {}); // otherwise the server removes it later
+  // harmless: clean-up; otherwise the server removes it later
+  if (known.stored === undefined) await connection.vault.cancelUpload(known.id).catch(() => {});
   return undefined;
 }
 
@@ -183,7 +184,7 @@ async function upload(storing: Storing, known: JournalEntry | undefined): Promis
   } catch (error) {
     const isOver = !isAttestryError(error) || !mayPass(error);
     if (isOver) {
-      await vault.cancelUpload(entry.id).catch(() => {}); // otherwise the server removes it later
+      await vault.cancelUpload(entry.id).catch(() => {}); // harmless: clean-up; otherwise the server removes it later
       options.journal.remove(file.path);
     }
     throw error;

@@ -55,6 +55,6 @@ function readEntry(file: string): JournalEntry | undefined {
     const entry = JSON.parse(readFileSync(file, "utf8")) as JournalEntry;
     return /^[a-z2-7]{26}$/.test(entry.id) ? entry : undefined;
   } catch {
-    return undefined;
+    return undefined; // harmless: cache
   }
 }

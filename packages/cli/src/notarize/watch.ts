@@ -4,12 +4,11 @@
  */
 
 import { readFileSync, watch as watchFolder } from "node:fs";
-import { stat } from "node:fs/promises";
 import { basename } from "node:path";
 import { type AttestryError, decodeSavedProof, isAttestryError, parseProofFile } from "@attestry/core";
 import { backOff } from "@attestry/core/retry";
 import { createSettling, type FileStamp, lookKey } from "../files/settle.ts";
-import { type FoundFile, type WalkEvents, walkFiles } from "../files/walk.ts";
+import { type FoundFile, statFound, type WalkEvents, walkFiles } from "../files/walk.ts";
 import { type Connection, type NotarizeEvents, notarizeFiles } from "./notarize.ts";
 import { proofPathFor } from "./thumbprint.ts";
 
@@ -108,7 +107,7 @@ function createScanner({ folder, out, quiet, exclude }: WatchOptions, walkEvents
       const there = new Set<string>();
       let waiting = false;
       for await (const file of walkFiles([folder], events, out, exclude)) {
-        const look = await stat(file.path).catch(() => undefined);
+        const look = await statFound(file.path, events);
         if (look === undefined || basename(file.path).startsWith(".")) continue;
         there.add(file.path);
         if (!isNew(file, look)) continue;
@@ -150,7 +149,7 @@ function isProvenSince(proofPath: string, { mtimeMs, ctimeMs }: FileStamp): bool
     const { statement, receipts } = parseProofFile(decodeSavedProof(readFileSync(proofPath)));
     return receipts.length > 0 && Math.max(mtimeMs, ctimeMs) < (statement.issuedAt ?? 0) * 1000;
   } catch {
-    return false; // missing or unreadable: the file's content decides
+    return false; // harmless: tried again; missing or unreadable: the file's content decides
   }
 }
 
@@ -187,7 +186,7 @@ function createBell(folder: string, stop: AbortSignal): Bell {
     watcher.on("error", () => watcher.close()); // without file events, the periodic search has to be enough
     stop.addEventListener("abort", () => watcher.close());
   } catch {
-    // as above: the periodic search remains
+    // harmless: tried again; as above: the periodic search remains
   }
   let end = (): void => {};
   stop.addEventListener("abort", () => end());

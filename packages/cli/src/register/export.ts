@@ -111,7 +111,7 @@ function parseOutline(text: string): unknown {
     const value: unknown = JSON.parse(text);
     return typeof value === "object" && value !== null && "coordinates" in value ? value : null;
   } catch {
-    return null; // the outline is text, not GeoJSON
+    return null; // harmless: probe; the outline is text, not GeoJSON
   }
 }
 

@@ -8,7 +8,7 @@ export function tryParty(text: string): Party | undefined {
   try {
     return partyFrom(text, "");
   } catch {
-    return undefined;
+    return undefined; // harmless: probe
   }
 }
 

@@ -277,6 +277,6 @@ function withVisibility(text: string): string {
     parseRules(stated);
     return stated;
   } catch {
-    return text; // the default names a step or an office that this file does not have
+    return text; // harmless: probe; the default names a step or an office that this file does not have
   }
 }

@@ -27,7 +27,7 @@ export function createLogFile(write: Write = (bytes) => writeSync(2, bytes)): De
         while (written < bytes.length) written += patiently(write, bytes.subarray(written));
         [lost, isCutShort] = [0, false];
       } catch {
-        lost += 1;
+        lost += 1; // harmless: optional
         if (written > 0) isCutShort = bytes[written - 1] !== 0x0a;
       }
     },

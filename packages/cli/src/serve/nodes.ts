@@ -17,7 +17,7 @@ export function overNodes(nodes: readonly [LedgerConfig, ...LedgerConfig[]]): Le
         const opening = opened[at] ?? (nodes[at] ?? first).open(log);
         opened[at] = opening;
         opening.catch(() => {
-          opened[at] = undefined; // retried on the next call
+          opened[at] = undefined; // harmless: awaited elsewhere; retried on the next call
         });
         return opening;
       };

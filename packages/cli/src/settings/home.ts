@@ -10,6 +10,6 @@ export function homeFolder(): string | undefined {
     const home = homedir();
     return isAbsolute(home) ? home : undefined;
   } catch {
-    return undefined;
+    return undefined; // harmless: probe
   }
 }

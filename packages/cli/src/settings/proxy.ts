@@ -23,7 +23,7 @@ export function useProxyFromEnvironment(addresses: readonly string[] = []): stri
     });
     return undefined;
   } catch {
-    // Node's own message would show the proxy's password.
+    // harmless: reported; Node's own message would show the proxy's password.
     return "$HTTPS_PROXY or $HTTP_PROXY cannot be used, so no proxy is. Write it like http://proxy.example.gov:3128.";
   }
 }

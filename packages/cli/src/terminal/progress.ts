@@ -113,9 +113,9 @@ export function followTotals(progress: Progress, files: AsyncIterable<{ readonly
     let [found, bytes] = [0, 0];
     for await (const { path } of files) {
       found++;
-      bytes += (await stat(path).catch(() => undefined))?.size ?? 0;
+      bytes += (await stat(path).catch(() => undefined))?.size ?? 0; // harmless: optional
     }
     progress.setTotal(found, bytes);
   };
-  follow().catch(() => {}); // without totals the line shows no remaining time
+  follow().catch(() => {}); // harmless: optional; without totals the line shows no remaining time
 }

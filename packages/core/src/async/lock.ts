@@ -54,5 +54,5 @@ export function createKeyedLock<Key = string>(): KeyedLock<Key> {
 /** Resolves when the task ends, and ignores its result or error: only the task's caller gets those. */
 function endOf(result: Promise<unknown>): Promise<void> {
   const ignore = (): void => {};
-  return result.then(ignore, ignore);
+  return result.then(ignore, ignore); // harmless: awaited elsewhere
 }

@@ -204,7 +204,7 @@ function parseProblem(bytes: Uint8Array): Problem | undefined {
     const more = typeof data === "object" && data !== null ? data : {};
     return { code, detail: typeof detail === "string" ? detail : undefined, data: more };
   } catch {
-    return undefined;
+    return undefined; // harmless: probe
   }
 }
 

@@ -45,7 +45,7 @@ export function createKeyring(fetch: () => Promise<ShownKeys>, check?: (status: 
     const asked = fetchChecked();
     known = asked;
     asked.catch(() => {
-      known = undefined; // a failure is not cached
+      known = undefined; // harmless: awaited elsewhere; a failure is not cached
     });
     return asked;
   }

@@ -58,7 +58,7 @@ export function createCache<Value>(): (name: string, load: () => Promise<Value>)
   return (name, load) => {
     const known = cache.get(name);
     const value = known ?? load();
-    if (known === undefined) value.catch(() => cache.delete(name));
+    if (known === undefined) value.catch(() => cache.delete(name)); // harmless: awaited elsewhere
     cache.delete(name);
     cache.set(name, value);
     if (cache.size > cacheSize) cache.delete(cache.keys().next().value as string);

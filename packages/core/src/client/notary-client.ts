@@ -156,7 +156,7 @@ export function createNotaryClient(options: NotaryClientOptions): NotaryClient {
       const registrations = await keyring.read((keys) => readAnswer(answer, statements, keys, quoted));
       if (quoted !== undefined && registrations.some((one) => isSecondAt(one, quoted))) {
         // Tell the notary, which may not know that it lost entries. An older version has no such route.
-        await compare(quoted.note).catch(() => {});
+        await compare(quoted.note).catch(() => {}); // harmless: optional
         throw new AttestryError("UNAVAILABLE_LOG");
       }
       return registrations;

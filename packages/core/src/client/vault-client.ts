@@ -213,7 +213,7 @@ async function* bodyOf({ body, headers }: Response): AsyncGenerator<Uint8Array> 
   } catch (cause) {
     throw new AttestryError("UNAVAILABLE_SERVER", "The notary's answer broke off.", { cause });
   } finally {
-    reader?.cancel().catch(() => {}); // ends the request when the caller stops reading early
+    reader?.cancel().catch(() => {}); // harmless: clean-up; ends the request when the caller stops reading early
   }
   if (read !== length) throw new AttestryError("UNAVAILABLE_SERVER", "The notary's answer broke off.");
 }

@@ -46,7 +46,7 @@ function canImport(key: PublicKey): boolean {
     keyObject(key);
     return true;
   } catch {
-    return false;
+    return false; // harmless: probe
   }
 }
 

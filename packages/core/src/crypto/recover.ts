@@ -11,7 +11,7 @@ export function recoverKeys(data: Uint8Array, signature: Uint8Array): PublicKey[
       const key = p256.recoverPublicKey(new Uint8Array([bit, ...signature]), sha256(data), { prehash: false });
       return publicKey("ES256", p256.Point.fromBytes(key).toBytes(false));
     } catch {
-      return [];
+      return []; // harmless: probe
     }
   });
 }

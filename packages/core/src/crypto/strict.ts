@@ -17,7 +17,7 @@ export function strictProvider(inner: CryptoProvider): CryptoProvider {
       try {
         return await inner.verifySignature(key, data, signature, where);
       } catch {
-        return false; // a point that is not on its curve, or a signature that does not decode
+        return false; // harmless: probe; a point that is not on its curve, or a signature that does not decode
       }
     },
     isValidPublicKey(key: PublicKey): boolean {

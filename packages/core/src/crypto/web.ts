@@ -59,7 +59,7 @@ async function choose(): Promise<CryptoProvider> {
 // The provider is chosen and loaded at once, so that an open page keeps working offline. If the download fails, each
 // check throws and does not answer false.
 const chosen = choose();
-chosen.catch(() => {});
+chosen.catch(() => {}); // harmless: awaited elsewhere
 
 export const provider: CryptoProvider = {
   ...native,

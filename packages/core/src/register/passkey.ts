@@ -76,6 +76,6 @@ function isAbout(hash: Hash, client: Uint8Array, page: string): boolean {
     const isChallenge = challenge === encodeBase64Url(decodeHex(hash));
     return type === "webauthn.get" && isChallenge && origin === page && crossOrigin !== true;
   } catch {
-    return false;
+    return false; // harmless: probe
   }
 }

@@ -77,7 +77,7 @@ function holds({ key, signature }: RenewalSignature, message: Uint8Array): boole
   try {
     return ml_dsa87.verify(signature, message, key);
   } catch {
-    return false; // a key or signature of the wrong length
+    return false; // harmless: probe; a key or signature of the wrong length
   }
 }
 

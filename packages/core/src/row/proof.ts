@@ -75,7 +75,7 @@ export function isRowProof(text: string): boolean {
   try {
     return String(JSON.parse(text).format).startsWith("attestry-row/");
   } catch {
-    return false;
+    return false; // harmless: probe
   }
 }
 

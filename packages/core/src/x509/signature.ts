@@ -128,7 +128,7 @@ export function rawEcdsaSignature(der: Uint8Array, size: number): Uint8Array | u
     if (parts.some((part) => part.length > size)) throw malformed("A half of the signature is too long.");
     return concatBytes(...parts.flatMap((part) => [new Uint8Array(size - part.length), part]));
   } catch {
-    return undefined;
+    return undefined; // harmless: probe
   }
 }
 
@@ -144,6 +144,6 @@ async function verifyWithWebCrypto(
     const key = await subtle.importKey("spki", Uint8Array.from(spki), keyKind, false, ["verify"]);
     return await subtle.verify(scheme, key, Uint8Array.from(signature), Uint8Array.from(signed));
   } catch {
-    return undefined;
+    return undefined; // harmless: probe
   }
 }

@@ -115,7 +115,7 @@ function checkOwnPage({ method, headers }: IncomingMessage): void {
 async function readPageFile(given: string): Promise<Answer> {
   const name = given || "index.html";
   const type = /^[\w-]+\.\w+$/.test(name) ? types[extname(name)] : undefined;
-  const body = type && (await readFile(new URL(name, pageFolder)).catch(() => undefined));
+  const body = type && (await readFile(new URL(name, pageFolder)).catch(() => undefined)); // harmless: reported
   if (type && body) return { type, body };
   const cure = name === "index.html" ? " Build it: npm run setup" : "";
   throw new AttestryError("NOT_FOUND", `The tour has no such page.${cure}`);

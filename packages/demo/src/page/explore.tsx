@@ -50,7 +50,7 @@ export function Explore(): VNode {
       await signIn();
       location.assign(path);
     } catch {
-      setFailed(true);
+      setFailed(true); // harmless: reported
       changed();
     }
   }

@@ -85,7 +85,7 @@ function localChain({ path }: DemoFolder): { ledger: LedgerConfig; node: Promise
     const opening = local.open(...given);
     opening.then(
       ({ about }) => resolve(String(about["url"])),
-      () => resolve(undefined),
+      () => resolve(undefined), // harmless: awaited elsewhere
     );
     return opening;
   };

@@ -68,7 +68,7 @@ export async function takeStep(context: StepContext, options: StepOptions): Prom
     useJournal(state, "WAL");
     matcher?.forgetUsed(snapshot.time);
     // A failure is harmless: the next step skips the transactions already applied, and advances the slot.
-    if (place !== undefined) await stream?.advance(place).catch(() => {});
+    if (place !== undefined) await stream?.advance(place).catch(() => {}); // harmless: tried again
   } finally {
     await opened.disposeAsync();
   }

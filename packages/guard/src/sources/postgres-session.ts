@@ -35,7 +35,7 @@ export async function openSession(connect: () => Promise<PostgresConnection>): P
   let closing: Promise<void> | undefined;
   const session: PostgresConnection = {
     query: (text, values) => connection.query(text, values).catch(fail),
-    close: () => (closing ??= connection.close().catch(() => {})),
+    close: () => (closing ??= connection.close().catch(() => {})), // harmless: clean-up
   };
   try {
     await session.query(settings.map((setting) => `SET ${setting}`).join("; "));

@@ -115,7 +115,7 @@ export async function* fetchAll(
   await session.query(`DECLARE guarded NO SCROLL CURSOR FOR ${query}`, values);
   const fetch = (count: number): Promise<Row[]> => {
     const rows = session.query(`FETCH ${count} FROM guarded`);
-    rows.catch(() => {}); // the query may fail before it is awaited
+    rows.catch(() => {}); // harmless: awaited elsewhere; the query may fail before it is awaited
     return rows;
   };
   for (let next = fetch(1), batch = await next; batch.length > 0; batch = await next) {

@@ -70,7 +70,7 @@ function isSame(value: unknown, text: string | null): boolean {
   try {
     return isDeepStrictEqual(JSON.parse(text), value);
   } catch {
-    return false;
+    return false; // harmless: probe
   }
 }
 

@@ -100,7 +100,7 @@ function labelOf(declared: string): string | undefined {
   try {
     return new TextDecoder(asianPages[name] ?? label).encoding;
   } catch {
-    return undefined;
+    return undefined; // harmless: probe
   }
 }
 
@@ -111,6 +111,6 @@ function isUtf8(bytes: Uint8Array): boolean {
     strict.decode(bytes);
     return true;
   } catch {
-    return false;
+    return false; // harmless: probe
   }
 }

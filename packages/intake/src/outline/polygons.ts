@@ -36,6 +36,7 @@ export function readShape(cell: string): Shape {
     if (polygons.length === 0) return { kind: "other" };
     return { kind: "area", polygons: polygons.map(checkPolygon), crs: namedSystemOf(cell) };
   } catch {
+    // harmless: reported
     return { kind: "unreadable", why: "its outline is cut off, or is not made of closed rings of points" };
   }
 }

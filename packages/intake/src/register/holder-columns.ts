@@ -117,7 +117,7 @@ function shareReader(table: Table, text: TextOf, source: Source): Read {
     try {
       return Number(read(cells).replace(",", ".")) > 1;
     } catch {
-      return false; // the row is refused when it is read
+      return false; // harmless: reported; the row is refused when it is read
     }
   };
   const unit = isPercentHead(headOf(source)) && table.rows.some(({ cells }) => isAboveOne(cells)) ? "%" : undefined;

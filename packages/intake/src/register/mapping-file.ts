@@ -32,7 +32,7 @@ export function parseMapping(text: string, path: string): Mapping {
   try {
     file = JSON.parse(text);
   } catch {
-    refuse("It is not JSON. A dry run without a mapping proposes one.");
+    refuse("It is not JSON. A dry run without a mapping proposes one."); // harmless: reported
   }
   if (!isObject(file)) return refuse("It must be one JSON object.");
   const { fields = {}, furtherHolders, holderSeparator, doubtfulNames, inForce, ...given } = file;

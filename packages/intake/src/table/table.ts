@@ -141,7 +141,7 @@ function sample(beginning: string, separator: string): readonly Row[] {
   try {
     return readLines(beginning, separator).slice(0, 200);
   } catch {
-    // A quoted cell continues past this sample or is never closed; parsing the whole file shows which.
+    // harmless: probe; a quoted cell continues past this sample or is never closed; parsing the whole file shows which.
     return readLines(beginning.replaceAll('"', "'"), separator).slice(0, 200);
   }
 }

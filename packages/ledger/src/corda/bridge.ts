@@ -89,7 +89,7 @@ export function openBridge({ url, token, tlsRoots }: BridgeOptions): Bridge {
         : "cannot be reached.";
       throw new AttestryError("UNAVAILABLE_LEDGER", `The Corda bridge at ${base.host} ${what}`, { cause });
     });
-    const answer = asJson(await json(response).catch(() => undefined), base.host);
+    const answer = asJson(await json(response).catch(() => undefined), base.host); // harmless: reported
     if (response.statusCode === 200) return answer;
     const said = String(answer["problem"] ?? `status ${response.statusCode}`).slice(0, 300);
     if (response.statusCode === 401) {

@@ -93,7 +93,8 @@ const bytesPerSecond = 1_000_000;
 
 async function savePeriodically(port: number): Promise<void> {
   while (process.connected) {
-    await save(port).catch(() => {}); // the disk may be full: it is tried again at the next interval
+    // harmless: tried again; the disk may be full: it is tried again at the next interval
+    await save(port).catch(() => {});
     await sleep(500 + (saved.size / bytesPerSecond) * 1000);
   }
 }
@@ -104,7 +105,7 @@ async function answer(port: number, { id }: SaveRequest): Promise<void> {
 }
 
 async function stop(port: number): Promise<void> {
-  if (file !== "") await saving.run(() => writeChain(port)).catch(() => {});
+  if (file !== "") await saving.run(() => writeChain(port)).catch(() => {}); // harmless: optional
   child.kill("SIGTERM");
 }
 

@@ -12,6 +12,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { AttestryError, decodeHex } from "@attestry/core";
+import { fallbackIf, isMissing } from "@attestry/core/fallback";
 import { backOff, pause } from "@attestry/core/retry";
 import type { Listening, SaveAnswer, SaveRequest } from "./anvil-watchdog.ts";
 
@@ -73,6 +74,7 @@ export async function startAnvil(options: AnvilOptions = {}): Promise<Anvil> {
   async function restart(): Promise<void> {
     for (let failures = 1; !closing; failures++) {
       await pause(backOff(failures, 50, 10_000), { ref: false });
+      // harmless: tried again
       const started = closing ? undefined : await runNode({ ...options, port }).catch(() => undefined);
       if (started === undefined) continue;
       node = started;
@@ -123,7 +125,7 @@ async function runNode({ folder, port = 0, moreArguments = [] }: AnvilOptions): 
   });
   const listening = once(watchdog, "message").then(([message]) => message as Listening);
   const { pid, port: found } = await Promise.race([listening, ended]);
-  ended.catch(() => {});
+  ended.catch(() => {}); // harmless: awaited elsewhere
   watchdog.unref();
   watchdog.channel?.unref();
   return { watchdog, pid, port: found, save: createSaver(watchdog) };
@@ -167,7 +169,7 @@ const formerTimeout = 20_000;
 
 /** Waits for the previous watchdog: if its parent was killed, it saves the chain before it ends. */
 async function awaitFormerWatchdog(file: string): Promise<void> {
-  const read = (): Promise<number> => readFile(`${file}.keeper`, "utf8").then(Number, () => 0);
+  const read = (): Promise<number> => readFile(`${file}.keeper`, "utf8").then(Number, fallbackIf(isMissing, 0));
   const former = await read();
   const deadline = Date.now() + formerTimeout;
   while (former > 0 && isRunning(former) && Date.now() < deadline && (await read()) === former) await sleep(20);

@@ -192,7 +192,7 @@ function parseAction(data: Hex): ConsortiumAction | undefined {
   try {
     decoded = decodeFunctionData({ abi, data });
   } catch {
-    return undefined;
+    return undefined; // harmless: probe
   }
   const { functionName, args } = decoded;
   switch (functionName) {

@@ -68,6 +68,6 @@ function decode(revert: string | undefined) {
   try {
     return revert === undefined ? undefined : decodeErrorResult({ abi, data: revert as Hex });
   } catch {
-    return undefined; // the error is from another contract, or is not a Solidity error
+    return undefined; // harmless: probe; the error is from another contract, or is not a Solidity error
   }
 }

@@ -51,7 +51,7 @@ function readJson(text: string): Journal | undefined {
   try {
     return JSON.parse(text) as Journal;
   } catch {
-    return undefined; // damaged: counts as missing, which is harmless
+    return undefined; // harmless: probe; a damaged journal counts as missing
   }
 }
 

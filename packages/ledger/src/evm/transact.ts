@@ -44,6 +44,7 @@ export function sendAhead(sending: Omit<Sending, "previous" | "save">): Promise<
 
 /** Sends a transaction to other nodes, which would otherwise receive it late or never. Their failures are ignored. */
 export async function broadcast(urls: readonly string[], { raw }: SentTransaction): Promise<void> {
+  // harmless: tried again
   await Promise.allSettled(urls.map((url) => openRpc(url, 1000).ask("eth_sendRawTransaction", [raw])));
 }
 

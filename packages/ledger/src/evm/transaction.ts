@@ -57,6 +57,6 @@ function keccak(bytes: Uint8Array): Uint8Array {
   try {
     return hash("keccak-256", bytes, "buffer");
   } catch {
-    return keccak256(bytes, "bytes");
+    return keccak256(bytes, "bytes"); // harmless: probe
   }
 }

@@ -46,7 +46,7 @@ async function ask(channel: Channel, name: string, args: readonly string[]): Pro
     const list: unknown = JSON.parse(answer);
     if (Array.isArray(list) && list.every(isStored)) return list;
   } catch {
-    // Not JSON: treated like any other malformed answer.
+    // harmless: reported; not JSON: treated like any other malformed answer.
   }
   const message = `The chaincode at ${channel.peer} returns an answer that this version does not expect.`;
   throw new AttestryError("UNAVAILABLE_LEDGER", message, { data: { answer: answer.slice(0, 200) } });

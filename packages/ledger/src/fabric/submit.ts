@@ -70,6 +70,6 @@ function parseJournal(text: string | undefined): Journal | undefined {
   try {
     return text === undefined ? undefined : (JSON.parse(text) as Journal);
   } catch {
-    return undefined; // damaged: counts as missing, which is harmless
+    return undefined; // harmless: probe; a damaged journal counts as missing
   }
 }

@@ -1,8 +1,10 @@
 /** Updates the folders of this machine's nodes from the members' cards, the nodes' keys and the installed programs. */
+
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
+import { fallbackIf, isMissing } from "@attestry/core/fallback";
 import { type NetworkFolder, pathsOf, writeWhole } from "../folder.ts";
 import { nodesOf } from "../plan.ts";
 import { formatNetworkMap, hasCards, type NodeCard, readCards } from "./cards.ts";
@@ -31,7 +33,7 @@ export async function localNodes(network: NetworkFolder): Promise<LocalNode[]> {
     .map((node) => ({ ...node, folder: pathsOf(path).node(node.name) }));
 }
 
-const readOrEmpty = (file: string): Promise<Buffer> => readFile(file).catch(() => Buffer.alloc(0));
+const readOrEmpty = (file: string): Promise<Buffer> => readFile(file).catch(fallbackIf(isMissing, Buffer.alloc(0)));
 
 const mapFile = ({ folder }: LocalNode): string => join(folder, "network.json");
 const versionFile = ({ folder }: LocalNode): string => join(folder, "libraries");

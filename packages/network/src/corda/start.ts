@@ -1,8 +1,10 @@
 /** Starts this machine's nodes. Those that run with an outdated network map or program are restarted, one at a time. */
+
 import { existsSync } from "node:fs";
 import { readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError, cordaContract } from "@attestry/core";
+import { fallbackIf, isMissing } from "@attestry/core/fallback";
 import { type NetworkFolder, pathsOf } from "../folder.ts";
 import type { StartedNetwork } from "../kind.ts";
 import { nodesOf } from "../plan.ts";
@@ -42,7 +44,7 @@ export async function startCorda(network: NetworkFolder): Promise<StartedNetwork
   await prepareNodes(programs, network, stopped);
   // Waits for all starts before it throws, so that every node that does start is recorded and can be stopped.
   const starts = stopped.map((node) => startNode(programs, network, node));
-  await Promise.allSettled(starts);
+  await Promise.allSettled(starts); // harmless: awaited elsewhere
   await Promise.all(starts);
   for (const node of nodes) await update(programs, network, node);
   await stopFormerNodes(network, nodes);
@@ -97,7 +99,7 @@ async function update(programs: Programs, network: NetworkFolder, node: LocalNod
 
 async function stopFormerNodes({ path }: NetworkFolder, nodes: readonly LocalNode[]): Promise<void> {
   const current = nodes.flatMap((node) => [node.folder, bridgeFolder(node)]);
-  const folders = (await readdir(join(path, "nodes")).catch(() => [])).map(pathsOf(path).node);
+  const folders = (await readdir(join(path, "nodes")).catch(fallbackIf(isMissing, []))).map(pathsOf(path).node);
   for (const folder of folders) if (!current.includes(folder)) await stopProcess(folder);
 }
 

@@ -89,7 +89,7 @@ export function signerOf(
       verify("sha256", concatBytes(header, update), certificate.publicKey, parts.getSignature_asU8());
     return isGood ? creator.getMspid() : undefined;
   } catch {
-    return undefined;
+    return undefined; // harmless: probe
   }
 }
 

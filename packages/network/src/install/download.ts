@@ -96,7 +96,7 @@ async function readChecksum(source: string, basis: string): Promise<Expected> {
 }
 
 async function receive(url: string, partial: string, { progress }: DownloadOptions): Promise<void> {
-  const have = (await stat(partial).catch(() => undefined))?.size ?? 0;
+  const have = (await stat(partial).catch(() => undefined))?.size ?? 0; // harmless: cache
   const response = await request(url, have === 0 ? {} : { headers: { range: `bytes=${have}-` } });
   if (response.status === nothingLeft) return response.body?.cancel();
   const line = progress?.(basename(url), Number(response.headers.get("content-length")) || undefined);
@@ -110,7 +110,8 @@ async function receive(url: string, partial: string, { progress }: DownloadOptio
         yield piece.value;
       }
     } finally {
-      await reader?.cancel().catch(() => {}); // needed after a disk error; otherwise the stream has already ended
+      // harmless: clean-up; needed after a disk error; otherwise the stream has already ended
+      await reader?.cancel().catch(() => {});
     }
   }
   // A server that ignores the range sends the whole file.

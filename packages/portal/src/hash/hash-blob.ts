@@ -55,7 +55,7 @@ function byteReader(blob: Blob): ReadableStreamBYOBReader | undefined {
   try {
     return blob.stream().getReader({ mode: "byob" });
   } catch {
-    return undefined; // this browser's files are not byte streams
+    return undefined; // harmless: probe; this browser's files are not byte streams
   }
 }
 

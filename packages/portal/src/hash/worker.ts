@@ -38,7 +38,7 @@ async function hash(blob: Blob): Promise<void> {
     tell({ bytes });
   }).then(
     (hash) => tell({ hash }),
-    () => tell({ failed: true }),
+    () => tell({ failed: true }), // harmless: reported
   );
 }
 

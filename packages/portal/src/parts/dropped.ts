@@ -10,6 +10,7 @@ export function droppedFiles({ items, files }: DataTransfer): Promise<File[]> {
   const dropped = [...items].filter(({ kind }) => kind === "file");
   const found = dropped.map((item) => {
     const [entry, file] = [item.webkitGetAsEntry(), item.getAsFile()];
+    // harmless: reported
     if (entry !== null && isFolder(entry)) return filesIn(entry).catch(() => (file === null ? [] : [file]));
     return file === null ? [] : [file];
   });

@@ -22,7 +22,7 @@ export async function hashDropped(
     tell(undefined);
     return hash;
   } catch {
-    tell(words.unreadable);
+    tell(words.unreadable); // harmless: reported
     return undefined;
   }
 }

@@ -23,6 +23,6 @@ export async function beginsLikeProof(file: File): Promise<boolean> {
       (start[0] === 0xd2 && start[1] === 0x84) || /^\s*(c2sp\.org\/tlog-proof@v1\s+extra )?0o[Q-T][\w+/]{20}/.test(text)
     );
   } catch {
-    return false; // the file cannot be read; hashing it will report that
+    return false; // harmless: reported; the file cannot be read; hashing it will report that
   }
 }

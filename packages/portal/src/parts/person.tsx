@@ -13,7 +13,7 @@ export function Person({ session }: { readonly session: Session }): VNode {
       const { next } = (await change(session, "/auth/logout", {})) as { next: string };
       location.assign(next); // a page of the portal, or the provider's, which signs the user out there too
     } catch {
-      setFailed(true);
+      setFailed(true); // harmless: reported
     }
   };
   return (

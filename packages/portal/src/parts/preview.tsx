@@ -36,6 +36,7 @@ interface PreviewProps {
 export function Preview({ words, file }: PreviewProps): VNode {
   const [read, setRead] = useState<{ readonly of: File; readonly shown: Blob | string | undefined }>();
   const abandon = (): void => setRead({ of: file, shown: undefined });
+  // harmless: optional
   useEffect(() => void readStart(file).then((shown) => setRead({ of: file, shown }), abandon), [file]);
   const shown = read?.of === file ? read.shown : "";
   return (

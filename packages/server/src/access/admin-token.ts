@@ -3,6 +3,9 @@
  * notaries on its database. The log records when an admin token is replaced, so that a copy of the old token in another
  * folder or in a join file stops working too.
  */
+
+import { isAttestryError } from "@attestry/core";
+import { fallbackIf } from "@attestry/core/fallback";
 import type { Logger } from "pino";
 import { writeAdminToken } from "../folder/data-folder.ts";
 import type { OwnState } from "../log/map/own-state.ts";
@@ -52,7 +55,7 @@ export async function openAdminTokens(parts: AdminTokenParts): Promise<AdminToke
   /** If the log cannot be read, the token stays valid: that is when the operator needs it most. */
   async function hasEnded(token: string): Promise<boolean> {
     if (late.has(endOf(token))) return true;
-    return (await readEnding(issuer.state, endOf(token)).catch(() => undefined)) !== undefined;
+    return (await readEnding(issuer.state, endOf(token)).catch(fallbackIf(isAttestryError, undefined))) !== undefined;
   }
 
   async function renew(): Promise<boolean> {
@@ -70,7 +73,7 @@ export async function openAdminTokens(parts: AdminTokenParts): Promise<AdminToke
       // A load balancer may send a request with one notary's token to any other notary.
       if (!matcherOf(own)(token) && peers?.heard(topic).includes(hashSecret(token)) !== true) return false;
       if (peers === undefined) return true;
-      await catchUp().catch(() => {});
+      await catchUp().catch(() => {}); // harmless: tried again
       return !(await hasEnded(token));
     },
   };

@@ -69,6 +69,7 @@ export function createCredentials({ store, reader, actions, now }: CredentialsPa
     if (revokedAt !== undefined) throw refused(`${kind} ${name} was revoked`);
     if (expiresAt !== undefined && at >= expiresAt) throw refused(`${kind} ${name} has expired`);
     // A failure to store the time of use is ignored, so that a full disk does not lock users out.
+    // harmless: optional
     if (lastUsedAt === undefined || at >= lastUsedAt + useInterval) await store.useCredential(id, at).catch(() => {});
     return { name, kind, roles: new Set(roles) };
   }

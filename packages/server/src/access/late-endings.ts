@@ -99,6 +99,7 @@ export async function openLateEndings({
   async function listen(): Promise<void> {
     const { size } = waiting;
     for (const ending of heard())
+      // harmless: tried again
       if (!waiting.has(ending.what) && !(await readEnding(issuer.state, ending.what).catch(() => undefined)))
         waiting.set(ending.what, ending);
     if (waiting.size !== size) await save();
@@ -116,7 +117,8 @@ export async function openLateEndings({
         complain(error);
         const isNew = !waiting.has(ending.what);
         waiting.set(ending.what, ending);
-        await Promise.all([save(), peers?.beat().catch(() => {})]); // a failed heartbeat is repeated within a second
+        // harmless: tried again; a failed heartbeat is repeated within a second
+        await Promise.all([save(), peers?.beat().catch(() => {})]);
         return isNew;
       }),
     start() {

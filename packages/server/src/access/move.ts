@@ -2,7 +2,9 @@
  * Moves the `access.db` that an earlier version left in a data folder into the shared database: it copies the rows,
  * then records the move in the log, and last removes the file. Each step is safe to repeat after a crash.
  */
+
 import { encodeHex, isAttestryError, sha256 } from "@attestry/core";
+import { fallbackIf, isRefusal } from "@attestry/core/fallback";
 import { hasFile, removeFile } from "../db/left-file.ts";
 import { addMissingRows } from "../db/sql/rows.ts";
 import type { Sql, Tables } from "../db/sql/schema.ts";
@@ -73,7 +75,7 @@ async function copyRows({ db: from }: Sql<AccessTables>, on: Sql<AccessTables>, 
 export async function findUnshared({ actions, lost }: History, own: OwnState): Promise<Ended[]> {
   const all = actions.map(({ event }) => sharedEnding(event));
   for (const index of lost) {
-    const entry = await own.log.entry(index).catch(() => undefined); // a damaged entry is lost in any case
+    const entry = await own.log.entry(index).catch(fallbackIf(isRefusal, undefined)); // a damaged entry is lost in any case
     if (entry !== undefined) all.push(unshared(entry.statement.digest));
   }
   const unrecorded: Ended[] = [];

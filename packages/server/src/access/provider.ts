@@ -54,7 +54,7 @@ export async function openProvider(config: ProviderConfig, folder: string): Prom
   const opened = (): Promise<Opened> => {
     opening ??= discover(config, secret);
     opening.catch(() => {
-      opening = undefined; // failures are not cached
+      opening = undefined; // harmless: awaited elsewhere; failures are not cached
     });
     return opening;
   };
@@ -101,7 +101,7 @@ export async function openProvider(config: ProviderConfig, folder: string): Prom
         if (at.serverMetadata().end_session_endpoint === undefined) return undefined;
         return client.buildEndSessionUrl(at, { post_logout_redirect_uri: returnTo }).href;
       } catch {
-        return undefined;
+        return undefined; // harmless: optional
       }
     },
   };

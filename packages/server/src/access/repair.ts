@@ -1,5 +1,7 @@
 /** Rebuilds the access store and the issuers of a stopped notary from its log, as far as their rows can be derived. */
+
 import { encodeHex, equalBytes, sha256 } from "@attestry/core";
+import { fallbackIf, isRefusal } from "@attestry/core/fallback";
 import { hasValues, type Repaired, type SaveEvidence } from "../db/mending.ts";
 import type { Tables } from "../db/sql/schema.ts";
 import type { Storage } from "../db/storage.ts";
@@ -47,7 +49,9 @@ export async function repairAccess(parts: AccessRepairParts): Promise<Repaired> 
   const olderAccess = older && closing(await openTables(older, accessSchema, { readOnly: true }));
   const olderIssuers = older && closing(await openTables(older, issuersSchema, { readOnly: true }));
   await repairActions(repair, access, olderAccess);
-  const mark = await readNotaryMark(storage.folder.mark, await readOwnKeys(storage.folder)).catch(() => undefined);
+  const mark = await readNotaryMark(storage.folder.mark, await readOwnKeys(storage.folder)).catch(
+    fallbackIf(isRefusal, undefined),
+  );
   const history = await readHistory(accessStore(access), issuer.state, storage.isShared, mark?.heads);
   repair.needsBackup.push(...history.lost.map((entry) => `the action of entry ${entry}`));
   await repairCredentials(repair, access, history);
@@ -104,7 +108,8 @@ async function repairActions(repair: Repair, access: Access, older: Access | und
  * a match means that an unknown key did, such as a lost earlier one.
  */
 async function isForeign({ issuer }: Repair, index: number | null, event: Uint8Array): Promise<boolean> {
-  const entry = index === null ? undefined : await issuer.state.log.entry(index).catch(() => undefined);
+  const entry =
+    index === null ? undefined : await issuer.state.log.entry(index).catch(fallbackIf(isRefusal, undefined));
   return entry !== undefined && equalBytes(entry.statement.digest, sha256(event));
 }
 

@@ -85,7 +85,7 @@ export function createSessions({ store, reader, issuer, actions, late, now }: Se
       const at = now();
       // A failure to store the time of use is ignored, so that a full disk does not end sessions early.
       if (at >= seenAt + useInterval)
-        await store.useSession(key, at, await sealOf({ ...session, seenAt: at })).catch(() => {});
+        await store.useSession(key, at, await sealOf({ ...session, seenAt: at })).catch(() => {}); // harmless: optional
       const principal = principalOf(session);
       return { principal, csrf: deriveSecret(id, "csrf"), provider, endsAt: startedAt + sessionLimits.absolute };
     },

@@ -20,7 +20,7 @@ export function checkHealth({ health }: Ledger, signal: AbortSignal): HealthChec
       const since = problem?.since ?? Date.now();
       problem = problems.length === 0 ? undefined : { code: "POLICY_LEDGER", message: problems.join(" "), since };
     } catch {
-      // Ignored: the anchorer's status already says why a node does not answer.
+      // harmless: reported; the anchorer's status already says why a node does not answer.
     }
   }
 

@@ -88,7 +88,7 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
       if (newest !== undefined) await options.check(newest, describeSource({ ledger: name, kind: "ledger" }));
       return true;
     } catch {
-      return false; // the anchorer's status gives the reason
+      return false; // harmless: tried again; the anchorer's status gives the reason
     }
   }
 

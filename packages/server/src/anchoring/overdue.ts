@@ -24,6 +24,7 @@ const longestPoll = 10_000;
 /** Watches until the signal aborts. The returned function gives the problem, if an anchor is overdue. */
 export function watchOverdue(parts: OverdueParts): () => AnchorerStatus["problem"] {
   const { everyMs, overdueAfterMs = hour, size, signal } = parts;
+  // harmless: reported
   const readNewest = (state: AnchorState): Promise<number> => parts.readNewest(state).catch(() => 0);
   /**
    * The log size that waits for a final anchor, and when it was first seen: `at` by the monotonic clock, `since` in

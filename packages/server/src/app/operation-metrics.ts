@@ -41,7 +41,7 @@ export function addOperationMetrics({ notary, folder, securityLog, tls, pdfExpir
     const bytesOf = (path: string) =>
       statfs(path).then(
         (found) => found[blocks] * found.bsize,
-        () => undefined,
+        () => undefined, // harmless: optional
       );
     return { data: await bytesOf(folder.folder), objects: await bytesOf(join(folder.folder, "objects")) };
   };
@@ -56,7 +56,7 @@ export function addOperationMetrics({ notary, folder, securityLog, tls, pdfExpir
       clients: firstExpiry(tls()?.clientCa),
       "pdf-signatures": pdfExpiry,
       "time-stamps": firstExpiry(
-        await readFile(join(folder.keys, "tsa-certificates.pem"), "utf8").catch(() => undefined),
+        await readFile(join(folder.keys, "tsa-certificates.pem"), "utf8").catch(() => undefined), // harmless: optional
       ),
     }),
   );
@@ -71,7 +71,7 @@ export function addOperationMetrics({ notary, folder, securityLog, tls, pdfExpir
       this.set(
         await notary.checkReady().then(
           () => 1,
-          () => 0,
+          () => 0, // harmless: reported
         ),
       );
     },
@@ -96,6 +96,6 @@ function firstExpiry(pem: string | undefined): number | undefined {
   try {
     return Math.min(...parsePemCertificates(pem).map((der) => new X509Certificate(der).validToDate.getTime() / 1000));
   } catch {
-    return undefined; // a damaged file must not hide the other metrics
+    return undefined; // harmless: optional; a damaged file must not hide the other metrics
   }
 }

@@ -258,7 +258,8 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   if (access.hasUnrecorded) await startWork();
   else setImmediate(startWork);
   peers?.offer(leading);
-  await peers?.beat().catch(() => {}); // if this fails, the next heartbeat tells the other notaries
+  // harmless: tried again; if this fails, the next heartbeat tells the other notaries
+  await peers?.beat().catch(() => {});
   opening.defer(async () => peers?.leave()); // runs before the parts that its tasks use are closed
   const opened = opening.move();
   let closing: Promise<void> | undefined;

@@ -19,7 +19,7 @@ export function printableImage(doc: PDFKit.PDFDocument, bytes: Uint8Array): Buff
     const { colorSpace } = (doc as typeof doc & { openImage(image: Buffer): { colorSpace?: string } }).openImage(image);
     return colorSpace === "DeviceRGB" || colorSpace === "DeviceGray" ? image : undefined;
   } catch {
-    return undefined; // pdfkit's errors have no codes, so any error counts as an unusable image
+    return undefined; // harmless: probe; pdfkit's errors have no codes, so any error counts as an unusable image
   }
 }
 

@@ -10,7 +10,7 @@ export const lastBackupName = "backup.time";
  * @param time RFC 3339
  */
 export function noteBackup(folder: string, time: string): Promise<void> {
-  return replacePrivateFile(join(folder, lastBackupName), `${time}\n`).catch(() => {});
+  return replacePrivateFile(join(folder, lastBackupName), `${time}\n`).catch(() => {}); // harmless: optional
 }
 
 /** The time of the last backup, in seconds of Unix time; undefined if none is known. */
@@ -18,6 +18,6 @@ export function readLastBackup(folder: string): number | undefined {
   try {
     return Date.parse(readFileSync(join(folder, lastBackupName), "utf8").trim()) / 1000 || undefined;
   } catch {
-    return undefined;
+    return undefined; // harmless: optional
   }
 }

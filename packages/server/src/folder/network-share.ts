@@ -23,7 +23,7 @@ export function networkShareOf(folder: string): string | undefined {
     if (process.platform !== "win32") return kinds.get(fs.statfsSync(folder).type);
     return fs.realpathSync.native(folder).startsWith("\\\\") ? "SMB" : undefined; // a mapped drive resolves to its UNC path
   } catch {
-    return undefined;
+    return undefined; // harmless: optional
   }
 }
 

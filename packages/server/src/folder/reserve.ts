@@ -22,6 +22,6 @@ export async function adjustReserve(folder: string): Promise<void> {
     // Random bytes, since a compressing file system would reserve no space for zeros.
     if (size < whole && bavail * bsize > 2 * whole) await appendFile(path, randomBytes(whole - size), { mode: 0o600 });
   } catch {
-    // Ignored: if the folder cannot be used, opening the log reports that.
+    // harmless: reported; if the folder cannot be used, opening the log reports that.
   }
 }

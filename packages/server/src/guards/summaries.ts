@@ -2,9 +2,11 @@
  * The notary's summary of each guard's reports. It is a cache, which is used only if it has the notary's seal and its
  * newest scan is in the log. Otherwise the guard is asked for its reports again.
  */
+
 import { hash } from "node:crypto";
 import { encodeHex } from "@attestry/core";
 import type { GuardDay, GuardScan, GuardState } from "@attestry/core/client";
+import { fallbackIf, isRefusal } from "@attestry/core/fallback";
 import type { RowCounts, Scan, ScanReport } from "@attestry/core/row";
 import type { Logger } from "pino";
 import { Type } from "typebox";
@@ -97,7 +99,7 @@ export async function openSummaries(
   const saved = readSaved<{ text: string; seal: string }>(path, schema);
   async function adopt([id, summary]: [string, Summary]): Promise<void> {
     if (summary.entry <= (all.get(id)?.entry ?? -1)) return;
-    const logged = await issuer.state.log.entry(summary.entry).catch(() => undefined);
+    const logged = await issuer.state.log.entry(summary.entry).catch(fallbackIf(isRefusal, undefined));
     if (logged !== undefined && encodeHex(logged.statement.digest) === summary.hash) all.set(id, summary);
   }
   const noteOf = (id: string): string => notePrefix + hash("sha256", id);

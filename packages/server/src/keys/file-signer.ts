@@ -2,9 +2,11 @@
  * The `Signer` whose key is a PEM file: PKCS#8, mode 0600, encrypted with a passphrase unless requested otherwise.
  * Signing runs on the thread pool.
  */
+
 import { createPublicKey, type KeyObject, sign } from "node:crypto";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { fallbackIf, isMissing } from "@attestry/core/fallback";
 import { type Algorithm, AttestryError, type ErrorCode, type PublicKey, type Signer } from "@attestry/core/signing";
 import { readPrivateFile, writePrivateFile } from "../system/private-file.ts";
 import { encodeKeyPem, generatePrivateKey, parseKeyPem, publicKeyOf } from "./pkcs8.ts";
@@ -140,19 +142,19 @@ export interface KeyFile {
  * @param prefix lists only the files whose names begin with it
  */
 export async function listKeyFiles(folder: string, prefix = ""): Promise<KeyFile[]> {
-  const all = await readdir(folder).catch(() => []);
+  const all = await readdir(folder).catch(fallbackIf(isMissing, []));
   const names = all.filter((name) => name.startsWith(prefix) && name.endsWith(".pem")).sort();
   return Promise.all(names.map((name) => describe(join(folder, name))));
 }
 
 async function describe(path: string): Promise<KeyFile> {
-  const text = await readFile(path, "utf8").catch(() => "");
+  const text = await readFile(path, "utf8").catch(fallbackIf(isMissing, ""));
   let publicKey: PublicKey | undefined;
   try {
     const block = /-----BEGIN PUBLIC KEY-----[^-]*-----END PUBLIC KEY-----/.exec(text);
     if (block !== null) publicKey = publicKeyOf(createPublicKey(block[0]));
   } catch {
-    // A key of an unsupported kind is listed without its public half.
+    // harmless: probe; a key of an unsupported kind is listed without its public half.
   }
   return { path, encrypted: /^-----BEGIN ENCRYPTED PRIVATE KEY-----/m.test(text), publicKey };
 }

@@ -26,6 +26,6 @@ function works(trial: () => unknown): boolean {
     trial();
     return true;
   } catch {
-    return false;
+    return false; // harmless: probe
   }
 }

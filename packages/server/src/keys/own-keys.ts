@@ -3,6 +3,7 @@
  * `custody.pub` the public halves of all that were ever used, so that a key stays known when its own file is lost or
  * moved.
  */
+
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import {
@@ -16,6 +17,7 @@ import {
   parseCoseKey,
   thumbprintUri,
 } from "@attestry/core";
+import { fallbackIf, isMissing } from "@attestry/core/fallback";
 import type { DataFolder } from "../folder/data-folder.ts";
 import { replacePrivateFile } from "../system/private-file.ts";
 import { listKeyFiles } from "./file-signer.ts";
@@ -54,7 +56,7 @@ export function namesOf(keys: readonly PublicKey[]): string[] {
 }
 
 function readKnown(keys: string): Promise<string> {
-  return readFile(join(keys, knownKeys), "utf8").catch(() => "");
+  return readFile(join(keys, knownKeys), "utf8").catch(fallbackIf(isMissing, ""));
 }
 
 /** Damaged lines are skipped; statements by their keys are then reported as missing. */

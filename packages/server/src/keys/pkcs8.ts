@@ -81,6 +81,7 @@ export function parseKeyPem(text: string, passphrase?: string): KeyObject {
     try {
       return createPrivateKey({ key: text, format: "pem", passphrase: form });
     } catch {
+      // harmless: probe
       // The error is not attached as the cause: OpenSSL's details of a failed decryption would help only an attacker
       // who guesses passphrases.
     }

@@ -140,7 +140,7 @@ function readBoot(): string | undefined {
     const first = readFileSync("/proc/1/stat", "utf8"); // proc_pid_stat(5): field 22 is the process's start time
     return `${id} ${first.slice(first.lastIndexOf(")") + 2).split(" ")[19]}`;
   } catch {
-    return undefined;
+    return undefined; // harmless: optional
   }
 }
 
@@ -149,7 +149,7 @@ function readStart(path: string, boot: string): number | undefined {
     const stored = JSON.parse(readFileSync(path, "utf8")) as { readonly boot?: unknown; readonly started?: unknown };
     return stored.boot === boot && typeof stored.started === "number" ? stored.started : undefined;
   } catch {
-    return undefined;
+    return undefined; // harmless: optional
   }
 }
 
@@ -157,6 +157,7 @@ function writeStart(path: string, boot: string, started: number): void {
   try {
     writeFileSync(path, `${JSON.stringify({ boot, started })}\n`, { mode: 0o600 });
   } catch {
+    // harmless: optional
     // The file is optional: without it, the next start can compare its clock only with other servers' clocks.
   }
 }

@@ -2,8 +2,10 @@
  * Checks that the log is still the one that others have seen. If it lacks a head that it once published, it was
  * restored from an older copy or forked, and new entries would reuse indexes. From then on it registers nothing.
  */
+
 import { rm } from "node:fs/promises";
 import { AttestryError, checkConsistency, encodeUtf8, equalBytes, isAttestryError } from "@attestry/core";
+import { fallbackIf, isMissing } from "@attestry/core/fallback";
 import type { Logger } from "pino";
 import { readPrivateFile, replacePrivateFile } from "../system/private-file.ts";
 import type { HeadVerifier } from "./heads.ts";
@@ -107,8 +109,7 @@ export async function createContinuity({ store, signer, path, logger }: Continui
   }
 
   async function checkSavedCheckpoint(): Promise<void> {
-    // Errors in reading the saved checkpoint are ignored, since it is only an extra safeguard.
-    const saved = await readPrivateFile(path).catch(() => undefined);
+    const saved = await readPrivateFile(path).catch(fallbackIf(isMissing, undefined));
     if (saved !== undefined && (await checkNote(encodeUtf8(saved), "Somebody"))) await rm(path, { force: true });
   }
 
@@ -136,7 +137,7 @@ export async function hasSignedHead(
   if (head?.size !== size || !equalBytes(head.rootHash, rootHash)) return false;
   return signer.check(head).then(
     () => true,
-    () => false,
+    () => false, // harmless: probe
   );
 }
 

@@ -60,7 +60,7 @@ export function createEarlierHeads(signer: HeadSigner, reader: LogReader): Earli
       if (recent.size >= maxRemembered) recent.clear();
       const signed = sign(head);
       recent.set(head.size, signed);
-      signed.catch(() => recent.delete(head.size));
+      signed.catch(() => recent.delete(head.size)); // harmless: awaited elsewhere
       return signed;
     },
     withCosignatures(head, stored) {

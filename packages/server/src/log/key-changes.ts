@@ -116,7 +116,7 @@ export async function checkLastChange(
     oldest !== undefined &&
     (await check(oldest).then(
       () => true,
-      () => false,
+      () => false, // harmless: reported
     ))
   )
     return;

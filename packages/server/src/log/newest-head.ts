@@ -69,7 +69,7 @@ export function createNewestHead({ store, checkHead, onHead }: NewestHeadOptions
 
   async function lost(known: Head, message: string, cause?: unknown): Promise<AttestryError> {
     // A failed report is ignored: this process refuses the store anyway, and reports the loss again next time.
-    await store.shared?.reportLoss(known).catch(() => {});
+    await store.shared?.reportLoss(known).catch(() => {}); // harmless: tried again
     return corrupt(message, cause);
   }
 

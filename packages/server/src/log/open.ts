@@ -93,7 +93,7 @@ function isSignedBy({ keys }: DataFolder): (origin: string, head: SignedHead) =>
       await createHeadVerifier(origin, await readLogPublicKeys(keys)).check(head);
       return true;
     } catch {
-      return false; // the signature is wrong, or the folder has no keys
+      return false; // harmless: probe; the signature is wrong, or the folder has no keys
     }
   };
 }

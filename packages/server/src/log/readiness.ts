@@ -25,7 +25,7 @@ export function createReadiness(sequencer: Pick<Sequencer, "trouble" | "tryWrite
         if (trial === started) trial = undefined;
       }, validity).unref();
     };
-    outcome.then(forget, forget);
+    outcome.then(forget, forget); // harmless: awaited elsewhere
     return started;
   }
 

@@ -38,7 +38,7 @@ export function createHistory(parts: HistoryParts): (span: HistorySpan) => Promi
     if (known !== undefined && Math.abs(parts.now() - known.at) < freshness) return known.answer;
     const answer = gather(parts, span);
     answers.set(span, { at: parts.now(), answer });
-    answer.catch(() => answers.delete(span)); // failures are not cached
+    answer.catch(() => answers.delete(span)); // harmless: awaited elsewhere; failures are not cached
     return answer;
   };
 }

@@ -48,7 +48,8 @@ export function openLatency(path: string, now: () => number): Latency {
   let changed = false;
   const writing = createLock();
   const save = (): Promise<void> => {
-    if (changed) writing.run(() => write(path, rings)).catch(() => {}); // on a full disk only the plots lose data
+    // harmless: optional; on a full disk only the plots lose data
+    if (changed) writing.run(() => write(path, rings)).catch(() => {});
     changed = false;
     return writing.idle();
   };
@@ -129,7 +130,7 @@ function read(path: string, rings: readonly Ring[]): void {
     const rows = JSON.parse(readFileSync(path, "utf8")) as unknown;
     for (const [at, ring] of rings.entries()) for (const row of (rows as unknown[][][])[at] ?? []) readSlot(ring, row);
   } catch {
-    for (const { slots } of rings) slots.clear();
+    for (const { slots } of rings) slots.clear(); // harmless: optional
   }
 }
 

@@ -259,7 +259,7 @@ async function compose(
     anchors: anchoring.list,
     async newestCosigned() {
       const row = await store.readLatestCosigned(); // the row's size is not trusted; the signed note's is
-      return (row && (await signer.checkNote(row.note).catch(() => undefined))?.size) ?? 0;
+      return (row && (await signer.checkNote(row.note).catch(() => undefined))?.size) ?? 0; // harmless: probe
     },
     get signedHeads(): HeadRun | undefined {
       return signedHeads;

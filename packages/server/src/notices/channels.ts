@@ -118,8 +118,8 @@ async function postWebhook(url: URL, { subject, lines, more, advice }: Message):
     body: JSON.stringify({ text, subject, lines, more }),
     redirect: "manual",
     signal: AbortSignal.timeout(timeout),
-  }).catch(() => undefined);
-  await response?.body?.cancel().catch(() => {});
+  }).catch(() => undefined); // harmless: reported
+  await response?.body?.cancel().catch(() => {}); // harmless: clean-up
   if (response?.ok) return;
   const why = response === undefined ? "cannot be reached" : `answered with status ${response.status}`;
   // Only the host is named, because a webhook's path often contains its secret.

@@ -1,19 +1,21 @@
 /** Saves an in-memory value to a small JSON file, and reads it back. */
 
 import { readFileSync } from "node:fs";
+import { isMissing } from "@attestry/core/fallback";
 import { createLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
 import type { TSchema } from "typebox";
 import { Check } from "typebox/schema";
 import { replacePrivateFile } from "../system/private-file.ts";
 
-/** Undefined when the file is missing, unreadable, or not of this schema. */
+/** Undefined when the file is missing, or not JSON of this schema. @throws if it cannot be read */
 export function readSaved<T>(path: string, schema: TSchema): T | undefined {
   try {
     const value: unknown = JSON.parse(readFileSync(path, "utf8"));
     return Check(schema, value) ? (value as T) : undefined;
-  } catch {
-    return undefined;
+  } catch (error) {
+    if (isMissing(error) || error instanceof SyntaxError) return undefined;
+    throw error;
   }
 }
 

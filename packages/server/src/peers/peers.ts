@@ -254,7 +254,8 @@ export function createPeers({ rows, notes, isFit, times = usualTimes, logger }: 
       const last = Promise.all(tasks.map((task) => task.running)).then(() => lock.run(() => own && write(own.rank)));
       const late = Promise.withResolvers<void>();
       const timer = setTimeout(late.resolve, longestLeaving);
-      await Promise.race([last.catch(() => {}), late.promise]); // if it fails, the lease ends by itself
+      // harmless: awaited elsewhere; if it fails, the lease ends by itself
+      await Promise.race([last.catch(() => {}), late.promise]);
       clearTimeout(timer);
     },
   };

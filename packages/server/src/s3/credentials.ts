@@ -103,7 +103,7 @@ async function assumeRole(env: Environment, region: string, tokenFile: string, r
   });
   const xml = await fetch(url, { method: "POST", body, redirect: "error", signal: AbortSignal.timeout(20_000) })
     .then((response) => response.text())
-    .catch(() => undefined);
+    .catch(() => undefined); // harmless: reported
   const part = (name: string): string | undefined => textOf(xml ?? "", name);
   const expires = Date.parse(part("Expiration") ?? "");
   if (Number.isNaN(expires)) {

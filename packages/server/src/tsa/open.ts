@@ -51,7 +51,7 @@ export function openTimeStampAuthority(options: OpenAuthorityOptions): OpenedAut
   const opened = (): NonNullable<typeof opening> => {
     opening ??= open(options);
     opening.catch(() => {
-      opening = undefined; // the next request tries again
+      opening = undefined; // harmless: awaited elsewhere; the next request tries again
     });
     return opening;
   };

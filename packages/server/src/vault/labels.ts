@@ -4,8 +4,10 @@
  * object was stored with a file name, so that deleting the name is noticed. A preview can be made again from the
  * content.
  */
+
 import { AttestryError, decodeUtf8, encodeUtf8, isAttestryError } from "@attestry/core";
 import type { ObjectLabel } from "@attestry/core/client";
+import { fallbackIf } from "@attestry/core/fallback";
 import type { WrappedKey } from "./catalogue/catalogue.ts";
 import { openLabel, sealLabel } from "./format/label.ts";
 import type { KeyWrapper } from "./keys/key-wrapper.ts";
@@ -139,7 +141,7 @@ async function withKeyIfAny<T>(
   { id, wrappedKey }: WrappedKey,
   use: (dataKey: Uint8Array) => T,
 ): Promise<T | undefined> {
-  const dataKey = await keys.unwrap(wrappedKey, id).catch(() => undefined);
+  const dataKey = await keys.unwrap(wrappedKey, id).catch(fallbackIf(isAttestryError, undefined));
   try {
     return dataKey && use(dataKey);
   } finally {

@@ -96,7 +96,7 @@ export function createLocks(parts: LockParts): Locks {
       return await run(held);
     } finally {
       const unlocked = catalogue.unlockUpload(id, holder, held?.isSettled === true);
-      await unlocked.catch(() => left.set(id, holder)); // the lock expires by itself
+      await unlocked.catch(() => left.set(id, holder)); // harmless: tried again; the lock expires by itself
     }
   }
 
@@ -110,7 +110,7 @@ export function createLocks(parts: LockParts): Locks {
     try {
       return await run({ row, session, holder, renewLock });
     } finally {
-      await session.settle().catch(() => {}); // an error shows in `hasFailed`
+      await session.settle().catch(() => {}); // harmless: reported; an error shows in `hasFailed`
       held.isSettled = !session.hasFailed;
       sessions.giveBack(session);
     }
@@ -173,7 +173,8 @@ function createSessions(parts: SessionParts): Sessions {
       if (found !== undefined && (await claim(found, row, opening))) return found;
       if (found !== undefined) {
         drop(found);
-        await found.settle().catch(() => {}); // the old session's pending writes must not arrive after later writes
+        // harmless: awaited elsewhere; the old session's pending writes must not arrive after later writes
+        await found.settle().catch(() => {});
       }
       const session = await openSession(row, parts, opening);
       session.isBusy = true;

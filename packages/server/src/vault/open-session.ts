@@ -62,7 +62,7 @@ async function readStored(
   const hash = createContentHash(row.declaredSize);
   const fetch = (index: number): Promise<Uint8Array | undefined> => {
     const segment = objects.readSegment(row.storageId, index);
-    segment.catch(() => {}); // a caller that stops here does not await this read
+    segment.catch(() => {}); // harmless: awaited elsewhere; a caller that stops here does not await this read
     return segment;
   };
   let next = fetch(0);
@@ -124,10 +124,11 @@ async function copySession(from: Begin, opening: Opening): Promise<Session> {
     ).finally(() => window.drain());
     const tail = encryptTail(row.id, dataKey, stored.index, stored.tail);
     await opening.saveCopy({ storageId, header: stream.header, tail });
-    await objects.remove(row.storageId).catch(() => {}); // if this fails, the clean-up removes the old copy
+    // harmless: clean-up; if this fails, the clean-up removes the old copy
+    await objects.remove(row.storageId).catch(() => {});
     return createSession({ ...from, ...stored, stream, row: { ...row, storageId, header: stream.header, tail } });
   } catch (error) {
-    await objects.remove(storageId).catch(() => {});
+    await objects.remove(storageId).catch(() => {}); // harmless: clean-up
     throw error;
   }
 }

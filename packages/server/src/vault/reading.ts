@@ -114,7 +114,7 @@ async function* readContent(
   const slices = segmentsOfRange(start, end);
   const fetch = (slice: SegmentSlice | undefined) => {
     const segment = slice && objects.readSegment(storageId, slice.index);
-    segment?.catch(() => {}); // a caller that stops reading does not await this read
+    segment?.catch(() => {}); // harmless: awaited elsewhere; a caller that stops reading does not await this read
     return { slice, segment };
   };
   let next = fetch(slices.next().value ?? undefined);

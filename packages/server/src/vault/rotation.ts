@@ -111,7 +111,7 @@ export function createRotation({ catalogue, keys, rewrap, logger }: RotationPart
     },
     async stop(): Promise<void> {
       stopping.abort();
-      await beginning?.catch(() => {});
+      await beginning?.catch(() => {}); // harmless: awaited elsewhere
       await running;
     },
   };

@@ -48,7 +48,7 @@ export function createWitnessesSeen(options: WitnessesSeenOptions): WitnessesSee
 
     async onRefusal(target: WitnessTarget, size: number | undefined): Promise<void> {
       if ((await holdsLatest(target)) !== undefined) return;
-      const here = (await store.readHead().catch(() => undefined))?.size;
+      const here = (await store.readHead().catch(() => undefined))?.size; // harmless: tried again
       if (here === undefined || (size !== undefined && size <= here)) return; // another notary on the database may have sent the witness a newer head
       refusing.add(target.url);
       if (refusing.size < quorum) return;

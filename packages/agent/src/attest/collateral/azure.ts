@@ -36,7 +36,7 @@ export async function hostCertificates(report: Uint8Array, sources: Sources): Pr
     await appraiseEither({ kind: "sev-snp", parts }, undefined, "any", Date.now() / 1000);
     return certificates;
   } catch {
-    return undefined; // AMD's own service is asked instead
+    return undefined; // harmless: tried again; AMD's own service is asked instead
   }
 }
 

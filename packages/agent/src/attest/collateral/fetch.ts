@@ -114,7 +114,7 @@ function read(path: string, parse: FetchOptions["fixed"]): Cached | undefined {
     parse?.(decoded);
     return { bytes: decoded, header, time: statSync(path).mtimeMs };
   } catch {
-    return undefined;
+    return undefined; // harmless: cache
   }
 }
 
@@ -123,5 +123,7 @@ function write(path: string, { bytes, header }: Fetched): void {
   try {
     const text = JSON.stringify({ bytes: Buffer.from(bytes).toString("base64"), header });
     writeAtomicallySync(path, text, { folderMode: 0o700 });
-  } catch {}
+  } catch {
+    // harmless: cache
+  }
 }

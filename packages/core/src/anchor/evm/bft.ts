@@ -20,7 +20,7 @@ export function bftKind(header: EvmHeader): BftKind | undefined {
     try {
       return parseExtraData(header.extraData, kind);
     } catch {
-      return false;
+      return false; // harmless: probe
     }
   });
 }
@@ -109,6 +109,6 @@ function recoverAddress(hash: Uint8Array, seal: Uint8Array): string | undefined 
     // Yellow Paper §4.1: an address is the end of the hash of the uncompressed key, without its first byte.
     return encodeHex(keccak_256(signature.recoverPublicKey(hash).toBytes(false).subarray(1)).subarray(12));
   } catch {
-    return undefined; // r or s out of range, or no such point
+    return undefined; // harmless: probe; r or s out of range, or no such point
   }
 }

@@ -114,7 +114,7 @@ function parseTime(value: Uint8Array): number {
     const { time } = JSON.parse(decodeUtf8(value, code)) as { readonly time?: unknown };
     if (typeof time === "number" && Number.isSafeInteger(time) && time > 0) return time;
   } catch {
-    // Not JSON: refused below, like a value without a valid time.
+    // harmless: reported; not JSON: refused below, like a value without a valid time.
   }
   throw refuse("The value that the chaincode stored has no time.");
 }

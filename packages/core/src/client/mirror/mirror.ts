@@ -73,7 +73,7 @@ export async function mirrorLog(options: MirrorOptions): Promise<MirrorPass> {
     source = await openSource(options);
     return await copyLog(options, source, writer);
   } catch (error) {
-    await writer.abandon().catch(() => {}); // a later pass deletes what is left
+    await writer.abandon().catch(() => {}); // harmless: clean-up; a later pass deletes what is left
     if (!(error instanceof Alarm)) throw error;
     const { kind, evidence } = error.finding;
     const fault = source?.mirror && sourceFaults[kind];

@@ -22,6 +22,7 @@ export async function fetchNewestRoot(source: Source): Promise<{ root: SignedRoo
   const ofRecord = (): Promise<Uint8Array> =>
     notary.recordStatusProof({ register: "-", record: "-" }).catch(explainNoMap);
   for (let waited = 0; waited <= mostSeconds; waited++) {
+    // harmless: tried again
     const proof = await withinRate(() => (last < 0 ? ofRecord() : notary.statusProof(last).catch(ofRecord)));
     const root = await readSignedRoot(parseStatusProof(proof).root, status);
     const revoked = (await withinRate(() => notary.listIssuers())).filter(({ revokedAt }) => revokedAt !== undefined);

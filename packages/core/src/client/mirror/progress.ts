@@ -67,7 +67,7 @@ export function parseJson(bytes: Uint8Array | undefined): Partial<Record<string,
   try {
     return JSON.parse(decodeUtf8(bytes ?? new Uint8Array())) ?? {};
   } catch {
-    return {};
+    return {}; // harmless: probe
   }
 }
 

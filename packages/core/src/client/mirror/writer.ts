@@ -137,7 +137,7 @@ export async function openWriter(store: MirrorStore): Promise<MirrorWriter & { b
       await removeAll(store, neverPublished.splice(0));
     },
     async abandon() {
-      await queue.drain().catch(() => {}); // the caller already has this error
+      await queue.drain().catch(() => {}); // harmless: clean-up; the caller already has this error
       if (open !== undefined) await removeAll(store, await store.list(`data/${open}`));
     },
   };

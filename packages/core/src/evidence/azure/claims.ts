@@ -97,7 +97,7 @@ function base64(claims: Claims, name: string): Uint8Array {
   try {
     return decodeBase64Url(text(claims, name));
   } catch {
-    return lacking(name);
+    return lacking(name); // harmless: reported
   }
 }
 

@@ -38,7 +38,7 @@ function bytesOf(claims: unknown, ...path: readonly string[]): Uint8Array {
   try {
     if (typeof text === "string") return decodeBase64Url(text);
   } catch {
-    // An unreadable claim is reported below, like a missing claim.
+    // harmless: reported; an unreadable claim is reported below, like a missing claim.
   }
   throw malformed(`The Azure Attestation token lacks the claim ${path.join(".")}, or it has another type.`);
 }

@@ -110,6 +110,7 @@ function Player({ cut, missing, chosen, seconds, describe }: PlayerProps): VNode
   const start = (): void => {
     if (player.current === null || missing[0] === undefined) return;
     player.current.currentTime = Math.max(0, missing[0].from - 2);
+    // harmless: optional
     if (!matchMedia("(prefers-reduced-motion: reduce)").matches) player.current.play().catch(() => {});
   };
   return (
@@ -178,8 +179,9 @@ function useFile(name: string, version: unknown): string | undefined {
     const loaded = fetch(`/tour/api/files/${name}`).then(async (response) =>
       URL.createObjectURL(await response.blob()),
     );
-    loaded.then(setUrl, () => {}); // errors are ignored: the page already shows when the demo does not answer
-    return () => void loaded.then(URL.revokeObjectURL, () => {});
+    // harmless: optional; errors are ignored: the page already shows when the demo does not answer
+    loaded.then(setUrl, () => {});
+    return () => void loaded.then(URL.revokeObjectURL, () => {}); // harmless: clean-up
   }, [name, version]);
   return url;
 }

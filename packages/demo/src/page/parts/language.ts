@@ -32,6 +32,6 @@ export function withStorage<T>(use: () => T): T | undefined {
   try {
     return use();
   } catch {
-    return undefined;
+    return undefined; // harmless: optional
   }
 }

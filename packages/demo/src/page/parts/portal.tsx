@@ -25,7 +25,7 @@ export function StaffLink({ href, children }: { readonly href: string; readonly 
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     const go = (): void => location.assign(href);
-    signIn().then(go, go);
+    signIn().then(go, go); // harmless: optional
   }
   return (
     <a href={href} onClick={open}>

@@ -26,7 +26,7 @@ export function Terminal({ commands, lines }: TerminalProps): VNode {
   const copy = (): void =>
     void navigator.clipboard.writeText(text).then(
       () => setCopied(text),
-      () => {},
+      () => {}, // harmless: optional
     );
   return (
     <div class="terminal">

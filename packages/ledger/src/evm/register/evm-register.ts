@@ -165,7 +165,7 @@ export async function openRegisterLedger(
       for (let at = 0; at < steps.length; at += pieceLength) {
         const calls = await encodeAll(rules, steps.slice(at, at + pieceLength), signer);
         const sent = sendTogether(calls);
-        sent.catch(() => {}); // reported below
+        sent.catch(() => {}); // harmless: awaited elsewhere; reported below
         under.push(sent);
         if (under.length > 2) await under.shift();
       }
@@ -217,6 +217,6 @@ function reasonOf(revert: string | undefined): string {
     const { errorName, args } = decodeErrorResult({ abi, data: revert as Hex });
     return errorName === "Refused" ? hexToString(args[0], { size: 32 }) : errorName;
   } catch {
-    return "no reason given";
+    return "no reason given"; // harmless: probe
   }
 }

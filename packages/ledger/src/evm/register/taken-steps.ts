@@ -69,7 +69,7 @@ function takesIn(data: Hex): Take[] {
     if (call.functionName === "takeAll") return call.args[0].flatMap(takesIn);
     return call.functionName === "take" ? [call.args] : [];
   } catch {
-    return []; // the transaction called another contract, so its input cannot be decoded here
+    return []; // harmless: probe; the transaction called another contract, so its input cannot be decoded here
   }
 }
 

@@ -54,9 +54,11 @@ async function observe(network: NetworkFolder, node: MemberNode): Promise<Observ
   const up = `attestry network up ${network.path}`;
   const beacon = await runningProcess(beaconFolder(network.path, node.name));
   if (beacon === undefined) return { ...seen, failure: `Its beacon node does not run. Start it: ${up}` };
+  // harmless: reported
   if (!(await isFollowing(beacon.url).catch(() => false))) {
     return { ...seen, failure: `Its beacon node has no new block. If this persists, run: ${up}` };
   }
+  // harmless: reported
   const open = (seen.height ?? 0) - ((await readBlock(seen.url, "finalized").catch(() => undefined))?.number ?? 0);
   if (open <= mostOpenBlocks) return seen;
   return {

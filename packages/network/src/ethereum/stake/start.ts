@@ -79,13 +79,13 @@ async function describeBeacons(network: EvmNetwork): Promise<BeaconNode[]> {
 
 async function follows({ folder }: BeaconNode): Promise<boolean> {
   const running = await runningProcess(folder);
-  return running !== undefined && isFollowing(running.url).catch(() => false);
+  return running !== undefined && isFollowing(running.url).catch(() => false); // harmless: probe
 }
 
 async function awaitAnswer({ folder }: BeaconNode): Promise<void> {
   const answers = async (): Promise<boolean> => {
     const running = await runningProcess(folder);
-    return running === undefined || readIdentity(running.url).then(Boolean, () => false);
+    return running === undefined || readIdentity(running.url).then(Boolean, () => false); // harmless: probe
   };
   if ((await waitFor(answers, 180_000)) && (await runningProcess(folder)) !== undefined) return;
   throw await failedStart("Lodestar", folder);

@@ -162,7 +162,7 @@ async function readRoot(file: File): Promise<string | undefined> {
   try {
     return encodePemCertificates(parseCertificateFile(new Uint8Array(await file.slice(0, 1024 * 1024).arrayBuffer())));
   } catch {
-    return undefined;
+    return undefined; // harmless: reported
   }
 }
 

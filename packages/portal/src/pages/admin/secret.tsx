@@ -21,7 +21,7 @@ export function Secret({ words, name, token, onClose }: SecretProps): VNode {
       await navigator.clipboard.writeText(token); // throws without TLS, where there is no clipboard API
       setCopied(true);
     } catch {
-      setCopied(false);
+      setCopied(false); // harmless: reported
     }
   };
   return (

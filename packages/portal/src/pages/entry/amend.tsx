@@ -44,7 +44,7 @@ export function Amend(props: AmendProps): VNode | null {
 async function keyOf(name: string): Promise<Signer | "another" | "notary"> {
   const enrolled = (await notary.listIssuers()).filter(({ issuer, revokedAt }) => issuer === name && !revokedAt);
   if (enrolled.some(({ isNotary }) => isNotary)) return "notary";
-  const key = await openDatabase().then(findOwnKey, () => undefined);
+  const key = await openDatabase().then(findOwnKey, () => undefined); // harmless: reported
   return key && enrolled.some(({ id }) => id === encodeBase64Url(key.thumbprint)) ? key : "another";
 }
 

@@ -46,7 +46,7 @@ export function useEntry(index: number): EntryView {
         const onBytes = (bytes: number): void =>
           show({ reading: { name: file.name, share: file.size === 0 ? 1 : bytes / file.size } });
         onBytes(0);
-        hash = await hashFile(file, { onBytes }).catch(() => undefined);
+        hash = await hashFile(file, { onBytes }).catch(() => undefined); // harmless: reported
         if (hash === undefined) return show({ problem: "unreadable" });
       }
       show({ ...(await judge(index, hash)), isAsked, file: file && hash ? { content: file, hash } : undefined });
@@ -75,12 +75,13 @@ async function judge(index: number, hash: string | undefined): Promise<EntryStat
   try {
     const question = { notary: location.origin, trust: trustInput(), link: { index } };
     const asked = ask({ ...question, ...(hash !== undefined && { hash }) });
-    const status: Promise<NotaryStatus | undefined> = notary.status().catch(() => undefined);
+    const status: Promise<NotaryStatus | undefined> = notary.status().catch(() => undefined); // harmless: optional
     const answer = await asked;
     if (answer.firstContact) notePin(answer.firstContact);
+    // harmless: optional
     const contents = answer.proof && (await readContents(answer.proof, await status).catch(() => undefined));
     return { answer, ...(contents && { contents }) };
   } catch {
-    return { problem: "failed" };
+    return { problem: "failed" }; // harmless: reported
   }
 }

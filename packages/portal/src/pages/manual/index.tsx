@@ -70,7 +70,7 @@ function anchorOf(hash: string): string {
   try {
     return decodeURIComponent(hash.slice(1));
   } catch {
-    return ""; // an invalid percent escape
+    return ""; // harmless: probe; an invalid percent escape
   }
 }
 

@@ -54,7 +54,7 @@ function Request({ words, text, onChange }: RequestProps): VNode {
       await navigator.clipboard.writeText(text);
       setCopying("copied");
     } catch {
-      setCopying("notCopied");
+      setCopying("notCopied"); // harmless: reported
     }
   };
   return (
@@ -92,7 +92,7 @@ function EnrolForm({ words, session, text, onDone }: EnrolFormProps): VNode {
       await change(session, "/v1/issuers", { key: text, ...(name.trim() !== "" && { issuer: name.trim() }) });
       onDone();
     } catch {
-      setFailed(true);
+      setFailed(true); // harmless: reported
     }
   };
   return (

@@ -113,7 +113,7 @@ function useDeviceData(): DeviceData | "none" | undefined {
   useEffect(() => {
     opened ??= open();
     opened.then(setStored, () => {
-      opened = undefined; // the next visit tries again
+      opened = undefined; // harmless: reported; the next visit tries again
       setStored("none");
     });
   }, []);

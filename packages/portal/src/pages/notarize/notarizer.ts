@@ -2,8 +2,10 @@
  * Processes dropped files: records them in the journal, hashes them one by one, signs a statement for each, records
  * that too, and passes it to the outbox.
  */
-import { decodeHex, defaultSubject, type QuotedCheckpoint, signStatement } from "@attestry/core";
+
+import { decodeHex, defaultSubject, isAttestryError, type QuotedCheckpoint, signStatement } from "@attestry/core";
 import type { NotaryClient } from "@attestry/core/client";
+import { fallbackIf } from "@attestry/core/fallback";
 import type { Entered } from "./content.ts";
 import type { Pending } from "./item.ts";
 import { itemStatus } from "./item-status.ts";
@@ -82,7 +84,8 @@ export function createNotarizer(parts: NotarizerParts): Notarizer {
       const { subject = earlier.subject, keep = earlier.keep } = sampled;
       return { entry: { ...sampled, subject, keep }, file };
     });
-    await journal.write(...taken.map(({ entry }) => entry)).catch(() => {}); // a storage failure is reported later, when the file is signed
+    // harmless: tried again; a storage failure is reported later, when the file is signed
+    await journal.write(...taken.map(({ entry }) => entry)).catch(() => {});
     queue.push(...taken);
     void readAll();
   }
@@ -92,7 +95,7 @@ export function createNotarizer(parts: NotarizerParts): Notarizer {
     reading = true;
     // A statement quotes a checkpoint to prove that it was signed after that checkpoint. If the notary does not answer,
     // the statement is signed without one.
-    const newest = parts.notary.newestCheckpoint().catch(() => undefined);
+    const newest = parts.notary.newestCheckpoint().catch(fallbackIf(isAttestryError, undefined));
     for (let next = queue.shift(); next !== undefined && !closed; next = queue.shift()) {
       const signed = await sign(next, newest);
       if (signed !== undefined) outbox.send([signed]);
@@ -111,7 +114,7 @@ export function createNotarizer(parts: NotarizerParts): Notarizer {
       show(state);
     };
     show("reading");
-    const hash = await parts.hash(file, (share) => show("reading", share)).catch(() => undefined);
+    const hash = await parts.hash(file, (share) => show("reading", share)).catch(() => undefined); // harmless: reported
     if (hash === undefined) return void fail("unreadable");
     if (uploader.claim(hash, file)) return void forget(id);
     const digest = decodeHex(hash);
@@ -137,7 +140,8 @@ export function createNotarizer(parts: NotarizerParts): Notarizer {
       onItem(signed);
       return signed;
     } catch {
-      return void fail("unsigned"); // the device's storage is full, or the record number is not valid in a statement
+      // harmless: reported; the device's storage is full, or the record number is not valid in a statement
+      return void fail("unsigned");
     }
   }
 
@@ -165,7 +169,7 @@ export function createNotarizer(parts: NotarizerParts): Notarizer {
     decide(held, decision) {
       const decided = held.map((signed) => ({ ...signed, decision }));
       for (const signed of decided) onItem(signed);
-      void journal.write(...decided).catch(() => {}); // at worst the next visit asks again
+      void journal.write(...decided).catch(() => {}); // harmless: tried again; at worst the next visit asks again
       outbox.send(decided);
     },
     abandon(ids) {

@@ -34,7 +34,7 @@ export type Unsealed = SealRefusal | "unreadable";
 export async function sealedCopy(item: Registered): Promise<Blob | Unsealed> {
   const file = pdfOf(item);
   if (file !== undefined && file.size > maxSealedPdfLength) return "too_large";
-  const bytes = await file?.arrayBuffer().catch(() => undefined);
+  const bytes = await file?.arrayBuffer().catch(() => undefined); // harmless: reported
   if (bytes === undefined) return "unreadable";
   try {
     return new Blob([sealPdf(new Uint8Array(bytes), item.proof) as BlobPart], { type: "application/pdf" });

@@ -16,6 +16,6 @@ export async function sampleOf(file: Blob): Promise<string> {
     const bytes = await new Blob(slices).arrayBuffer();
     return encodeHex(new Uint8Array(await crypto.subtle.digest("SHA-256", bytes)));
   } catch {
-    return "";
+    return ""; // harmless: optional
   }
 }

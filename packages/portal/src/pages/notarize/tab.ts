@@ -7,14 +7,15 @@ let own: string | undefined;
 export function thisTab(): string {
   if (own === undefined) {
     own = crypto.randomUUID();
-    navigator.locks.request(prefix + own, () => new Promise(() => {})).catch(() => {}); // some browsers refuse locks
+    // harmless: probe; some browsers refuse locks
+    navigator.locks.request(prefix + own, () => new Promise(() => {})).catch(() => {});
   }
   return own;
 }
 
 /** The other open tabs. */
 export async function otherTabs(): Promise<ReadonlySet<string>> {
-  const { held = [] } = await navigator.locks.query().catch(() => ({ held: [] }));
+  const { held = [] } = await navigator.locks.query().catch(() => ({ held: [] })); // harmless: probe
   const names = held.map(({ name = "" }) => name).filter((name) => name.startsWith(prefix));
   return new Set(names.map((name) => name.slice(prefix.length)).filter((name) => name !== own));
 }

@@ -130,7 +130,7 @@ export function createUploader(parts: UploaderParts): Uploader {
     waiting.delete(entry.id);
     files.delete(entry.id);
     // A failure is harmless here: the journal is written again during the upload, and only that write must succeed.
-    void parts.journal.write(own).catch(() => {});
+    void parts.journal.write(own).catch(() => {}); // harmless: tried again
     begin(own, file);
   }
 
@@ -162,7 +162,8 @@ export function createUploader(parts: UploaderParts): Uploader {
         const upload = waiting.get(id)?.keep.upload;
         waiting.delete(id);
         files.delete(id);
-        if (upload !== undefined) void parts.vault.cancelUpload(upload).catch(() => {}); // otherwise the server removes it later
+        // harmless: clean-up; otherwise the server removes it later
+        if (upload !== undefined) void parts.vault.cancelUpload(upload).catch(() => {});
       }
     },
     get isSignedOut() {

@@ -114,7 +114,7 @@ function startWork({ key, issuer, journal, session: own }: WorkContext): Running
   /** Resumes uploads when this tab gets the focus, if the user has signed in again in another tab. */
   const look = async (): Promise<void> => {
     if (uploader?.isSignedOut !== true) return;
-    const now = await fetchSession().catch(() => undefined);
+    const now = await fetchSession().catch(() => undefined); // harmless: tried again
     if (now?.signedIn !== true || now.name !== own.name) return; // do not resume as another user: the custody record would get their name
     session = now;
     uploader.resume();

@@ -106,6 +106,6 @@ function readJson(text: string | undefined): unknown {
   try {
     return text === undefined ? undefined : JSON.parse(text);
   } catch {
-    return undefined; // the outline is text, not GeoJSON
+    return undefined; // harmless: probe; the outline is text, not GeoJSON
   }
 }

@@ -10,7 +10,7 @@ export function readRoute({ parts }: Route): { readonly register: string; readon
     try {
       return decodeURIComponent(parts[name] ?? "");
     } catch {
-      return ""; // an invalid percent escape
+      return ""; // harmless: probe; an invalid percent escape
     }
   };
   return { register: part("register"), number: part("number") };

@@ -11,7 +11,7 @@ export function currentPass(): string | undefined {
     const [until, pass] = (sessionStorage.getItem(storageKey) ?? "").split(" ");
     return Number(until) > Date.now() / 1000 + 60 ? pass : undefined;
   } catch {
-    return undefined; // the browser allows no storage
+    return undefined; // harmless: optional; the browser allows no storage
   }
 }
 

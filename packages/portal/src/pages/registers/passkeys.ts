@@ -27,7 +27,7 @@ export function ownPasskeys(): OwnPasskey[] {
     const stored: unknown = JSON.parse(localStorage.getItem(storageKey) ?? "[]");
     return Array.isArray(stored) ? stored.filter(isOwnPasskey) : [];
   } catch {
-    return [];
+    return []; // harmless: optional
   }
 }
 
@@ -41,7 +41,7 @@ function remember(passkey: OwnPasskey): void {
     const others = ownPasskeys().filter(({ party }) => party !== passkey.party);
     localStorage.setItem(storageKey, JSON.stringify([passkey, ...others]));
   } catch {
-    // Passkeys work without storage; the page then cannot say "you".
+    // harmless: optional; passkeys work without storage; the page then cannot say "you".
   }
 }
 

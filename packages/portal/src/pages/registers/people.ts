@@ -49,7 +49,7 @@ export function createPeople(sources: Sources): People {
     try {
       known.set(hashOfValue(decodeBase64Url(salt), field, value), value);
     } catch {
-      // A value from a truncated link cannot be decoded, and is ignored.
+      // harmless: probe; a value from a truncated link cannot be decoded, and is ignored.
     }
   }
   const records = [...(record === undefined ? [] : [record]), ...joined];

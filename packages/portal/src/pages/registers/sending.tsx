@@ -17,12 +17,12 @@ export function Sending({ words, copy, text }: SendingProps): VNode {
       await navigator.clipboard.writeText(text);
       setTold(words.copied);
     } catch {
-      setTold(words.copyByHand);
+      setTold(words.copyByHand); // harmless: reported
     }
   };
   const send = (): void => {
     const data = URL.canParse(text) ? { url: text } : { text };
-    navigator.share(data).catch(() => {}); // cancelling the share sheet is not an error
+    navigator.share(data).catch(() => {}); // harmless: optional; cancelling the share sheet is not an error
   };
   return (
     <>

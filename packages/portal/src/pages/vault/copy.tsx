@@ -151,6 +151,7 @@ async function takeOut({
   const pack = way === "package" ? await preparePackage({ context, object, shell, signal }) : undefined;
   const content = await (way === "download" ? vault.read(object.id, purpose) : vault.export(object.id, purpose));
   onUsed();
+  // harmless: reported
   const blob = await receive(content, signal, (bytes) => onStage({ name: "receiving", bytes })).catch(() => undefined);
   signal.throwIfAborted();
   // The notary stops at the first damaged part, which looks like a lost connection.

@@ -35,10 +35,11 @@ export function useChecks(shown: readonly ReadEvent[], issuers: CustodyIssuers):
     const checkAll = async (): Promise<void> => {
       const open = shown.filter((read) => !done.current.has(keyOf(read)));
       if (open.length === 0) return;
-      const context = await findMeans().catch(() => undefined);
+      const context = await findMeans().catch(() => undefined); // harmless: reported
       for (const read of open) {
         if (!wanted) return;
         const unknown: CheckedEvent = { ...read, status: "unknown" };
+        // harmless: reported
         const checked = context && (await checkCustodyEvent(read, issuers, context).catch(() => undefined));
         if (!wanted) return;
         if (checked !== undefined) done.current.add(keyOf(read)); // if the request failed, the event is retried later

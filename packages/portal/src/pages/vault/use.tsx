@@ -114,6 +114,6 @@ export function isText(text: string): boolean {
     checkCustodyText(text, "text");
     return true;
   } catch {
-    return false;
+    return false; // harmless: probe
   }
 }

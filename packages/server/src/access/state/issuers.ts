@@ -117,6 +117,6 @@ export function idOf({ kind, material }: Issuer): string | undefined {
     if (kind === "root" && (material[0] ?? 0) >> 5 === 5) return undefined;
     return encodeBase64Url(kind === "key" ? keyThumbprint(parseCoseKey(material)) : sha256(material));
   } catch {
-    return undefined;
+    return undefined; // harmless: probe
   }
 }

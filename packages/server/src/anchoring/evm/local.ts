@@ -1,8 +1,10 @@
 /** The local chain as a ledger: started with the notary, and stored in its data folder. */
+
 import { randomBytes } from "node:crypto";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { isAttestryError } from "@attestry/core";
+import { fallbackIf, isMissing } from "@attestry/core/fallback";
 import { type Anvil, anvilAccountKey, anvilChainId, fundOnAnvil, startAnvil } from "@attestry/ledger";
 import type { EvmAccount } from "@attestry/ledger/evm";
 import { writePrivateFile } from "../../system/private-file.ts";
@@ -80,7 +82,7 @@ async function localContract(
   { origin, receiptKey }: AnchoredLog,
 ): Promise<string> {
   const at = { url: anvil.url, chainId: anvilChainId };
-  const known = await readFile(path, "utf8").then((text) => text.trim(), () => undefined); // biome-ignore format: one line
+  const known = await readFile(path, "utf8").then((text) => text.trim(), fallbackIf(isMissing, undefined));
   if (known !== undefined) {
     try {
       return (await evm.connect({ ...at, contract: known })).contract;

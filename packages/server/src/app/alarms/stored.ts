@@ -73,7 +73,7 @@ export function noteAuditResult(data: string, hasFailed: boolean): void {
     // The file gets the default mode, so that the notary can read it whichever user runs the audit.
     else if (!isWitnessFolder(folder)) writeFileSync(folder.failedAudit, "");
   } catch {
-    // The exit code still reports the result to the user who ran the audit.
+    // harmless: optional; the exit code still reports the result to the user who ran the audit.
   }
 }
 

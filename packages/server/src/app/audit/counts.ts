@@ -100,7 +100,7 @@ async function checkCosigned(
   found: Finding[],
 ): Promise<void> {
   const size = Math.max(0, ...known.map(({ cosigned }) => cosigned));
-  const is = (await log.readLatestCosigned().catch(() => undefined))?.size ?? 0;
+  const is = (await log.readLatestCosigned().catch(() => undefined))?.size ?? 0; // harmless: reported
   if (is >= size) return;
   const what = is === 0 ? "No cosigned checkpoints are stored" : `The newest cosigned checkpoint has size ${is}`;
   const message = `${what}, although witnesses cosigned one of size ${size}. Run attestry repair --from BACKUP; witnesses will cosign the next checkpoint.`;

@@ -179,7 +179,7 @@ async function* auditBeside(
   const anchors = yield* auditAnchors({ storage, log: store, isSealed });
   // Actions inherited from a predecessor log are left out, because their counts are of that log's anchors. Unreadable
   // entries are reported by the log's own audit.
-  const inherited = await inheritedSize(store, namesOf(keys)).catch(() => 0);
+  const inherited = await inheritedSize(store, namesOf(keys)).catch(() => 0); // harmless: reported
   const acts = settings.acts.filter(({ entryIndex }) => entryIndex >= inherited);
   const isEmbedded = !storage.isShared;
   const unknown = await checkCounts({ folder, log: store, isLogWhole, isEmbedded, mark, acts, anchors }, found);

@@ -85,7 +85,7 @@ export function readReport(path: string): AuditReport | undefined {
     const value: unknown = JSON.parse(readFileSync(path, "utf8"));
     return Check(reportSchema, value) ? (value as AuditReport) : undefined;
   } catch {
-    return undefined;
+    return undefined; // harmless: optional; only a summary, which the next audit writes again
   }
 }
 

@@ -123,7 +123,7 @@ export function openAuditing({ task, path, actions, now, logger, every, peers, o
   const runningAnywhere = (): AuditState["running"] => running ?? peers?.heard<AuditState["running"]>("audit")[0];
 
   async function start(who: Principal): Promise<AuditState> {
-    await peers?.beat().catch(() => {}); // another notary may just have started one
+    await peers?.beat().catch(() => {}); // harmless: tried again; another notary may just have started one
     if (runningAnywhere() === undefined && !closed) {
       beginning ??= begin(who).finally(() => {
         beginning = undefined;
@@ -142,7 +142,7 @@ export function openAuditing({ task, path, actions, now, logger, every, peers, o
       running = undefined;
     });
     child.send(task);
-    await peers?.beat().catch(() => {});
+    await peers?.beat().catch(() => {}); // harmless: tried again
   }
 
   function startProcess(): ChildProcess {
@@ -187,7 +187,8 @@ export function openAuditing({ task, path, actions, now, logger, every, peers, o
     else logger.info(told, "audit finished: no inconsistencies");
     try {
       await replacePrivateFile(path, content);
-      await peers?.notes.write(lastAuditNote, report).catch(() => {}); // retried with each heartbeat
+      // harmless: optional; retried with each heartbeat
+      await peers?.notes.write(lastAuditNote, report).catch(() => {});
       const facts = { findings, problem: problem?.code ?? null, report: encodeHex(sha256(encodeUtf8(content))) };
       await actions.record(who, "audit-ended", facts);
     } catch (error) {
@@ -219,14 +220,14 @@ export function openAuditing({ task, path, actions, now, logger, every, peers, o
       await peers
         ?.beat()
         .then(() => follow(peers))
-        .catch(() => {});
+        .catch(() => {}); // harmless: tried again
       return state();
     },
     start,
     async close(): Promise<void> {
       closed = true;
       clearTimeout(timer);
-      await beginning?.catch(() => {});
+      await beginning?.catch(() => {}); // harmless: awaited elsewhere
       child?.kill("SIGKILL");
       await ending;
     },
@@ -249,6 +250,6 @@ function lowerPriority(pid: number): void {
   try {
     setPriority(pid, Math.min(getPriority() + steps, constants.priority.PRIORITY_LOW));
   } catch {
-    // The priority cannot be lowered, so the audit competes with the notary.
+    // harmless: optional; the priority cannot be lowered, so the audit competes with the notary.
   }
 }

@@ -231,6 +231,6 @@ function isSound(path: string): boolean {
   try {
     return db.prepare("PRAGMA quick_check(1)").get()?.["quick_check"] === "ok";
   } catch {
-    return false;
+    return false; // harmless: reported
   }
 }

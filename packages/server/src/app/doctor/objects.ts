@@ -24,6 +24,6 @@ function namedStore(path: string): ObjectsConfig | undefined {
   try {
     return readVaultConfig(path).objects;
   } catch {
-    return undefined;
+    return undefined; // harmless: reported
   }
 }

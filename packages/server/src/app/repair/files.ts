@@ -95,12 +95,12 @@ export async function restoreContent(parts: ContentParts, ids: ReadonlySet<strin
     const isWholeIn = async (source: typeof copy): Promise<boolean> =>
       (await storeRecord(row, { objects: source, keys: async () => keys }, nowhere)) === "stored";
     const place = storageIdOf(row);
-    const stat = await objects.stat(place).catch(() => undefined);
+    const stat = await objects.stat(place).catch(() => undefined); // harmless: probe
     if ((stat?.sealed === row.segments && (await isWholeIn(objects))) || !(await isWholeIn(copy))) continue;
     await evidence.saveRow("object", { object: id, stat });
     for (let at = 0; at <= row.segments; at++) {
       const [bytes, right] = [
-        await objects.readSegment(place, at).catch(() => undefined),
+        await objects.readSegment(place, at).catch(() => undefined), // harmless: probe
         await copy.readSegment(place, at),
       ];
       if (bytes && !(right && equalBytes(bytes, right))) await evidence.saveRow("segment", { object: id, at, bytes });

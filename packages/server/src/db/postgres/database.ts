@@ -148,7 +148,8 @@ function share(pool: Pool, count: { hands: number }): Database {
             await querier.query("COMMIT");
             return result;
           } catch (error) {
-            await querier.query("ROLLBACK").catch(ignore); // on a broken connection the server rolls back by itself
+            // harmless: clean-up; on a broken connection the server rolls back by itself
+            await querier.query("ROLLBACK").catch(ignore);
             throw error;
           }
         }),

@@ -68,6 +68,7 @@ export function createSharedDriver(database: Database, { title, conflict }: Sche
       release(borrower, true);
     },
     // On a broken connection the server rolls back by itself.
+    // harmless: clean-up
     rollbackTransaction: async (borrower: Borrower) => void (await borrower.held?.rollBack().catch(() => {})),
     // A connection that is still held had an error, so its state is unknown.
     releaseConnection: async (borrower: Borrower) => release(borrower, false),

@@ -10,7 +10,7 @@ export function poll(interval: number, ask: () => Promise<void>): () => void {
   const wait = (): void => {
     if (!isStopped) timer = setTimeout(run, interval).unref();
   };
-  const run = (): void => void ask().then(wait, wait);
+  const run = (): void => void ask().then(wait, wait); // harmless: tried again
   wait();
   return () => {
     isStopped = true;

@@ -42,6 +42,6 @@ function isWritable(folder: string): boolean {
     accessSync(folder, constants.W_OK);
     return true;
   } catch {
-    return false;
+    return false; // harmless: probe
   }
 }

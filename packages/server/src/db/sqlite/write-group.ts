@@ -78,7 +78,7 @@ export function groupedTransactions(database: DatabaseSync, translate: (error: u
       if (isFirst) {
         database.exec("BEGIN IMMEDIATE");
         group = Promise.withResolvers();
-        group.promise.catch(() => {}); // `durably` reports the failure through `losses`
+        group.promise.catch(() => {}); // harmless: awaited elsewhere; `durably` reports the failure through `losses`
         setImmediate(flush);
       } else database.exec("SAVEPOINT one");
       isWriting = true;

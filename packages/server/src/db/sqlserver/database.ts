@@ -182,7 +182,7 @@ function share(pool: Pool, count: { hands: number }): Database {
             return result;
           } catch (error) {
             // On a broken connection the server rolls back by itself; after a deadlock there is no transaction left.
-            await connection.batch(rollback).catch(() => {});
+            await connection.batch(rollback).catch(() => {}); // harmless: clean-up
             throw error;
           }
         }),

@@ -72,7 +72,7 @@ async function checkDatabase(database: DatabaseSync, { file, tables }: DatabaseF
  * unknown one, the first version's tables are expected.
  */
 async function expectedTables(database: DatabaseSync, schema: Schema): Promise<string[]> {
-  const stated = await readVersion(schema, sqliteTables(database, schema)).catch(() => 0);
+  const stated = await readVersion(schema, sqliteTables(database, schema)).catch(() => 0); // harmless: reported
   using model = new DatabaseSync(":memory:");
   const tables = sqliteTables(model, schema);
   await tables.durably(() => migrate(schema, tables, { version: Math.max(stated, 1) }));

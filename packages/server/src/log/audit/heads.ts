@@ -72,7 +72,7 @@ async function isCorrected({ store, isCorrection }: AuditContext, head: Head, be
     const [entry] = await store.readEntries(before.size, before.size + 1);
     return entry !== undefined && (await isCorrection?.(entry, before, head)) === true;
   } catch {
-    return false; // a damaged entry is reported where entries are checked
+    return false; // harmless: reported; a damaged entry is reported where entries are checked
   }
 }
 
@@ -187,6 +187,6 @@ async function hasEntry({ store }: AuditContext, index: number): Promise<boolean
     const [row] = await store.scan("entries", { index: index - 1, entry: new Uint8Array() }, 1);
     return row?.index === index;
   } catch {
-    return false;
+    return false; // harmless: reported
   }
 }

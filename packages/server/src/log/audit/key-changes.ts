@@ -6,7 +6,7 @@ import type { Finding } from "./finding.ts";
 
 export async function* auditKeyChanges(store: LogStore, changes: readonly KeyChange[]): AsyncGenerator<Finding> {
   for (const change of changes) {
-    if (await hasChange(store, change).catch(() => false)) continue;
+    if (await hasChange(store, change).catch(() => false)) continue; // harmless: reported
     const message = `The log's keys were replaced in entry ${change.size}, but this copy of the log does not have that change.`;
     yield { record: "entry", problem: "missing", at: { index: change.size }, message };
   }

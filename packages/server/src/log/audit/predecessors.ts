@@ -24,7 +24,7 @@ export async function* auditPredecessors(options: PredecessorsOptions): AsyncGen
   const { data, log, own, isShared } = options;
   if (isShared && !existsSync(join(data, "predecessors"))) return [];
   const limits: string[] = [];
-  // Unreadable entries are reported by the log's own audit.
+  // harmless: reported; by the log's own audit
   for (const [at, { index, digest }] of (await listSuccessions(log, own).catch(() => [])).entries()) {
     const [announcement, heads] = [`predecessors/${at + 1}/succession.json`, `predecessors/${at + 1}/heads.db`];
     const finding = (file: string): Finding => {
@@ -32,13 +32,14 @@ export async function* auditPredecessors(options: PredecessorsOptions): AsyncGen
       const what = problem === "missing" ? "is missing" : `is not the file that entry ${index} of the log vouches for`;
       return { record: "storage", problem, at: { file }, message: `${file} ${what}. Restore it from a backup.` };
     };
-    const content = await readFile(join(data, announcement)).catch(() => undefined);
+    const content = await readFile(join(data, announcement)).catch(() => undefined); // harmless: reported
     if (content === undefined || !equalBytes(sha256(content), digest)) {
       yield finding(announcement);
       continue;
     }
     const { headsHash }: { headsHash?: string } = JSON.parse(content.toString());
     if (headsHash === undefined) limits.push(`${heads}: the version that wrote it recorded no hash of it.`);
+    // harmless: reported
     else if (headsHash !== (await hashHeads(join(data, heads)).catch(() => undefined))) yield finding(heads);
   }
   return limits;

@@ -100,7 +100,7 @@ export async function readPresent(context: AuditContext, from: number, to: numbe
     await read(from, to);
     return present;
   } catch {
-    // The entries are read one by one below, so that undamaged ones are still found.
+    // harmless: tried again; the entries are read one by one below, so that undamaged ones are still found.
   }
   for (let index = from; index < to; index++) {
     try {

@@ -54,7 +54,8 @@ export function createSeenChecker(context: AuditContext): SeenChecker {
       const [entry = new Uint8Array()] = await store.readEntries(row.index, row.index + 1);
       return equalBytes(leafHash(entry), row.leafHash) && context.deriveEntry(entry).issuedAt === row.issuedAt;
     } catch {
-      return true; // Undecidable: the entry was reported as wrong but not remembered, or is not a statement
+      // harmless: reported; undecidable: the entry was reported as wrong but not remembered, or is not a statement
+      return true;
     }
   }
 
@@ -82,7 +83,7 @@ export function createSeenChecker(context: AuditContext): SeenChecker {
       try {
         return await store.findSeen(statements);
       } catch {
-        return Promise.all(statements.map(findOne));
+        return Promise.all(statements.map(findOne)); // harmless: tried again
       }
     },
     check(statement: Statement, index: number, foundIndex: number | undefined): void {

@@ -153,7 +153,7 @@ export async function createIssuers(store: IssuerStore, now: () => number): Prom
         return load();
       }),
     reload: () => lock.run(load),
-    catchUp: async () => look?.().catch(() => {}),
+    catchUp: async () => look?.().catch(() => {}), // harmless: tried again
     publicKey: (thumbprint) => keys.get(encodeBase64Url(thumbprint)),
     list: () => [...byId.values()],
     find: (id) => byId.get(id),

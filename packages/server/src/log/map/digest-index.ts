@@ -169,7 +169,7 @@ export function createDigestIndex(options: DigestIndexOptions): OpenDigestIndex 
     },
     async close() {
       isClosed = true;
-      await catchingUp?.catch(() => {});
+      await catchingUp?.catch(() => {}); // harmless: awaited elsewhere
       await writing.idle();
     },
   };

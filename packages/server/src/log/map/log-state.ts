@@ -70,6 +70,7 @@ export async function openLogState(options: LogStateOptions): Promise<OpenLogSta
   const { head, mismatches, logger } = options;
   const { path = "", signer } = options.file ?? {};
   let file = await openMapFile(path, signer);
+  // harmless: cache
   if (!(await isPrefix(options, file.covered ?? nothing, head()).catch(() => false))) {
     file.close(); // the log was restored from an older copy
     file = startMapFile(path, signer);

@@ -64,7 +64,7 @@ export async function openMapFile(path: string, signer: Signer | undefined): Pro
     if (await verifySignature(signer.publicKey, toBeSigned(covered, slots), saved?.["signature"] as Uint8Array))
       return createMapFile(database, signer, slots, covered);
   } catch {
-    // Whatever is wrong with the cache file, it is rebuilt.
+    // harmless: cache; whatever is wrong with the cache file, it is rebuilt.
   }
   database?.close();
   return startMapFile(path, signer);

@@ -105,7 +105,7 @@ export function createOwnState(log: LogState, keys: readonly PublicKey[], curren
     if (known?.handOvers !== String(handOvers)) {
       known = { handOvers: String(handOvers), keys: findEnds(handOvers) };
       known.keys.catch(() => {
-        known = undefined;
+        known = undefined; // harmless: awaited elsewhere
       });
     }
     return known.keys;

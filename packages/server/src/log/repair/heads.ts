@@ -23,7 +23,7 @@ export async function findSigner({ own, older }: Copies, keys: LogKeys): Promise
       await Promise.any([...notes.map(signer.checkNote), ...heads.map(headOf).map(signer.check)]);
       return signer;
     } catch {
-      // Not signed under this origin; try the next one.
+      // harmless: probe; not signed under this origin; try the next one.
     }
   }
   return undefined;
@@ -74,7 +74,7 @@ export async function deriveHeads(copies: Copies, signer: HeadSigner, model: Mod
  * its ML-DSA-44 signature.
  */
 async function signAgain(signer: HeadSigner, note: Uint8Array, beyond: number): Promise<SignedHead | undefined> {
-  const checkpoint = await signer.checkNote(note).catch(() => undefined);
+  const checkpoint = await signer.checkNote(note).catch(() => undefined); // harmless: probe
   if (checkpoint === undefined || checkpoint.size <= beyond) return undefined;
   const [, { keyId, name }] = signer.verifierKeys;
   const signed = parseNote(note).signatures.filter((one) => one.name === name && equalBytes(one.keyId, keyId));
@@ -93,7 +93,7 @@ export async function deriveCosigned(copies: Copies, notes: NoteChecker, model: 
   let greatest = 0;
   for await (const rows of readPairs(copies.own, copies.older, keyed.cosigned)) {
     for (const note of rows.toReversed().flatMap((row) => (row === undefined ? [] : [toBytes(row["note"])]))) {
-      const checkpoint = await notes.check(note).catch(() => undefined);
+      const checkpoint = await notes.check(note).catch(() => undefined); // harmless: probe
       if (checkpoint === undefined) continue;
       const { size, rootHash } = checkpoint;
       greatest = Math.max(greatest, size);

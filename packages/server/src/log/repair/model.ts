@@ -52,5 +52,5 @@ export function headOf({ size, root_hash, time, note_signature, receipt_signatur
 export const passes = (check: Promise<unknown>): Promise<boolean> =>
   check.then(
     () => true,
-    () => false,
+    () => false, // harmless: probe
   );

@@ -7,6 +7,7 @@ import { closeSync, constants, fsyncSync, ftruncateSync, openSync, readFileSync,
 import { open } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError, encodeHex } from "@attestry/core";
+import { hasCode } from "@attestry/core/fallback";
 import { syncFolderSync } from "@attestry/files";
 import type { Head } from "./log-store.ts";
 
@@ -30,13 +31,14 @@ export function highWaterPath(folder: string): string {
   return join(folder, "log.mark");
 }
 
-/** The mark, or undefined when it is missing or unreadable: it is only a safety net. */
+/** The mark, or undefined when it is missing or malformed. @throws if the file cannot be read */
 export function readHighWaterMark(folder: string): HighWaterMark | undefined {
   try {
     const match = /^(\d{1,16}) +([0-9a-f]{64})\n$/.exec(readFileSync(highWaterPath(folder), "latin1"));
     return match === null ? undefined : { size: Number(match[1]), rootHash: String(match[2]) };
-  } catch {
-    return undefined;
+  } catch (error) {
+    if (hasCode("ENOENT", "ENOTDIR", "EISDIR")(error)) return undefined;
+    throw error;
   }
 }
 
@@ -72,7 +74,7 @@ export function openHighWaterMark(folder: string): HighWaterWriter {
         writeSync(descriptor, `${String(size).padEnd(16)} ${encodeHex(rootHash)}\n`, 0);
         written = size;
       } catch {
-        // Ignored: the append is already durable, and an outdated mark only detects fewer losses.
+        // harmless: optional; the append is already durable, and an outdated mark only detects fewer losses.
       }
     },
     close: () => closeSync(descriptor),

@@ -56,6 +56,6 @@ export async function openMailbox(secrets: Secrets, id: string, sealed: string):
       Buffer.concat([decipher.update(bytes.subarray(12, -16)), decipher.final()]).toString(),
     ) as Mailbox;
   } catch {
-    return undefined;
+    return undefined; // harmless: probe
   }
 }

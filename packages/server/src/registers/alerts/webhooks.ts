@@ -197,7 +197,7 @@ export function createAlerts({ context, store, own, base, mail, logger }: Alerts
 
   async function planNext(): Promise<void> {
     if (stopping.signal.aborted) return;
-    const next = await store.nextDue().catch(() => now() + 60); // the database is unreachable
+    const next = await store.nextDue().catch(() => now() + 60); // harmless: tried again; the database is unreachable
     const seconds = Math.min(firstCheckAfter, Math.max(1, (next ?? Number.POSITIVE_INFINITY) - now()));
     if (!stopping.signal.aborted) plan(seconds * 1000);
   }

@@ -217,7 +217,7 @@ async function checkAnswer(
   const { page } = rules.current(application.register).rules;
   const check = (about: Hash): Promise<unknown> =>
     checkApprovals(answerHash({ kind, about, reason }), [approval], page);
-  await check(hashOf(application)).catch(() => check(standInHash(application.step)));
+  await check(hashOf(application)).catch(() => check(standInHash(application.step))); // harmless: probe
   return partyOf(approval.key);
 }
 

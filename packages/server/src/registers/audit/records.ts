@@ -138,6 +138,6 @@ function parseStored(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    return undefined;
+    return undefined; // harmless: probe
   }
 }

@@ -43,7 +43,7 @@ export async function* auditTables({
   if (!(await blinding.isStored())) {
     const message = `The secret of the registers' facts is missing in ${store.location}. ${cure}`;
     yield { record: "storage", problem: "missing", at: { table: "blinding" }, message };
-    if ((await blinding.find().catch(() => undefined)) === undefined) return [];
+    if ((await blinding.find().catch(() => undefined)) === undefined) return []; // harmless: reported
   }
   const limits = ["Unsigned applications are not in the log: a deleted one is not noticed."];
   const secrets = await openExistingSecrets({ folder, passphrase }, store).catch((error: unknown) => {

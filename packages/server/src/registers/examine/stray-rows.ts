@@ -255,6 +255,6 @@ function isIntact({ secrets }: Examiner, { digest, sealed, look_up }: RegisterTa
     if (look_up === null || look_up.length === 0) return lookUp === undefined || isOutlineField(opening.field);
     return [lookUp ?? [], secrets.lookUpsOf(opening.value)].flat().some((one) => equalBytes(one, look_up));
   } catch {
-    return false;
+    return false; // harmless: probe
   }
 }

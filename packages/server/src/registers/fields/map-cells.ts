@@ -33,7 +33,7 @@ export function parseOutline(text: string | undefined): object | undefined {
     const geometry: unknown = JSON.parse(text);
     return typeof geometry === "object" && geometry !== null && "coordinates" in geometry ? geometry : undefined;
   } catch {
-    return undefined; // an imported outline may be a description in words
+    return undefined; // harmless: probe; an imported outline may be a description in words
   }
 }
 

@@ -115,7 +115,7 @@ async function preparePieces(evaluator: Evaluator, secrets: Secrets, records: re
     const existing = known.filter((record) => record !== undefined);
     const ahead = records.length < fewestSealedAhead ? [] : some.filter((_, at) => known[at] === undefined);
     const sealing = sealAhead(secrets, ahead);
-    sealing.catch(() => {}); // awaited when the piece is decided
+    sealing.catch(() => {}); // harmless: awaited elsewhere; awaited when the piece is decided
     pieces.push({ from, names: await openNames(secrets, existing), sealing });
   }
   return pieces;

@@ -38,7 +38,7 @@ export function clearLedgerMismatch({ issuer }: ReadContext, record: Named): voi
 /** Also reports a mismatch, or clears one that has ended. Undefined for a register without a ledger. */
 export async function compareWithLedger(context: ReadContext, record: RecordState): Promise<Comparison | undefined> {
   if (context.rules.current(record.register).rules.ledger === undefined) return undefined;
-  const state = await readState(context, record).catch((): LedgerState => "unreachable");
+  const state = await readState(context, record).catch((): LedgerState => "unreachable"); // harmless: reported
   const isMismatch = state === "different" || (state === "ahead" && !(await isChanging(context, record)));
   if (isMismatch) reportLedgerMismatch(context, record);
   else if (state === "in force" || (state === "absent" && record.ledger !== undefined))

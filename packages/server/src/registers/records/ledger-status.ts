@@ -47,5 +47,5 @@ async function findBlock({ ledgers }: ReadContext, rules: Rules, record: RecordS
   return ledgers
     .of(record.register)
     ?.blockOf(name, version)
-    .catch(() => undefined);
+    .catch(() => undefined); // harmless: optional
 }

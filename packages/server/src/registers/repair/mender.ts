@@ -118,7 +118,7 @@ function reseal(secrets: KeyedSecrets | undefined, { digest, sealed }: RegisterT
   try {
     return secrets?.sealAs(digest, secrets.unseal(digest, sealed));
   } catch {
-    return undefined;
+    return undefined; // harmless: probe
   }
 }
 

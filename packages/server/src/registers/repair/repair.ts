@@ -3,7 +3,9 @@
  * has only a hash is taken from a backup, if the hash matches. Each row is saved as evidence before it is deleted or
  * replaced.
  */
+
 import { isAttestryError } from "@attestry/core";
+import { fallbackIf, isRefusal } from "@attestry/core/fallback";
 import type { Logger } from "pino";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { Storage } from "../../db/storage.ts";
@@ -68,7 +70,7 @@ export async function repairRegisters(parts: RepairRegistersParts): Promise<Regi
   const anywhere = { listBlindings: lists, addBlinding: store.addBlinding };
   const known = await createBlinding({ store: anywhere, state: issuer.state, path: folder.registersBlinding })
     .secret()
-    .catch(() => undefined);
+    .catch(fallbackIf(isRefusal, undefined));
   if (known !== undefined) await mender.restoreBlinding(known);
 
   const key = createSecretsKey({ folder, passphrase }, store);

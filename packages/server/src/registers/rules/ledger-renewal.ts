@@ -42,6 +42,7 @@ export function createRuleRenewals(context: RegisterContext, logger: Logger): Ru
     };
     if (signal.aborted) return;
     // `retry` throws only when the notary stops; the agreed version is stored.
+    // harmless: tried again
     await retry(() => bringIntoForce(context, register, signal), waitAfter, { ref: false, signal }).catch(() => {});
   }
 

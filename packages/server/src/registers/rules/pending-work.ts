@@ -48,7 +48,7 @@ export async function deferPageChanges(context: ReadContext, page: string): Prom
   for (const register of context.rules.registers) {
     if (context.rules.all(register).at(-1)?.rules.page === page) continue;
     const work = await describePending(context, register).catch(
-      () => `what may be pending in the register "${register}"`,
+      () => `what may be pending in the register "${register}"`, // harmless: optional
     );
     if (work === undefined) continue;
     const { rules } = context.rules.current(register);

@@ -47,7 +47,7 @@ export function createSecretsKey(location: RegistersLocation, store: RegisterSto
       return (await opening).secrets;
     },
     async checkCurrent() {
-      const own = (await opening?.catch(() => undefined))?.wrapped;
+      const own = (await opening?.catch(() => undefined))?.wrapped; // harmless: awaited elsewhere
       if (own === undefined || equalBytes(own, (await store.readKey()) ?? own)) return;
       const message =
         "The key of the registers was replaced. Copy the newest folder keys/ here, and restart the notary.";

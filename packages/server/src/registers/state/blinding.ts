@@ -44,12 +44,12 @@ export function createBlinding({ store, state, path, readOnly = false }: Blindin
     const [index] = await state.indexesOf(stateContentType, blindingSubject);
     if (index === undefined) return undefined;
     const { digest } = (await state.log.entry(index)).statement;
-    const filed = Uint8Array.from(Buffer.from(await readFile(path, "utf8").catch(() => ""), "hex"));
+    const filed = Uint8Array.from(Buffer.from(await readFile(path, "utf8").catch(() => ""), "hex")); // harmless: cache
     const secret = [filed, ...(await store.listBlindings())].find((one) => equalBytes(sha256(one), digest));
     if (secret === undefined) throw state.log.mismatches.report({ part: "registers", kind: "blinding" });
     // A failed write is ignored: the file is only a backup copy, and the registers work without it.
     if (secret !== filed && !readOnly)
-      await replacePrivateFile(path, `${Buffer.from(secret).toString("hex")}\n`).catch(() => {});
+      await replacePrivateFile(path, `${Buffer.from(secret).toString("hex")}\n`).catch(() => {}); // harmless: cache
     found = secret;
     known ??= state.facts(secret);
     return known;

@@ -63,7 +63,7 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
 
   function enqueue(pending: Pending, facts: readonly StatedFact[]): Promise<number> {
     const done = Promise.withResolvers<number>();
-    done.promise.catch(() => {}); // an entry from an earlier run has no waiting caller
+    done.promise.catch(() => {}); // harmless: awaited elsewhere; an entry from an earlier run has no waiting caller
     queue.push({ pending, facts, done });
     return done.promise;
   }
@@ -203,6 +203,7 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
 
   /** Waits for what is pending, and returns whether it was finished. A shared store needs the write lock for that. */
   async function finishPending(): Promise<boolean> {
+    // harmless: tried again
     if (!store.isShared) return settle().then(() => true, () => false); // biome-ignore format: one line
     if (await othersSettle(store)) return true;
     parts.onLeftOver();
@@ -219,7 +220,7 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
           throw error;
         });
       const indexes = stored.map(({ pending, facts }) => enqueue(pending, facts));
-      work().catch(() => {}); // each waiting caller gets the error
+      work().catch(() => {}); // harmless: awaited elsewhere; each waiting caller gets the error
       const failure = (await Promise.allSettled(indexes)).find(({ status }) => status === "rejected");
       if (failure !== undefined) throw (failure as PromiseRejectedResult).reason;
       return indexes.at(-1);
@@ -232,7 +233,7 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
       isRead = false;
     },
     async settled() {
-      await queue.at(-1)?.done.promise.catch(() => {});
+      await queue.at(-1)?.done.promise.catch(() => {}); // harmless: awaited elsewhere
       if (await finishPending()) return;
       if (!(await hasLoggedPending())) return; // the log accepts no entries, as in a retired copy
       throw new AttestryError("UNAVAILABLE_STORAGE", "A change of the registers is still being stored. Try again.");

@@ -74,7 +74,7 @@ export async function openRegisterState(parts: RegisterStateParts): Promise<Regi
       const done = (): void => {
         isFinishing = false; // the next reader tries again if it failed
       };
-      transact(finish).then(done, done);
+      transact(finish).then(done, done); // harmless: tried again
     },
   });
   const writing = {

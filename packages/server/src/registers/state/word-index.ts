@@ -108,7 +108,7 @@ export function createWordIndex(store: RegisterStore, openSecrets: () => Promise
         const done = (): void => {
           own.building = undefined; // after an error, the next search retries and reports the error
         };
-        own.building = update(register, own, Number.POSITIVE_INFINITY).then(done, done);
+        own.building = update(register, own, Number.POSITIVE_INFINITY).then(done, done); // harmless: tried again
         return false;
       });
     },
@@ -134,7 +134,7 @@ function orNone<T>(read: () => T[]): T[] {
   try {
     return read();
   } catch {
-    return [];
+    return []; // harmless: reported
   }
 }
 

@@ -28,6 +28,6 @@ export function fromJson<T>(text: string): T {
   try {
     return JSON.parse(text) as T;
   } catch {
-    return null as T;
+    return null as T; // harmless: reported
   }
 }

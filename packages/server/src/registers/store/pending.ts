@@ -101,6 +101,6 @@ function parseEffects(text: string): Effects {
     const { after, changes } = Array.isArray(parsed) ? { after: parsed, changes: [] } : parsed;
     return { after: [...after], changes: [...changes] };
   } catch {
-    return { after: [], changes: [] };
+    return { after: [], changes: [] }; // harmless: probe
   }
 }

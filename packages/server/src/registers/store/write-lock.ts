@@ -88,7 +88,7 @@ export function createWriteLock(database: Database, db: RegisterSql["db"]): Writ
       until: Number.POSITIVE_INFINITY,
     };
     lease.begun.catch(() => {
-      if (last === lease) last = undefined;
+      if (last === lease) last = undefined; // harmless: awaited elsewhere
     });
     return lease;
   }

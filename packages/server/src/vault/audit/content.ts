@@ -83,7 +83,7 @@ async function checkStatement({ log, found }: VaultAudit, facts: ObjectFacts): P
 }
 
 async function wasErased({ catalogue }: VaultAudit, id: string): Promise<boolean> {
-  return (await catalogue.readObject(id).catch(() => undefined))?.state === "erased";
+  return (await catalogue.readObject(id).catch(() => undefined))?.state === "erased"; // harmless: reported
 }
 
 /**
@@ -125,7 +125,7 @@ function headerOf(segment: Uint8Array): Uint8Array | undefined {
   try {
     return parseHeader(segment);
   } catch {
-    return undefined;
+    return undefined; // harmless: probe
   }
 }
 
@@ -133,7 +133,7 @@ function streamOf(dataKey: Uint8Array, id: string, header: Uint8Array): SegmentS
   try {
     return createStream(dataKey, id, header);
   } catch {
-    return undefined;
+    return undefined; // harmless: probe
   }
 }
 
@@ -141,7 +141,7 @@ function opens(stream: SegmentStream, index: number, segment: Uint8Array, isLast
   try {
     return stream.openSegment(index, segment, isLast);
   } catch {
-    return undefined;
+    return undefined; // harmless: probe
   }
 }
 
@@ -206,6 +206,7 @@ type Opened = Damage["object"];
 /** The objects that a damaged segment may have come from: the damaged ones first, then some others. */
 async function otherObjects(audit: VaultAudit, { items }: DamageList): Promise<Opened[]> {
   if (items.length === 0) return [];
+  // harmless: optional
   const rows = (await audit.catalogue.listObjects(undefined, maxTries).catch(() => [])).map((row) => ({
     facts: row,
     row,
@@ -235,7 +236,7 @@ async function findOrigin(
 }
 
 async function streamFor({ keys }: VaultAudit, { facts, row }: Opened): Promise<SegmentStream | undefined> {
-  const dataKey = await keys?.unwrap(row.wrappedKey, facts.id).catch(() => undefined);
+  const dataKey = await keys?.unwrap(row.wrappedKey, facts.id).catch(() => undefined); // harmless: optional
   const stream = dataKey && streamOf(dataKey, facts.id, row.header);
   dataKey?.fill(0);
   return stream;

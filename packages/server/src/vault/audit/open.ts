@@ -81,7 +81,8 @@ async function* keysOf(
   location: VaultLocation,
 ): AsyncGenerator<Finding, Pick<KeyWrapper, "unwrap"> | undefined> {
   const { folder, passphrase } = location;
-  const needed = await catalogue.listWrappers().catch(() => []); // problems of the catalogue are reported later
+  // harmless: reported; problems of the catalogue are reported later
+  const needed = await catalogue.listWrappers().catch(() => []);
   const needsKeyring = needed.some((id) => id.startsWith("local:"));
   if (needsKeyring && !existsSync(folder.vaultKeyring)) {
     const message = `The vault's keyring is missing, so its objects cannot be decrypted. Restore ${folder.vaultKeyring} from a backup.`;

@@ -131,7 +131,7 @@ function checkWrapper(audit: VaultAudit, { wrappedKey, wrapperId }: StoredObject
     const named = wrapperIdOf(wrappedKey);
     if (named !== wrapperId) nameField(audit, facts, "wrapperId", named, wrapperId);
   } catch {
-    nameField(audit, facts, "wrappedKey", "a wrapped key", encodeHex(wrappedKey));
+    nameField(audit, facts, "wrappedKey", "a wrapped key", encodeHex(wrappedKey)); // harmless: reported
   }
 }
 

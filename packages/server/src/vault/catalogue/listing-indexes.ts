@@ -18,6 +18,7 @@ export async function addListingIndexes(database: CatalogueDatabase): Promise<vo
     for (const { name, columns } of await missingIndexes(database))
       await database.db.schema.createIndex(name).on("vault_object").columns(columns).execute();
   } catch {
+    // harmless: tried again
     // Ignored, since the next start tries again. The database user may not own the table, the disk may be full, or
     // another process may have created the index first.
   }

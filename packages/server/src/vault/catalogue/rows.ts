@@ -40,7 +40,7 @@ function toHolds(value: unknown): string[] {
     const holds: unknown = JSON.parse(String(value));
     if (Array.isArray(holds) && holds.every((hold) => typeof hold === "string")) return holds;
   } catch {
-    // Falls through to the error below.
+    // harmless: reported; falls through to the error below.
   }
   throw new AttestryError("FATAL_CORRUPT", "The vault's catalogue has an invalid list of holds.");
 }

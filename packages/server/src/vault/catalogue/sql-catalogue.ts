@@ -25,7 +25,8 @@ export async function openCatalogue(storage: Storage, options: CatalogueOptions 
   if (options.readOnly === true) return sqlCatalogue(tables);
   try {
     await addListingIndexes(tables);
-    await createLabelTable(tables).catch(() => {}); // storing the first label tries again, and reports the error
+    // harmless: tried again; storing the first label tries again, and reports the error
+    await createLabelTable(tables).catch(() => {});
     if (options.freeLocks === true) await tables.db.updateTable("vault_upload").set({ lock_until: 0 }).execute();
     return sqlCatalogue(tables);
   } catch (error) {

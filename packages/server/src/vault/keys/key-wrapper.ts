@@ -134,7 +134,7 @@ function decodeArray(wrapped: Uint8Array): readonly unknown[] {
     const value = decodeCbor(wrapped);
     if (Array.isArray(value)) return value;
   } catch {
-    // reported below, in this function's own error
+    // harmless: reported; reported below, in this function's own error
   }
   throw damagedWrapping();
 }

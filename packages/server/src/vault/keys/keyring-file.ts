@@ -146,7 +146,7 @@ function base64OrNone(text: string): Uint8Array | undefined {
   try {
     return text === "" ? undefined : decodeBase64(text, "FATAL_CORRUPT");
   } catch {
-    return undefined;
+    return undefined; // harmless: probe
   }
 }
 

@@ -66,7 +66,7 @@ export function openToken(
     try {
       cryptoki.C_CloseSession(handle);
     } catch {
-      // The session is already closed.
+      // harmless: clean-up; the session is already closed.
     }
   }
 

@@ -58,7 +58,7 @@ export function createDrafts(): {
         if (shared.users === 0) {
           inUse.delete(paths.part);
           // A failure to open the files was reported already.
-          await shared.opened.then((draft) => draft.close()).catch(() => {});
+          await shared.opened.then((draft) => draft.close()).catch(() => {}); // harmless: clean-up
         }
       }
     },
@@ -76,7 +76,7 @@ async function openDraft(paths: DraftPaths, settle: Settler): Promise<Draft & { 
     throw error;
   });
   const named = Promise.all([settle(paths.shard, paths.root, false), settle(paths.part, paths.shard, isNew)]);
-  named.catch(() => {}); // reported to the writers
+  named.catch(() => {}); // harmless: awaited elsewhere; reported to the writers
   const syncData = inGroups(() => data.datasync());
   const note = inGroups(map.write);
   const lock = createLock();
@@ -97,7 +97,7 @@ async function openDraft(paths: DraftPaths, settle: Settler): Promise<Draft & { 
       await note({ index, length: segment.length });
     },
     close: async () => {
-      await Promise.allSettled([named, data.close(), map.close(), direct?.close()]);
+      await Promise.allSettled([named, data.close(), map.close(), direct?.close()]); // harmless: clean-up
     },
   };
 }
@@ -115,7 +115,7 @@ async function openOrCreate(path: string): Promise<[file: FileHandle, isNew: boo
 async function openDirect(path: string): Promise<FileHandle | undefined> {
   const { O_RDWR, O_DIRECT } = constants as { O_RDWR: number; O_DIRECT?: number };
   if (O_DIRECT === undefined) return undefined;
-  return open(path, O_RDWR | O_DIRECT).catch(() => undefined);
+  return open(path, O_RDWR | O_DIRECT).catch(() => undefined); // harmless: probe
 }
 
 /** Writes consecutive full segments; falls back to the cache for what direct I/O refuses. */
@@ -159,7 +159,7 @@ function createSettler(): Settler {
     if (known !== undefined) return known;
     const syncing = syncFolder(folder);
     settled.set(name, syncing);
-    syncing.catch(() => settled.delete(name));
+    syncing.catch(() => settled.delete(name)); // harmless: awaited elsewhere
     return syncing;
   };
   return Object.assign(settle, { forget: (name: string) => void settled.delete(name) });

@@ -46,7 +46,7 @@ export function inRuns(write: (run: readonly Piece[]) => Promise<void>): (piece:
       const run = waiting.splice(0, end === -1 ? waiting.length : end);
       const writing = write(run);
       for (const { written } of run) writing.then(written.resolve, written.reject);
-      await writing.catch(() => {}); // reported to the callers
+      await writing.catch(() => {}); // harmless: awaited elsewhere; reported to the callers
     }
     busy -= 1;
   }

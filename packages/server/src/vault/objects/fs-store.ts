@@ -233,7 +233,7 @@ function createGate(): {
       },
     close: async () => {
       closed = true;
-      await Promise.allSettled(underWay);
+      await Promise.allSettled(underWay); // harmless: awaited elsewhere
     },
   };
 }

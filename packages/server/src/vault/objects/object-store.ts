@@ -80,7 +80,7 @@ export function isObjectId(text: string): boolean {
   try {
     return parseObjectId(text) === text;
   } catch {
-    return false;
+    return false; // harmless: probe
   }
 }
 

@@ -115,7 +115,7 @@ export async function vaultRoutes(app: FastifyInstance, { vault, access }: Vault
       } catch (error) {
         const problem = isAttestryError(error) ? error.code : "FATAL_INTERNAL";
         // Ignore a failure to record this: the caller needs the original error.
-        await record("keys-not-rotated", { problem }).catch(() => {});
+        await record("keys-not-rotated", { problem }).catch(() => {}); // harmless: optional
         throw error;
       }
     },

@@ -124,6 +124,6 @@ function storedKeys(origin: string, state: WitnessState): string | undefined {
   try {
     return fingerprintOf(state.readKeys(origin));
   } catch {
-    return undefined;
+    return undefined; // harmless: reported
   }
 }

@@ -73,7 +73,7 @@ function Application({ words: usual, route }: PageProps<ApplicationWords>): VNod
   useEffect(() => {
     // Reloads every two seconds while the step has all approvals and only waits for the ledger.
     if (shown?.application.state !== "waiting" || shown.application.reason !== undefined) return;
-    const timer = setTimeout(() => void again().catch(() => setNewer({ ...shown })), 2000);
+    const timer = setTimeout(() => void again().catch(() => setNewer({ ...shown })), 2000); // harmless: optional
     return () => clearTimeout(timer);
   }, [shown]);
   return (

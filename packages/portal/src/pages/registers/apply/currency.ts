@@ -8,7 +8,7 @@ export function likelyCurrency(record: RegisterRecord | undefined): string {
   try {
     return used ?? localStorage.getItem(storageKey) ?? "";
   } catch {
-    return used ?? "";
+    return used ?? ""; // harmless: optional
   }
 }
 
@@ -16,6 +16,6 @@ export function rememberCurrency(currency: string): void {
   try {
     if (currency !== "") localStorage.setItem(storageKey, currency);
   } catch {
-    // Without storage the user chooses the currency again next time.
+    // harmless: optional; without storage the user chooses the currency again next time.
   }
 }

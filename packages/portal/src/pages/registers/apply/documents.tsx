@@ -22,7 +22,7 @@ export function DocumentsPart({ words, form, draft, change, changeAfter }: PartP
       });
       setTold("");
     } catch {
-      setTold(apply.unreadable);
+      setTold(apply.unreadable); // harmless: reported
     }
   };
   const label = form.rule.replaces ? apply.dropIdentity : form.rule.ground === "death" ? apply.dropWill : apply.drop;

@@ -34,7 +34,7 @@ export function readFeatures(text: string): Feature[] | undefined {
     });
     return found.length === 0 ? undefined : found;
   } catch {
-    return undefined;
+    return undefined; // harmless: probe
   }
 }
 

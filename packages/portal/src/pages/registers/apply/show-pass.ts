@@ -12,5 +12,5 @@ export async function showPassIfNeeded(register: string, application: number): P
     ({ withheld }) => withheld === true,
     (error: unknown) => isAttestryError(error) && error.code === "NOT_FOUND",
   );
-  if (isHidden) await signPass().catch(() => undefined);
+  if (isHidden) await signPass().catch(() => undefined); // harmless: optional
 }

@@ -141,7 +141,7 @@ function Outlines({ words, draft, changeAfter }: PartWithPeopleProps): VNode {
   const [problem, setProblem] = useState<string>();
   const take = ([file]: readonly File[]): Promise<void> =>
     changeAfter(async () => {
-      const bytes = await file?.arrayBuffer().catch(() => undefined);
+      const bytes = await file?.arrayBuffer().catch(() => undefined); // harmless: reported
       const features = bytes && readFeatures(decodeSavedText(new Uint8Array(bytes), "replace"));
       setProblem(features === undefined ? succeed.noOutlines : undefined);
       return ({ outlines }) => ({ outlines: features ?? outlines });

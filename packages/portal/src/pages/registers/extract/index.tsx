@@ -53,7 +53,7 @@ async function loadFacts(
 ): Promise<PaperAnswer | undefined> {
   if (fragment === "") return undefined;
   const question = { url: location.origin, trust: trustInput(), register, record, version, fragment };
-  return askPaper(question).catch((): PaperAnswer => ({ outcome: "unknown" }));
+  return askPaper(question).catch((): PaperAnswer => ({ outcome: "unknown" })); // harmless: reported
 }
 
 /**

@@ -132,6 +132,6 @@ function geometryOf(text = ""): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    return undefined; // the outline is text, not GeoJSON
+    return undefined; // harmless: probe; the outline is text, not GeoJSON
   }
 }

@@ -14,7 +14,7 @@ export function awaitsConfirmation(): boolean {
     const [until, ...signers] = (localStorage.getItem(storageKey) ?? "").split(" ");
     return Number(until) > Date.now() && passSigners().some((party) => signers.includes(party));
   } catch {
-    return false; // the browser allows no storage
+    return false; // harmless: optional; the browser allows no storage
   }
 }
 
@@ -23,6 +23,6 @@ export function setAwaitsConfirmation(awaits: boolean): void {
     if (awaits) localStorage.setItem(storageKey, [Date.now() + linkLifetime, ...passSigners()].join(" "));
     else if (awaitsConfirmation()) localStorage.removeItem(storageKey);
   } catch {
-    // Without storage, the page shows only confirmed addresses.
+    // harmless: optional; without storage, the page shows only confirmed addresses.
   }
 }

@@ -26,7 +26,7 @@ export async function readKey(store: BackupStore, given: string | undefined): Pr
     try {
       return { secret: openSeal(keyring, key), isProtected: beside === undefined };
     } catch {
-      // The other passphrase may be the right one.
+      // harmless: tried again; the other passphrase may be the right one.
     }
   }
   const message =

@@ -92,7 +92,7 @@ function encrypted({ secret, isProtected }: BackupKey, storeOf: (name: string) =
       decipher.final();
       return content;
     } catch {
-      return undefined;
+      return undefined; // harmless: probe
     }
   }
 
@@ -114,7 +114,7 @@ function encrypted({ secret, isProtected }: BackupKey, storeOf: (name: string) =
       try {
         await store.put(name, sealed);
       } catch (error) {
-        if (store.isDurableWhenRead && isSame(await read(name).catch(() => undefined))) return;
+        if (store.isDurableWhenRead && isSame(await read(name).catch(() => undefined))) return; // harmless: reported
         throw error;
       }
       const stored = await store.get(name);

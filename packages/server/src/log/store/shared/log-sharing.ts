@@ -22,7 +22,7 @@ export function createLogLock(database: Database, sql: LogSql): SharedLog["withW
       try {
         return await write(size);
       } finally {
-        if (isTaken) await sql.lock.release(session).catch(() => {});
+        if (isTaken) await sql.lock.release(session).catch(() => {}); // harmless: clean-up
       }
     });
 }
@@ -43,7 +43,7 @@ export async function tryWrite(database: Database, sql: LogSql): Promise<void> {
       await readSize(session, sql);
       await database.query(sql.tryWrite);
     } finally {
-      await sql.lock.release(session).catch(() => {});
+      await sql.lock.release(session).catch(() => {}); // harmless: clean-up
     }
   });
 }
