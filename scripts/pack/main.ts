@@ -26,7 +26,7 @@ function addOnLibraries(): string[] {
 
 /** The entry points for core's exports, by name: `.` becomes `index`, and `./client` becomes `client`. */
 function libraryEntries(): Record<string, string> {
-  const named = Object.entries(readManifest(core).exports);
+  const named = Object.entries(readManifest(core).exports).filter(([name]) => !name.startsWith("./internal/"));
   return Object.fromEntries(named.map(([name, path]) => [name.slice(2) || "index", join(core, String(path))]));
 }
 

@@ -14,9 +14,10 @@ import {
 import { sha256 } from "../crypto/index.ts";
 import { isAttestryError } from "../errors.ts";
 import { checkMapPath, encodeMapPath, type MapPath, parseMapPath } from "../map/tree.ts";
+import { object, table, v } from "../schema.ts";
 import { parseProofFile } from "../statement/proof-file.ts";
 import { guardSubject, hashDocument, parseScan, parseTableDescription, scanContentType } from "./scan.ts";
-import { asCount, asList, asMembers, asString, type Members, malformed, orNull, parseDocument } from "./shape.ts";
+import { count, documentParser, string } from "./shape.ts";
 
 const code = "MALFORMED_PROOF_FILE";
 const format = "attestry-row/1";
@@ -87,40 +88,46 @@ export interface ReadRowProof {
   readonly digest: Uint8Array;
 }
 
+const bytes = v.pipe(
+  string,
+  v.transform((text) => decodeBase64Url(text, code)),
+);
+const utf8 = v.pipe(
+  bytes,
+  v.transform((encoded) => decodeUtf8(encoded, code)),
+);
+
+// Unknown members are refused, since a person who reads the file could believe that they were verified.
+const parseRowProof = documentParser(
+  format,
+  object({
+    format: string,
+    guard: string,
+    scan: count,
+    time: string,
+    table: string,
+    values: table(v.nullable(string)),
+    evidence: object({
+      cells: v.array(bytes),
+      salts: bytes,
+      path: v.pipe(
+        bytes,
+        v.transform((path) => parseMapPath(path)),
+      ),
+      table: utf8,
+      scan: utf8,
+      proof: bytes,
+    }),
+  }),
+);
+
 /** Reads the proof of a row strictly, and follows its hashes; checks no signature. @throws MALFORMED_* */
 export function readRowProof(text: string): ReadRowProof {
-  const members = only(parseDocument(text, format), ["format", "guard", "scan", "time", "table", "values", "evidence"]);
-  const values = Object.entries(asMembers(members["values"], "the values"));
-  const row: ShownRow = {
-    guard: asString(members["guard"], "the guard"),
-    scan: asCount(members["scan"], "the scan's number"),
-    time: asString(members["time"], "the time"),
-    table: asString(members["table"], "the table"),
-    values: Object.fromEntries(values.map(([name, value]) => [name, orNull(value, "a value", asString)])),
-  };
-  const evidence = parseRowEvidence(members["evidence"]);
+  const { format: _, evidence, ...row } = parseRowProof(text);
   const { key, columns } = parseTableDescription(evidence.table);
   const digest = isOfScan(row, evidence) ? sha256(encodeUtf8(evidence.scan)) : new Uint8Array(32);
-  return { row: { ...row, key, hidden: columns.length - values.length }, proof: evidence.proof, digest };
-}
-
-function parseRowEvidence(value: unknown): RowEvidence {
-  const members = only(asMembers(value, "the evidence"), ["cells", "salts", "path", "table", "scan", "proof"]);
-  const asBytes = (text: unknown, what: string): Uint8Array => decodeBase64Url(asString(text, what), code);
-  return {
-    cells: asList(members["cells"], "the cells", asBytes),
-    salts: asBytes(members["salts"], "the hash of the salts"),
-    path: parseMapPath(asBytes(members["path"], "the path")),
-    table: decodeUtf8(asBytes(members["table"], "the table's description"), code),
-    scan: decodeUtf8(asBytes(members["scan"], "the scan"), code),
-    proof: asBytes(members["proof"], "the proof file"),
-  };
-}
-
-/** Refuses unknown members, since a person who reads the file could believe that they were verified. */
-function only(members: Members, names: readonly string[]): Members {
-  if (Object.keys(members).every((name) => names.includes(name))) return members;
-  throw malformed("The proof of the row has an unknown member.");
+  const hidden = columns.length - Object.keys(row.values).length;
+  return { row: { ...row, key, hidden }, proof: evidence.proof, digest };
 }
 
 function isOfScan(row: ShownRow, evidence: RowEvidence): boolean {

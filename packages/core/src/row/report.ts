@@ -2,7 +2,8 @@
  * A scan's report (docs/format/guard.md): how many rows changed, and which alarms it raised. It contains no row's key
  * or values.
  */
-import { asCount, asHash, asList, asMembers, asString, orNull, parseDocument } from "./shape.ts";
+import { openObject, v } from "../schema.ts";
+import { count, documentParser, hash, string } from "./shape.ts";
 
 export interface RowCounts {
   readonly rows: number;
@@ -41,30 +42,17 @@ export function encodeScanReport(report: ScanReport): string {
   return JSON.stringify({ format, ...report });
 }
 
-/** @throws MALFORMED_PROOF_FILE */
-export function parseScanReport(text: string): ScanReport {
-  const { salt, every, tables, alarms, notices, changes } = parseDocument(text, format);
-  return {
-    salt: asHash(salt, "the salt"),
-    every: orNull(every, "the interval", asCount),
-    tables: asList(tables, "the tables", (value, what) => {
-      const table = asMembers(value, what);
-      const count = (name: string): number => asCount(table[name], name);
-      const counts = { rows: count("rows"), added: count("added"), changed: count("changed") };
-      return { name: asString(table["name"], "a table's name"), ...counts, removed: count("removed") };
-    }),
-    alarms: asList(alarms, "the alarms", asFinding),
-    notices: asList(notices, "the notices", asFinding),
-    changes: asHash(changes, "the changes"),
-  };
-}
+const finding = openObject({ reason: string, table: v.nullable(string), columns: v.array(string), rows: count });
 
-function asFinding(value: unknown, what: string): Finding {
-  const { reason, table, columns, rows } = asMembers(value, what);
-  return {
-    reason: asString(reason, "a reason"),
-    table: orNull(table, "a table's name", asString),
-    columns: asList(columns, "the columns", asString),
-    rows: asCount(rows, "the rows"),
-  };
-}
+/** @throws MALFORMED_PROOF_FILE */
+export const parseScanReport: (text: string) => ScanReport = documentParser(
+  format,
+  openObject({
+    salt: hash,
+    every: v.nullable(count),
+    tables: v.array(openObject({ name: string, rows: count, added: count, changed: count, removed: count })),
+    alarms: v.array(finding),
+    notices: v.array(finding),
+    changes: hash,
+  }),
+);

@@ -5,7 +5,8 @@
  */
 import { encodeHex, encodeUtf8 } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
-import { asCount, asHash, asList, asMembers, asString, malformed, orNull, parseDocument } from "./shape.ts";
+import { openObject, v } from "../schema.ts";
+import { count, documentParser, hash, string } from "./shape.ts";
 
 /** The content type of a scan's statement. */
 export const scanContentType = "application/vnd.attestry.guard-scan+json";
@@ -47,24 +48,20 @@ export function encodeScan(scan: Scan): string {
 }
 
 /** @throws MALFORMED_PROOF_FILE */
-export function parseScan(text: string): Scan {
-  const { guard, number, kind, previous, time, settings, tables, stream, report } = parseDocument(text, scanFormat);
-  if (kind !== "scan" && kind !== "stream") throw malformed("The scan is of an unknown kind.");
-  return {
-    guard: asString(guard, "the guard"),
-    number: asCount(number, "the scan's number"),
-    kind,
-    previous: orNull(previous, "the previous scan", asHash),
-    time: asString(time, "the scan's time"),
-    settings: asHash(settings, "the settings"),
-    tables: asList(tables, "the tables", asHash),
-    stream: orNull(stream, "the stream", (value, what) => {
-      const { position, gap } = asMembers(value, what);
-      return { position: asString(position, "the position"), gap: orNull(gap, "the gap", asString) };
-    }),
-    report: asHash(report, "the report"),
-  };
-}
+export const parseScan: (text: string) => Scan = documentParser(
+  scanFormat,
+  openObject({
+    guard: string,
+    number: count,
+    kind: v.picklist(["scan", "stream"]),
+    previous: v.nullable(hash),
+    time: string,
+    settings: hash,
+    tables: v.array(hash),
+    stream: v.nullable(openObject({ position: string, gap: v.nullable(string) })),
+    report: hash,
+  }),
+);
 
 export interface Column {
   readonly name: string;
@@ -91,21 +88,23 @@ export function encodeTableDescription({ name, key, columns, rows, root }: Table
 }
 
 /** @throws MALFORMED_PROOF_FILE */
-export function parseTableDescription(text: string): TableDescription {
-  const { name, key, columns, rows, root } = parseDocument(text, tableFormat);
-  const table = {
-    name: asString(name, "the table's name"),
-    key: asList(key, "the key", asString),
-    columns: asList(columns, "the columns", (value, what) => {
-      const column = asMembers(value, what);
-      return { name: asString(column["name"], "a column's name"), type: asString(column["type"], "a column's type") };
+export const parseTableDescription: (text: string) => TableDescription = documentParser(
+  tableFormat,
+  v.pipe(
+    openObject({
+      name: string,
+      key: v.array(string),
+      columns: v.array(openObject({ name: string, type: string })),
+      rows: count,
+      root: hash,
     }),
-    rows: asCount(rows, "the rows"),
-    root: asHash(root, "the root"),
-  };
-  const names = new Set(table.columns.map((column) => column.name));
-  if (names.size !== table.columns.length) throw malformed("The table has two columns of one name.");
-  if (table.key.length === 0 || !table.key.every((column) => names.has(column)))
-    throw malformed("The table's key is not among its columns.");
-  return table;
-}
+    v.check(
+      ({ columns }) => new Set(columns.map(({ name }) => name)).size === columns.length,
+      "two columns have one name",
+    ),
+    v.check(
+      ({ key, columns }) => key.length > 0 && key.every((column) => columns.some(({ name }) => name === column)),
+      "the table's key is not among its columns",
+    ),
+  ),
+);

@@ -1,0 +1,122 @@
+/**
+ * Checks JSON against a schema (Valibot). A refusal names the place and what belongs there. It never quotes a value,
+ * which may be a secret.
+ */
+import * as v from "valibot";
+import { repeatedMember, whereJsonFails } from "./json.ts";
+
+export { v };
+
+/** Accepts JSON, and makes a `T` of it. */
+export type Schema<T> = v.GenericSchema<unknown, T>;
+
+/**
+ * Makes the caller's error.
+ * @param place like `logs[0].key`; empty for the whole
+ * @param what a clause without a full stop, like "it is not a list"
+ */
+export type Refusal = (place: string, what: string) => Error;
+
+/** @throws the error from `refusal`, for the first fault */
+export function checkJson<T>(value: unknown, schema: Schema<T>, refusal: Refusal): T {
+  const result = v.safeParse(schema, value, { abortEarly: true, message: describe });
+  if (result.success) return result.output;
+  const [{ path = [], message }] = result.issues;
+  const place = path.map(({ key }) => (typeof key === "number" ? `[${key}]` : `.${String(key)}`)).join("");
+  throw refusal(place.replace(/^\./, ""), message);
+}
+
+/** Like `checkJson`, for a text. It also refuses a member that an object has twice. */
+export function parseJson<T>(text: string, schema: Schema<T>, refusal: Refusal): T {
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch (error) {
+    throw refusal("", `it is not JSON${whereJsonFails(error)}`);
+  }
+  const repeated = repeatedMember(text);
+  if (repeated !== undefined) throw refusal("", `an object in it has the member "${repeated}" twice`);
+  return checkJson(value, schema, refusal);
+}
+
+/** A refusal's place and clause as one sentence. */
+export function sentenceOf(place: string, what: string): string {
+  return place === "" ? `${what}.` : `${place}: ${what}.`;
+}
+
+const kinds: Readonly<Record<string, string>> = { string: "text", array: "a list", boolean: "true or false" };
+
+/** The clause for a schema that has no message of its own. */
+function describe({ type, input, expected }: v.BaseIssue<unknown>): string {
+  if (input === undefined) return "it is missing";
+  return `it is not ${kinds[type] ?? expected?.replace(/^\(|\)$/g, "").replaceAll(" | ", " or ") ?? "valid"}`;
+}
+
+type Members = Readonly<Record<string, unknown>>;
+type Output<Entries extends v.ObjectEntries> = v.InferOutput<v.ObjectSchema<Entries, undefined>>;
+
+/** Valibot's own schemas of objects also accept lists. */
+export const anyObject: Schema<Members> = v.custom<Members>(
+  (value) => typeof value === "object" && value !== null && !Array.isArray(value),
+  "it is not an object",
+);
+
+/** An object with no other members than these. */
+export function object<Entries extends v.ObjectEntries>(entries: Entries): Schema<Output<Entries>> {
+  const names = Object.keys(entries);
+  const unknownIn = (value: Members): string | undefined => Object.keys(value).find((name) => !names.includes(name));
+  const onlyKnown = v.check<Members, v.ErrorMessage<v.CheckIssue<Members>>>(
+    (value) => unknownIn(value) === undefined,
+    ({ input }) => `unknown member "${unknownIn(input)}"; allowed are ${names.join(", ")}`,
+  );
+  return v.pipe(v.pipe(anyObject, onlyKnown) as Schema<unknown>, openObject(entries));
+}
+
+/** An object whose other members are ignored, so that later versions can add some. */
+export function openObject<Entries extends v.ObjectEntries>(entries: Entries): Schema<Output<Entries>> {
+  return v.pipe(anyObject as Schema<unknown>, v.object(entries) as Schema<Output<Entries>>);
+}
+
+/** An object whose author chooses the members' names. Valibot's `record` would drop a member named "constructor". */
+export function table<T>(value: Schema<T>, name: Schema<string> = v.string()): Schema<Record<string, T>> {
+  return v.pipe(
+    anyObject,
+    v.transform((members) => new Map<unknown, unknown>(Object.entries(members))),
+    v.map(name, value),
+    v.transform((members) => Object.fromEntries(members)),
+  );
+}
+
+/** A list that is empty if it is left out. */
+export function list<T>(item: Schema<T>): v.OptionalSchema<Schema<T[]>, readonly []> {
+  return v.optional(v.array(item) as Schema<T[]>, [] as const);
+}
+
+/** Text that passes a test. @param what completes "it is not …" */
+export function textThat(test: RegExp | ((text: string) => boolean), what: string): Schema<string> {
+  const passes = test instanceof RegExp ? (text: string) => test.test(text) : test;
+  return v.custom<string>((value) => typeof value === "string" && passes(value), `it is not ${what}`);
+}
+
+export function wholeNumber(least: number, most: number = Number.MAX_SAFE_INTEGER): Schema<number> {
+  const range = most === Number.MAX_SAFE_INTEGER ? `from ${least} on` : `from ${least} to ${most}`;
+  return v.custom<number>(
+    (value) => typeof value === "number" && Number.isInteger(value) && value >= least && value <= most,
+    `it is not a whole number ${range}`,
+  );
+}
+
+/** Converts what a schema has accepted. If `parse` throws, the value is refused with that error's message. */
+export function parsed<From, T>(schema: Schema<From>, parse: (value: From) => T): Schema<T> {
+  return v.pipe(
+    schema,
+    v.rawTransform(({ dataset, addIssue, NEVER }) => {
+      try {
+        return parse(dataset.value);
+      } catch (error) {
+        addIssue({ message: error instanceof Error ? error.message.replace(/\.$/, "") : "it cannot be read" });
+        return NEVER;
+      }
+    }),
+  );
+}
