@@ -1,10 +1,10 @@
 // `attestry audit` on the data that a notary stores outside its log: every change or removal there is reported.
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
-import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
+import { unpackReleased } from "../../files/test-kit/released.ts";
 import { eventually } from "../../ledger/test-kit/chain.ts";
 import { firstLine, type Json, run, runJson, start, startNotary, temporaryHome } from "../test-kit/program.ts";
 
@@ -258,12 +258,9 @@ test("audit says what it did not cover, in text and JSON", async (t) => {
   assert.ok(values[0].limits.some((limit: string) => /^Witnesses: none was asked/.test(limit)));
 });
 
-const released = join(import.meta.dirname, "../../../../shared/released/dc46c5d/notary.tar.gz");
-
 test("data of an earlier version passes the audit, which lists the tokens that it cannot fully check", async (t) => {
-  if (!existsSync(released)) return t.skip("the data that released versions stored is not here");
   const home = temporaryHome(t);
-  execFileSync("tar", ["xzf", released, "-C", home]);
+  unpackReleased(1, home);
   const { code, values } = await runJson(["audit", "--data", "notary"], { home });
   assert.deepEqual([code, values[0].findings, values[0].treeSize], [0, [], 310]);
   assert.match(values[0].unknown.join(), /^Whether these tokens .*: camera-7\.$/);

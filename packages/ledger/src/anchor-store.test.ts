@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { after, beforeEach, describe, test } from "node:test";
+import { unpackReleased } from "../../files/test-kit/released.ts";
 import { rootOf } from "../test-kit/chain.ts";
 import { createMemoryAnchorStore } from "../test-kit/memory-anchor-store.ts";
 import type { AnchorRecord, AnchorStore } from "./anchor-store.ts";
@@ -95,12 +95,8 @@ test("the SQLite store is durable", async () => {
   await again.close();
 });
 
-const released = join(import.meta.dirname, "../../../../shared/released/dc46c5d/notary.tar.gz");
-
-test("anchors of the first release are read, and get the kind that their names imply", async (t) => {
-  if (!existsSync(released)) return t.skip("the released data is not here: ../shared/released");
-  const folder = newFolder();
-  execFileSync("tar", ["xzf", released, "-C", folder, "--strip-components=1", "notary/anchors.db"]);
+test("anchors of the first release are read, and get the kind that their names imply", async () => {
+  const folder = unpackReleased(1, newFolder());
   const path = join(folder, "anchors.db");
   const old = new DatabaseSync(path);
   old.exec(`INSERT INTO anchor SELECT 'tsa tsa.example/tsa', origin, size, root_hash, state, submitted_at, journal, block, block_id,

@@ -1,8 +1,7 @@
 // After the notary's own key is replaced, events signed with the earlier key stay valid, and nobody can change them
 // with either key.
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
-import { existsSync, renameSync } from "node:fs";
+import { renameSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
@@ -17,6 +16,7 @@ import {
   thumbprintUri,
 } from "@attestry/core";
 import { createNotaryClient, createVaultClient } from "@attestry/core/client";
+import { unpackReleased } from "../../../files/test-kit/released.ts";
 import { randomContent, startVaultServer, type VaultServer } from "../../test-kit/http/vault.ts";
 import { temporaryFolder, trustIn } from "../../test-kit/notary.ts";
 import { auditData } from "../app/audit/data-folder.ts";
@@ -91,12 +91,9 @@ test("neither an earlier nor a new key can replace an old event", async (t) => {
   }
 });
 
-const released = join(import.meta.dirname, "../../../../../shared/released/dc46c5d/notary.tar.gz");
 test("a data folder of the first release opens, and is valid before and after its key is replaced", async (t) => {
-  if (!existsSync(released)) return t.skip("the released data is not here: ../shared/released");
   const folder = temporaryFolder(t);
-  execFileSync("tar", ["xzf", released, "-C", folder]);
-  const data = join(folder, "notary");
+  const data = unpackReleased(1, folder);
   assert.deepEqual(await auditOf(data), []);
   renameSync(join(data, "keys/custody.pem"), join(folder, "lost.pem"));
   await (await startVaultServer(t, { data })).close();

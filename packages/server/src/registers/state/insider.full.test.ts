@@ -1,8 +1,7 @@
 // An insider who can write registers.db, with the notary running or stopped, can cause neither a false answer nor a
 // forbidden action.
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
-import { cpSync, existsSync, rmSync } from "node:fs";
+import { cpSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
@@ -10,6 +9,7 @@ import { decodeBase64Url, encodeBase64Url, encodeHex, sha256 } from "@attestry/c
 import { createRegisterClient, createRegisterDataClient } from "@attestry/core/client";
 import { type Change, changeHash, encodeStep, orderHash, parseStep } from "@attestry/core/register";
 import { pino } from "pino";
+import { unpackReleased } from "../../../../files/test-kit/released.ts";
 import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
 import { answer, hashOf, type Person, person, startRegister } from "../../../test-kit/register.ts";
 import { countyAt } from "../../../test-kit/registers/county.ts";
@@ -345,13 +345,8 @@ test("an earlier name of a party with a key cannot be put back", async (t) => {
   assert.deepEqual([(await repair(data, later)).needsBackup, await auditOf(data)], [[], []]);
 });
 
-const released = join(import.meta.dirname, "../../../../../../shared/released/37fb5774/notary.tar.gz");
-const skip = !existsSync(released) && "the released data is not here: ../shared/released";
-
-test("an upgrade does not legitimize an edit that was made before it", { skip }, async (t) => {
-  const folder = temporaryFolder(t);
-  execFileSync("tar", ["xzf", released, "-C", folder]);
-  const data = join(folder, "notary");
+test("an upgrade does not legitimize an edit that was made before it", async (t) => {
+  const data = unpackReleased(2, temporaryFolder(t));
   edit(data, "UPDATE records SET state = json_set(state, '$.entries', json('[]')) WHERE record = '4712'");
   {
     using database = new DatabaseSync(join(data, "registers.db"), { timeout: 10_000 });

@@ -1,0 +1,21 @@
+/**
+ * Data folders as released versions wrote them, numbered by their format. Each archive has `notary/`, and `files/` with
+ * a few files and their proofs. The people are invented, and the keys protect nothing and have no passphrase.
+ *
+ * 1. The first builds of 0.1.0: 310 entries, two anchors, the token `camera-7`, two stored records.
+ * 2. 0.1.0, at http://localhost:18737: also registers. Land is on the local chain, with titles 4711 to 4713 and the
+ *    pending application 7.
+ * 3. 0.2.0, at http://localhost:18738: also the map of current state, an application with a document, a certified birth
+ *    and the guard `county`.
+ */
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
+
+export const releasedFormats = [1, 2, 3] as const;
+export type ReleasedFormat = (typeof releasedFormats)[number];
+
+/** @returns the data folder, `notary` in the given folder */
+export function unpackReleased(format: ReleasedFormat, folder: string): string {
+  execFileSync("tar", ["xzf", join(import.meta.dirname, `released/format-${format}.tar.gz`), "-C", folder]);
+  return join(folder, "notary");
+}

@@ -1,0 +1,68 @@
+// The data folder of each released version opens whole, and its log goes on.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { encodeHex, sha256, verify, withStatusProof } from "@attestry/core";
+import { createNotaryClient, createRegisterClient, createVaultClient } from "@attestry/core/client";
+import { type ReleasedFormat, releasedFormats, unpackReleased } from "../../../../files/test-kit/released.ts";
+import { findingsOf } from "../../../test-kit/backup.ts";
+import { startTestServer, temporaryFolder, trustIn } from "../../../test-kit/notary.ts";
+
+interface Content {
+  readonly verdicts: Readonly<Record<string, string>>;
+  /** A file that is in the vault, under a hold. */
+  readonly held: string;
+  /** Set if it has registers. */
+  readonly publicUrl?: string;
+}
+
+const contents: Readonly<Record<ReleasedFormat, Content>> = {
+  1: { verdicts: { "deed-1.txt": "superseded", "deed-2.txt": "revoked", "deed-3.txt": "verified" }, held: "clip.bin" },
+  2: {
+    verdicts: { "deed-2.txt": "revoked", "deed-3.txt": "verified" },
+    held: "held.txt",
+    publicUrl: "http://localhost:18737",
+  },
+  3: {
+    verdicts: { "deed-1.txt": "verified", "deed-2.txt": "revoked" },
+    held: "held.txt",
+    publicUrl: "http://localhost:18738",
+  },
+};
+
+for (const format of releasedFormats)
+  test(`a data folder of format ${format} keeps its verdicts, records and titles`, async (t) => {
+    const { verdicts, held, publicUrl } = contents[format];
+    const folder = temporaryFolder(t);
+    const data = unpackReleased(format, folder);
+    const read = (name: string): Uint8Array => new Uint8Array(readFileSync(join(folder, "files", name)));
+    assert.deepEqual(await findingsOf({ data }), [], "before the upgrade");
+
+    const server = await startTestServer(t, { data, ...(publicUrl && { publicUrl }) });
+    const trust = trustIn(server.notary);
+    const contact = { url: server.url, token: server.token };
+    const [notary, vault] = [createNotaryClient(contact), createVaultClient(contact)];
+    for (const [name, expected] of Object.entries(verdicts)) {
+      const digest = sha256(read(name));
+      const [{ index } = assert.fail(name)] = (await notary.find({ digest })).entries.filter(
+        ({ relation }) => !relation,
+      );
+      const kept = await verify({ proof: read(`${name}.proof`), digest, trust });
+      assert.ok(["verified", expected].includes(kept.verdict), `the kept proof of ${name} is ${kept.verdict}`);
+      const proof = withStatusProof(await notary.proofFile(index), await notary.statusProof(index));
+      const { verdict, checks } = await verify({ proof, digest, trust });
+      assert.equal(verdict, expected, `${name}: ${JSON.stringify(checks.filter(({ status }) => status !== "pass"))}`);
+    }
+    const hash = encodeHex(sha256(read(held)));
+    assert.deepEqual(Buffer.concat(await Array.fromAsync(await vault.read(hash, "a test"))), Buffer.from(read(held)));
+    await assert.rejects(vault.erase(hash, "order 1", "a test"), /legal hold/);
+    if (publicUrl !== undefined)
+      assert.equal((await createRegisterClient(contact).record("land", "4711")).holders[0]?.name, "B. Diaz");
+
+    const id = await vault.beginUpload({ size: 1 });
+    await vault.append(id, 0, Uint8Array.of(1));
+    await vault.commit(id, await server.issuer.statement({ digest: sha256(Uint8Array.of(1)) }), "filing");
+    await server.close();
+    assert.deepEqual(await findingsOf({ data }), [], "after the upgrade");
+  });
