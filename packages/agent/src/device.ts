@@ -2,6 +2,7 @@
  * A device that records under one name into one folder. It starts and ends recordings, registers them when online, and
  * writes their proofs. It also ends the recordings that an earlier run left open.
  */
+
 import { existsSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { dirname, join } from "node:path";
@@ -14,6 +15,7 @@ import {
   type QuotedCheckpoint,
 } from "@attestry/core";
 import { encodeFileSubject, parseFileSubject } from "@attestry/core/file-subject";
+import { every } from "@attestry/core/internal/every";
 import { makeFolder } from "@attestry/files";
 import { openEvidenceStore } from "./attest/evidence-store.ts";
 import type { Attester } from "./attester.ts";
@@ -224,7 +226,7 @@ export function openDevice(options: DeviceOptions): Device {
       let header: Piece | undefined;
       // By the stream's timestamps: the time reached so far, and the time at which the current recording began.
       let [reached, base] = [0, 0];
-      const timer = setInterval(() => recorder.tick(), tickEvery);
+      const ticking = every("timing a recording", tickEvery, () => recorder.tick(), { ref: true });
       const end = (reason: EndReason): Promise<void> => recorder.end(reason);
       if (source.video !== undefined) recorder.writeVideo(source.video);
       try {
@@ -246,7 +248,7 @@ export function openDevice(options: DeviceOptions): Device {
           if (stop.aborted) break;
         }
       } finally {
-        clearInterval(timer);
+        void ticking.stop();
         await end(stop.aborted ? "stopped" : "input");
       }
     },

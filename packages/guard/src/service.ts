@@ -2,7 +2,10 @@
  * A guard as a service: it scans at intervals, follows the stream between scans, and retries after failures of the
  * source or the notary.
  */
-import { setTimeout as sleep } from "node:timers/promises";
+
+import { once } from "node:events";
+import { every } from "@attestry/core/internal/every";
+import { backOff } from "@attestry/core/retry";
 import { type Guard, type ScanResult, scanGuard } from "./guard.ts";
 import type { Issuer } from "./log.ts";
 
@@ -21,24 +24,27 @@ const longestPause = 300;
 
 /** Begins with a scan, and resolves when the signal is aborted. A step that is under way then is rolled back. */
 export async function runGuard(guard: Guard, issuer: Issuer, options: ServiceOptions): Promise<void> {
-  const { every, poll, signal } = options;
-  let [due, failures] = [0, 0];
-  while (!signal.aborted) {
+  const { signal } = options;
+  const [period, poll] = [options.every * 1000, options.poll * 1000];
+  let [due, failures, pause] = [0, 0, 0];
+
+  async function step(): Promise<void> {
     const start = performance.now();
     const kind = start >= due ? "scan" : "stream";
-    let pause = poll * 1000;
     try {
       const hasStream = guard.state.settings().publication !== undefined;
-      if (kind === "scan" || hasStream) await scanGuard(guard, issuer, { kind, every, signal }, options.onResult);
-      if (kind === "scan") due = start + every * 1000;
+      if (kind === "scan" || hasStream)
+        await scanGuard(guard, issuer, { kind, every: options.every, signal }, options.onResult);
+      if (kind === "scan") due = start + period;
       failures = 0;
-      const left = Math.max(due - performance.now(), 0);
-      pause = hasStream ? Math.min(pause, left) : left;
+      pause = Math.min(hasStream ? poll : period, due - performance.now());
     } catch (error) {
-      if (signal.aborted) return;
-      options.onFailure(error);
-      pause = Math.min(pause * 2 ** failures++, Math.max(pause, longestPause * 1000));
+      if (!signal.aborted) options.onFailure(error);
+      pause = backOff(++failures, poll, Math.max(poll, longestPause * 1000));
     }
-    await sleep(Math.ceil(pause), undefined, { signal }).catch(() => {}); // harmless: probe
   }
+
+  const steps = every("guarding", () => pause, step, { signal, ref: true });
+  if (!signal.aborted) await once(signal, "abort");
+  await steps.stop();
 }

@@ -4,7 +4,8 @@
  */
 
 import { AttestryError, type ErrorCode, isAttestryError, type Signer } from "@attestry/core";
-import { backOff, pause } from "@attestry/core/retry";
+import { every } from "@attestry/core/internal/every";
+import { backOff } from "@attestry/core/retry";
 import type { AnchorRecord, AnchorState, AnchorStore, LedgerKind } from "./anchor-store.ts";
 import type { AnchorTarget, BlockPosition, Ledger } from "./ledger.ts";
 
@@ -60,28 +61,23 @@ export interface Anchorer {
 /** Starts at once, with the unfinished anchors of the store. @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT */
 export async function createAnchorer(options: AnchorerOptions): Promise<Anchorer> {
   const { ledger, pollMs = 2_000, maxBackoffMs = 60_000 } = options;
-  const stopping = new AbortController();
   let memory = await loadMemory(options);
   let problem: AnchorerStatus["problem"];
   let failures = 0;
 
-  async function run(): Promise<void> {
-    while (!stopping.signal.aborted) {
-      try {
-        if (options.hasTurn !== undefined && (await isOutdated(options, memory)))
-          memory = await reload(options, memory);
-        if (options.hasTurn?.() ?? true) await look(options, memory, stopping.signal);
-        [failures, problem] = [0, undefined];
-      } catch (error) {
-        failures = options.hasTurn?.() === false ? 0 : failures + 1; // no back-off while another anchorer is active, so that this one can take over at once
-        problem = { ...describe(error), since: problem?.since ?? Date.now() };
-      }
-      const wait = backOff(failures + 1, pollMs, Math.max(pollMs, maxBackoffMs));
-      await pause(wait, { signal: stopping.signal, ref: false });
+  async function check(stopped: AbortSignal): Promise<void> {
+    try {
+      if (options.hasTurn !== undefined && (await isOutdated(options, memory))) memory = await reload(options, memory);
+      if (options.hasTurn?.() ?? true) await look(options, memory, stopped);
+      [failures, problem] = [0, undefined];
+    } catch (error) {
+      failures = options.hasTurn?.() === false ? 0 : failures + 1; // no back-off while another anchorer is active, so that this one can take over at once
+      problem = { ...describe(error), since: problem?.since ?? Date.now() };
     }
   }
 
-  const running = run();
+  const checks = every("anchoring", () => backOff(failures + 1, pollMs, Math.max(pollMs, maxBackoffMs)), check);
+  void checks.run();
   return {
     status: () => ({
       ledger: ledger.name,
@@ -90,10 +86,7 @@ export async function createAnchorer(options: AnchorerOptions): Promise<Anchorer
       newestFinal: memory.newestFinal,
       problem: problem ?? problemOf(memory),
     }),
-    close: async () => {
-      stopping.abort();
-      await running;
-    },
+    close: checks.stop,
   };
 }
 

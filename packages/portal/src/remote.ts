@@ -1,5 +1,7 @@
 /** A page's requests for data, and their state. */
+
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { every as schedule } from "@attestry/core/internal/every";
 import { useEffect, useState } from "preact/hooks";
 
 export interface Remote<T> {
@@ -40,20 +42,9 @@ export function useRemote<T>(load: () => Promise<T>, key: string, every?: number
 
   useEffect(() => {
     if (every === undefined) return;
-    let wanted = true;
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const wait = (): void => {
-      timer = setTimeout(again, every);
-    };
-    const again = async (): Promise<void> => {
-      if (document.visibilityState === "visible") await ask(() => wanted);
-      if (wanted) wait();
-    };
-    wait();
-    return () => {
-      wanted = false;
-      clearTimeout(timer);
-    };
+    const again = (stopped: AbortSignal): unknown =>
+      document.visibilityState === "visible" && ask(() => !stopped.aborted);
+    return schedule("asking again", every, again).stop;
   }, [key, every]);
 
   return state.key === key ? state : nothing;

@@ -3,11 +3,13 @@
  * playable MP4 fragments or, for drones, as an MPEG transport stream with all tracks: MP4 cannot hold their position
  * track.
  */
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import type { Socket } from "node:net";
 import type { Readable } from "node:stream";
 import { AttestryError } from "@attestry/core";
+import { every } from "@attestry/core/internal/every";
 
 export interface Stream {
   readonly output: Readable;
@@ -48,14 +50,14 @@ export async function openStream(
   }
   let isSilent = false;
   let read = 0;
-  const watching = setInterval(() => {
+  const watching = every("watching ffmpeg", patience, () => {
     const { bytesRead } = child.stdout as Socket;
     isSilent = bytesRead === read;
     read = bytesRead;
     if (isSilent) child.kill("SIGKILL");
-  }, patience);
+  });
   const ended = exited.then(([code]) => {
-    clearInterval(watching);
+    void watching.stop();
     stop.removeEventListener("abort", end);
     if (code === 0 || stop.aborted) return undefined;
     if (isSilent) return "no more data arrived";

@@ -20,6 +20,7 @@ import {
 } from "@attestry/agent";
 import type { AttestryError } from "@attestry/core";
 import { createVaultClient } from "@attestry/core/client";
+import { every } from "@attestry/core/internal/every";
 import { pause } from "@attestry/core/retry";
 import type { ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
@@ -93,7 +94,7 @@ export async function runRecorder(
     if (settings.health !== undefined) page = await serveHealth(settings.health, look);
     if (page !== undefined) output.note(`Recorder status: ${page.url}`);
     if (target.own !== undefined) void reportHealth({ url: target.server, token: target.own }, look, stop);
-    const wake = setInterval(() => uploads?.wake(), 1000);
+    const waking = every("looking for uploads", 1000, () => uploads?.wake(), { ref: true });
     try {
       await Promise.all(
         running.map(async (one, at) => {
@@ -102,7 +103,7 @@ export async function runRecorder(
         }),
       );
     } finally {
-      clearInterval(wake);
+      await waking.stop();
     }
     return await finish(running, uploads, report, output);
   } finally {

@@ -1,6 +1,7 @@
 /** A progress line on standard error: only on a terminal, and only when the work takes more than half a second. */
 
 import { stat } from "node:fs/promises";
+import { every } from "@attestry/core/internal/every";
 import { isAsking } from "./prompt.ts";
 
 export interface Progress {
@@ -37,7 +38,7 @@ export function createProgress(verb: string, shown: boolean, unit = "files"): Pr
     process.stderr.write(`\r\x1b[2K${line.slice(0, process.stderr.columns - 1)}`);
     drawn = true;
   };
-  const timer = setInterval(draw, 100).unref();
+  const drawing = every("showing the progress", 100, draw);
   return {
     setTotal(filesFound, bytesFound) {
       totalFiles = filesFound;
@@ -51,7 +52,7 @@ export function createProgress(verb: string, shown: boolean, unit = "files"): Pr
     },
     clear,
     end() {
-      clearInterval(timer);
+      void drawing.stop();
       clear();
     },
   };

@@ -2,10 +2,11 @@
  * Enrolls and revokes issuers as administrative actions. An issuer may register statements only if its row is proved
  * against the log.
  */
+
 import { AttestryError, encodeBase64Url, isAttestryError, keyThumbprint, type PublicKey, sha256 } from "@attestry/core";
+import { every } from "@attestry/core/internal/every";
 import { createLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
-import { poll } from "../db/shared/poll.ts";
 import { type Issuer, notEnrolled } from "../log/issuers/issuer-store.ts";
 import type { EnrolledIssuer, IssuerGuard, Issuers } from "../log/issuers/issuers.ts";
 import type { Proved } from "../log/map/own-state.ts";
@@ -98,11 +99,13 @@ export async function guardIssuers(parts: GuardParts, interrupted: Set<string>):
   });
   if (!parts.isShared) return () => {};
   let seen: number | undefined;
-  return poll(interval, async () => {
+  const follow = async (): Promise<void> => {
     const { length } = await issuer.state.indexesOf(actionContentType, actionSubject);
     if (length !== seen) await issuers.reload();
     seen = length;
-  });
+  };
+  const following = every("following the enrollments in the log", interval, follow, { logger });
+  return () => void following.stop();
 }
 
 export function createEnrollment(parts: GuardParts, actions: ActionLog): Enrollment {

@@ -4,12 +4,13 @@
  * in the log, the notary stores it in the data folder, sends it to the other notaries of its database, and keeps trying
  * to record it.
  */
+
 import { rm } from "node:fs/promises";
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { every } from "@attestry/core/internal/every";
 import { createLock } from "@attestry/core/lock";
 import { backOff } from "@attestry/core/retry";
 import type { Logger } from "pino";
-import { poll } from "../db/shared/poll.ts";
 import type { OwnState } from "../log/map/own-state.ts";
 import type { Peers } from "../peers/peers.ts";
 import { readPrivateFile, replacePrivateFile } from "../system/private-file.ts";
@@ -48,7 +49,7 @@ export interface LateEndingsParts {
   readonly actions: Pick<ActionLog, "perform">;
   readonly issuer: { readonly state: OwnState };
   readonly peers: Pick<Peers, "tell" | "heard" | "beat"> | undefined;
-  readonly logger: Pick<Logger, "error">;
+  readonly logger: Pick<Logger, "error" | "warn">;
 }
 
 const topic = "endings";
@@ -98,15 +99,16 @@ export async function openLateEndings({
   /** Copies the endings that other notaries announce, so that they are not lost if those notaries stop. */
   async function listen(): Promise<void> {
     const { size } = waiting;
+    // harmless: tried again
     for (const ending of heard())
-      // harmless: tried again
       if (!waiting.has(ending.what) && !(await readEnding(issuer.state, ending.what).catch(() => undefined)))
         waiting.set(ending.what, ending);
     if (waiting.size !== size) await save();
   }
 
   peers?.tell(topic, () => [...waiting.values()]);
-  const stop = poll(interval, () => recording.run(() => recordWaiting().then(listen)));
+  const catchUp = (): Promise<void> => recording.run(() => recordWaiting().then(listen));
+  const catchingUp = every("recording ended sessions and tokens", interval, catchUp, { logger });
   return {
     has: (what) => waiting.has(what) || heard().some((one) => one.what === what),
     get isWaiting(): boolean {
@@ -126,7 +128,7 @@ export async function openLateEndings({
       return recording.run(recordWaiting);
     },
     async close() {
-      stop();
+      void catchingUp.stop();
       nextTry = Number.POSITIVE_INFINITY;
       await recording.run(() => saving.run(async () => {}));
     },

@@ -1,6 +1,7 @@
 /** Keeps `DIR/notary.mark` (see `notary-mark.ts`) up to date while the notary runs. */
 
 import type { PublicKey } from "@attestry/core";
+import { every } from "@attestry/core/internal/every";
 import { createLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
 import { joinRuns } from "../log/head-run.ts";
@@ -93,14 +94,14 @@ export async function startMarkWriter({ path, issuer, keys, notary, logger }: Ma
     }),
   );
   await look();
-  const timer = setInterval(() => void look(), interval).unref();
+  const looking = every("updating notary.mark", interval, look, { logger });
   return {
     get mark(): NotaryMark {
       return withHeads();
     },
     noteEnrollments: (issuers) => note(() => withTimes(issuers)),
     async close(): Promise<void> {
-      clearInterval(timer);
+      await looking.stop();
       await look();
       await note(withHeads);
     },

@@ -1,4 +1,5 @@
 /** Detects what would prevent an anchor, such as an account without funds, before one is due. */
+import { every } from "@attestry/core/internal/every";
 import type { AnchorerStatus, Ledger } from "@attestry/ledger";
 
 export interface HealthCheck {
@@ -8,7 +9,7 @@ export interface HealthCheck {
 }
 
 /** Milliseconds between checks. */
-const every = 60_000;
+const interval = 60_000;
 
 /** Checks the ledger at once and then each minute, until the signal aborts. */
 export function checkHealth({ health }: Ledger, signal: AbortSignal): HealthCheck {
@@ -24,13 +25,12 @@ export function checkHealth({ health }: Ledger, signal: AbortSignal): HealthChec
     }
   }
 
-  const timer = setInterval(ask, every).unref();
-  signal.addEventListener("abort", () => clearInterval(timer), { once: true });
-  void ask();
+  const checks = every("checking the ledger's health", interval, ask, { signal });
+  void checks.run();
   return {
     get problem(): AnchorerStatus["problem"] {
       return problem;
     },
-    ask,
+    ask: checks.run,
   };
 }

@@ -3,8 +3,8 @@
  * process's clock and sealed anchors that it reads back, so an edit of the database can raise this alarm but cannot
  * silence it.
  */
+import { every } from "@attestry/core/internal/every";
 import type { AnchorerStatus, AnchorState } from "@attestry/ledger";
-import { poll } from "../db/shared/poll.ts";
 import type { LedgerConfig } from "./ledger-config.ts";
 
 export interface OverdueParts extends Pick<LedgerConfig, "everyMs" | "overdueAfterMs"> {
@@ -33,7 +33,7 @@ export function watchOverdue(parts: OverdueParts): () => AnchorerStatus["problem
   let awaited: { readonly size: number; readonly at: number; readonly since: number } | undefined;
   let problem: AnchorerStatus["problem"];
   let covered = 0;
-  const stop = poll(Math.min(everyMs, longestPoll), async () => {
+  async function look(): Promise<void> {
     if (size() > covered) covered = Math.max(covered, await readNewest("final"));
     if (awaited === undefined || awaited.size <= covered) {
       awaited = size() > covered ? { size: size(), at: performance.now(), since: Date.now() } : undefined;
@@ -45,7 +45,7 @@ export function watchOverdue(parts: OverdueParts): () => AnchorerStatus["problem
     if (waited <= overdueAfterMs * forFinality && awaited.size <= (await readNewest("included"))) return;
     const message = `The anchor of entry ${awaited.size - 1} is overdue.`;
     problem = { code: "UNAVAILABLE_LEDGER", message, since: awaited.since };
-  });
-  signal.addEventListener("abort", stop, { once: true });
+  }
+  every("looking for overdue anchors", Math.min(everyMs, longestPoll), look, { signal });
   return () => problem;
 }

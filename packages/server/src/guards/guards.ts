@@ -2,8 +2,10 @@
  * The notary's side of guards (docs/guard-alarms.md): it receives their reports, notifies the people on duty of alarms,
  * detects a guard that has fallen silent, and records acknowledgements.
  */
+
 import { AttestryError, checkCustodyText, encodeBase64Url, encodeHex } from "@attestry/core";
 import type { GuardAlarm, GuardReport, GuardState } from "@attestry/core/client";
+import { every as schedule } from "@attestry/core/internal/every";
 import { createLock } from "@attestry/core/lock";
 import type { Finding } from "@attestry/core/row";
 import type { Logger } from "pino";
@@ -190,7 +192,7 @@ export async function openGuards(parts: GuardParts): Promise<Guards> {
   await read().catch(complain);
   await summaries.refresh().catch(complain);
   peers?.onBeat(() => lock.run(read));
-  const timer = setInterval(look, lookEvery).unref();
+  const looking = schedule("checking the guards", lookEvery, look);
   new Gauge({
     name: "attestry_guard_alarm",
     help: "Whether a guard has an alarm that nobody has acknowledged.",
@@ -219,7 +221,7 @@ export async function openGuards(parts: GuardParts): Promise<Guards> {
     acknowledge: (who, ids, reason) => lock.run(() => acknowledge(who, ids, reason)),
     hasOpenAlarm: () => hasOpenAlarm,
     close() {
-      clearInterval(timer);
+      void looking.stop();
       return lock.idle();
     },
   };

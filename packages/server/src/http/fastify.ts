@@ -2,10 +2,12 @@
  * The HTTP server of the notary and the witness, with the rules for every request: limits of rate, size and time,
  * errors as problem documents, one log line without bodies or secrets, and refusal while stopping.
  */
+
 import { X509Certificate } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import { AttestryError, type ErrorCode, errorCatalogue } from "@attestry/core";
+import { every } from "@attestry/core/internal/every";
 import fastify, {
   type FastifyBaseLogger,
   type FastifyError,
@@ -141,7 +143,6 @@ interface TimeLimit {
  */
 function createTimeLimit(milliseconds: number): TimeLimit {
   const since = new Map<IncomingMessage, number>();
-  let timer: NodeJS.Timeout | undefined;
 
   function check(): void {
     const now = performance.now();
@@ -153,15 +154,15 @@ function createTimeLimit(milliseconds: number): TimeLimit {
     }
   }
 
+  const checks = every("ending slow requests", Math.min(1000, milliseconds / 4), check);
   return {
     watch(request) {
       const { "content-length": length, "transfer-encoding": encoding } = request.headers;
       if (request.complete || (encoding === undefined && (length === undefined || length === "0"))) return;
       since.set(request, performance.now());
-      timer ??= setInterval(check, Math.min(1000, milliseconds / 4)).unref();
     },
     forget: (request) => void since.delete(request),
-    close: () => clearInterval(timer),
+    close: () => void checks.stop(),
   };
 }
 

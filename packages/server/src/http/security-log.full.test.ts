@@ -46,13 +46,14 @@ test("without any setting, sign-ins and refusals are in the security log, and se
     assert.ok(!readFileSync(path, "utf8").includes(secret));
 });
 
-test("a flood of refusals is counted, and hides no sign-in", (t) => {
-  t.mock.timers.enable({ apis: ["setInterval"] });
+test("a flood of refusals is counted, and hides no sign-in", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
   const path = join(temporaryFolder(t), "security.log");
   const log = openSecurityLog(path, pino({ level: "silent" }));
   for (let at = 0; at < 2000; at++) log.write({ event: "refused", ip: at < 1000 ? "one" : `client ${at}` });
   log.write({ event: "signed-in", ip: "one" });
   t.mock.timers.tick(60_000);
+  await new Promise(setImmediate);
   log.write({ event: "refused", ip: "one" });
   const last = ["signed-in one", "more-refused one 940", "more-refused 760", "refused one"];
   assert.deepEqual(linesOf(path, "event", "ip", "count").slice(301), last);

@@ -2,8 +2,10 @@
  * The security log: sign-ins and refusals, one JSON object a line, whatever the level of the ordinary logger
  * (NIST SP 800-53 AU-2, AU-3). The file is opened for each line, so it can be rotated at any time.
  */
+
 import { closeSync, fstatSync, ftruncateSync, openSync, writeFileSync } from "node:fs";
 import { AttestryError } from "@attestry/core";
+import { every } from "@attestry/core/internal/every";
 import type { Logger } from "pino";
 import { systemReason } from "../system/system-reason.ts";
 
@@ -73,7 +75,7 @@ export function openSecurityLog(path: string, logger: Logger): SecurityLog {
     return fits;
   }
 
-  const timer = setInterval(endMinute, 60_000).unref();
+  const minutes = every("counting refused requests", 60_000, endMinute);
   append({ event: "started" });
   return {
     write(event: SecurityEvent): void {
@@ -83,7 +85,7 @@ export function openSecurityLog(path: string, logger: Logger): SecurityLog {
       return failures;
     },
     close(): void {
-      clearInterval(timer);
+      void minutes.stop();
       endMinute();
       append({ event: "stopped" });
     },

@@ -5,7 +5,7 @@
  */
 
 import { readFileSync } from "node:fs";
-import { createLock } from "@attestry/core/lock";
+import { every } from "@attestry/core/internal/every";
 import { writeAtomically } from "@attestry/files";
 
 export interface Latency {
@@ -46,14 +46,11 @@ export function openLatency(path: string, now: () => number): Latency {
   const rings = [createRing(60, 24 * 60), createRing(3600, 31 * 24)];
   read(path, rings);
   let changed = false;
-  const writing = createLock();
-  const save = (): Promise<void> => {
-    // harmless: optional; on a full disk only the plots lose data
-    if (changed) writing.run(() => write(path, rings)).catch(() => {});
+  const saving = every("saving the history of latencies", 60_000, async () => {
+    if (!changed) return;
     changed = false;
-    return writing.idle();
-  };
-  const timer = setInterval(save, 60_000).unref();
+    await write(path, rings).catch(() => {}); // on a full disk only the plots lose data
+  });
   return {
     observe(milliseconds: number): void {
       changed = true;
@@ -61,10 +58,7 @@ export function openLatency(path: string, now: () => number): Latency {
       for (const ring of rings) add(slotAt(ring, Math.floor(now() / 1000 / ring.step)), bucket, 1);
     },
     between: (from, to) => summarise(gather(rings, from, to)),
-    async close(): Promise<void> {
-      clearInterval(timer);
-      await save();
-    },
+    close: () => saving.run().then(saving.stop),
   };
 }
 

@@ -4,11 +4,12 @@
  * frozen process could keep. Two notaries may both have a duty for a moment, and all have it if there has been no
  * leader for a long time: work that runs under a duty must tolerate that.
  */
+
 import { randomBytes } from "node:crypto";
 import { hostname } from "node:os";
+import { every, type Schedule } from "@attestry/core/internal/every";
 import { createLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
-import { poll } from "../db/shared/poll.ts";
 import type { SealedRows } from "./sealed-rows.ts";
 import { watchVacancy } from "./vacancy.ts";
 
@@ -118,7 +119,10 @@ export function createPeers({ rows, notes, isFit, times = usualTimes, logger }: 
   const offered = new Set<string>();
   const topics = new Map<string, () => unknown>();
   const heirs: ((topics: Beat["topics"]) => unknown)[] = [];
-  const tasks = [alone(buryEnded)];
+  /** A task runs after each heartbeat, and at no other time. */
+  const afterBeats = (task: () => Promise<unknown>): Schedule =>
+    every("exchanging state with the other notaries", Number.POSITIVE_INFINITY, task, { logger });
+  const tasks = [afterBeats(buryEnded)];
   /** The newest beat of each notary. An older beat that is replayed is ignored. */
   const others = new Map<string, Peer>();
   /** When each ended notary's values were taken over, in milliseconds of Unix time. */
@@ -203,33 +207,14 @@ export function createPeers({ rows, notes, isFit, times = usualTimes, logger }: 
     } else if (!stored?.has(last.id) && running().some((peer) => peer.leads)) buriedAt.set(last.id, burial);
   }
 
-  /** Makes a task that does not overlap itself, and logs the first of a series of failures. */
-  function alone(task: () => Promise<unknown>): { start(): void; running?: Promise<unknown> | undefined } {
-    let hasFailed = false;
-    const run = async (): Promise<void> => {
-      try {
-        await task();
-        hasFailed = false;
-      } catch (err) {
-        if (!hasFailed && !hasLeft) logger.warn({ err }, "the notaries of the database could not exchange their state");
-        hasFailed = true;
-      }
-      made.running = undefined;
-    };
-    const made: ReturnType<typeof alone> = {
-      start() {
-        made.running ??= run();
-      },
-    };
-    return made;
+  const beating = every("exchanging heartbeats with the other notaries", times.beat, beatAndFollow, { logger });
+  async function beatAndFollow(): Promise<void> {
+    try {
+      await beat();
+    } finally {
+      for (const task of tasks) void task.run();
+    }
   }
-
-  const beating = alone(beat);
-  const stop = poll(times.beat, async () => {
-    beating.start();
-    await beating.running;
-    if (!hasLeft) for (const task of tasks) task.start();
-  });
 
   return {
     notes,
@@ -244,14 +229,14 @@ export function createPeers({ rows, notes, isFit, times = usualTimes, logger }: 
     heard: <T>(topic: string) => running().flatMap(({ topics: told }) => (topic in told ? [told[topic] as T] : [])),
     inherit: <T>(topic: string, take: (value: T | undefined) => unknown) =>
       void heirs.push((told) => take(told[topic] as T | undefined)),
-    onBeat: (task) => void tasks.push(alone(task)),
+    onBeat: (task) => void tasks.push(afterBeats(task)),
     beat,
     async leave() {
       if (hasLeft) return;
       hasLeft = true;
-      stop();
-      vacancy.stop();
-      const last = Promise.all(tasks.map((task) => task.running)).then(() => lock.run(() => own && write(own.rank)));
+      void beating.stop();
+      void vacancy.stop();
+      const last = Promise.all(tasks.map((task) => task.stop())).then(() => lock.run(() => own && write(own.rank)));
       const late = Promise.withResolvers<void>();
       const timer = setTimeout(late.resolve, longestLeaving);
       // harmless: awaited elsewhere; if it fails, the lease ends by itself

@@ -1,23 +1,23 @@
 /** Distinguishes a long time without a leader from the short gap of a takeover or a failover. */
-import { poll } from "../db/shared/poll.ts";
+import { every } from "@attestry/core/internal/every";
 
 export interface Vacancy {
   /** True once there has been no leader for too long, until there has been a leader for equally long. */
   readonly isLong: boolean;
-  stop(): void;
+  stop(): Promise<void>;
 }
 
 /**
  * Time with a leader is subtracted from time without one, so a leader who appears for a moment now and then does not
  * hide a vacancy. It has a timer of its own, since the database may block a heartbeat.
- * @param every milliseconds between two checks
+ * @param period milliseconds between two checks
  * @param limit milliseconds without a leader after which the vacancy counts as long
  */
-export function watchVacancy(isVacant: () => boolean, every: number, limit: number): Vacancy {
+export function watchVacancy(isVacant: () => boolean, period: number, limit: number): Vacancy {
   let vacant = 0;
   let isLong = false;
-  const stop = poll(every, async () => {
-    vacant = isVacant() ? Math.min(limit, vacant + every) : Math.max(0, vacant - every);
+  const { stop } = every("looking for a leader", period, () => {
+    vacant = isVacant() ? Math.min(limit, vacant + period) : Math.max(0, vacant - period);
     isLong = vacant === limit || (isLong && vacant > 0);
   });
   return {

@@ -1,10 +1,10 @@
 /** Opens a notary's registers, in its data folder or its database, and the keys that names in them are encrypted with. */
 
+import { every } from "@attestry/core/internal/every";
 import { closedSubject, logSubjectOf, partyOf, type Rules } from "@attestry/core/register";
 import type { Logger } from "pino";
 import type { EarlierIssuer } from "../access/hand-over.ts";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
-import { poll } from "../db/shared/poll.ts";
 import { openStorage } from "../db/storage.ts";
 import type { Notary } from "../notary/notary.ts";
 import type { PublicMail } from "../notices/notices.ts";
@@ -159,12 +159,14 @@ export async function openRegisters({
   if (!endPendingApplications) await checkSettings(context, { page: passkeyPage(publicUrl), ledgerRegisters });
   await reconsiderAll();
   const { peers } = notary;
-  const timer = setInterval(() => peers?.has(leading) === false || reconsiderAll(), interval);
-  opening.adopt(timer.unref(), clearInterval);
+  const whileLeading = (): unknown => peers?.has(leading) === false || reconsiderAll();
+  opening.defer(every("processing applications", interval, whileLeading, { logger }).stop);
   // Another notary that has stopped may have been sending steps to a ledger, or alerts to subscribers. Its work is
   // resumed here.
   peers?.inherit("registers", reconsiderAll);
-  if (store.isShared) opening.defer(poll(rulesInterval, () => rules.refresh().then(key.checkCurrent)));
+  const refreshRules = (): Promise<void> => rules.refresh().then(key.checkCurrent);
+  if (store.isShared)
+    opening.adopt(every("reading new rules", rulesInterval, refreshRules, { logger }), ({ stop }) => void stop());
   // The operator of a second notary copies `keys/`, so the keyring must exist from the start.
   if (store.isShared && (await store.readKey()) === undefined) await context.secrets();
   const isNamed = (file: { rules: Rules }): boolean => logSubjectOf(file.rules, "") !== closedSubject;

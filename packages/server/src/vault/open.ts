@@ -1,5 +1,6 @@
 /** Opens a notary's vault over its data folder or its database. */
 
+import { every } from "@attestry/core/internal/every";
 import type { Logger } from "pino";
 import { adoptFirstSigner, handOver } from "../access/hand-over.ts";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
@@ -7,7 +8,7 @@ import type { Storage } from "../db/storage.ts";
 import { openStorage } from "../db/storage.ts";
 import type { DataFolder } from "../folder/data-folder.ts";
 import type { Notary } from "../notary/notary.ts";
-import { leading, type Peers } from "../peers/peers.ts";
+import { leading } from "../peers/peers.ts";
 import type { Catalogue } from "./catalogue/catalogue.ts";
 import { openCatalogue } from "./catalogue/sql-catalogue.ts";
 import { readVaultConfig, writeRecordClass } from "./config.ts";
@@ -90,12 +91,16 @@ export async function openVault({
   });
   const earlierIssuers = await handOver({ folder: location.folder, notary, issuer, logger });
   opening.move(); // from here on, the vault is responsible for closing the parts
-  const stopSweeping = sweepDaily(vault, peers, logger);
+  const sweep = async (): Promise<void> => {
+    if (peers?.has(leading) !== false) logger.debug(await vault.sweep(), "vault swept");
+  };
+  const sweeping = every("cleaning up the vault", 24 * 3_600_000, sweep, { logger });
+  sweeping.wake(60_000);
   return {
     ...vault,
     earlierIssuers,
     close(): Promise<void> {
-      stopSweeping();
+      void sweeping.stop();
       return vault.close();
     },
   };
@@ -106,22 +111,6 @@ function provedClasses(stored: RecordClasses, logged: RecordClasses, { state }: 
   for (const [name, retention] of logged)
     if (stored.get(name) !== retention) state.log.mismatches.report({ part: "vault", kind: "class", id: name });
   return new Map([...stored, ...logged]);
-}
-
-function sweepDaily(vault: Vault, peers: Peers | undefined, logger: Logger): () => void {
-  const sweep = (): void => {
-    if (peers?.has(leading) === false) return;
-    vault.sweep().then(
-      (swept) => logger.debug(swept, "vault swept"),
-      (error: unknown) => logger.warn({ err: error }, "the vault could not be cleaned up"),
-    );
-  };
-  const first = setTimeout(sweep, 60_000).unref();
-  const daily = setInterval(sweep, 24 * 3_600_000).unref();
-  return () => {
-    clearTimeout(first);
-    clearInterval(daily);
-  };
 }
 
 export interface VaultStorage {

@@ -2,7 +2,9 @@
  * Stores mismatches and failed audits until they are repaired, notifies the people on duty, and tells Prometheus
  * whether there are any.
  */
+
 import type { Alarm, NotaryStatus } from "@attestry/core/client";
+import { every } from "@attestry/core/internal/every";
 import type { Logger } from "pino";
 import { Gauge, type Registry } from "prom-client";
 import { can, type Principal } from "../../access/roles.ts";
@@ -40,7 +42,7 @@ export interface AlarmParts {
   readonly peers?: Peers | undefined;
   readonly isPublicRegister: IsOpen;
   readonly registry: Registry;
-  readonly logger: Pick<Logger, "error">;
+  readonly logger: Pick<Logger, "error" | "warn">;
 }
 
 const subjects: Readonly<Record<Alarm["kind"], string>> = {
@@ -98,7 +100,7 @@ export function openAlarms(parts: AlarmParts): Alarms {
   mismatches.restore(saved.mismatches);
   mismatches.watch((mismatch) => tell(toClosedAlarm(mismatch)), save);
   lookAtAudits();
-  const timer = setInterval(lookAtAudits, lookEvery).unref();
+  const looking = every("looking for failed audits", lookEvery, lookAtAudits, { logger });
   if (peers !== undefined) shareMismatches(peers, mismatches, save);
   // `attestry audit` may only read the database, so it notes its failure in one notary's folder. That notary tells the
   // others.
@@ -131,7 +133,7 @@ export function openAlarms(parts: AlarmParts): Alarms {
       lookAtAudits();
     },
     async close() {
-      clearInterval(timer);
+      await looking.stop();
       await written;
     },
   };

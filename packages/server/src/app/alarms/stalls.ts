@@ -2,9 +2,9 @@
  * Tells the people on duty when periodic work has stopped: no notary leads, or an anchor is overdue. Each notary tells
  * them itself, since an attacker with write access to the database could keep the notaries from agreeing on a sender.
  */
+import { every } from "@attestry/core/internal/every";
 import type { Logger } from "pino";
 import { describeSource } from "../../anchoring/ledger-worker.ts";
-import { poll } from "../../db/shared/poll.ts";
 import type { Notary } from "../../notary/notary.ts";
 import type { Notice, Notices } from "../../notices/notices.ts";
 
@@ -40,10 +40,10 @@ function listStalls({ peers, status: { anchoring } }: Pick<Notary, "peers" | "st
 export function tellStalls(
   notary: Pick<Notary, "peers" | "status">,
   notices: Pick<Notices, "send">,
-  logger: Pick<Logger, "error">,
-): () => void {
+  logger: Pick<Logger, "error" | "warn">,
+): () => Promise<void> {
   const toldAt = new Map<string, number>();
-  return poll(lookEvery, async () => {
+  async function look(): Promise<void> {
     const stalls = listStalls(notary);
     for (const [name, at] of toldAt) if (!stalls.has(name) || performance.now() - at > remindEvery) toldAt.delete(name);
     for (const [name, notice] of stalls) {
@@ -52,5 +52,6 @@ export function tellStalls(
       logger.error(notice.line);
       await notices.send({ ...notice, line: `${new Date().toISOString()} ${notice.line}` });
     }
-  });
+  }
+  return every("looking for stalls", lookEvery, look, { logger }).stop;
 }

@@ -3,10 +3,12 @@
  * administrative action at its start and end. The last report is stored in the data folder. Among the notaries of
  * a database, the leader keeps the schedule, and all show the newest report.
  */
+
 import { type ChildProcess, fork } from "node:child_process";
 import { rm } from "node:fs/promises";
 import { constants, getPriority, setPriority } from "node:os";
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
+import { every as repeat } from "@attestry/core/internal/every";
 import type { Logger } from "pino";
 import type { ActionLog } from "../../access/record-action.ts";
 import type { Principal } from "../../access/roles.ts";
@@ -80,25 +82,14 @@ export function openAuditing({ task, path, actions, now, logger, every, peers, o
   const time = (): string => toText(now());
   let due = every === undefined ? undefined : firstDue(last, every, now());
   const delay = peers === undefined ? 0 : leadersTime;
-  let timer: ReturnType<typeof setTimeout> | undefined;
-
-  function wait(): void {
-    clearTimeout(timer);
-    if (due === undefined || closed) return;
-    timer = setTimeout(look, Math.min(longestWait, Math.max(0, due + delay - now()) * 1000)).unref();
-  }
+  const untilDue = (): number => Math.min(longestWait, ((due ?? Number.POSITIVE_INFINITY) + delay - now()) * 1000);
+  const looking = repeat("starting a scheduled audit", untilDue, () => look(delay), { logger });
 
   /** Starts the next audit if it has been due for at least `late` seconds. */
-  function look(late = delay): void {
-    if (due === undefined) return;
-    if (now() < due + late) {
-      wait();
-      return;
-    }
+  async function look(late: number): Promise<void> {
+    if (due === undefined || now() < due + late) return;
     due = now() + patience; // the time to retry; set again when the audit ends
-    start(schedule)
-      .catch((error: unknown) => logger.error({ err: error }, "a scheduled audit could not start"))
-      .then(wait);
+    await start(schedule);
   }
 
   /** Adopts the newest audit report that any notary of the database has stored. */
@@ -180,7 +171,7 @@ export function openAuditing({ task, path, actions, now, logger, every, peers, o
     last = report;
     onEnded?.(report);
     if (every !== undefined) due = now() + every;
-    wait();
+    looking.wake(untilDue());
     const told = { findings, problem: problem?.code, by: who.name };
     if (findings > 0) logger.error({ ...told, first: report.named[0]?.message }, "the audit found inconsistencies");
     else if (problem !== undefined) logger.error(told, "the audit did not finish");
@@ -204,15 +195,12 @@ export function openAuditing({ task, path, actions, now, logger, every, peers, o
 
   peers?.tell("audit", () => running);
   peers?.onBeat(async () => {
-    await follow(peers).finally(() => {
-      if (peers.has(leading) && runningAnywhere() === undefined) look(0);
-    });
+    await follow(peers).finally(() => peers.has(leading) && runningAnywhere() === undefined && look(0));
   });
   // An audit whose notary stopped is started again, unless that audit or a later one has finished.
   peers?.inherit<AuditState["running"]>("audit", (unfinished) => {
     if (unfinished !== undefined && due !== undefined && unfinished.startedAt > (last?.startedAt ?? "")) due = now();
   });
-  wait();
   return {
     state,
     async currentState() {
@@ -226,7 +214,7 @@ export function openAuditing({ task, path, actions, now, logger, every, peers, o
     start,
     async close(): Promise<void> {
       closed = true;
-      clearTimeout(timer);
+      void looking.stop();
       await beginning?.catch(() => {}); // harmless: awaited elsewhere
       child?.kill("SIGKILL");
       await ending;

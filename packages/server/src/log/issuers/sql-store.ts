@@ -1,8 +1,9 @@
 /** The `IssuerStore` in SQL. In a shared database, an enrollment or revocation applies to all notaries. */
+
 import { statSync } from "node:fs";
 import { AttestryError, decodeCbor, encodeCbor, isAttestryError } from "@attestry/core";
+import { every } from "@attestry/core/internal/every";
 import type { Selectable } from "kysely";
-import { poll } from "../../db/shared/poll.ts";
 import { addMissingRows } from "../../db/sql/rows.ts";
 import type { OpenOptions, Tables } from "../../db/sql/schema.ts";
 import type { Storage } from "../../db/storage.ts";
@@ -26,7 +27,7 @@ export async function openIssuerStore(storage: Storage, options?: OpenOptions): 
 
 export function issuerStore(tables: Tables<IssuerTables>): IssuerStore {
   const { db, dialect } = tables;
-  const stops: (() => void)[] = [];
+  const closing = new AbortController();
 
   function watch(onChange: () => Promise<void>): () => Promise<void> {
     // Rows are only added, sealed and revoked, so these counts change with every change.
@@ -43,7 +44,8 @@ export function issuerStore(tables: Tables<IssuerTables>): IssuerStore {
       if (found !== known) await onChange();
       known = found;
     };
-    stops.push(poll(interval, ask));
+    // The heartbeat reports a database that does not answer, and the reader reports rows that do not fit.
+    every("watching the issuers", interval, () => ask().catch(() => {}), { signal: closing.signal });
     return ask;
   }
 
@@ -87,7 +89,7 @@ export function issuerStore(tables: Tables<IssuerTables>): IssuerStore {
     ...(dialect.name !== "sqlite" && { watch }),
 
     async close() {
-      for (const stop of stops) stop();
+      closing.abort();
       await tables.close();
     },
   };

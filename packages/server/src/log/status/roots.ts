@@ -2,8 +2,10 @@
  * Registers statements of the map's root (docs/format/map.md), and keeps a snapshot of the map at the newest root. A
  * root is registered on request and otherwise rarely, so an idle log does not grow.
  */
+
 import { setTimeout as pause } from "node:timers/promises";
 import { equalBytes, parseStatement, type Statement, signStatement, thumbprintUri } from "@attestry/core";
+import { every } from "@attestry/core/internal/every";
 import { createLock } from "@attestry/core/lock";
 import { emptyMapRoot, hashRevokedIssuers, type MapSnapshot, mapRootKind } from "@attestry/core/map";
 import type { Logger } from "pino";
@@ -149,10 +151,8 @@ export function createRoots(options: RootsOptions): Roots {
     sizeSeen = size;
   }
 
-  const timer = setInterval(() => {
-    if (options.leads?.() === false) return;
-    lock.run(registerIfChanged).catch((err: unknown) => logger.warn({ err }, "the map's root was not registered"));
-  }, rootInterval * 1000).unref();
+  const whileLeading = (): unknown => options.leads?.() === false || lock.run(registerIfChanged);
+  const registering = every("registering the map's root", rootInterval * 1000, whileLeading, { logger });
 
   return {
     use: (maxAge, fits, use) =>
@@ -163,7 +163,7 @@ export function createRoots(options: RootsOptions): Roots {
       }),
     registerIfChanged: () => lock.run(registerIfChanged),
     close() {
-      clearInterval(timer);
+      void registering.stop();
       return lock.run(async () => drop());
     },
   };

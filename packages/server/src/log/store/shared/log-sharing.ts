@@ -2,9 +2,10 @@
  * Coordination of several processes with one log: the write lock, and polling for others' writes. The log's integrity
  * does not depend on either, but on the compare-and-swap.
  */
+
 import { AttestryError } from "@attestry/core";
+import { every } from "@attestry/core/internal/every";
 import type { Database, Querier } from "../../../db/shared/database.ts";
-import { poll } from "../../../db/shared/poll.ts";
 import type { SharedLog } from "../log-store.ts";
 import { toInteger } from "../rows.ts";
 import { checkNoLoss } from "./log-loss.ts";
@@ -61,11 +62,16 @@ export async function readSize(querier: Querier, sql: LogSql): Promise<number> {
 const interval = 200;
 
 export function watchSize(database: Database, sql: LogSql): { watch: SharedLog["watch"]; stop(): void } {
-  const stops: (() => void)[] = [];
+  const stopping = new AbortController();
   return {
-    watch: (onSize) => void stops.push(poll(interval, async () => onSize(await readSize(database, sql)))),
-    stop: () => {
-      for (const stop of stops) stop();
+    watch(onSize) {
+      // The heartbeat reports a database that does not answer, and the next write reports a damaged row.
+      const ask = (): Promise<unknown> =>
+        readSize(database, sql)
+          .then(onSize)
+          .catch(() => {});
+      every("watching the log's size", interval, ask, { signal: stopping.signal });
     },
+    stop: () => stopping.abort(),
   };
 }

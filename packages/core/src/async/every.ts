@@ -1,0 +1,87 @@
+/**
+ * The scheduler of all recurring work. It uses only `setTimeout` and `performance.now`, so a test that replaces these
+ * controls every schedule. All times are in milliseconds.
+ */
+import { createLock } from "./lock.ts";
+
+export interface Schedule {
+  /** Runs the duty now, or after the run that is under way. Resolves when the new run has ended; never rejects. */
+  run(): Promise<void>;
+  /** Starts a run within that time. Calls until then share the run. */
+  wake(within: number): void;
+  /** No run starts after this call. Resolves when the run that is under way has ended. */
+  stop(): Promise<void>;
+}
+
+export interface ScheduleOptions {
+  /** Gets each failure, unless it repeats the one before. Without a logger, a failure is an uncaught error. */
+  readonly logger?: { warn(details: { err: unknown }, message: string): void } | undefined;
+  /** Stops the schedule. */
+  readonly signal?: AbortSignal | undefined;
+  /** True: the wait for the next run keeps a Node process running. */
+  readonly ref?: boolean | undefined;
+}
+
+/** A timer with a longer delay would fire at once. */
+const longestWait = 2 ** 31 - 1;
+
+/**
+ * Runs a duty again and again, never twice at a time. The first run is one period from now.
+ * @param name completes "… failed" in the log, like "sweeping the vault"
+ * @param period the time from the end of one run to the start of the next, 24 days at most. A function is asked each
+ *   time.
+ * @param duty its signal aborts when the schedule is stopped
+ */
+export function every(
+  name: string,
+  period: number | (() => number),
+  duty: (stopped: AbortSignal) => unknown,
+  { logger, signal, ref = false }: ScheduleOptions = {},
+): Schedule {
+  const stopping = new AbortController();
+  const lock = createLock();
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let planned = Number.POSITIVE_INFINITY;
+  let queued: Promise<void> | undefined;
+  let lastFailure: string | undefined;
+
+  function wake(within: number = typeof period === "number" ? period : period()): void {
+    if (stopping.signal.aborted || performance.now() + within >= planned) return;
+    planned = performance.now() + within;
+    clearTimeout(timer);
+    timer = setTimeout(run, Math.min(Math.max(0, Math.ceil(within)), longestWait));
+    if (!ref) timer.unref?.(); // a browser's timer is a number
+  }
+
+  async function runOnce(): Promise<void> {
+    [queued, planned] = [undefined, Number.POSITIVE_INFINITY];
+    clearTimeout(timer);
+    if (stopping.signal.aborted) return;
+    try {
+      await duty(stopping.signal);
+      lastFailure = undefined;
+    } catch (err) {
+      if (logger === undefined) void Promise.reject(new Error(`${name} failed`, { cause: err }));
+      else if (String(err) !== lastFailure && !stopping.signal.aborted) logger.warn({ err }, `${name} failed`);
+      lastFailure = String(err);
+    }
+    wake();
+  }
+
+  function run(): Promise<void> {
+    queued ??= lock.run(runOnce);
+    return queued;
+  }
+
+  function stop(): Promise<void> {
+    stopping.abort();
+    clearTimeout(timer);
+    signal?.removeEventListener("abort", stop);
+    return lock.idle();
+  }
+
+  signal?.addEventListener("abort", stop);
+  if (signal?.aborted) void stop();
+  wake();
+  return { run, wake, stop };
+}
