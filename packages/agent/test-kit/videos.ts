@@ -85,6 +85,16 @@ export function decode(path: string): Decoded[] {
   }));
 }
 
+/** Every picture and piece of sound that ffmpeg decodes, by track. Times are the file's own, in milliseconds. */
+export function played(path: string): (Decoded & { readonly track: number })[] {
+  const options = ["-map", "0", timing, "passthrough", "-enc_time_base", "1:1000", "-f", "framemd5", "-"];
+  const lines = ffmpeg("-copyts", "-threads", "1", "-i", path, ...options).match(/^\d.*/gm) ?? [];
+  const frames = lines.map((line) => line.split(/, */));
+  return frames
+    .map(([track, , time, , , hash = ""]) => ({ track: Number(track), time: Number(time), hash }))
+    .sort((a, b) => a.track - b.track);
+}
+
 /** The times of the key frames, in seconds since the first. */
 export function keyFrames(path: string): number[] {
   const options = [

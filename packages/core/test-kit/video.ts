@@ -13,6 +13,7 @@ import {
 import { type Frame, numbers } from "../src/media/media.ts";
 import type { Mp4 } from "../src/media/mp4.ts";
 import { readerOf } from "../src/media/open.ts";
+import { ownShape } from "../src/media/shape.ts";
 import { trackOf } from "../src/media/transport-stream.ts";
 import { createMp4Writer } from "../src/media/write-mp4.ts";
 import { createTransportWriter } from "../src/media/write-transport.ts";
@@ -55,7 +56,7 @@ export function framesOf(seconds: number, seed = 1): Frame[] {
   }).flat();
 }
 
-/** H.264 and AAC in that container. */
+/** H.264 and AAC in that container. In MP4, frames of a third track are subtitles. */
 export function videoOf(frames: readonly Frame[], container: "mp4" | "transport" = "mp4"): Uint8Array {
   if (container === "transport") return streamOf(frames, [27, 15]);
   const source = { ...unread, container, brands: text("isom\0\0\0\0"), matrix, tracks: mp4Tracks };
@@ -98,7 +99,7 @@ export function matroskaOf(pictures: readonly Frame[], pose: { yaw?: number; rol
 }
 
 const unread = {
-  flaws: { isDamaged: false, hasExtras: false },
+  flaws: { isDamaged: false, hasAttachment: false },
   frames: (): never => assert.fail("a writer reads no frames"),
 };
 
@@ -137,9 +138,11 @@ const mp4Tracks: Mp4["tracks"] = [
     settings: [config],
     entry: box("mp4a", new Uint8Array(28), stream),
   } as const,
+  { kind: "data", handler: "sbtl", lengthSize: 0, settings: [], entry: box("tx3g", new Uint8Array(8)) } as const,
 ].map(({ handler, entry, ...track }) => ({
   ...{ ...track, codec: "other" as const, id: 0, timescale: 90_000, view: new Uint8Array(), tables: new Uint8Array() },
-  ...{ playback: { rotation: 0, isOff: false }, pcm: undefined, edit: { shift: 0, from: 0, to: 0 } },
+  ...{ playback: { rotation: 0, isOff: false, shape: ownShape }, pcm: undefined, edit: { shift: 0, from: 0, to: 0 } },
+  stated: { ticks: 0, samples: 0, delay: 0, end: 0 },
   header: {
     ...{ flags: 3, layout: concatBytes(numbers(2, [0, 0, 256, 0]), matrix, new Uint8Array(8)), language: 0 },
     mediaHeader: handler === "soun" ? [{ type: "smhd", body: new Uint8Array(8) }] : [],
@@ -147,6 +150,34 @@ const mp4Tracks: Mp4["tracks"] = [
     description: concatBytes(numbers(4, [0, 1]), entry),
   },
 }));
+
+/** The MP4 with bytes replaced in the body of a box: the first of its type, or the last. */
+export function patched(
+  mp4: Uint8Array,
+  which: "first" | "last",
+  type: string,
+  at: number,
+  ...bytes: number[]
+): Uint8Array {
+  const copy = Buffer.from(mp4);
+  const header = copy.subarray(0, copy.indexOf("mdat"));
+  copy.set(bytes, (which === "first" ? header.indexOf(type) : header.lastIndexOf(type)) + 4 + at);
+  return new Uint8Array(copy);
+}
+
+/** The offsets of a video's bytes that are not in a frame: in MP4 all before them, in a transport stream its headers. */
+export function offsetsOutsideFrames(video: Uint8Array): number[] {
+  if (video[0] !== 0x47) return [...video.subarray(0, Buffer.from(video).indexOf("mdat") + 12).keys()];
+  return Array.from({ length: video.length / 188 }, (_, packet) => 188 * packet).flatMap((start) => {
+    const [, flags = 0, , control = 0, adaptation = 0] = video.subarray(start);
+    const payload = 4 + (control & 0x20 ? 1 + adaptation : 0);
+    const isTable = (flags & 31) !== 1;
+    // Of the filling, only the first bytes are listed, or most changes would fall there.
+    const own = Array.from({ length: Math.min(payload, 14) }, (_, at) => at);
+    const length = !(flags & 0x40) ? 0 : isTable ? 32 : 9 + (video[start + payload + 8] as number);
+    return [...own, ...Array.from({ length }, (_, at) => payload + at)].map((at) => start + at);
+  });
+}
 
 /** The proof that a device makes of a video, without a receipt. @param unit `bytes` if it was signed while it grew */
 export async function signVideo(bytes: Uint8Array, unit: "seconds" | "bytes" = "seconds"): Promise<ProofFile> {

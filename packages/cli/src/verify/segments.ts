@@ -68,11 +68,26 @@ export function contentOf(file: FileHandle, size: number): Content {
   return { size, read };
 }
 
-const remuxed = "It has the same pictures and sound, frame for frame, in another container or with other metadata.";
+const remuxed =
+  "It has the same pictures and sound, frame for frame, in another container or with other metadata. A container can change how they are played, such as their colours or loudness, so prefer the signed file.";
+
+const playbackChanges: Readonly<Record<Change, (track: string) => string>> = {
+  turned: (track) => `The ${track} is turned or mirrored.`,
+  stretched: (track) => `The ${track} is stretched.`,
+  cropped: (track) => `The ${track} is cropped differently.`,
+  off: (track) => `The ${track} is switched off.`,
+  speed: (track) => `The ${track} plays at another speed, over its whole length.`,
+  length: (track) => `The ${track} is given another length, so players may end it early or hold its last frame.`,
+  subtitles: () => "Subtitles were added, which were not recorded.",
+  added: (track) => `A track or attachment was added, which was not recorded: ${track}.`,
+};
+type Change = NonNullable<SegmentsReport["playback"]>[number]["change"];
 
 /** Describes how and where the file differs from the recording; undefined if it does not. */
 export function describeSegments(report: SegmentsReport): string | undefined {
-  const { missing, altered, moved, repeated, added } = report;
+  const { missing, altered, moved, repeated, playback = [] } = report;
+  const newTracks = playback.filter(({ change }) => change === "subtitles" || change === "added");
+  const added = report.added.filter((span) => !newTracks.some(({ channel }) => channel === span.channel));
   const list = (spans: readonly Span[]): string => {
     const [first = [], rest] = [spans.slice(0, 5), spans.length - 5];
     const named = first.map((span) => spanText(span, report));
@@ -86,9 +101,8 @@ export function describeSegments(report: SegmentsReport): string | undefined {
     [added, "Data was inserted at"],
   ] as const;
   const said = parts.flatMap(([spans, what]) => (spans.length === 0 ? [] : [`${what}: ${list(spans)}.`]));
-  if (report.isRemux) return [remuxed, ...(said.length === 0 ? [] : ["Only its data tracks differ."])].join(" ");
-  for (const { channel, change } of report.playback ?? [])
-    said.push(`The ${trackText(channel, report)} is ${change === "off" ? "switched off" : "turned or mirrored"}.`);
+  if (report.isRemux) return [remuxed, ...(said.length === 0 ? [] : ["Data tracks were left out."])].join(" ");
+  said.push(...new Set(playback.map(({ channel, change }) => playbackChanges[change](trackText(channel, report)))));
   return said.length === 0 ? undefined : said.join(" ");
 }
 

@@ -13,7 +13,8 @@ import {
 import type { HashedTrack } from "./hashes.ts";
 import { endOf, type SignedFrames, type SignedRun } from "./marks.ts";
 import { type Examined, reportOf, toSpans } from "./part.ts";
-import { hasRun, hidesFrames, lastAtMost } from "./place.ts";
+import { hasRun, hidesFrames, lastAtMost, rounding } from "./place.ts";
+import { hasOtherSpeed, presentationChanges } from "./playback.ts";
 
 interface Match extends Found {
   /** If a signed run was matched: the offset to add to the file's times to get the recording's times. */
@@ -35,7 +36,7 @@ export const soundTolerance = 50;
  * Milliseconds by which a frame's time may differ from the signed time. Containers round times, and may compute the
  * times of sound frames from their lengths.
  */
-const toleranceOf = ({ track }: HashedTrack): number => (track.kind === "picture" ? 3 : soundTolerance);
+const toleranceOf = ({ track }: HashedTrack): number => (track.kind === "picture" ? rounding : soundTolerance);
 
 export function findChanges(signed: SignedFrames, { tracks, flaws }: Examined): SegmentsReport {
   const unused = new Set(tracks.filter(({ times }) => times.length > 0));
@@ -48,9 +49,10 @@ export function findChanges(signed: SignedFrames, { tracks, flaws }: Examined): 
     for (const pair of pairs.filter(({ track }) => track === undefined)) {
       const known = new Set(pair.runs.map(({ fingerprint }) => fingerprint));
       const scored = [...unused]
+        // Other data is an added track, such as subtitles in place of positions.
         // Earlier versions signed the sound in a transport stream's private streams as data.
-        .filter(
-          ({ track }) => track.kind === pair.kind || (least > 0 && pair.kind === "data" && track.kind === "sound"),
+        .filter(({ track }) =>
+          pair.kind === "data" ? least > 0 && track.kind !== "picture" : track.kind === pair.kind,
         )
         .map((track) => ({ track, score: track.times.filter((_, at) => known.has(track.fingerprintAt(at))).length }));
       pair.track = scored.filter(({ score }) => score >= least).sort((a, b) => b.score - a.score)[0]?.track;
@@ -73,31 +75,54 @@ export function findChanges(signed: SignedFrames, { tracks, flaws }: Examined): 
     const moved = [...differences.moved, ...(track ? retimed(track, runs, found) : []).map((at) => spanOf(at, at))];
     const shift = found.findLast((one) => one.shift !== undefined)?.shift ?? 0;
     const added = differences.added.map((span) => (isAlone ? span : { ...span, channel }));
-    return { kind, differences: { ...differences, moved, added }, shift, whole: spanOf(0, runs.length - 1) };
+    const whole = spanOf(0, runs.length - 1);
+    const own: Differences = { ...differences, moved, added };
+    const isRetimed = track !== undefined && kind !== "data" && !isEmpty(own) && playsAtOtherSpeed(track, runs, signed);
+    const presented = track === undefined || kind === "data" ? [] : presentationChanges(signed, channel, track);
+    const changes = isRetimed ? (["speed", ...presented.filter((change) => change !== "length")] as const) : presented;
+    return {
+      ...{ isLeftOut: kind === "data" && track === undefined, shift, whole },
+      differences: isRetimed ? { missing: [], altered: [whole], moved: [], repeated: [], added: [] } : own,
+      playback: changes.map((change): PlaybackChange => ({ channel, change })),
+      kind,
+    };
   });
-  const shown = named.filter(({ kind }) => kind !== "data");
-  const isUnchanged = shown.every(({ differences }) => kinds.every((kind) => differences[kind].length === 0));
-  const outOfStep = isUnchanged ? shown.filter(({ shift }) => Math.abs(shift - (shown[0]?.shift ?? 0)) > drift) : [];
-  const strange = [...unused].map(({ track }) => track.kind);
-  const playback = pairs.flatMap(({ channel, kind, track }) =>
-    track === undefined || kind === "data" ? [] : playbackChanges(signed, channel, track),
+  // All that a remux may do to the recording's tracks is to leave out whole tracks of data.
+  const kept = named.filter(({ isLeftOut }) => !isLeftOut);
+  const main = kept.find(({ kind }) => kind !== "data");
+  const isUnchanged = kept.every(({ differences }) => isEmpty(differences));
+  const outOfStep = isUnchanged ? kept.filter(({ shift }) => Math.abs(shift - (main?.shift ?? 0)) > drift) : [];
+  const attachments = flaws.hasAttachment ? [{ kind: "data", isText: false } as const] : [];
+  const strange = [...[...unused].map(({ track }) => track), ...attachments];
+  const additions = strange.map(
+    ({ isText }, at): PlaybackChange => ({
+      channel: signed.tracks.length + 1 + at,
+      change: isText ? "subtitles" : "added",
+    }),
   );
+  const playback = [...named.flatMap((one) => one.playback), ...additions];
   const all = (kind: keyof Differences): Span[] => named.flatMap(({ differences }) => differences[kind]);
   return {
     ...reportOf(signed),
     ...{ missing: all("missing"), altered: all("altered"), repeated: all("repeated") },
     moved: [...all("moved"), ...outOfStep.map(({ whole }) => whole)],
-    added: [...all("added"), ...strange.map((_, at) => ({ from: 0, to: 0, channel: signed.tracks.length + 1 + at }))],
-    channels: [...signed.tracks.map(({ kind }) => kind), ...strange],
+    added: [...all("added"), ...additions.map(({ channel }) => ({ from: 0, to: 0, channel }))],
+    channels: [...signed.tracks, ...strange].map(({ kind }) => kind),
     ...(playback.length > 0 && { playback }),
-    isRemux:
-      !flaws.isDamaged &&
-      shown.length > 0 &&
-      isUnchanged &&
-      outOfStep.length === 0 &&
-      playback.length === 0 &&
-      strange.every((kind) => kind === "data"),
+    isRemux: !flaws.isDamaged && main !== undefined && isUnchanged && outOfStep.length === 0 && playback.length === 0,
   };
+}
+
+function isEmpty(differences: Differences): boolean {
+  return kinds.every((kind) => differences[kind].length === 0);
+}
+
+function playsAtOtherSpeed(track: HashedTrack, runs: readonly SignedRun[], signed: SignedFrames): boolean {
+  const sightings = match(track, runs, signed, Number.POSITIVE_INFINITY).flatMap(({ segment = -1, shift = 0 }) => {
+    const run = runs[segment];
+    return run === undefined ? [] : [{ run, shift }];
+  });
+  return hasOtherSpeed(sightings, toleranceOf(track));
 }
 
 /** The recording's first runs, if the file lacks them and they are neither shown nor needed to decode what is shown. */
@@ -122,14 +147,16 @@ function withTrimmed(runs: readonly SignedRun[], found: readonly Match[], track:
   return [...(hasRest ? found.slice(0, -1) : found), ...absent];
 }
 
-function playbackChanges({ tracks }: SignedFrames, channel: number, { track }: HashedTrack): PlaybackChange[] {
-  const recorded = tracks[channel - 1]?.playback;
-  if (track.playback.isOff && !recorded?.isOff) return [{ channel, change: "off" }];
-  return track.playback.rotation === recorded?.rotation ? [] : [{ channel, change: "turned" }];
-}
-
-/** Splits the track's frames into groups that match a signed run, and groups that match none. */
-function match(track: HashedTrack, runs: readonly SignedRun[], { duration }: SignedFrames): Match[] {
+/**
+ * Splits the track's frames into groups that match a signed run, and groups that match none.
+ * @param tolerance the milliseconds by which times may differ within a run
+ */
+function match(
+  track: HashedTrack,
+  runs: readonly SignedRun[],
+  { duration }: SignedFrames,
+  tolerance = toleranceOf(track),
+): Match[] {
   const known = Map.groupBy(runs.keys(), (at) => runs[at]?.fingerprint);
   const found: Match[] = [];
   // Failed comparisons are bounded, so that a crafted proof cannot take forever.
@@ -147,7 +174,7 @@ function match(track: HashedTrack, runs: readonly SignedRun[], { duration }: Sig
     // In one of the two files, the first frame may have been lengthened, so that all tracks begin together.
     const early = position === 0 ? (run.times[0] as number) - own - (track.times[0] as number) : 0;
     const times = Math.abs(early) <= drift ? run.times.with(0, (run.times[0] as number) - early) : run.times;
-    return hasRun(track, position, { ...run, times }, own, toleranceOf(track));
+    return hasRun(track, position, { ...run, times }, own, tolerance);
   };
   for (let position = 0; position < track.times.length; ) {
     const same = known.get(track.fingerprintAt(position)) ?? [];

@@ -17,10 +17,11 @@ import type { FrameTree, Layout } from "../recording/frame-tree.ts";
 import { selectLeaves } from "../recording/tree.ts";
 import { type Clip, type ClipChoice, changedThere, isWidened, nothingThere } from "./choice.ts";
 import { chooseRuns, intervalOf, layOut } from "./choose.ts";
+import { lastFrameBounds } from "./ending.ts";
 import { hashFrames } from "./hashes.ts";
 import { endOf, parseFrames, type SignedFrames, type SignedRun } from "./marks.ts";
 import { joined, partsOf, toSpans } from "./part.ts";
-import { lastAtMost, type PlacedRun, placeRuns } from "./place.ts";
+import { lastAtMost, type PlacedRun, placeRuns, rounding } from "./place.ts";
 import { chooseReplaced, extentOf, type Redacting, replacementFrames } from "./replace.ts";
 
 type Source = Mp4 | Transport;
@@ -187,6 +188,10 @@ async function* clippedFrames(
     placed.flat().map(({ run }) => run),
     signed,
   );
+  const longest = placed.map((own, at) => {
+    const runs = own.map(({ run }) => run);
+    return runs.length === 0 ? 0 : lastFrameBounds(runs, (video.tracks[at] as Track).kind, signed.duration).most;
+  });
   for await (const batch of video.frames(within)) {
     for (const frame of batch) {
       const [state, runs, track] = [states[frame.track], placed[frame.track] ?? [], video.tracks[frame.track] as Track];
@@ -212,8 +217,10 @@ async function* clippedFrames(
         at === 0 && frame.entry === "open" && before && (before.number !== run.number - 1 || replacements.has(before));
       // A data frame, such as a time code, can last as long as the whole recording, so it is shortened to end with the
       // clip.
-      const duration =
+      const own =
         track.kind === "data" ? Math.min(frame.duration, (end - (run.times[at] as number)) * ticks) : frame.duration;
+      const most = longest[frame.track] as number;
+      const duration = state.next === runs.length && own > (most + rounding - 1) * ticks ? most * ticks : own;
       yield { ...frame, time, duration, ...(isCut && { units: afterCut(frame.units), entry: "clean" }) };
     }
   }

@@ -2,8 +2,8 @@
 import { equalBytes } from "../bytes.ts";
 import { createSha256 } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
+import { boxesIn } from "../media/boxes.ts";
 import { openVideo, readerOf } from "../media/open.ts";
-import { boxesIn } from "../recording/boxes.ts";
 import type { Content } from "../recording/content.ts";
 import type { Span } from "../recording/differences.ts";
 import type { SegmentMark } from "../recording/mark.ts";

@@ -1,13 +1,16 @@
 /** Chooses how a file is compared with a recording: by frames, by segments, or by matching prefixes. */
 import { isAttestryError } from "../errors.ts";
-import { openVideo, readerOf } from "../media/open.ts";
+import { openVideo, readerOf, type Video } from "../media/open.ts";
+import { isAsWritten } from "../media/rewrite.ts";
 import { compareRecording, compareRedacted } from "../recording/compare.ts";
 import type { Content } from "../recording/content.ts";
 import type { SegmentsReport } from "../recording/differences.ts";
 import { segmentsOf } from "../recording/recording.ts";
+import { isAt } from "../recording/segments.ts";
 import type { SourceProof } from "../statement/proof-file.ts";
 import { withAlignedSound } from "./align-sound.ts";
 import { findChanges } from "./changes.ts";
+import { layOut } from "./choose.ts";
 import { findBreak } from "./cut-bytes.ts";
 import { type HashedTrack, hashFrames } from "./hashes.ts";
 import { endOf, parseFrames, type SignedFrames } from "./marks.ts";
@@ -26,29 +29,56 @@ export async function compareVideo(proof: Recorded, content: Content): Promise<S
       channel: at + 1,
       original: joined(runs.map((run) => ({ from: run.from, to: endOf(run) }))),
     }));
-    return checkClip(signed, file) ?? { ...findChanges(signed, file), parts: partsOf(signed, listed) };
+    const intact = checkClip(signed, file);
+    if (intact !== undefined && isLaidOut(signed, file) && (await isOurs(signed, file, content, false))) return intact;
+    return { ...findChanges(signed, file), parts: partsOf(signed, listed) };
   }
   const [first, second] = segmentsOf(recording);
   const file = await examine(content, signed);
   const hasFrames = hasAnyFrame(file);
-  const byBytes = (): Promise<SegmentsReport> =>
+  const byBytes = (): ReturnType<typeof findBreak> =>
     findBreak(signed, content, first?.length ?? 0, async (restored) => {
       const other = await examine(restored);
       return hasAnyFrame(other) ? findChanges(signed, other) : undefined;
     });
-  if (!hasFrames && second === undefined) return byBytes();
+  if (!hasFrames && second === undefined) return (await byBytes()).report;
   const { gaps, unit } = await compareRecording(recording, undefined);
   const report = { ...fewestChanges(signed, file), gaps: unit === "seconds" ? gaps : [] };
-  if (file.isMp4 && second === undefined && !report.isRemux && content.size !== first?.length) {
-    const located = await byBytes();
-    if (lost(located) < lost(report) && lost(located) < signed.duration - 1) return located;
+  if (report.isRemux) return report;
+  const isMp4 = file.video?.container === "mp4";
+  if (isMp4 && second === undefined && content.size !== first?.length) {
+    const { report: located, isByFrames } = await byBytes();
+    const isCloser = isByFrames && lost(located) < lost(report) && lost(located) < signed.duration - 1;
+    if (isCloser) return { ...report, ...located, channels: report.channels };
   }
-  const isEnough = report.isRemux || second === undefined || (hasFrames && (!file.isMp4 || unit === "bytes"));
-  if (isEnough) return report;
+  if (first === undefined || second === undefined) return report;
+  // Unchanged segments play as they were recorded only under the recording's own header.
+  if (hasFrames && (!isMp4 || unit === "bytes" || !(await isAt(first, 0, content, { left: 1 })))) return report;
   // A recorded stream has signed segments as well as signed frames. Segments can be found anywhere in the file, even
   // after damage that stops the MP4 reader, so they may give the more precise report.
   const bySegments = await compareRecording(recording, content);
   return !hasFrames || lost(bySegments) <= lost(report) + 250 ? bySegments : report;
+}
+
+/** Whether the clip's pieces are those that `clipRecording` gives its runs. The layout is not signed. */
+function isLaidOut(signed: SignedFrames, { tracks }: Examined): boolean {
+  const { channels, pieces } = signed.layout;
+  const own = layOut(signed.runs, signed, channels[tracks.findIndex(({ track }) => track.pcm)]);
+  const start = pieces[0]?.file ?? 0;
+  const isOwn = ({ file, source }: (typeof pieces)[0], at: number): boolean =>
+    own.pieces[at]?.file === file - start && own.pieces[at].source === source;
+  return own.channels.join() === channels.join() && own.pieces.length === pieces.length && pieces.every(isOwn);
+}
+
+/** Whether the file is, byte for byte, what `clipRecording` writes for its frames. */
+async function isOurs(
+  { layout }: SignedFrames,
+  { video }: ExaminedFile,
+  content: Content,
+  isRedacted: boolean,
+): Promise<boolean> {
+  const file = { size: content.size, read: readerOf(content), start: layout.pieces[0]?.file ?? 0 };
+  return video !== undefined && isAsWritten(video, file, isRedacted);
 }
 
 /** Compares the file with its sound as it is and repacked, and returns the report that finds more of the recording. */
@@ -91,7 +121,9 @@ export async function compareRelease(
 ): Promise<SegmentsReport | undefined> {
   if (source.frames !== undefined) {
     const signed = signedOf(source);
-    return signed && checkRedacted(signed, await examine(content));
+    if (signed === undefined) return undefined;
+    const file = await examine(content);
+    return checkRedacted(signed, file, await isOurs(signed, file, content, true));
   }
   const report = await compareRedacted(source.recording, content);
   if (!namesSource) return report;
@@ -113,19 +145,19 @@ function signedOf({ frames }: Recorded): SignedFrames | undefined {
 }
 
 interface ExaminedFile extends Examined {
-  readonly isMp4?: boolean;
+  readonly video?: Video;
   readonly repacked?: readonly HashedTrack[] | undefined;
 }
 
 /** @param remuxOf the recording, if the content may be a remux of it */
 async function examine(content: Content, remuxOf?: SignedFrames): Promise<ExaminedFile> {
   const video = await openVideo(readerOf(content));
-  if (video === undefined) return { tracks: [], flaws: { isDamaged: true, hasExtras: true } };
+  if (video === undefined) return { tracks: [], flaws: { isDamaged: true, hasAttachment: false } };
   return {
     ...(remuxOf
       ? await hashBothPackings(withAlignedSound(video, remuxOf), remuxOf)
       : { tracks: await hashFrames(video) }),
     flaws: video.flaws,
-    isMp4: video.container === "mp4",
+    video,
   };
 }

@@ -10,7 +10,8 @@ import type { SignedFrames } from "./marks.ts";
 import { reportOf, toSpans } from "./part.ts";
 
 /**
- * Reports the time span from the damage until the frames match the signed ones again, or until the end.
+ * Reports the time span from the damage until the frames match the signed ones again, or until the end. `isByFrames`
+ * is false where only the bytes were compared, which say nothing about the times at which an index plays them.
  * @param length the signed file's length in bytes
  * @param compare compares other content with the recording by frames; undefined if it has none
  */
@@ -19,11 +20,12 @@ export async function findBreak(
   content: Content,
   length: number,
   compare: (content: Content) => Promise<SegmentsReport | undefined>,
-): Promise<SegmentsReport> {
+): Promise<{ readonly report: SegmentsReport; readonly isByFrames: boolean }> {
   const count = await countMilestones(signed, content);
   const [last, next] = [signed.milestones[count - 1], signed.milestones[count]];
   const kind = content.size < length && last !== undefined ? "missing" : "altered";
-  const rest = { ...reportOf(signed), [kind]: toSpans([{ from: last?.time ?? 0, to: signed.duration }]) };
+  const spans = toSpans([{ from: last?.time ?? 0, to: signed.duration }]);
+  const rest = { report: { ...reportOf(signed), [kind]: spans }, isByFrames: false };
   if (last === undefined || content.size === length) return rest;
   // The damage begins between the milestones `last` and `next`. The file is resized to its signed length twice. Resized
   // at `last`, it has the frames after the damage where the index expects them; resized at `next`, those before the
@@ -33,7 +35,7 @@ export async function findBreak(
   const late = next && (await compare(resized(content, next.length, length)));
   const lost = late === undefined ? lostIn(early) : lostIn(early).flatMap((span) => within(span, lostIn(late)));
   const named = lost.length > 0 ? lost : lostIn(early);
-  return named.length > 0 ? { ...reportOf(signed), [kind]: named } : rest;
+  return named.length > 0 ? { report: { ...reportOf(signed), [kind]: named }, isByFrames: true } : rest;
 }
 
 /** How many of the milestones, from the first on, the content matches. */

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { contentOf } from "../../test-kit/recording.ts";
 import { positions } from "../../test-kit/runs.ts";
-import { framesOf, matroskaOf, openGroupsOf, signVideo, videoOf } from "../../test-kit/video.ts";
+import { framesOf, matroskaOf, openGroupsOf, patched, signVideo, videoOf } from "../../test-kit/video.ts";
 import {
   compareContent,
   encodeProofFile,
@@ -54,14 +54,6 @@ function silenced(given: readonly Frame[]): Frame[] {
       ? frame
       : [0, 1, 2, 3, 4].map((at) => ({ ...frame, units, duration, time: frame.time + at * duration })),
   );
-}
-
-/** The MP4 with bytes replaced in the body of a box: the first of its type, or the last. */
-function patched(mp4: Uint8Array, which: "first" | "last", type: string, at: number, ...bytes: number[]): Uint8Array {
-  const copy = Buffer.from(mp4);
-  const header = copy.subarray(0, copy.indexOf("mdat"));
-  copy.set(bytes, (which === "first" ? header.indexOf(type) : header.lastIndexOf(type)) + 4 + at);
-  return new Uint8Array(copy);
 }
 
 const original = videoOf(frames);

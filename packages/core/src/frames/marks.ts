@@ -5,6 +5,7 @@
 import { asArray, asBytes, asInteger, type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";
 import { AttestryError } from "../errors.ts";
 import { type Entry, maxFrames, maxTracks, type Track } from "../media/media.ts";
+import { ownShape } from "../media/shape.ts";
 import type { FrameTree, Layout } from "../recording/frame-tree.ts";
 
 export interface Head {
@@ -68,9 +69,10 @@ export function endOf({ from, duration }: Run): number {
 }
 
 export function encodeHead({ origin, duration, tracks }: Head): Uint8Array {
-  const listed = tracks.map(({ kind, codec, view, playback: { rotation, isOff } }) => [
+  const listed = tracks.map(({ kind, codec, view, playback: { rotation, isOff, shape } }) => [
     ...[kinds.indexOf(kind), codecs.indexOf(codec), view],
     ...[rotation, Number(isOff)],
+    ...(shape.stretch === ownShape.stretch && shape.area === ownShape.area ? [] : [shape.stretch, shape.area]),
   ]);
   return encodeCbor([0, origin, duration, listed]);
 }
@@ -128,10 +130,11 @@ export function parseFrames({ leaves, layout }: FrameTree): SignedFrames {
   const marks = leaves.map(({ index, bytes }) => ({ index, fields: list(decodeCbor(bytes, { code })) }));
   const [kind, origin, duration, listed] = marks[0]?.fields ?? [];
   const tracks = list(listed).map((track) => {
-    const [one, codec, view, rotation, isOff] = list(track);
+    const [one, codec, view, rotation, isOff, stretch = ownShape.stretch, area = ownShape.area] = list(track);
+    const shape = { stretch: whole(stretch), area: whole(area) };
     return {
       ...{ kind: oneOf(kinds, one), codec: oneOf(codecs, codec), view: asBytes(view, "A track's view", code, 32) },
-      playback: { rotation: whole(rotation), isOff: oneOf([false, true], isOff) },
+      playback: { rotation: whole(rotation), isOff: oneOf([false, true], isOff), shape },
     };
   });
   if (kind !== 0 || tracks.length > maxTracks || layout?.channels.some((one) => one > tracks.length)) refuse();

@@ -3,9 +3,10 @@ import { equalBytes } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import type { Flaws, Interval } from "../media/media.ts";
 import type { SegmentsReport, Span } from "../recording/differences.ts";
+import { lastFrameBounds } from "./ending.ts";
 import type { HashedTrack } from "./hashes.ts";
 import { endOf, type SignedFrames } from "./marks.ts";
-import { hidesFrames, type PlacedRun, placeRuns, shiftAt } from "./place.ts";
+import { hidesFrames, type PlacedRun, placeRuns, rounding, shiftAt } from "./place.ts";
 import { durationAt } from "./sign.ts";
 
 /** A file's frames. */
@@ -23,18 +24,24 @@ interface Judged {
   readonly count: number;
 }
 
-/** The report on an intact clip. Undefined unless the file has all of the proof's runs and nothing else. */
+/**
+ * The report on an intact clip. Undefined unless the file has all of the proof's runs and no other frames. The caller
+ * checks its other bytes.
+ */
 export function checkClip(signed: SignedFrames, file: Examined): SegmentsReport | undefined {
-  const judged = judge(signed, file);
+  const judged = judge(signed, file, true);
   const { total } = reportOf(signed);
   const isExact = judged.every(({ changed, channel }) => changed.length === 0 && channel <= signed.tracks.length);
   if (total === 0 || !isExact || judged.reduce((sum, { count }) => sum + count, 0) !== total) return undefined;
   return { ...reportOf(signed), isIntact: true, parts: partsOf(signed, judged) };
 }
 
-/** Reports which channels and seconds of a redacted file are original. Unlike `compareRedacted`, it compares frames. */
-export function checkRedacted(signed: SignedFrames, file: Examined): SegmentsReport {
-  const judged = judge(signed, file);
+/**
+ * Reports which channels and seconds of a redacted file are original. Unlike `compareRedacted`, it compares frames.
+ * @param isAsWritten whether the file is what our writer makes of its frames; otherwise none of them is original
+ */
+export function checkRedacted(signed: SignedFrames, file: Examined, isAsWritten: boolean): SegmentsReport {
+  const judged = judge(signed, file, isAsWritten);
   const spans = (which: "original" | "changed", isAdded: boolean): Span[] =>
     judged.flatMap((one) => (one.channel > signed.tracks.length === isAdded ? toSpans(one[which], one.channel) : []));
   const added = file.tracks.slice(signed.layout.channels.length).map(({ track }) => track.kind);
@@ -55,12 +62,12 @@ export function reportOf({ runs, tracks }: SignedFrames): SegmentsReport {
   return { unit: "seconds", total, isIntact: false, ...nothing, channels: tracks.map(({ kind }) => kind) };
 }
 
-function judge(signed: SignedFrames, { tracks, flaws }: Examined): Judged[] {
+function judge(signed: SignedFrames, { tracks }: Examined, isAsWritten: boolean): Judged[] {
   const { layout } = signed;
   return tracks.map((track, at) => {
     const channel = layout.channels[at] ?? signed.tracks.length + 1 + at - layout.channels.length;
     const view = signed.tracks[channel - 1]?.view;
-    const isPlain = !flaws.isDamaged && !flaws.hasExtras && view && equalBytes(view, sha256(track.track.view));
+    const isPlain = isAsWritten && view && equalBytes(view, sha256(track.track.view));
     const placed = isPlain ? placeRuns(track, signed.runs[channel - 1] ?? [], layout) : [];
     const playing = playable(track, placed, signed.duration);
     const changed = changedOf(track, playing, signed);
@@ -85,9 +92,23 @@ function playable(track: HashedTrack, placed: readonly PlacedRun[], duration: nu
     const follows = last?.run.number === run.number - 1 && last.position + last.run.times.length === position;
     const isCut = run.entry === "open" && (position === 0 || track.entryAt(position) === "clean");
     if (!(follows || isCut || run.entry === "clean") || hidesFrames(track, one, duration)) continue;
+    // For most codecs only the container says which pictures are key frames, and players seek by that.
+    if ((track.entryAt(position) === "none") !== (run.entry === "none")) continue;
+    if (position + run.times.length === track.times.length && !endsAsRecorded(track, placed, duration)) continue;
     playing.push({ ...one, shown: { from: isCut ? (run.times[0] as number) : run.from, to: endOf(run) } });
   }
   return playing;
+}
+
+/** Whether the track's last frame lasts as long as the last of the runs allows. A length of 0 is not stated. */
+function endsAsRecorded({ track, durations }: HashedTrack, placed: readonly PlacedRun[], duration: number): boolean {
+  const { least, most } = lastFrameBounds(
+    placed.map(({ run }) => run),
+    track.kind,
+    duration,
+  );
+  const length = durations.at(-1) as number;
+  return length === 0 || (length >= least - rounding && length <= most + rounding);
 }
 
 /**

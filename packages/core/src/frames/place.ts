@@ -13,6 +13,9 @@ export interface PlacedRun {
 /** Milliseconds by which the tracks of a clip may overlap at a cut, since audio and video frames differ in length. */
 const overlap = 25;
 
+/** Milliseconds by which the marks and a container together may round a time. */
+export const rounding = 3;
+
 /** The most audio frames that can lie within the overlap; the shortest frames (Opus) last 2.5 milliseconds. */
 const mostWithinOverlap = 20;
 
@@ -73,7 +76,8 @@ function fitsLater(track: HashedTrack, { run, position }: PlacedRun, shift: numb
 /** The runs that the track has, in order. */
 export function placeRuns(track: HashedTrack, runs: readonly SignedRun[], layout: Layout): PlacedRun[] {
   const placed: PlacedRun[] = [];
-  const tolerance = track.track.kind === "picture" ? 3 : overlap;
+  // Uncompressed sound has no times of its own, and cannot pause at a cut.
+  const tolerance = track.track.pcm === undefined ? rounding : overlap;
   const find = (position: number, time: number, shift: number): SignedRun | undefined => {
     const next = lastAtMost(runs, ({ number }) => number, placed.at(-1)?.run.number ?? -1) + 1;
     const near = lastAtMost(runs, ({ from }) => from, time + shift + tolerance);

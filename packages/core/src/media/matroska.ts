@@ -18,6 +18,8 @@ import {
   untilDamage,
 } from "./media.ts";
 import { createNalReader, parseConfiguration, splitByLength } from "./nal.ts";
+import { findPictureSize } from "./picture-size.ts";
+import { ownShape, shapeOf } from "./shape.ts";
 
 export interface Matroska extends Media {
   readonly container: "matroska";
@@ -47,6 +49,9 @@ const ids = {
   ...{ enabled: 0xb9, video: 0xe0, projection: 0x7670, yaw: 0x7673, roll: 0x7675 },
   ...{ audio: 0xe1, rate: 0xb5, channels: 0x9f, depth: 0x6264, delay: 0x56aa },
   ...{ usual: 0x23_e383, speed: 0x23_314f, duration: 0x9b, padding: 0x75a2 },
+  ...{ width: 0xb0, height: 0xba, displayWidth: 0x54b0, displayHeight: 0x54ba },
+  ...{ cropBottom: 0x54aa, cropTop: 0x54bb, cropLeft: 0x54cc, cropRight: 0x54dd },
+  ...{ length: 0x4489, attachments: 0x1941_a469, chapters: 0x1043_a770, edition: 0x45b9, ordered: 0x45dd },
   ...{ time: 0xe7, group: 0xa0, block: 0xa1, simpleBlock: 0xa3 },
 };
 const codecs = new Map<string, Track["codec"]>([
@@ -64,11 +69,11 @@ const longestPadding = 100e6;
 const [block, largest] = [1024 * 1024, 64 * 1024 * 1024];
 
 export function openMatroska(read: Read): Matroska {
-  const flaws: Flaws = { isDamaged: false, hasExtras: true };
+  const flaws: Flaws = { isDamaged: false, hasAttachment: false };
   const tracks: Track[] = [];
   async function* batches(): AsyncGenerator<readonly Frame[]> {
     const decoders = new Map<number, Decoder>();
-    let [timescale, time] = [1000, 0];
+    let [timescale, time, declaredLength] = [1000, 0, undefined as number | undefined];
     const addTrack = (fields: ReadonlyMap<number, Uint8Array>): void => {
       const [type, track] = [numberIn(fields.get(ids.type)), decoders.size];
       const name = String.fromCharCode(...(fields.get(ids.codec) ?? []).slice(0, 64));
@@ -76,9 +81,24 @@ export function openMatroska(read: Read): Matroska {
       const isScaled = (floatIn(fields.get(ids.speed)) || 1) !== 1;
       if (fields.has(ids.encodings) || isScaled || track >= maxTracks) throw new Unreadable();
       const kind = type === 1 ? "picture" : type === 2 ? "sound" : "data";
-      const [playback, soundFormat] = [playbackOf(fields), kind === "sound" ? soundFormats.get(name) : undefined];
-      tracks[track] = { kind, codec, timescale, view: new Uint8Array(), playback, pcm, soundFormat };
-      const decode = createDecoder(codec, Uint8Array.from(fields.get(ids.settings) ?? []));
+      const settings = Uint8Array.from(fields.get(ids.settings) ?? []);
+      const [playback, soundFormat] = [
+        playbackOf(fields, codec, settings),
+        kind === "sound" ? soundFormats.get(name) : undefined,
+      ];
+      const isText = type === 17;
+      tracks[track] = {
+        kind,
+        codec,
+        timescale,
+        view: new Uint8Array(),
+        playback,
+        pcm,
+        soundFormat,
+        isText,
+        declaredLength,
+      };
+      const decode = createDecoder(codec, settings);
       const ticksIn = (id: number): number => (numberIn(fields.get(id)) * timescale) / 1e9;
       const timing = { delay: ticksIn(ids.delay), usual: ticksIn(ids.usual) };
       decoders.set(numberIn(fields.get(ids.number)), { track, ...timing, isAfterPadding: false, decode });
@@ -113,7 +133,12 @@ export function openMatroska(read: Read): Matroska {
         }
         const body = bytes.subarray(at + header, end);
         if (id === ids.time) time = numberIn(body);
-        if (id === ids.info) timescale = 1e9 / (numberIn(fieldsIn(body).get(ids.scale)) || 1e6);
+        if (id === ids.info) {
+          timescale = 1e9 / (numberIn(fieldsIn(body).get(ids.scale)) || 1e6);
+          declaredLength = (1000 * floatIn(fieldsIn(body).get(ids.length))) / timescale || undefined;
+        }
+        if (id === ids.attachments) flaws.hasAttachment = true;
+        if (id === ids.chapters && childrenOf(body).some(isOrderedEdition)) throw new Unreadable();
         if (id === ids.tracks)
           for (const [one, entry] of childrenOf(body)) if (one === ids.entry) addTrack(fieldsIn(entry));
         if (id === ids.block || id === ids.simpleBlock) frames.push(...framesIn(body, fieldsIn(), offset + end));
@@ -126,6 +151,11 @@ export function openMatroska(read: Read): Matroska {
     }
   }
   return { container: "matroska", tracks, flaws, frames: () => untilDamage(batches(), flaws) };
+}
+
+/** §20.1.3: players follow such chapters in place of the frames' times, and so skip or repeat parts. */
+function isOrderedEdition([id, body]: [number, Uint8Array]): boolean {
+  return id === ids.edition && childrenOf(body).some(([field, value]) => field === ids.ordered && numberIn(value) > 0);
 }
 
 /** §5.1.4.1.29. Undefined for values that no real sound has. */
@@ -148,11 +178,27 @@ function fieldsIn(body: Uint8Array = new Uint8Array()): Map<number, Uint8Array> 
 }
 
 /** §15.2: a picture is turned by the roll of its projection, and mirrored by a yaw of 180 degrees. */
-function playbackOf(fields: ReadonlyMap<number, Uint8Array>): Playback {
-  const pose = fieldsIn(fieldsIn(fields.get(ids.video)).get(ids.projection));
+function playbackOf(fields: ReadonlyMap<number, Uint8Array>, codec: Track["codec"], settings: Uint8Array): Playback {
+  const video = fieldsIn(fields.get(ids.video));
+  const pose = fieldsIn(video.get(ids.projection));
   const rotation = rotationOf(floatIn(pose.get(ids.roll)), Math.abs(floatIn(pose.get(ids.yaw))) > 90);
   const enabled = fields.get(ids.enabled);
-  return { rotation, isOff: enabled !== undefined && enabled.length > 0 && numberIn(enabled) === 0 };
+  const isOff = enabled !== undefined && enabled.length > 0 && numberIn(enabled) === 0;
+  if (!video.has(ids.width)) return { rotation, isOff, shape: ownShape };
+  // §15.1: the picture is cropped, and then scaled to its display size.
+  const size = (id: number): number => numberIn(video.get(id));
+  const stored = [size(ids.width), size(ids.height)] as const;
+  const shown = [
+    stored[0] - size(ids.cropLeft) - size(ids.cropRight),
+    stored[1] - size(ids.cropTop) - size(ids.cropBottom),
+  ] as const;
+  const isScaled = video.has(ids.displayWidth) || video.has(ids.displayHeight);
+  const [across, down] = [size(ids.displayWidth) / shown[0] || 1, size(ids.displayHeight) / shown[1] || 1];
+  const own =
+    codec === "h264" || codec === "h265"
+      ? findPictureSize(codec, parseConfiguration(codec, settings).settings)
+      : undefined;
+  return { rotation, isOff, shape: shapeOf({ stored, shown, pixelAspects: isScaled ? [across / down] : [] }, own) };
 }
 
 function createDecoder(codec: Track["codec"], given: Uint8Array): (bytes: Uint8Array) => Payload {

@@ -23,6 +23,10 @@ export interface Track {
   /** All that the container tells a player about the track, such as its size and rotation. */
   readonly view: Uint8Array;
   readonly playback: Playback;
+  /** Whether it is a track of subtitles or other text, which players may draw over the picture. */
+  readonly isText?: boolean | undefined;
+  /** The shortest length that the container declares for the track or the whole file, in milliseconds. */
+  readonly declaredLength?: number | undefined;
   /** Set for uncompressed sound, whose samples are too small to be frames themselves. */
   readonly pcm?: Pcm | undefined;
   /** Set for sound whose frames a transport stream packs together. */
@@ -51,6 +55,15 @@ export interface Playback {
   readonly rotation: number;
   /** Whether the track is disabled, or its volume is 0. */
   readonly isOff: boolean;
+  readonly shape: Shape;
+}
+
+/** How a container changes a picture's own shape, in thousandths. Both are 1000 if it does not. */
+export interface Shape {
+  /** The factor by which the width is stretched against the height. */
+  readonly stretch: number;
+  /** The share of the picture that is not cropped away. */
+  readonly area: number;
 }
 
 export function rotationOf(degrees: number, isMirrored: boolean): number {
@@ -87,8 +100,8 @@ export type Payload = Pick<Frame, "entry" | "settings" | "units">;
 export interface Flaws {
   /** Some frames could not be read, or the file ends early. */
   isDamaged: boolean;
-  /** The file has more than tracks and their frames, such as a title, a cover picture or unknown packets. */
-  hasExtras: boolean;
+  /** The file has content beside its tracks: a cover picture, an attached file, or a stream that no table lists. */
+  hasAttachment: boolean;
 }
 
 export interface Media<T extends Track = Track> {

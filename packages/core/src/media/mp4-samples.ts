@@ -1,5 +1,5 @@
 /** Where an MP4's samples are, and their times: from its tables (ISO 14496-12 §8.6, §8.7) and its fragments (§8.8). */
-import { boxesIn } from "../recording/boxes.ts";
+import { boxesIn } from "./boxes.ts";
 import { numberAt, Unreadable } from "./media.ts";
 import { type Mp4Track, onlyBox, optionalBox } from "./mp4-track.ts";
 
@@ -11,6 +11,8 @@ export interface Sample {
   readonly time: number;
   readonly duration: number;
   readonly isSync: boolean;
+  /** Whether it refers to the track's only description (§8.7.4). Players skip a sample that refers to another. */
+  readonly isDescribed: boolean;
 }
 
 /** The samples of a track's tables. Uncompressed sound comes in pieces that never cross a frame's end. */
@@ -31,7 +33,8 @@ export function* tableSamples({ tables, pcm, blocks }: Mp4Track, track: number):
       const duration = pcm || blocks ? taken : nextDuration();
       const isListed = syncs && sync < numberAt(syncs, 4, 4) && numberAt(syncs, 8 + 4 * sync, 4) === number + 1;
       if (isListed) sync += 1;
-      yield { track, offset, size: length, time: time + nextDelay(), duration, isSync: isListed ?? true };
+      const marks = { isSync: isListed ?? true, isDescribed: chunk.description <= 1 };
+      yield { track, offset, size: length, time: time + nextDelay(), duration, ...marks };
       offset += length;
       time += duration;
       number += taken;
@@ -58,15 +61,15 @@ function runsOf(table: Uint8Array | undefined): () => number {
   };
 }
 
-function* chunksOf(tables: Uint8Array): Generator<{ readonly offset: number; readonly count: number }> {
+function* chunksOf(tables: Uint8Array): Generator<Record<"offset" | "count" | "description", number>> {
   const [short, long, runs] = [optionalBox(tables, "stco"), optionalBox(tables, "co64"), onlyBox(tables, "stsc")];
   const [offsets, size] = [short ?? long, short ? 4 : 8];
   if (offsets === undefined || (short && long)) throw new Unreadable();
-  let [run, count] = [0, 0];
+  let [run, count, description] = [0, 0, 1];
   for (let chunk = 0; chunk < numberAt(offsets, 4, 4); chunk++) {
     if (run < numberAt(runs, 4, 4) && numberAt(runs, 8 + 12 * run, 4) === chunk + 1)
-      count = numberAt(runs, 12 + 12 * run++, 4);
-    yield { offset: numberAt(offsets, 8 + size * chunk, size), count };
+      [count, description] = [numberAt(runs, 12 + 12 * run, 4), numberAt(runs, 16 + 12 * run++, 4)];
+    yield { offset: numberAt(offsets, 8 + size * chunk, size), count, description };
   }
 }
 
@@ -76,7 +79,8 @@ export function* inFileOrder(tracks: readonly Iterator<Sample, undefined>[]): Ge
   for (;;) {
     let first: Sample | undefined;
     for (const head of heads)
-      if (head !== undefined && (first === undefined || head.offset < first.offset)) first = head;
+      if (head !== undefined && (first === undefined || (head.offset - first.offset || head.size - first.size) < 0))
+        first = head;
     if (first === undefined) return;
     yield first;
     const at = heads.indexOf(first);
@@ -108,7 +112,7 @@ export function createFragmentReader(
       if (track < 0 || usual === undefined) throw new Unreadable();
       // §8.8.7.1: an offset in the file, the start of this box, or the end of the previous track's data.
       const base = header.optional(1, 8) ?? (header.flags & 0x2_0000 ? start : offset);
-      header.optional(2);
+      const isDescribed = (header.optional(2) ?? numberAt(usual, 8, 4)) <= 1;
       const [duration, size, flags] = [8, 16, 32].map(
         (flag, at) => header.optional(flag) ?? numberAt(usual, 12 + 4 * at, 4),
       );
@@ -123,7 +127,8 @@ export function createFragmentReader(
         for (let at = 0; at < count; at++) {
           const own = { duration: run.optional(0x100) ?? duration ?? 0, size: run.optional(0x200) ?? size ?? 0 };
           const isSync = !((run.optional(0x400) ?? (at === 0 ? firstFlags : undefined) ?? flags ?? 0) & 0x1_0000);
-          samples[track]?.push({ track, offset, ...own, time: time + ((run.optional(0x800) ?? 0) | 0), isSync });
+          const shown = time + ((run.optional(0x800) ?? 0) | 0);
+          samples[track]?.push({ track, offset, ...own, time: shown, isSync, isDescribed });
           offset += own.size;
           time += own.duration;
         }

@@ -2,7 +2,7 @@
  * Sound whose tables count single samples and not frames: uncompressed sound, and ADPCM (QuickTime File Format, "Sound
  * Sample Descriptions").
  */
-import type { Box } from "../recording/boxes.ts";
+import type { Box } from "./boxes.ts";
 import { numberAt, type Pcm, pcmOf, Unreadable } from "./media.ts";
 
 /** Compressed sound in blocks of one size. Each block is a frame. */

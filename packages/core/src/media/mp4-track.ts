@@ -1,10 +1,12 @@
 /** Reads a track's description from the header of an MP4 (ISO 14496-12 §8) or a QuickTime file. */
 import { concatBytes, encodeUtf8 } from "../bytes.ts";
-import { type Box, boxAt, boxesIn } from "../recording/boxes.ts";
 import { aacSettings } from "./aac.ts";
-import { numberAt, numbers, type Playback, rotationOf, type SoundFormat, type Track, Unreadable } from "./media.ts";
+import { type Box, boxAt, boxesIn } from "./boxes.ts";
+import { numberAt, numbers, type SoundFormat, type Track, Unreadable } from "./media.ts";
+import { matrixOf, playbackOf } from "./mp4-playback.ts";
 import { type Blocks, blocksOf, groupingOf } from "./mp4-sound.ts";
 import { parseConfiguration } from "./nal.ts";
+import { findPictureSize } from "./picture-size.ts";
 
 export interface Mp4Track extends Track {
   readonly id: number;
@@ -16,6 +18,8 @@ export interface Mp4Track extends Track {
   readonly blocks?: Blocks | undefined;
   /** From the edit list, in ticks: what is added to each sample's time, and which times are then shown. */
   readonly edit: { readonly shift: number; readonly from: number; readonly to: number };
+  /** What the header says about the track's extent. `delay` and `end` are in the movie's ticks. */
+  readonly stated: Record<"ticks" | "samples" | "delay" | "end", number>;
   /** The body of `stbl`. */
   readonly tables: Uint8Array;
   /** The header fields that are copied when the track is written to another file. */
@@ -53,16 +57,13 @@ function afterDates(body: Uint8Array): number {
   return numberAt(body, body[0] === 1 ? 20 : 12, 4);
 }
 
-/** The matrix of `mvhd`, which moves and turns all tracks. */
-export function matrixOf(movieHeader: Uint8Array): Uint8Array {
-  return movieHeader.subarray(movieHeader[0] === 1 ? 48 : 36).subarray(0, 36);
+/** The duration in `mvhd`, `mdhd` or, with `skipped` reserved bytes before it, `tkhd`. */
+function durationIn(body: Uint8Array, skipped = 0): number {
+  return body[0] === 1 ? numberAt(body, 24 + skipped, 8) : numberAt(body, 16 + skipped, 4);
 }
 
-/** The rate and the volume of `mvhd`, at which all tracks are played. @throws Unreadable */
-export function controlsOf(movieHeader: Uint8Array): { readonly rate: number; readonly volume: number } {
-  const at = movieHeader[0] === 1 ? 32 : 20;
-  return { rate: numberAt(movieHeader, at, 4), volume: numberAt(movieHeader, at + 4, 2) };
-}
+/** The handlers of subtitles and captions. */
+const textHandlers = new Set(["sbtl", "subt", "subp", "text", "clcp"]);
 
 /** @throws Unreadable */
 export function parseTrack(body: Uint8Array, movieHeader: Uint8Array, isFragmented: boolean): Mp4Track {
@@ -81,17 +82,31 @@ export function parseTrack(body: Uint8Array, movieHeader: Uint8Array, isFragment
   const [flags, layout] = [numberAt(own, 1, 3), own.subarray(own[0] === 1 ? 44 : 32)];
   const mediaHeader = boxesIn(information).filter((box) => box.type.endsWith("hd"));
   const language = numberAt(times, times[0] === 1 ? 32 : 20, 2);
-  const edit = parseEdits(optionalBox(body, "edts"), timescale / (afterDates(movieHeader) || unreadable()));
+  const movieScale = afterDates(movieHeader) || unreadable();
+  const { delay, ...edit } = parseEdits(optionalBox(body, "edts"), timescale / movieScale);
+  const sizes = boxAt(tables, "stsz");
+  const stated = {
+    ticks: durationIn(times),
+    samples: sizes ? numberAt(sizes, 8, 4) : 0,
+    delay,
+    end: durationIn(own, 4),
+  };
+  const lengths = [stated.ticks / timescale, stated.end / movieScale, durationIn(movieHeader) / movieScale];
+  const decoding = decoderOf(kind, entry);
   return {
-    ...{ id: afterDates(own), kind, timescale, tables },
-    ...decoderOf(kind, entry),
+    ...{ id: afterDates(own), kind, timescale, tables, stated, isText: textHandlers.has(type) },
+    ...decoding,
+    declaredLength: isFragmented ? undefined : 1000 * Math.min(...lengths.filter((length) => length > 0)),
     view: concatBytes(
       ...[numbers(4, [flags, layout.length]), layout, matrixOf(movieHeader), encodeUtf8(type)],
       numbers(4, [mediaHeader.length]),
       ...mediaHeader.flatMap((box) => [encodeUtf8(box.type), numbers(4, [box.body.length]), box.body]),
       description,
     ),
-    playback: playbackOf(kind, flags, layout, movieHeader),
+    playback: playbackOf(
+      { kind, flags, layout, movieHeader, entry },
+      findPictureSize(decoding.codec, decoding.settings),
+    ),
     ...(kind === "sound" && groupingOf(entry, onlyBox(tables, "stts"), onlyBox(tables, "stsz"), timescale)),
     // The header of a fragmented file is written before its length is known.
     edit: isFragmented && edit.to === edit.from ? { ...edit, to: Number.POSITIVE_INFINITY } : edit,
@@ -99,38 +114,26 @@ export function parseTrack(body: Uint8Array, movieHeader: Uint8Array, isFragment
   };
 }
 
-/** §8.3.2. The track's matrix is applied first, and then the movie's (§6.2.2). */
-function playbackOf(kind: Track["kind"], flags: number, layout: Uint8Array, movieHeader: Uint8Array): Playback {
-  const volumes = [numberAt(layout, 4, 2), controlsOf(movieHeader).volume];
-  const isOff = !(flags & 1) || (kind === "sound" && volumes.includes(0));
-  if (kind !== "picture") return { rotation: 0, isOff };
-  const [own, movie] = [linearPartOf(layout.subarray(8)), linearPartOf(matrixOf(movieHeader))];
-  const angle = Math.atan2(own.c * movie.a + own.d * movie.c, own.c * movie.b + own.d * movie.d);
-  const isMirrored = (own.a * own.d - own.b * own.c) * (movie.a * movie.d - movie.b * movie.c) < 0;
-  return { rotation: rotationOf((angle * 180) / Math.PI, isMirrored), isOff };
-}
-
-function linearPartOf(matrix: Uint8Array): Record<"a" | "b" | "c" | "d", number> {
-  const at = (index: number): number => numberAt(matrix, 4 * index, 4) | 0;
-  return { a: at(0), b: at(1), c: at(3), d: at(4) };
-}
-
 /** §8.6.6. Accepts only a delay and one range at normal speed, since further edits could repeat or reorder frames. */
-function parseEdits(edits: Uint8Array | undefined, ticksPerUnit: number): Mp4Track["edit"] {
+function parseEdits(
+  edits: Uint8Array | undefined,
+  ticksPerUnit: number,
+): Mp4Track["edit"] & { readonly delay: number } {
   const list = edits && optionalBox(edits, "elst");
   const count = list === undefined ? 0 : numberAt(list, 4, 4);
   if (list === undefined || count === 0)
-    return { shift: 0, from: Number.NEGATIVE_INFINITY, to: Number.POSITIVE_INFINITY };
+    return { delay: 0, shift: 0, from: Number.NEGATIVE_INFINITY, to: Number.POSITIVE_INFINITY };
   const size = list[0] === 1 ? 8 : 4;
   const entryAt = (index: number): { length: number; start: number; rate: number } => {
     const at = 8 + index * (2 * size + 4);
     const start = list[at + size] === 255 ? -1 : numberAt(list, at + size, size);
-    return { length: numberAt(list, at, size) * ticksPerUnit, start, rate: numberAt(list, at + 2 * size, 4) };
+    return { length: numberAt(list, at, size), start, rate: numberAt(list, at + 2 * size, 4) };
   };
   const [first, last] = [entryAt(0), entryAt(count - 1)];
   if (count > 2 || (count === 2 && first.start >= 0) || last.start < 0 || last.rate !== 0x1_0000) unreadable();
-  const from = count === 2 ? Math.round(first.length) : 0;
-  return { shift: from - last.start, from, to: from + last.length };
+  const delay = count === 2 ? first.length : 0;
+  const from = Math.round(delay * ticksPerUnit);
+  return { delay, shift: from - last.start, from, to: from + last.length * ticksPerUnit };
 }
 
 const nalCodecs = new Map<string, "h264" | "h265">([
@@ -195,22 +198,4 @@ function parseStream(body: Uint8Array): { readonly objectType?: number; readonly
   at += 13;
   const length = enter(5);
   return { objectType, config: body.subarray(at, at + Math.max(0, length)) };
-}
-
-const plainBoxes: ReadonlyMap<string, RegExp> = new Map([
-  ["moov", /^(mvhd|trak)$/],
-  ["trak", /^(tkhd|edts|mdia)$/],
-  ["edts", /^elst$/],
-  ["mdia", /^(mdhd|hdlr|minf)$/],
-  ["minf", /^([a-z]{2}hd|dinf|stbl)$/],
-  ["stbl", /^(stsd|stts|ctts|stss|stsc|stsz|stco|co64)$/],
-]);
-
-/** Whether a box holds nothing but the tracks and their tables. */
-export function isPlain({ type, body }: Box): boolean {
-  const allowed = plainBoxes.get(type);
-  if (allowed === undefined) return true;
-  const boxes = boxesIn(body);
-  const isFilled = boxes.reduce((sum, box) => sum + 8 + box.body.length, 0) === body.length;
-  return isFilled && boxes.every((box) => allowed.test(box.type) && isPlain(box));
 }

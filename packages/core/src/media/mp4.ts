@@ -1,6 +1,6 @@
 /** Reads the frames of an MP4 or QuickTime file, ordinary or fragmented (ISO 14496-12). */
 import { concatBytes } from "../bytes.ts";
-import { boxesIn, boxHeader, readHeader } from "../recording/boxes.ts";
+import { boxAt, boxesIn, boxHeader, readHeader } from "./boxes.ts";
 import {
   type Flaws,
   type Frame,
@@ -13,8 +13,9 @@ import {
   Unreadable,
   untilDamage,
 } from "./media.ts";
+import { matrixOf } from "./mp4-playback.ts";
 import { createFragmentReader, inFileOrder, type Sample, tableSamples } from "./mp4-samples.ts";
-import { controlsOf, isPlain, type Mp4Track, matrixOf, onlyBox, optionalBox, parseTrack } from "./mp4-track.ts";
+import { type Mp4Track, onlyBox, optionalBox, parseTrack } from "./mp4-track.ts";
 import { createNalReader, splitByLength } from "./nal.ts";
 
 export interface Mp4 extends Media<Mp4Track> {
@@ -39,9 +40,9 @@ const largest = 128 * mebibyte;
 
 /** @throws Unreadable */
 export async function openMp4(read: Read): Promise<Mp4> {
-  const flaws: Flaws = { isDamaged: false, hasExtras: false };
+  const flaws: Flaws = { isDamaged: false, hasAttachment: false };
   let brands: Uint8Array | undefined;
-  for await (const box of boxesFrom(read, 0, flaws)) {
+  for await (const box of boxesFrom(read, 0)) {
     if (box.type === "ftyp") brands = await bodyOf(read, box);
     if (box.type !== "moov") continue;
     const movie = await bodyOf(read, box);
@@ -50,13 +51,12 @@ export async function openMp4(read: Read): Promise<Mp4> {
       type === "trak" ? [parseTrack(body, header, extension !== undefined)] : [],
     );
     if (tracks.length > maxTracks || new Set(tracks.map(({ id }) => id)).size < tracks.length) break;
-    const { rate, volume } = controlsOf(header);
-    flaws.hasExtras ||= rate !== 0x1_0000 || volume !== 0x100 || !isPlain({ type: "moov", body: movie });
+    flaws.hasAttachment = boxAt(boxAt(movie, "udta/meta")?.subarray(4) ?? new Uint8Array(), "ilst/covr") !== undefined;
     async function* batches(within: Interval | undefined): AsyncGenerator<readonly Frame[]> {
       const framesOf = createFrameReader(read, tracks, flaws, within);
       yield* framesOf(inFileOrder(tracks.map(tableSamples)));
       const samplesOf = createFragmentReader(tracks, extension ?? new Uint8Array());
-      for await (const next of boxesFrom(read, box.end, flaws)) {
+      for await (const next of boxesFrom(read, box.end)) {
         if (next.type === "moov") throw new Unreadable();
         if (next.type === "moof") yield* framesOf(samplesOf(await bodyOf(read, next), next.start));
       }
@@ -68,15 +68,11 @@ export async function openMp4(read: Read): Promise<Mp4> {
 }
 
 /** The boxes at the top of the file. Some cameras append data that is not a box; it ends the list. */
-async function* boxesFrom(read: Read, first: number, flaws: Flaws): AsyncGenerator<Placed> {
+async function* boxesFrom(read: Read, first: number): AsyncGenerator<Placed> {
   for (let [start, count] = [first, 0]; Number.isFinite(start); count++) {
     const bytes = await read(start, start + boxHeader);
     const found = readHeader(bytes);
-    if (found === undefined || !/^[\x20-\x7e]{4}$/.test(found.type) || count > maxFrames) {
-      flaws.hasExtras ||= bytes.length > 0;
-      return;
-    }
-    flaws.hasExtras ||= !["ftyp", "moov", "mdat"].includes(found.type);
+    if (found === undefined || !/^[\x20-\x7e]{4}$/.test(found.type) || count > maxFrames) return;
     const end = found.length === 0 ? Number.POSITIVE_INFINITY : start + found.length;
     yield { type: found.type, start, body: start + found.header, end };
     start = end;
@@ -125,7 +121,6 @@ function createFrameReader(
     for (const sample of samples) {
       count += 1;
       if (count > maxFrames || sample.size > largest || sample.offset < 0) throw new Unreadable();
-      flaws.hasExtras ||= sample.duration < 0; // players treat a negative duration differently
       if (!isWanted(sample)) continue;
       if (batch.length > 0 && (sample.offset < end || sample.offset + sample.size > start + mebibyte)) {
         yield await framesOf(batch);
@@ -146,7 +141,7 @@ interface Decoder {
   end(frames: Frame[]): void;
 }
 
-function createDecoder({ kind, codec, settings, lengthSize, edit, pcm }: Mp4Track, track: number): Decoder {
+function createDecoder({ kind, codec, settings, lengthSize, edit, pcm, stated }: Mp4Track, track: number): Decoder {
   const readUnits = codec === "h264" || codec === "h265" ? createNalReader(codec, settings) : undefined;
   const payloadOf = ({ isSync }: Sample, bytes: Uint8Array): Payload =>
     readUnits?.(bytes, splitByLength(bytes, lengthSize)) ?? {
@@ -158,7 +153,8 @@ function createDecoder({ kind, codec, settings, lengthSize, edit, pcm }: Mp4Trac
     const { duration } = sample;
     const time = sample.time + edit.shift;
     // An audio frame that begins before the edit list's range but reaches into it is partly heard, so it is not hidden.
-    const isHidden = time + (kind === "picture" ? 0 : Math.max(0, duration - 1)) < edit.from || time >= edit.to;
+    const isOutside = time + (kind === "picture" ? 0 : Math.max(0, duration - 1)) < edit.from || time >= edit.to;
+    const isHidden = isOutside || !sample.isDescribed;
     const { entry, settings: inForce, units } = payloadOf(sample, bytes);
     return { track, time, duration, entry, isHidden, settings: inForce, units, end: sample.offset + sample.size };
   };
@@ -173,7 +169,8 @@ function createDecoder({ kind, codec, settings, lengthSize, edit, pcm }: Mp4Trac
       const { time = piece.time, duration = 0 } = held?.sample ?? {};
       const sample = { ...piece, time, duration: duration + piece.duration };
       held = { sample, bytes: concatBytes(held?.bytes ?? new Uint8Array(), bytes) };
-      if ((piece.time + piece.duration) % pcm.samplesPerFrame === 0) end(frames);
+      const count = piece.time + piece.duration;
+      if (count % pcm.samplesPerFrame === 0 || count === stated.samples) end(frames);
     },
     end,
   };

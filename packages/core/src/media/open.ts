@@ -1,6 +1,5 @@
 /** Recognises a video's container by its first bytes. */
 import { encodeHex } from "../bytes.ts";
-import type { Content } from "../recording/content.ts";
 import { type Matroska, openMatroska } from "./matroska.ts";
 import { type Read, unlessUnreadable } from "./media.ts";
 import { type Mp4, openMp4 } from "./mp4.ts";
@@ -18,6 +17,11 @@ export function containerOf(head: Uint8Array): Video["container"] | undefined {
   return strideOf(head) === undefined ? undefined : "transport";
 }
 
+/** Whether the body of `ftyp` names a format of still pictures, which has the same boxes as a video. */
+export function isPictureBrand(brands: Uint8Array): boolean {
+  return /^(hei[cx]|mif1|avif|jp[2x] |jxl )$/.test(String.fromCharCode(...brands.subarray(0, 4)));
+}
+
 /** Undefined if the content is not a video, or its header cannot be read. */
 export async function openVideo(read: Read): Promise<Video | undefined> {
   const head = await read(0, 1024);
@@ -27,6 +31,7 @@ export async function openVideo(read: Read): Promise<Video | undefined> {
   return stride === undefined ? undefined : openTransport(read, stride);
 }
 
-export function readerOf({ size, read }: Content): Read {
+/** @param read takes only ranges within the content */
+export function readerOf({ size, read }: { readonly size: number; readonly read: Read }): Read {
   return async (from, to) => (from >= size || from >= to ? new Uint8Array() : read(from, Math.min(to, size)));
 }

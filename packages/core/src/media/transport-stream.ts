@@ -12,6 +12,7 @@ import {
   Unreadable,
 } from "./media.ts";
 import { createNalReader, splitByStartCode } from "./nal.ts";
+import { ownShape } from "./shape.ts";
 
 export interface TransportTrack extends Track {
   /** A private stream may turn out to be sound only when its first packet is read. */
@@ -26,8 +27,6 @@ export interface TransportTrack extends Track {
 }
 
 export interface Stream {
-  /** Whether a packet with this continuity counter follows the previous one. */
-  follows(counter: number): boolean;
   begin(isRandomAccess: boolean): void;
   add(payload: Uint8Array, end: number): void;
   end(): void;
@@ -57,9 +56,11 @@ export function trackOf(pid: number, streamType: number, descriptors: Uint8Array
   const soundFormat = names.includes(0x6a) || names.includes("AC-3") ? "ac3" : soundFormats[streamType];
   const view = concatBytes(Uint8Array.of(streamType), descriptors);
   const codec = codecs[streamType] ?? "other";
-  const playback = { rotation: 0, isOff: false };
+  const playback = { rotation: 0, isOff: false, shape: ownShape };
+  // Teletext and subtitles of DVB, and the subtitles of Blu-ray.
+  const isText = names.includes(0x56) || names.includes(0x59) || streamType === 0x90;
   const stream = { pid, streamType, descriptors, streamId: 0xbd };
-  return { kind, codec, soundFormat, timescale: clockRate, view, playback, ...stream };
+  return { kind, codec, soundFormat, timescale: clockRate, view, playback, isText, ...stream };
 }
 
 function kindOf(streamType: number): TrackKind {
@@ -97,7 +98,7 @@ export function createStream(track: TransportTrack, position: number, around: Su
   // Sound in a private stream is divided into frames as data is, since earlier versions signed it as data.
   const isData = kindOf(track.streamType) === "data";
   let buffer = new Uint8Array(4096);
-  let [length, reach, counter] = [0, 0, -1];
+  let [length, reach] = [0, 0];
   let begun: { readonly isRandomAccess: boolean } | undefined;
   let unit: Unit | undefined;
   const endUnit = (): void => {
@@ -110,10 +111,7 @@ export function createStream(track: TransportTrack, position: number, around: Su
     const { isRandomAccess } = begun ?? {};
     [begun, length] = [undefined, 0];
     if (isRandomAccess === undefined) return;
-    if (packet.length < 9 || numberAt(packet, 0, 3) !== 1) {
-      flaws.hasExtras = true;
-      return;
-    }
+    if (packet.length < 9 || numberAt(packet, 0, 3) !== 1) return;
     track.streamId = packet[3] as number;
     if (track.streamType === privateType && track.kind === "data" && track.streamId >> 5 === 0b110)
       [track.kind, track.soundFormat] = ["sound", "mpeg"]; // Table 2-22: an audio stream
@@ -130,7 +128,6 @@ export function createStream(track: TransportTrack, position: number, around: Su
     endUnit();
     // Data without times, such as a drone's positions, belongs to the picture that it follows.
     const at = time ?? clock.latest;
-    flaws.hasExtras ||= Number.isNaN(at) || (time === undefined && !isData);
     if (Number.isNaN(at)) return;
     if (!isData || Number.isNaN(clock.latest)) clock.latest = clock.latest > at ? clock.latest : at;
     unit = { time: at, isRandomAccess, parts: [payload], end: reach };
@@ -138,17 +135,11 @@ export function createStream(track: TransportTrack, position: number, around: Su
   }
 
   return {
-    follows(next) {
-      const isNext = counter < 0 || next === (counter + 1) % 16;
-      counter = next;
-      return isNext;
-    },
     begin(isRandomAccess) {
       endPacket();
       begun = { isRandomAccess };
     },
     add(payload, end) {
-      flaws.hasExtras ||= begun === undefined;
       if (begun === undefined) return;
       if (length > largest) throw new Unreadable();
       if (length + payload.length > buffer.length) buffer = concatBytes(buffer, buffer) as typeof buffer;

@@ -13,7 +13,7 @@ const block = 1024 * 1024;
 /** Programme association and the other tables with fixed numbers (Table 2-3), and padding. */
 const [lastReserved, padding] = [0x1f, 0x1fff];
 /** Milliseconds by which tracks may lag behind one another in the stream. */
-const lag = 10_000;
+export const lag = 10_000;
 
 /**
  * The distance between packets; undefined if this is not a transport stream. It may begin in the middle of a packet.
@@ -25,7 +25,7 @@ export function strideOf(head: Uint8Array): number | undefined {
 }
 
 export function openTransport(read: Read, stride: number): Transport {
-  const flaws: Flaws = { isDamaged: false, hasExtras: false };
+  const flaws: Flaws = { isDamaged: false, hasAttachment: false };
   const tracks: TransportTrack[] = [];
   async function* batches(within: Interval | undefined): AsyncGenerator<readonly Frame[]> {
     const demuxer = createDemuxer(tracks, flaws);
@@ -63,6 +63,8 @@ function createDemuxer(tracks: TransportTrack[], flaws: Flaws): Demuxer {
   const streams = new Map<number, Stream>();
   /** The unfinished section of each table, by packet identifier. */
   const tables = new Map<number, Uint8Array | undefined>([[0, undefined]]);
+  /** The identifiers of packets with frames that came while no table listed them. */
+  const unlisted = new Set<number>();
   const clock = { latest: Number.NaN };
   let frames: Frame[] = [];
   const emit = (frame: Frame): void => void frames.push(frame);
@@ -75,7 +77,6 @@ function createDemuxer(tracks: TransportTrack[], flaws: Flaws): Demuxer {
       if (!tracks.some((one) => one.pid === pid) && tracks.length < maxTracks) tracks.push(found);
       const position = tracks.findIndex((one) => one.pid === pid);
       const track = tracks[position];
-      flaws.hasExtras ||= track?.view.join() !== found.view.join();
       if (track && !streams.has(pid)) streams.set(pid, createStream(track, position, { clock, flaws, emit }));
     }
   }
@@ -107,16 +108,16 @@ function createDemuxer(tracks: TransportTrack[], flaws: Flaws): Demuxer {
       if (!(control & 0x10) || pid === padding) return;
       const payload = bytes.subarray(start + 4 + adaptation, start + packetLength);
       const stream = streams.get(pid);
-      // Players may drop a packet that is flagged as faulty, scrambled or out of sequence.
-      flaws.hasExtras ||= (bytes[start + 1] as number) > 127 || control > 63 || stream?.follows(control & 15) === false;
       if (stream !== undefined) {
         if (isStart) stream.begin(adaptation > 1 && ((bytes[start + 5] as number) & 0x40) !== 0);
         stream.add(payload, end);
       } else if (tables.has(pid)) addTable(pid, payload, isStart);
-      else flaws.hasExtras ||= pid > lastReserved;
+      else if (isStart && pid > lastReserved && payload[0] === 0 && payload[1] === 0 && payload[2] === 1)
+        unlisted.add(pid);
     },
     take(isLast) {
       if (isLast) for (const stream of streams.values()) stream.end();
+      if (isLast) flaws.hasAttachment = [...unlisted].some((pid) => !streams.has(pid));
       const taken = frames;
       frames = [];
       return taken;

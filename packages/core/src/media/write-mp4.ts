@@ -18,18 +18,26 @@ interface Table {
   /** Numbers of the key frames, from 1. */
   readonly keys: number[];
   lastDuration: number;
+  /** Ticks, if they are not to be computed from the frames. */
+  readonly length: number | undefined;
 }
 
-const movieScale = 90_000;
+export const movieScale = 90_000;
 
 /**
  * @param repeatsSettings whether each key frame gets its parameter sets, which is needed if a track mixes frames from
  *   several encoders
+ * @param lengths the ticks to declare for each track. Uncompressed sound that is written again needs this, since its
+ *   file no longer has the frames' own times
  */
-export function createMp4Writer(source: Mp4, repeatsSettings: boolean): Writer {
-  const tables = source.tracks.map((track): Table => {
+export function createMp4Writer(
+  source: Mp4,
+  repeatsSettings: boolean,
+  lengths: readonly (number | undefined)[] = [],
+): Writer {
+  const tables = source.tracks.map((track, at): Table => {
     const factor = track.kind === "sound" || track.timescale >= 1000 ? 1 : Math.ceil(1000 / track.timescale);
-    return { source: track, factor, times: [], sizes: [], offsets: [], keys: [], lastDuration: 0 };
+    return { source: track, factor, times: [], sizes: [], offsets: [], keys: [], lastDuration: 0, length: lengths[at] };
   });
   const [measure, write] = [createEncoder(source, repeatsSettings), createEncoder(source, repeatsSettings)];
   let length = 0;
@@ -82,7 +90,7 @@ function trackOf(table: Table, id: number, before: number): { readonly bytes: Ui
   const timescale = source.timescale * factor;
   const decoding = decodingTimes(times);
   const durations = decoding.map((time, at) => (decoding[at + 1] ?? time + lastDuration) - time);
-  const ticks = durations.reduce((sum, one) => sum + one, 0);
+  const ticks = table.length ?? durations.reduce((sum, one) => sum + one, 0);
   const first = times.reduce((least, time) => Math.min(least, time));
   const inMovie = (value: number): number => Math.ceil((value * movieScale) / timescale);
   // Frames before time 0 were hidden in the source too: an encoder needs them to get started.

@@ -7,7 +7,8 @@ import { checksumOf, packetLength, syncByte, type Transport } from "./transport.
 import { clockPeriod, clockRate, type TransportTrack } from "./transport-stream.ts";
 import { decodingTimes, type Writer } from "./writer.ts";
 
-const [programmePid, firstPid] = [0x1000, 0x100];
+const programmePid = 0x1000;
+export const firstPid = 0x100;
 /** Ticks before the first frame is shown: room for frames that are decoded early. */
 const start = 60 * clockRate;
 /** Ticks by which the stream's clock is ahead of decoding. */

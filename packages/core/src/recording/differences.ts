@@ -31,8 +31,8 @@ export interface SegmentsReport {
   /** For a video that was compared by its frames: what each channel holds, starting with channel 1. */
   readonly channels?: readonly ("picture" | "sound" | "data")[] | undefined;
   /**
-   * Whether the file differs from the signed file but has exactly the same pictures and sound, as after a lossless
-   * remux.
+   * Whether the file differs from the signed file but has exactly the same frames of picture and sound, no other track,
+   * and no change of `playback`, as after a lossless remux.
    */
   readonly isRemux?: boolean | undefined;
   /**
@@ -44,8 +44,12 @@ export interface SegmentsReport {
 
 export interface PlaybackChange {
   readonly channel: number;
-  /** `turned`: the picture is turned or mirrored. `off`: the track is disabled, or its volume is 0. */
-  readonly change: "turned" | "off";
+  /**
+   * `turned` (or mirrored), `stretched` and `cropped` are of a picture. `off`: the track is disabled, or its volume is 0.
+   * `speed`: it plays faster or slower throughout. `length`: it ends early, or its last frame is held. `subtitles` and
+   * `added`: it is a track of text, or other content, that was not recorded.
+   */
+  readonly change: "turned" | "stretched" | "cropped" | "off" | "speed" | "length" | "subtitles" | "added";
 }
 
 /** A piece of the content: a segment by its number, or something else. */

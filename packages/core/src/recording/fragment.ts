@@ -1,6 +1,6 @@
 /** Reads the tracks from the header of a fragmented MP4 and from its fragments (ISO 14496-12 §8). */
 import { concatBytes, equalBytes } from "../bytes.ts";
-import { type Box, boxAt, boxesIn } from "./boxes.ts";
+import { type Box, boxAt, boxesIn } from "../media/boxes.ts";
 
 export interface Track {
   /** Ticks a second (§8.4.2). */

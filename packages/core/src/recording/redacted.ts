@@ -5,7 +5,7 @@
  */
 import { equalBytes } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
-import { boxAt, boxHeader, readHeader } from "./boxes.ts";
+import { boxAt, boxHeader, readHeader } from "../media/boxes.ts";
 import type { Content } from "./content.ts";
 import type { SegmentsReport, Span } from "./differences.ts";
 import { type Fragment, isSameTrack, type Movie, parseFragment, parseMovie } from "./fragment.ts";

@@ -43,7 +43,7 @@ export function RecordingPieces({ words, recording, player }: RecordingPiecesPro
       <h3 id="recording">{parts === undefined ? words.heading : words.partHeading}</h3>
       <p>{summary}</p>
       {recording.playback?.map(({ channel, change }) => (
-        <p key={channel}>{words.playback[change](channel)}</p>
+        <p key={`${channel} ${change}`}>{words.playback[change](channel)}</p>
       ))}
       <Strip words={words} recording={recording} player={player} />
       <p class="recording__began">

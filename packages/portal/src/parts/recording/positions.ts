@@ -65,7 +65,8 @@ export function gapSpans({ gaps, unit }: RecordingFound): Span[] {
 
 /** Whether no segment matches what was signed. */
 export function isStrange(recording: RecordingFound): boolean {
-  const { missing, altered, extent, total, channels } = recording;
+  const { missing, altered, extent, total, channels, playback } = recording;
+  if (playback?.some(({ change }) => change === "speed")) return false; // its frames were found, at other times
   const length = (spans: readonly Span[]): number => spans.reduce((sum, { from, to }) => sum + to - from, 0);
   const lost = [...missing, ...altered];
   // Each track of a video is counted separately, with a margin, since it may end a little before the recording does.

@@ -23,9 +23,17 @@ export const recording = {
   range: (from: string, to: string): string => `${from} to ${to}`,
   channel: (number: string, span: string): string => `${span} of channel ${number}`,
   tracks: { picture: "picture", sound: "sound", data: "data" },
-  remuxed: "All pictures and all sound that were recorded are here, as they were signed, in another container.",
+  remuxed:
+    "All pictures and all sound that were recorded are here, as they were signed, in another container. A container can change how they are played, such as their colours or loudness, so prefer the signed file.",
   playback: {
     turned: (channel: number): string => `The picture of channel ${channel} is turned or mirrored.`,
+    stretched: (channel: number): string => `The picture of channel ${channel} is stretched.`,
+    cropped: (channel: number): string => `The picture of channel ${channel} is cropped differently.`,
+    speed: (channel: number): string => `Channel ${channel} plays at another speed, over its whole length.`,
+    length: (channel: number): string =>
+      `Channel ${channel} is given another length, so players may end it early or hold its last frame.`,
+    subtitles: (channel: number): string => `Subtitles were added, as channel ${channel}. They were not recorded.`,
+    added: (channel: number): string => `A track or attachment was added, as channel ${channel}. It was not recorded.`,
     off: (channel: number): string => `Channel ${channel} is switched off, so players leave it out.`,
   },
   byte: (number: string): string => `byte ${number}`,

@@ -23,9 +23,17 @@ export const recording: typeof en = {
   range: (from, to) => `de ${from} a ${to}`,
   channel: (number, span) => `${span} del canal ${number}`,
   tracks: { picture: "imagen", sound: "sonido", data: "datos" },
-  remuxed: "Todas las imágenes y todo el sonido que se grabaron están aquí, tal como se firmaron, en otro contenedor.",
+  remuxed:
+    "Todas las imágenes y todo el sonido que se grabaron están aquí, tal como se firmaron, en otro contenedor. Un contenedor puede cambiar cómo se reproducen, por ejemplo sus colores o su volumen, así que prefiera el archivo firmado.",
   playback: {
     turned: (channel) => `La imagen del canal ${channel} está girada o reflejada.`,
+    stretched: (channel) => `La imagen del canal ${channel} está estirada.`,
+    cropped: (channel) => `La imagen del canal ${channel} está recortada de otra forma.`,
+    speed: (channel) => `El canal ${channel} se reproduce a otra velocidad, de principio a fin.`,
+    length: (channel) =>
+      `El canal ${channel} declara otra duración, así que los reproductores pueden terminarlo antes o congelar su final.`,
+    subtitles: (channel) => `Se añadieron subtítulos, como canal ${channel}. No se grabaron.`,
+    added: (channel) => `Se añadió una pista o un adjunto, como canal ${channel}. No se grabó.`,
     off: (channel) => `El canal ${channel} está desactivado, así que los reproductores lo omiten.`,
   },
   byte: (number) => `byte ${number}`,

@@ -1,6 +1,6 @@
 /** The byte ranges of an MP4 file's boxes, without their content. */
 
-import { boxHeader, readHeader } from "../../boxes.ts";
+import { boxHeader, readHeader } from "../../../media/boxes.ts";
 import type { Content } from "../../content.ts";
 import { malformed } from "./jumbf.ts";
 

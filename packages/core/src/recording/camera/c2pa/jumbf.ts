@@ -1,7 +1,7 @@
 /** JUMBF (ISO 19566-5) as C2PA uses it (C2PA 2.2 §11.1): boxes that begin with a description, which has a type and a label. */
 import { decodeUtf8, encodeHex } from "../../../bytes.ts";
 import { AttestryError } from "../../../errors.ts";
-import { type Box, readHeader } from "../../boxes.ts";
+import { type Box, readHeader } from "../../../media/boxes.ts";
 
 export interface Superbox {
   readonly label: string;

@@ -4,7 +4,7 @@
  */
 import { concatBytes, encodeHex } from "../../../bytes.ts";
 import type { AttestryError } from "../../../errors.ts";
-import { boxHeader, readHeader } from "../../boxes.ts";
+import { boxHeader, readHeader } from "../../../media/boxes.ts";
 import type { Content } from "../../content.ts";
 import { type BoxRange, walkBoxRanges } from "./box-ranges.ts";
 import { malformed, openSuperbox, type Superbox } from "./jumbf.ts";

@@ -1,6 +1,6 @@
 /** The video of an MP4 file as its encoder's units (NAL units), in order: from its sample tables (ISO 14496-12 §8), or from its fragments. */
 
-import { type Box, boxAt, boxesIn, boxHeader, readHeader } from "../../boxes.ts";
+import { type Box, boxAt, boxesIn, boxHeader, readHeader } from "../../../media/boxes.ts";
 import type { Content } from "../../content.ts";
 import { lengthSizeOf, mostBytes, unitsIn, type Video } from "./video.ts";
 

@@ -1,0 +1,54 @@
+/** How the header of an MP4 tells players to show a track (ISO 14496-12 §8.3.2, §12.1.4). */
+import { type Box, boxAt } from "./boxes.ts";
+import { numberAt, type Playback, rotationOf, type TrackKind } from "./media.ts";
+import type { PictureSize } from "./picture-size.ts";
+import { isSameRatio, ownShape, shapeOf } from "./shape.ts";
+
+export interface Presented {
+  readonly kind: TrackKind;
+  /** The flags of `tkhd`, and its fields from the layer on. */
+  readonly flags: number;
+  readonly layout: Uint8Array;
+  readonly movieHeader: Uint8Array;
+  /** The track's entry in `stsd`. */
+  readonly entry: Box;
+}
+
+/** The matrix of `mvhd`, which moves and turns all tracks. */
+export function matrixOf(movieHeader: Uint8Array): Uint8Array {
+  return movieHeader.subarray(movieHeader[0] === 1 ? 48 : 36).subarray(0, 36);
+}
+
+/** The track's matrix is applied first, and then the movie's (§6.2.2). @throws Unreadable */
+export function playbackOf(presented: Presented, size: PictureSize | undefined): Playback {
+  const { kind, flags, layout, movieHeader, entry } = presented;
+  const volumes = [numberAt(layout, 4, 2), numberAt(movieHeader, movieHeader[0] === 1 ? 36 : 24, 2)];
+  const isOff = !(flags & 1) || (kind === "sound" && volumes.includes(0));
+  if (kind !== "picture") return { rotation: 0, isOff, shape: ownShape };
+  const [own, movie] = [linearPartOf(layout.subarray(8)), linearPartOf(matrixOf(movieHeader))];
+  const [a, b] = [own.a * movie.a + own.b * movie.c, own.a * movie.b + own.b * movie.d];
+  const [c, d] = [own.c * movie.a + own.d * movie.c, own.c * movie.b + own.d * movie.d];
+  const isMirrored = (own.a * own.d - own.b * own.c) * (movie.a * movie.d - movie.b * movie.c) < 0;
+  const rotation = rotationOf((Math.atan2(c, d) * 180) / Math.PI, isMirrored);
+
+  const stored =
+    entry.body.length < 28 ? ([0, 0] as const) : ([numberAt(entry.body, 24, 2), numberAt(entry.body, 26, 2)] as const);
+  const [aperture, pixel] = ["clap", "pasp"].map((type) => boxAt(entry.body.subarray(78), type));
+  const shown = aperture === undefined ? stored : ([ratioAt(aperture, 0), ratioAt(aperture, 8)] as const);
+  // Many writers put a size in pixels into `tkhd`, whatever shape the pixels have. That says nothing about their shape.
+  const display = ratioAt(layout, 44);
+  const isInPixels = [stored, shown].some(([width, height]) => isSameRatio(display, width / height));
+  const pixelAspects = [pixel ? ratioAt(pixel, 0) : 0, isInPixels ? 0 : (display * shown[1]) / shown[0]];
+  const scale = Math.hypot(a, b) / Math.hypot(c, d);
+  return { rotation, isOff, shape: shapeOf({ stored, shown, pixelAspects, scale }, size) };
+}
+
+/** A number of four bytes divided by the next; 0 if the box is too short for them. */
+function ratioAt(body: Uint8Array, at: number): number {
+  return at + 8 > body.length ? 0 : numberAt(body, at, 4) / numberAt(body, at + 4, 4);
+}
+
+function linearPartOf(matrix: Uint8Array): Record<"a" | "b" | "c" | "d", number> {
+  const at = (index: number): number => numberAt(matrix, 4 * index, 4) | 0;
+  return { a: at(0), b: at(1), c: at(3), d: at(4) };
+}

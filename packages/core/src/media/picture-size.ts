@@ -1,0 +1,167 @@
+/** The size and shape that pictures give themselves, in a sequence parameter set (H.264 §7.3.2.1.1, H.265 §7.3.2.2). */
+import { type Track, Unreadable } from "./media.ts";
+
+export interface PictureSize {
+  /** Pixels, after the stream's own cropping. */
+  readonly width: number;
+  readonly height: number;
+  /** A pixel's width divided by its height. */
+  readonly pixelAspect: number;
+}
+
+/** Table E-1 of both standards; 0 means unspecified. */
+const pixelAspects = [
+  ...[1, 1, 12 / 11, 10 / 11, 16 / 11, 40 / 33, 24 / 11, 20 / 11, 32 / 11],
+  ...[80 / 33, 18 / 11, 15 / 11, 64 / 33, 160 / 99, 4 / 3, 3 / 2, 2],
+];
+const profilesWithChroma = new Set([44, 83, 86, 100, 110, 118, 122, 128, 134, 135, 138, 139, 244]);
+
+/** Undefined for other codecs, and if `settings` have no complete sequence parameter set. */
+export function findPictureSize(codec: Track["codec"], settings: readonly Uint8Array[]): PictureSize | undefined {
+  if (codec !== "h264" && codec !== "h265") return undefined;
+  const set = settings.find(([first = 0]) => (codec === "h264" ? (first & 31) === 7 : ((first >> 1) & 63) === 33));
+  try {
+    return set && (codec === "h264" ? parseH264 : parseH265)(bitsOf(set));
+  } catch (error) {
+    if (error instanceof Unreadable) return undefined;
+    throw error;
+  }
+}
+
+function parseH264({ fixed, golomb, skip }: Bits): PictureSize {
+  const profile = fixed(16) & 255;
+  fixed(16);
+  skip(1);
+  let chroma = 1;
+  if (profilesWithChroma.has(profile)) {
+    chroma = golomb();
+    fixed(chroma === 3 ? 1 : 0);
+    skip(2);
+    fixed(1);
+    const lists = fixed(1) ? (chroma === 3 ? 12 : 8) : 0;
+    for (let list = 0; list < lists; list++) {
+      // §7.3.2.1.1.1: a list ends early when its scale becomes 0.
+      for (let [left, scale] = [fixed(1) * (list < 6 ? 16 : 64), 8]; left > 0 && scale % 256 !== 0; left--) {
+        const code = golomb();
+        scale += code % 2 === 1 ? (code + 1) / 2 : -code / 2;
+      }
+    }
+  }
+  skip(1);
+  const order = golomb();
+  if (order === 0) skip(1);
+  if (order === 1) {
+    fixed(1);
+    skip(2);
+    skip(golomb());
+  }
+  skip(1);
+  fixed(1);
+  const [columns, rows, fields] = [golomb() + 1, golomb() + 1, 2 - fixed(1)];
+  fixed(fields);
+  const [across, down] = croppingOf({ fixed, golomb }, chroma);
+  return { width: 16 * columns - across, height: fields * (16 * rows - down), pixelAspect: pixelAspectOf(fixed) };
+}
+
+function parseH265(bits: Bits): PictureSize {
+  const { fixed, golomb, skip } = bits;
+  const layers = (fixed(24) >> 1) & 7;
+  fixed(96); // §7.3.3: profile, tier and level
+  const present = Array.from({ length: layers > 0 ? 8 : 0 }, () => fixed(2)).slice(0, layers);
+  for (const flags of present) fixed((flags & 2 ? 88 : 0) + (flags & 1 ? 8 : 0));
+  skip(1);
+  const chroma = golomb();
+  fixed(chroma === 3 ? 1 : 0);
+  const [width, height, [across, down]] = [golomb(), golomb(), croppingOf(bits, chroma)];
+  skip(2);
+  const orderBits = golomb() + 4;
+  skip(3 * (fixed(1) ? layers + 1 : 1) + 6);
+  const hasScaling = fixed(1) === 1;
+  if (hasScaling && fixed(1)) skipScalingLists(bits);
+  if (fixed(3) & 1) {
+    fixed(8); // the sizes of uncompressed blocks
+    skip(2);
+    fixed(1);
+  }
+  skipReferenceSets(bits);
+  if (fixed(1)) fixed(golomb() * (orderBits + 1));
+  fixed(2);
+  return { width: width - across, height: height - down, pixelAspect: pixelAspectOf(fixed) };
+}
+
+/** H.265 §7.3.4. */
+function skipScalingLists({ fixed, skip }: Bits): void {
+  for (const [lists, values] of [
+    [6, 16],
+    [6, 64],
+    [8, 65],
+  ] as const)
+    for (let list = 0; list < lists; list++) skip(fixed(1) ? values : 1);
+}
+
+/** H.265 §7.3.7. A set may be given as its differences from the one before. */
+function skipReferenceSets({ fixed, golomb, skip }: Bits): void {
+  for (let [set, sets, count] = [0, golomb(), 0]; set < sets; set++) {
+    if (set > 0 && fixed(1)) {
+      fixed(1);
+      skip(1);
+      const candidates = count + 1;
+      count = 0;
+      for (let at = 0; at < candidates; at++) count += fixed(1) || fixed(1);
+      continue;
+    }
+    count = golomb() + golomb();
+    for (let at = 0; at < count; at++) {
+      skip(1);
+      fixed(1);
+    }
+  }
+}
+
+/** The pixels that are cropped across and down. They are counted in samples of colour. */
+function croppingOf({ fixed, golomb }: Pick<Bits, "fixed" | "golomb">, chroma: number): [number, number] {
+  if (!fixed(1)) return [0, 0];
+  return [
+    (golomb() + golomb()) * (chroma === 1 || chroma === 2 ? 2 : 1),
+    (golomb() + golomb()) * (chroma === 1 ? 2 : 1),
+  ];
+}
+
+/** §E.1.1: the first field of the usability information. */
+function pixelAspectOf(fixed: Bits["fixed"]): number {
+  const hasInformation = fixed(1) === 1;
+  const code = hasInformation && fixed(1) ? fixed(8) : 0;
+  if (code !== 255) return pixelAspects[code] ?? 1;
+  const [across, down] = [fixed(16), fixed(16)];
+  return across > 0 && down > 0 ? across / down : 1;
+}
+
+/** Each function throws Unreadable at the end of the unit. */
+interface Bits {
+  fixed(count: number): number;
+  /** An Exp-Golomb code (§9.1). */
+  golomb(): number;
+  /** Skips that many Exp-Golomb codes. */
+  skip(count: number): void;
+}
+
+function bitsOf(unit: Uint8Array): Bits {
+  const bytes = unit.filter((byte, at) => !(byte === 3 && unit[at - 1] === 0 && unit[at - 2] === 0)); // §7.4.1
+  let at = 0;
+  const fixed = (count: number): number => {
+    if (at + count > 8 * bytes.length) throw new Unreadable();
+    let value = 0;
+    for (const end = at + count; at < end; at++)
+      value = 2 * value + (((bytes[at >> 3] as number) >> (7 - (at & 7))) & 1);
+    return value;
+  };
+  const golomb = (): number => {
+    let zeros = 0;
+    while (fixed(1) === 0) zeros += 1;
+    return 2 ** zeros - 1 + fixed(zeros);
+  };
+  const skip = (count: number): void => {
+    for (let left = count; left > 0; left--) golomb();
+  };
+  return { fixed, golomb, skip };
+}

@@ -1,0 +1,145 @@
+/**
+ * Whether a file is exactly what our writer makes of its frames (docs/format/recording.md, "Clip"). Players read much
+ * that our readers skip. So the file is written again from what was read, and any other byte is a difference.
+ */
+import { concatBytes, equalBytes } from "../bytes.ts";
+import type { Frame, Read } from "./media.ts";
+import type { Mp4 } from "./mp4.ts";
+import type { Mp4Track } from "./mp4-track.ts";
+import { isPictureBrand, type Video } from "./open.ts";
+import { lag, type Transport } from "./transport.ts";
+import { clockRate, type TransportTrack } from "./transport-stream.ts";
+import { createMp4Writer, movieScale } from "./write-mp4.ts";
+import { createTransportWriter, firstPid } from "./write-transport.ts";
+import type { Writer } from "./writer.ts";
+
+interface Rewriter {
+  readonly writer: Writer;
+  /** The frame as the writer was given it. */
+  restore(frame: Frame): Frame;
+}
+
+/** Bytes that the writer made, and their offset in the file. */
+interface Piece {
+  readonly at: number;
+  readonly bytes: Uint8Array;
+}
+
+/**
+ * Reads the file three more times.
+ * @param video its frames were read once, so that all tracks are known
+ * @param start the file's own time at which it claims to begin, in milliseconds
+ * @param repeatsSettings as for `createMp4Writer`
+ */
+export async function isAsWritten(
+  video: Video,
+  file: { readonly size: number; readonly read: Read; readonly start: number },
+  repeatsSettings: boolean,
+): Promise<boolean> {
+  if (video.container === "matroska" || video.flaws.isDamaged) return false;
+  const rewriter = video.container === "mp4" ? rewriterOfMp4(video, repeatsSettings) : rewriterOfTransport(video);
+  if (rewriter?.writer.start !== file.start) return false;
+  const { writer, restore } = rewriter;
+  let count = 0;
+  for await (const batch of video.frames()) {
+    for (const frame of batch) writer.plan(restore(frame));
+    count += batch.length;
+  }
+  if (count === 0) return false;
+  const extents: { from: number; to: number }[] = [];
+  async function isInFile(pieces: readonly Piece[]): Promise<boolean> {
+    for (const { at, bytes } of adjoined(pieces)) {
+      if (at < 0 || !equalBytes(await file.read(at, at + bytes.length), bytes)) return false;
+      extents.push({ from: at, to: at + bytes.length });
+    }
+    return true;
+  }
+  if (!(await isInFile([{ at: 0, bytes: concatBytes(...writer.begin()) }]))) return false;
+
+  // A transport stream's frames are read in another order than they are stored, so each is compared where it lies. The
+  // tables before its key frames are numbered in the order of the file.
+  const tables: Piece[] = [];
+  const isTimely = createPaceCheck(video);
+  for await (const batch of video.frames()) {
+    const pieces = batch.map((frame): Piece => {
+      const parts = [...writer.write(restore(frame))];
+      const before = concatBytes(...(video.container === "transport" ? parts.splice(0, parts.length - 1) : []));
+      const bytes = concatBytes(...parts);
+      if (before.length > 0) tables.push({ at: frame.end - bytes.length - before.length, bytes: before });
+      return { at: frame.end - bytes.length, bytes };
+    });
+    if (!batch.every(isTimely) || !(await isInFile(pieces))) return false;
+  }
+  const places = tables.map(({ at }) => at).sort((a, b) => a - b);
+  if (!(await isInFile(tables.map(({ bytes }, at) => ({ at: places[at] as number, bytes }))))) return false;
+  extents.sort((a, b) => a.from - b.from);
+  return extents.every(({ from }, at) => from === (extents[at - 1]?.to ?? 0)) && extents.at(-1)?.to === file.size;
+}
+
+/** Joins pieces that follow one another, so that they are read at once. */
+function adjoined(pieces: readonly Piece[]): Piece[] {
+  const groups: { at: number; end: number; parts: Uint8Array[] }[] = [];
+  for (const { at, bytes } of pieces.filter((one) => one.bytes.length > 0).sort((a, b) => a.at - b.at)) {
+    const last = groups.at(-1);
+    if (last?.end === at && last.parts.length < 4096) [last.end] = [at + bytes.length, last.parts.push(bytes)];
+    else groups.push({ at, end: at + bytes.length, parts: [bytes] });
+  }
+  return groups.map(({ at, parts }) => ({ at, bytes: concatBytes(...parts) }));
+}
+
+/** Seconds by which uncompressed sound may be longer or shorter than its header says, since it cannot pause at a cut. */
+const slippage = 0.03;
+
+function rewriterOfMp4(video: Mp4, repeatsSettings: boolean): Rewriter | undefined {
+  const { tracks, brands } = video;
+  const hasSlipped = ({ pcm, stated }: Mp4Track): boolean =>
+    pcm !== undefined && Math.abs(stated.ticks - stated.samples) > slippage * pcm.rate;
+  if (tracks.some(hasSlipped) || (brands !== undefined && isPictureBrand(brands))) return undefined;
+  const lengths = tracks.map(({ pcm, stated }) => pcm && stated.ticks);
+  // The writer rounds a track's delay and its end up to the movie's ticks. This is the latest start that gives both.
+  const corrections = tracks.map(({ timescale, stated: { delay, end, ticks }, edit }) => {
+    const inTicks = (time: number): number => Math.floor((time * timescale) / movieScale);
+    const [earliest, latest] = [inTicks(delay - 1) + 1, inTicks(delay)];
+    return delay === 0 ? 0 : Math.max(earliest, Math.min(latest, inTicks(end) - ticks)) - edit.from;
+  });
+  return {
+    writer: createMp4Writer(video, repeatsSettings, lengths),
+    restore: (frame) => ({ ...frame, time: frame.time + (corrections[frame.track] as number) }),
+  };
+}
+
+/** Table 2-22: the stream ids of pictures, sound and data. Players skip packets with others, such as padding. */
+function carriesFrames({ streamId }: TransportTrack): boolean {
+  return (streamId >= 0xc0 && streamId <= 0xef) || [0xbd, 0xfa, 0xfc, 0xfd].includes(streamId);
+}
+
+function rewriterOfTransport(video: Transport): Rewriter | undefined {
+  // The writer numbers a track by its position in the source, which may have had more tracks.
+  const positions = video.tracks.map(({ pid }) => pid - firstPid);
+  if (!video.tracks.every(carriesFrames) || positions.some((at) => at < 0 || at > 255)) return undefined;
+  const tracks: TransportTrack[] = [];
+  for (const track of video.tracks) tracks[track.pid - firstPid] = track;
+  const writer = createTransportWriter({ ...video, tracks });
+  const start = (writer.start * clockRate) / 1000;
+  return {
+    writer,
+    restore: (frame) => ({ ...frame, track: positions[frame.track] as number, time: frame.time - start }),
+  };
+}
+
+/**
+ * Players read a transport stream from front to back, and drop a track that is stored long after the others. Returns a
+ * function that takes the frames as they are read. The reader yields a frame when the next of its track begins, and the
+ * writer was given it then, so a frame counts as stored when the next one is due.
+ */
+function createPaceCheck({ container, tracks }: Video): (frame: Frame) => boolean {
+  const clockAtLast = new Map<number, number>();
+  let clock = Number.NEGATIVE_INFINITY;
+  return ({ track, time }) => {
+    if (container !== "transport" || tracks[track]?.kind === "data") return true;
+    const before = clockAtLast.get(track) ?? time;
+    clock = Math.max(clock, time);
+    clockAtLast.set(track, clock);
+    return before - time <= (lag * clockRate) / 1000;
+  };
+}

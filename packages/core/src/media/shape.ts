@@ -1,0 +1,34 @@
+/** How a container stretches or crops a picture, compared with the shape that its frames have by themselves. */
+import type { Shape } from "./media.ts";
+import type { PictureSize } from "./picture-size.ts";
+
+/** What a container says about a picture. */
+export interface Declared {
+  /** The pixels that are stored, and those of them that are shown. */
+  readonly stored: readonly [width: number, height: number];
+  readonly shown: readonly [width: number, height: number];
+  /** Each pixel aspect ratio that the container gives. Players differ in which one they use. */
+  readonly pixelAspects: readonly number[];
+  /** The factor by which the container then scales the width more than the height. */
+  readonly scale?: number;
+}
+
+/** Sizes are rounded to pixels or blocks, so ratios within this distance are equal. */
+const rounding = 0.015;
+/** A container that leaves the picture as it is. */
+export const ownShape: Shape = { stretch: 1000, area: 1000 };
+
+/** @param own undefined if the frames are not known to give a shape: their pixels then count as square */
+export function shapeOf({ stored, shown, pixelAspects, scale = 1 }: Declared, own: PictureSize | undefined): Shape {
+  const { width, height, pixelAspect } = own ?? { width: stored[0], height: stored[1], pixelAspect: 1 };
+  const stretches = pixelAspects.filter((one) => one > 0 && Number.isFinite(one)).map((one) => one / pixelAspect);
+  const [stretch = 1] = stretches.sort((a, b) => Math.abs(Math.log(b)) - Math.abs(Math.log(a)));
+  const area = width * height > 0 ? Math.min(1, shown[0] / width) * Math.min(1, shown[1] / height) : 1;
+  const thousandths = (ratio: number): number =>
+    isSameRatio(ratio, 1) ? 1000 : Math.round(1000 * Math.min(1000, Math.max(0, ratio) || 0));
+  return { stretch: thousandths(stretch * scale), area: thousandths(area) };
+}
+
+export function isSameRatio(a: number, b: number): boolean {
+  return Math.abs(a - b) <= rounding * b;
+}
