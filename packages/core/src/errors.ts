@@ -54,6 +54,7 @@ export type ErrorCode =
   | "VERIFY_CERTIFICATE"
   | "VERIFY_ISSUER"
   | "VERIFY_UNTRUSTED"
+  | "VERIFY_AUTHORITY"
   | "VERIFY_AUDIT"
   | "VERIFY_ANCHOR_HEADER"
   | "VERIFY_ANCHOR_ACCOUNT"
@@ -83,6 +84,7 @@ export type ErrorCode =
   | "VERIFY_EVIDENCE_KEY"
   | "POLICY_ISSUER_UNKNOWN"
   | "POLICY_ISSUER_REVOKED"
+  | "POLICY_AUTHORITY"
   | "POLICY_CLAIMS"
   | "POLICY_TOO_LARGE"
   | "POLICY_UNAUTHORISED"
@@ -160,6 +162,7 @@ export const errorCatalogue: Readonly<Record<ErrorCode, CodeFacts>> = {
   VERIFY_CERTIFICATE: failed("The certificate chain does not lead to a trusted root, or was not valid at that time."),
   VERIFY_ISSUER: failed("The issuer that the statement names is not who the key or certificate belongs to."),
   VERIFY_UNTRUSTED: failed("Nothing in the trust file vouches for this key."),
+  VERIFY_AUTHORITY: failed("The signer is not entitled to this subject: it belongs to the notary, or to a guard."),
   VERIFY_AUDIT: failed("Stored data does not agree with what the entries derive."),
   VERIFY_ANCHOR_HEADER: failed("The block header of the anchor is not the block that is trusted."),
   VERIFY_ANCHOR_ACCOUNT: failed(
@@ -207,6 +210,7 @@ export const errorCatalogue: Readonly<Record<ErrorCode, CodeFacts>> = {
     "This issuer is not enrolled at the notary. Ask an administrator: attestry issuer add.",
   ),
   POLICY_ISSUER_REVOKED: usage(403, "This issuer's enrollment was revoked; it can no longer register statements."),
+  POLICY_AUTHORITY: usage(403, "This subject, content type or name belongs to the notary or to a guard. Use another."),
   POLICY_CLAIMS: usage(422, "A claim of the statement is outside what the notary accepts."),
   POLICY_TOO_LARGE: usage(413, "The request or entry is larger than the notary accepts."),
   POLICY_UNAUTHORISED: usage(401, "This needs a token, a certificate or a sign-in that the notary knows."),

@@ -199,8 +199,11 @@ export { hasNoOriginalPicture } from "./recording/redaction.ts";
 export { maxRenewals, type RenewalHash, type RenewalRule } from "./renewal/rule.ts";
 export { decodeSavedProof } from "./saved-proof.ts";
 export { decodeSavedText, isInCodePage } from "./saved-text.ts";
+export { namesLookAlike } from "./skeleton.ts";
 export { checkClaims, type Relation, type StatementClaims } from "./statement/claims.ts";
 export { type Evidence, encodeEvidence, parseEvidence } from "./statement/evidence.ts";
+export { checkOperator, signOperator } from "./statement/operator.ts";
+export { guardOf, ownerOf } from "./statement/owners.ts";
 export {
   encodeProofFile,
   isProofFileName,
@@ -242,10 +245,12 @@ export {
 } from "./trust.ts";
 export { spellingsOf, tidyText } from "./typed-text.ts";
 export { createVerifyCache, type VerifyCache } from "./verify/cache.ts";
+export { describeIssuer, type Principal, speaksFor } from "./verify/issued-by.ts";
 export type { RecordStatusOptions, VerifyOptions } from "./verify/options.ts";
 export type {
   Check,
   CheckName,
+  IssuedBy,
   LaterStatement,
   RecordStatusReport,
   Report,

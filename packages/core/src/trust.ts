@@ -13,6 +13,7 @@ import type { WitnessRule } from "./note/quorum.ts";
 import { parseVerifierKey, signatureType, type VerifierKey } from "./note/vkey.ts";
 import { parseRenewalRule, type RenewalRule } from "./renewal/rule.ts";
 import { decodeSavedText, isInCodePage } from "./saved-text.ts";
+import { guardOf } from "./statement/owners.ts";
 import { asCount, asList, asObject, asString, asTexts, asTime, attempt, parseJson, refuse } from "./trust-members.ts";
 import { parseQuorum } from "./trust-quorum.ts";
 import { parsePemCertificates } from "./x509/pem.ts";
@@ -44,9 +45,27 @@ export interface TrustedIssuer {
   readonly keys: readonly Uint8Array[];
 }
 
+/** Who runs a log. */
+export interface Operator {
+  /** The agency's name, such as "Kent County". */
+  readonly name?: string | undefined;
+  /** RFC 9679 thumbprints (32 bytes each) of the keys that the notary signs, or has signed, its own entries with. */
+  readonly keys: readonly Uint8Array[];
+}
+
+export interface TrustedOperator extends Operator {
+  readonly origin: string;
+  /** Who says so: the trust file, or the log in its operator statement. */
+  readonly by: "trust_file" | "log";
+}
+
 export interface Trust extends WitnessRule {
   /** Two entries with one origin are two generations of its keys. */
   readonly logs: readonly TrustedLog[];
+  /** Who runs these logs. Only their keys speak for a log's registers. */
+  readonly operators?: readonly TrustedOperator[] | undefined;
+  /** Guards, each with the issuer (CWT `iss`) that alone may sign its scans. */
+  readonly guards?: readonly { readonly name: string; readonly issuer: string }[] | undefined;
   readonly issuers: readonly TrustedIssuer[];
   /** DER certificates that issuers' chains may lead to. */
   readonly issuerRoots: readonly Uint8Array[];
@@ -114,6 +133,8 @@ export function decodeTrustFile(bytes: Uint8Array): string {
 export function parseTrustFile(text: string): Trust {
   const file = asObject(parseJson(text), "the file", [
     "logs",
+    "operators",
+    "guards",
     "witnesses",
     "quorum",
     "issuers",
@@ -137,6 +158,10 @@ export function parseTrustFile(text: string): Trust {
   const acceptEnrolled = file["issuers"] === undefined && file["issuerRoots"] === undefined;
   return {
     logs,
+    ...(file["operators"] !== undefined && {
+      operators: asList(file["operators"], "operators").map((one, at) => parseOperator(one, `operators[${at}]`, logs)),
+    }),
+    ...(file["guards"] !== undefined && { guards: asList(file["guards"], "guards").map(parseGuard) }),
     witnesses,
     ...quorum,
     issuers,
@@ -192,6 +217,24 @@ function parseLog(value: unknown, at: number): TrustedLog {
     ...(log["lastSize"] !== undefined && { lastSize: asCount(log["lastSize"], `${jsonPath}.lastSize`) }),
     ...(log["stolenSince"] !== undefined && { stolenSince: asTime(log["stolenSince"], `${jsonPath}.stolenSince`) }),
   };
+}
+
+function parseOperator(value: unknown, jsonPath: string, logs: readonly TrustedLog[]): TrustedOperator {
+  const operator = asObject(value, jsonPath, ["origin", "name", "keys"]);
+  const origin = asString(operator["origin"], `${jsonPath}.origin`);
+  if (!logs.some((log) => log.origin === origin)) refuse(`${jsonPath}.origin`, 'no log under "logs" has this origin');
+  const keys = asTexts(operator["keys"], `${jsonPath}.keys`).map((uri) => parseThumbprint(uri, jsonPath));
+  if (keys.length === 0) refuse(`${jsonPath}.keys`, "an operator has at least one");
+  const name = operator["name"] === undefined ? undefined : asString(operator["name"], `${jsonPath}.name`);
+  return { origin, name, keys, by: "trust_file" };
+}
+
+function parseGuard(value: unknown, at: number): NonNullable<Trust["guards"]>[number] {
+  const jsonPath = `guards[${at}]`;
+  const guard = asObject(value, jsonPath, ["name", "issuer"]);
+  const name = asString(guard["name"], `${jsonPath}.name`);
+  if (guardOf(`guard:${name}`) !== name) refuse(`${jsonPath}.name`, "a guard's name has only a-z, 0-9, _ and -");
+  return { name, issuer: asString(guard["issuer"], `${jsonPath}.issuer`) };
 }
 
 function parseIssuer(value: unknown, at: number): TrustedIssuer {

@@ -59,6 +59,7 @@ export function testWitness(name: string, time: number): NoteSigner {
 export interface TestLog {
   readonly origin: string;
   readonly trust: Trust;
+  readonly receiptSigner: Signer;
   /** Registers a signed statement; returns its index. */
   append(statement: Uint8Array): number;
   /** The checkpoint of the tree as it is now: a signed note. */
@@ -95,6 +96,7 @@ export function testLog(
   return {
     checkpoint,
     origin,
+    receiptSigner,
     trust: { ...emptyTrust, logs: [{ origin, verifierKeys, receiptKeys: [keyName], basis: "the trust file" }] },
     append(statement) {
       frontier.append(leafHash(parseStatement(statement).entry), (level, index, hash) =>

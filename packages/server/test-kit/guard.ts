@@ -25,6 +25,8 @@ export interface InventedScan extends Partial<Pick<ScanReport, "alarms" | "notic
   readonly described?: readonly string[];
   /** Whether this is the guard's first scan, or it starts over. */
   readonly isFirst?: boolean;
+  /** Whether to skip admission, which earlier versions passed with a guard's name that another issuer had. */
+  readonly isSignedHere?: boolean;
 }
 
 export type ScanInto = (server: { readonly notary: Notary }, scan?: InventedScan) => Promise<GuardReport>;
@@ -33,7 +35,7 @@ export function inventGuard(name: string, issuer: Issuer): ScanInto {
   let number = 0;
   let previous: string | null = null;
   const random = (): string => encodeHex(randomDigest());
-  return async ({ notary }, { changed = 0, isFirst = false, described = [], ...found } = {}) => {
+  return async ({ notary }, { changed = 0, isFirst = false, described = [], isSignedHere = false, ...found } = {}) => {
     number = isFirst ? 1 : number + 1;
     const tables = [{ name: "deeds", rows: 5000, added: number === 1 ? 5000 : 0, changed, removed: 0 }];
     const quiet = { every: null, alarms: [], notices: [] };
@@ -42,7 +44,7 @@ export function inventGuard(name: string, issuer: Issuer): ScanInto {
     const scan = encodeScan({ ...about, kind: "scan", settings: random(), tables: described, stream: null });
     previous = hashDocument(scan);
     const claims = { subject: guardSubject(name), contentType: scanContentType, digest: decodeHex(previous) };
-    const [outcome] = (await notary.register([await issuer.statement(claims)])).outcomes;
+    const [outcome] = (await notary.register([await issuer.statement(claims)], { isSignedHere })).outcomes;
     assert.ok(outcome !== undefined && "index" in outcome);
     return { entry: outcome.index, scan, report };
   };

@@ -97,11 +97,11 @@ function jsonReport(): Report {
       writeOut(separator + JSON.stringify(finding));
       separator = ",";
     },
-    end({ head, vault, registers, witness, limits, unknown }, found) {
+    end({ head, vault, registers, witness, limits, unknown, unentitled }, found) {
       const { size = 0, rootHash, time } = head ?? {};
       const newest = { ...(rootHash && { rootHash: encodeHex(rootHash) }), ...(time && { checkpointTime: iso(time) }) };
       writeOut(
-        `],${JSON.stringify({ ok: found === 0, treeSize: size, ...newest, ...(vault && { vault: totals(vault) }), registers, witness, unknown, limits }).slice(1)}\n`,
+        `],${JSON.stringify({ ok: found === 0, treeSize: size, ...newest, ...(vault && { vault: totals(vault) }), registers, witness, unknown, unentitled, limits }).slice(1)}\n`,
       );
     },
   };
@@ -117,7 +117,7 @@ function textReport(output: Output, data: string, clear: () => void): Report {
       if (expected !== undefined) output.line(`    expected  ${plain(expected)}`);
       if (found !== undefined) output.line(`    found     ${plain(found)}`);
     },
-    end({ head, vault, registers, witness, limits, unknown }, found) {
+    end({ head, vault, registers, witness, limits, unknown, unentitled }, found) {
       const kept =
         registers &&
         `; ${counted(registers.records, "record")} of registers, ${count(registers.steps)} steps and rule files${registers.erased > 0 ? `, ${counted(registers.erased, "value")} erased on lawful orders` : ""}`;
@@ -131,6 +131,7 @@ function textReport(output: Output, data: string, clear: () => void): Report {
       else output.line(`${output.style(["red", "bold"], `✗ ${failed}`)}, named above: ${what}.`);
       if (found > 0 && witness === undefined) output.line("  Stop the notary, and run attestry repair.");
       for (const { origin, treeSize } of witness?.logs ?? []) output.line(`  ${plain(origin)}: size ${treeSize}`);
+      for (const entry of unentitled) output.line(`${output.style("yellow", "!")} ${plain(entry)}`);
       for (const limit of limits) output.line(`  Not checked: ${plain(limit)}`);
     },
   };

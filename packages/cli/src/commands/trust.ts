@@ -140,6 +140,8 @@ function summaryOf(trust: Trust): Record<string, readonly string[]> {
   const ledgers = (list: Trust["ledgers"] = []): string[] => list.map((one) => `${one.name}: ${describeLedger(one)}`);
   return {
     logs: trust.logs.map(describeLog),
+    operators: (trust.operators ?? []).map(({ origin, name }) => `${name ?? "the notary"} runs ${origin}`),
+    guards: (trust.guards ?? []).map(({ name, issuer }) => `${name}, signed by ${issuer}`),
     witnesses: [...new Set(trust.witnesses.map(({ name }) => name))],
     quorum: [describeGroup(groupOf(trust))],
     issuers: trust.acceptEnrolled ? ["everybody whom the log enrolls"] : trust.issuers.map(({ issuer }) => issuer),

@@ -1,6 +1,8 @@
 /** Writes a trust file (docs/format/README.md) from what a notary shows and what its operator adds. */
 import {
   AttestryError,
+  checkOperator,
+  decodeBase64,
   decodeBase64Url,
   encodeBase64Url,
   encodePemCertificates,
@@ -59,6 +61,7 @@ export async function draftTrustFile(contact: Contact, options: DraftOptions): P
   const keepsWitnesses = "witnesses" in earlier && (options.policy ?? options.quorum) === undefined;
   const file = {
     logs: trustFileLogs(status),
+    operators: await operatorsOf(status),
     ...(!keepsWitnesses && (await witnessesOf(status, options))),
     issuers: options.issuers ? byName(named) : undefined,
     issuerRoots: issuerRoots?.map((der) => encodePemCertificates([der])),
@@ -67,6 +70,15 @@ export async function draftTrustFile(contact: Contact, options: DraftOptions): P
     timeStampRoots: timeStampRoots?.map((der) => encodePemCertificates([der])),
   };
   return { text: `${JSON.stringify(withEarlier(file, earlier), null, 2)}\n`, leftOut };
+}
+
+/** @throws VERIFY_UNTRUSTED if another key than the log's signed the notary's operator statement */
+async function operatorsOf({ operator, origin, receiptKey }: NotaryStatus): Promise<object[] | undefined> {
+  if (operator === undefined) return undefined;
+  const { name, keys, signer } = await checkOperator(decodeBase64(operator, "MALFORMED_COSE"));
+  if (thumbprintUri(signer) !== receiptKey)
+    throw new AttestryError("VERIFY_UNTRUSTED", "The notary's list of its own keys is not signed by its log.");
+  return [{ origin, name, keys: keys.map(thumbprintUri) }];
 }
 
 async function witnessesOf(status: NotaryStatus, { policy: path, quorum }: DraftOptions): Promise<object> {

@@ -20,7 +20,7 @@ export function readEarlier(path: string | undefined): Members {
 }
 
 /**
- * Merges the files: new members override earlier ones, and all logs and ledgers are kept, since old proofs name them.
+ * Merges the files: new members override earlier ones, and all logs, their operators and ledgers are kept, since old proofs name them.
  */
 export function withEarlier(file: Members, earlier: Members): Members {
   const given = Object.fromEntries(Object.entries(file).filter(([, value]) => value !== undefined));
@@ -36,10 +36,13 @@ export function withEarlier(file: Members, earlier: Members): Members {
   const ledgers = [earlier, file]
     .flatMap((one) => one["ledgers"] ?? [])
     .filter((ledger, at, all) => all.findIndex((other) => isDeepStrictEqual(other, ledger)) === at);
+  const operatorsOf = (one: Members): { origin: string }[] => (one["operators"] ?? []) as { origin: string }[];
+  const operators = [...new Map([earlier, file].flatMap(operatorsOf).map((one) => [one.origin, one])).values()];
   return {
     ...earlier,
     ...given,
     logs: [...kept, ...logs].map(withTheft),
+    operators: operators.length > 0 ? operators : undefined,
     ledgers: ledgers.length > 0 ? ledgers : undefined,
   };
 }

@@ -955,6 +955,8 @@ export interface StatusAnswer {
   readonly receiptKey: string;
   /** The signed changes of the log's keys, oldest first, base64 */
   readonly keyChanges?: readonly string[];
+  /** The log's signed statement of the agency's name and the notary's own keys, base64 */
+  readonly operator?: string;
   readonly treeSize: number;
   /** 32 bytes, lower-case hexadecimal */
   readonly rootHash: string;

@@ -3,8 +3,11 @@
  * on?
  */
 
+import { decodeBase64, equalBytes } from "../bytes.ts";
 import { type AttestryError, isAttestryError } from "../errors.ts";
 import { followKeys, namesKeys } from "../log-keys/follow.ts";
+import { isInUse } from "../log-keys/pins.ts";
+import type { SignedOperator } from "../statement/operator.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
 import { emptyTrust, type Trust } from "../trust.ts";
 import type { EnrolledIssuer } from "./api-types.ts";
@@ -30,6 +33,8 @@ export interface ReachedNotary {
   readonly url: string;
   readonly notary: NotaryClient;
   readonly status: NotaryStatus;
+  /** The status's operator statement, with its signature checked. Earlier versions show none. */
+  readonly operator?: SignedOperator | undefined;
   /** Set if the address is a mirror's. `notary` then answers from its files. */
   readonly mirror?: MirrorCopy | undefined;
   /** Tracks whether the log's key signed the answers of `notary`. If it is absent, they count as unsigned. */
@@ -69,6 +74,7 @@ export async function reachWatched(options: NotaryClientOptions, answers: Watche
     return {
       url,
       ...opened,
+      operator: await readOperator(shown),
       ...(opened.mirror === undefined && { answers }),
       issuers: () => (issuers ??= listIssuers()),
     };
@@ -76,6 +82,12 @@ export async function reachWatched(options: NotaryClientOptions, answers: Watche
     if (isAttestryError(error)) return { url, error };
     throw error;
   }
+}
+
+/** @throws MALFORMED_* if the status's operator statement is damaged */
+async function readOperator({ operator }: NotaryStatus): Promise<SignedOperator | undefined> {
+  if (operator === undefined) return undefined;
+  return (await import("../statement/operator.ts")).checkOperator(decodeBase64(String(operator), "MALFORMED_COSE"));
 }
 
 /**
@@ -110,10 +122,22 @@ export interface CheckedNotary {
 }
 
 /**
- * Compares the notary's keys with the trusted ones, and pins them at first contact.
+ * Compares the notary's keys with the trusted ones, and pins them at first contact. If they are trusted, so is what
+ * they say of the notary's operator.
  * @param trust the trust file's content; with one, no keys are pinned
  */
 export function checkNotary(reached: Reached | undefined, pins: Pins, trust: Trust | undefined): CheckedNotary {
+  const checked = checkKeys(reached, pins, trust);
+  const operator = reached !== undefined && "status" in reached ? reached.operator : undefined;
+  if (operator === undefined || !checked.isTrusted) return checked;
+  const { signer, name, keys } = operator;
+  const named = checked.trust.logs
+    .filter((log) => isInUse(log) && log.receiptKeys.some((key) => equalBytes(key, signer)))
+    .map(({ origin }) => ({ origin, name, keys, by: "log" }) as const);
+  return { ...checked, trust: { ...checked.trust, operators: [...(checked.trust.operators ?? []), ...named] } };
+}
+
+function checkKeys(reached: Reached | undefined, pins: Pins, trust: Trust | undefined): CheckedNotary {
   const shown = reached !== undefined && "status" in reached ? reached.status : undefined;
   if (trust !== undefined) {
     const isTrusted = shown !== undefined && showsTrustedKeys(shown, trust);

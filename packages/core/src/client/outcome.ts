@@ -1,6 +1,6 @@
 /** The result types of `judge()`, and the conversion of a report into an outcome. */
 import type { Check, Report, Verdict } from "../verify/report.ts";
-import { isOpen } from "../verify/verify.ts";
+import { isOpen } from "../verify/verdict.ts";
 import type { Warning } from "./check-notary.ts";
 import type { NotaryContact, Withdrawal } from "./record-status.ts";
 import { isBefore } from "./withdrawal.ts";

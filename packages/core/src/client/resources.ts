@@ -7,10 +7,12 @@ type Optional = "checkpointTime" | "queue" | "witnesses" | "anchoring";
 
 /** `GET /v1/status` */
 export interface NotaryStatus
-  extends Omit<StatusAnswer, Optional | "keyChanges">,
+  extends Omit<StatusAnswer, Optional | "keyChanges" | "operator">,
     Partial<Pick<StatusAnswer, Optional>> {
   /** The changes that led to these keys, oldest first, in base64; absent for a log with its first keys. */
   readonly keyChanges?: StatusAnswer["keyChanges"] | undefined;
+  /** The operator statement in base64, unchecked; absent for earlier versions. */
+  readonly operator?: StatusAnswer["operator"] | undefined;
   /** Not sent: the client derives it from `keyChanges`, whose signatures it checks. */
   readonly earlierKeys?: readonly Generation[] | undefined;
   /** Sent only by a mirror: the location of its files (docs/format/mirror.md). `reachNotary` reads it. */

@@ -54,7 +54,7 @@ export async function checkUnsigned(
     // The log's signature is enough here, as it is for a notary's answer. The witnesses are checked by `verify`.
     const { logs, revokers } = trust;
     const earlier = { statement, origin: report.entry?.origin, trust: { ...emptyTrust, logs, revokers } };
-    const check = await examineStatus(earlier, { carried: undefined, given: status }, now);
+    const { check } = await examineStatus(earlier, { carried: undefined, given: status }, now);
     if (check.status === "pass") return { issuers };
     return { issuers, why: check.detail, laterBy: check.facts?.["by"] as string | undefined };
   } catch (error) {

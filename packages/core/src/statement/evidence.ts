@@ -29,6 +29,8 @@ export interface Evidence {
   readonly renewals?: readonly Uint8Array[];
   /** A status proof: at a stated time, no later statement had superseded or revoked this one (docs/format/map.md). */
   readonly status?: Uint8Array | undefined;
+  /** For a statement by the notary itself: the operator statement, which names its keys (docs/format/authority.md). */
+  readonly operator?: Uint8Array | undefined;
   /**
    * In a notary's answer: a sentence that says why the notary may not know all later statements. It means nothing in a
    * saved proof.
@@ -51,6 +53,7 @@ export function encodeEvidence(evidence: Evidence): CborMap {
   if (evidence.collateral !== undefined) unprotected.set(label.collateral, evidence.collateral);
   if (evidence.renewals?.length) unprotected.set(label.renewals, [...evidence.renewals]);
   if (evidence.status !== undefined) unprotected.set(label.status, evidence.status);
+  if (evidence.operator !== undefined) unprotected.set(label.operator, evidence.operator);
   if (evidence.laterUnknown !== undefined) unprotected.set(label.laterUnknown, evidence.laterUnknown);
   return unprotected;
 }
@@ -83,6 +86,8 @@ export function parseEvidence(unprotected: CborMap): Evidence {
     evidence.renewals = asArray(renewals, "The renewals", code).map((one) => asBytes(one, "A renewal", code));
   const status = unprotected.get(label.status);
   if (status !== undefined) evidence.status = asBytes(status, "The status proof", code);
+  const operator = unprotected.get(label.operator);
+  if (operator !== undefined) evidence.operator = asBytes(operator, "The operator statement", code);
   const laterUnknown = unprotected.get(label.laterUnknown);
   if (laterUnknown !== undefined) evidence.laterUnknown = asText(laterUnknown, "The notary's reservation", code);
   return evidence;

@@ -48,6 +48,11 @@ export const label = {
   /** Beside the statement, in a notary's answer: why the notary may not know all later statements. */
   laterUnknown: -65_631,
   /**
+   * Beside a statement by the notary itself: the operator statement (`operator.ts`). The label is an integer, which
+   * older versions ignore.
+   */
+  operator: -65_640,
+  /**
    * Beside an extract's statement: the record's history, which proves that every step obeyed the rules. The label is a
    * private-use integer, since older versions ignore unknown integers, and refuse unknown names.
    */
@@ -113,11 +118,22 @@ export const sha256Algorithm = -16;
 
 const ownLabels: ReadonlySet<unknown> = new Set(Object.values(label));
 
+/** Our private-use integers with one bit of their CBOR encoding flipped: one of the argument's 32, or the sign. */
+const damagedLabels: ReadonlySet<unknown> = new Set(
+  Object.values(label).flatMap((own) => {
+    if (typeof own !== "number" || own >= 0) return [];
+    const argument = -1 - own;
+    return [argument, ...Array.from({ length: 32 }, (_, bit) => -1 - ((argument ^ (1 << bit)) >>> 0))];
+  }),
+);
+
 /**
- * The first unknown text label in an unprotected header, or undefined. Unknown integer labels belong to others and are
- * ignored; text labels are private, so an unknown text label must be one of ours that was damaged.
+ * The first label in an unprotected header that must be one of ours that was damaged, or undefined: an unknown text,
+ * since text labels are private, or an integer that is one bit away from ours. Other integers belong to others, and are
+ * ignored. So a new integer label must differ from each of ours in two bits.
  */
-export function findStrangeLabel(unprotected: ReadonlyMap<number | string, unknown>): string | undefined {
-  for (const key of unprotected.keys()) if (typeof key === "string" && !ownLabels.has(key)) return key;
+export function findStrangeLabel(unprotected: ReadonlyMap<number | string, unknown>): number | string | undefined {
+  for (const key of unprotected.keys())
+    if (!ownLabels.has(key) && (typeof key === "string" || damagedLabels.has(key))) return key;
   return undefined;
 }

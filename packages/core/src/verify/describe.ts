@@ -1,6 +1,7 @@
 /** Builds the descriptive parts of a report. Nothing here affects the verdict. */
 import { leafHash } from "../merkle/hash.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
+import type { Operators } from "./authority.ts";
 import type { Check, Report, TimeBound } from "./report.ts";
 import type { TreeFinding } from "./tree.ts";
 
@@ -8,6 +9,7 @@ import type { TreeFinding } from "./tree.ts";
 export interface Examined {
   readonly checks: readonly Check[];
   readonly tree: TreeFinding | undefined;
+  readonly operators: Operators;
   /** The time of registration, by the log's own clock. */
   readonly registered: TimeBound | undefined;
   readonly notAfter: TimeBound | undefined;

@@ -74,7 +74,9 @@ async function withClaimedCode(
   appraiseWith: (roots: Roots) => Promise<Appraisal | string>,
 ): Promise<never> {
   if (!isAttestryError(error) || error.data["reason"] !== "untrusted_root") throw error;
-  const claimed = await appraiseWith("any").catch(() => undefined);
+  const claimed = await appraiseWith("any").catch((other: unknown) => {
+    throw isAttestryError(other) ? error : other;
+  });
   if (typeof claimed !== "object") throw error;
   const message = `${error.message} The evidence claims the measurement ${claimed.code}.`;
   throw new AttestryError(error.code, message, { data: error.data });

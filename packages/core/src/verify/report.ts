@@ -40,6 +40,7 @@ export type CheckName =
   | "time_stamps"
   | "renewal"
   | "register"
+  | "authority"
   | "evidence"
   | "source"
   | "status"
@@ -98,12 +99,29 @@ export interface VouchedBy {
   readonly independent: boolean;
 }
 
+/** Who stands behind a document. `describeIssuer` puts it into words. */
+export interface IssuedBy {
+  /**
+   * - `notary`: the notary itself signed, for the agency that runs it
+   * - `keeper`: the signer also registered the extract's history, and nothing names the notary's keys
+   * - `issuer`: any other signer
+   */
+  readonly role: "notary" | "keeper" | "issuer";
+  /** Absent if no trusted party names the signer. It is never taken from the document alone. */
+  readonly name?: string;
+  readonly namedBy?: "trust_file" | "certificate" | "log";
+  /** The log that has the entry. */
+  readonly origin: string;
+}
+
 export interface Report {
   readonly verdict: Verdict;
   /** The verdict as one readable sentence. */
   readonly summary: string;
   /** Who confirms the signer and the time; absent when the proof cannot be read. */
   readonly vouchedBy?: VouchedBy;
+  /** Absent unless the signature, the entry and the signer's right to sign it are proven. */
+  readonly issuedBy?: IssuedBy;
   readonly checks: readonly Check[];
   readonly statement?: {
     readonly issuer: string;

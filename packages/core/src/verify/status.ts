@@ -21,6 +21,7 @@ import { checkInclusion } from "../merkle/proof.ts";
 import { parseProofFile } from "../statement/proof-file.ts";
 import { receiptRoot } from "../statement/receipt.ts";
 import type { Trust } from "../trust.ts";
+import { withOwnKeys } from "./authority.ts";
 import { examineSignature } from "./issuer.ts";
 import type { Earlier } from "./later.ts";
 import { clocksDiffer } from "./not-before.ts";
@@ -35,21 +36,34 @@ export interface StatusProofs {
   readonly given: Uint8Array | undefined;
 }
 
+export interface StatusFinding {
+  /** Its facts are `asOf` in seconds, and `wanted: 0` if the verdict does not depend on the check. */
+  readonly check: Check;
+  /** The notary's own keys, as each valid status proof of the entry's log lists them. */
+  readonly ownKeys: readonly (readonly Uint8Array[])[];
+}
+
 /**
- * The `status` check, for a statement that is not known to be superseded or revoked. Its facts are `asOf` in seconds,
- * and `wanted: 0` if the verdict does not depend on the check.
+ * The `status` check, for a statement that is not known to be superseded or revoked.
  * @param now whole seconds since 1970
  */
-export async function examineStatus(earlier: Earlier, { carried, given }: StatusProofs, now: number): Promise<Check> {
-  const { trust } = earlier;
-  const examine = (bytes: Uint8Array): Promise<Check> => step("status", mathematics, () => checkEntry(bytes, earlier));
-  const [own, fetched] = await Promise.all([carried && examine(carried), given && examine(given)]);
+export async function examineStatus(earlier: Earlier, proofs: StatusProofs, now: number): Promise<StatusFinding> {
+  const ownKeys: (readonly Uint8Array[])[] = [];
+  const examine = async (bytes: Uint8Array | undefined): Promise<Check | undefined> =>
+    bytes && checkNotAhead(await step("status", mathematics, () => checkEntry(bytes, earlier, ownKeys)), now);
+  const [own, fetched] = await Promise.all([examine(proofs.carried), examine(proofs.given)]);
+  return { check: decide(own, fetched, earlier.trust, now), ownKeys };
+}
+
+function decide(own: Check | undefined, fetched: Check | undefined, trust: Trust, now: number): Check {
   if (own?.status === "fail") return { ...own, detail: `Its status proof is not valid. ${own.detail} ${cure}` };
   const checks = [fetched, own].flatMap((check) => check ?? []);
   const withheld = checks.find(({ facts }) => facts?.["by"] !== undefined);
   if (withheld !== undefined) return withheld;
   const [best] = checks.toSorted((a, b) => (asOf(b) ?? 0) - (asOf(a) ?? 0));
   if (best?.status === "pass") return checkAge(best, trust, now);
+  const ahead = checks.find(({ facts }) => facts?.["ahead"] !== undefined);
+  if (ahead !== undefined) return ahead;
   const detail = best?.detail ?? `The trust file asks for a status proof, and there is none. ${cure}`;
   return {
     name: "status",
@@ -94,7 +108,7 @@ export async function examineRecord(
   });
   if (check.facts?.["later"] !== undefined)
     return { ...check, name: "later", status: "fail", trust: "the status proof" };
-  return check.status === "pass" ? checkAge(check, trust, now) : check;
+  return checkAge(checkNotAhead(check, now), trust, now);
 }
 
 /** The time up to which a `status` check proves that the entry was current, in whole seconds since 1970. */
@@ -105,7 +119,12 @@ export function asOf({ facts }: Check): number | undefined {
 const cure = "Get a new one: attestry proof refresh.";
 const lost = "the entries that were lost with its predecessor";
 
-async function checkEntry(bytes: Uint8Array, { statement, origin, trust }: Earlier): Promise<Finding> {
+/** @param ownKeys receives the keys that the root lists, if it is of the entry's log */
+async function checkEntry(
+  bytes: Uint8Array,
+  { statement, origin, trust }: Earlier,
+  ownKeys: (readonly Uint8Array[])[],
+): Promise<Finding> {
   const proof = parseStatusProof(bytes);
   const { stated, tree, lacking, finding } = await examineRoot(proof, trust);
   const { entry } = proof;
@@ -116,7 +135,9 @@ async function checkEntry(bytes: Uint8Array, { statement, origin, trust }: Earli
   if (lacking !== undefined) return missing(`Its status proof does not count. ${lacking.detail}`);
   const log = stated.covered.origin;
   if (log !== origin && !shareKeys(trust, log, origin)) return missing(`Its status proof is of another log, ${log}.`);
-  const by = [statement.issuer, ...trust.revokers].find((name) => listed.some((id) => equalBytes(id, issuerId(name))));
+  ownKeys.push(stated.ownKeys);
+  const { revokers } = withOwnKeys(trust, statement, [{ keys: stated.ownKeys }]);
+  const by = [statement.issuer, ...revokers].find((name) => listed.some((id) => equalBytes(id, issuerId(name))));
   if (by !== undefined) {
     const detail = `The log has a later statement about it by ${by}, which this proof does not show. ${cure}`;
     return { ...missing(detail), facts: { by } };
@@ -166,12 +187,17 @@ async function examineRoot({ root }: StatusProof, trust: Trust): Promise<Examine
   };
 }
 
-function checkAge(check: Check, { maxStatusAge }: Trust, now: number): Check {
-  const age = now - (asOf(check) as number);
-  if (maxStatusAge === undefined || (age <= maxStatusAge && age >= -clocksDiffer)) return check;
-  const why =
-    age < 0
-      ? "By this machine's clock that is in the future."
-      : `That was ${age} seconds ago, and the trust file allows ${maxStatusAge}.`;
+/** A status from the future says nothing of the time until then. Its fact `ahead` is in seconds; it has no `asOf`. */
+function checkNotAhead(check: Check, now: number): Check {
+  const time = asOf(check) ?? now;
+  if (time - now <= clocksDiffer) return check;
+  const detail = `Its status proof is dated ${isoTime(time)}. By this machine's clock that is in the future. Check the clock. ${cure}`;
+  return { name: "status", ...missing(detail), status: "unknown", facts: { ahead: time - now } };
+}
+
+function checkAge(check: Check, { maxStatusAge = Number.POSITIVE_INFINITY }: Trust, now: number): Check {
+  const age = now - (asOf(check) ?? now);
+  if (age <= maxStatusAge) return check;
+  const why = `That was ${age} seconds ago, and the trust file allows ${maxStatusAge}.`;
   return { ...check, status: "unknown", detail: `${check.detail} ${why}` };
 }

@@ -2,7 +2,8 @@
 import type { AttestryError } from "../errors.ts";
 import { isWhole } from "../recording/recording.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
-import type { Check, LaterStatement, Verdict } from "./report.ts";
+import { describeIssuer } from "./issued-by.ts";
+import type { Check, IssuedBy, LaterStatement, Verdict } from "./report.ts";
 import { signedInside } from "./signed-inside.ts";
 import type { Source } from "./source.ts";
 
@@ -11,10 +12,16 @@ interface Facts {
   readonly later: readonly LaterStatement[];
   readonly proof: ProofFile;
   readonly source: Source | undefined;
+  readonly issuedBy: IssuedBy | undefined;
 }
 
 /** @param problem the check that prevents a better verdict */
-export function summarise(
+export function summarise(verdict: Verdict, problem: Check | undefined, facts: Facts): string {
+  const finding = describeVerdict(verdict, problem, facts);
+  return verdict === "verified" && facts.issuedBy ? `${describeIssuer(facts.issuedBy)}. ${finding}` : finding;
+}
+
+function describeVerdict(
   verdict: Verdict,
   problem: Check | undefined,
   { checks, later, proof, source }: Facts,

@@ -175,7 +175,8 @@ function trustedLog(receipt: Receipt, note: Note | AttestryError | undefined, tr
   return named.find(signed) ?? named[0] ?? generations.find(isInUse) ?? generations[0];
 }
 
-function namesReceiptKey(log: TrustedLog, { evidence }: Receipt): boolean {
+/** Whether the key that is attached to the receipt is one of this log. */
+export function namesReceiptKey(log: TrustedLog, { evidence }: Receipt): boolean {
   const thumbprint = evidence.receiptKey && keyThumbprint(evidence.receiptKey);
   return thumbprint !== undefined && log.receiptKeys.some((key) => equalBytes(key, thumbprint));
 }

@@ -1,29 +1,27 @@
-/**
- * `verify()`: the only place that turns checks into a verdict. `verdictOf` maps the results of checks to a verdict;
- * `conclude` and `examineProof` run the checks in order. An unknown result never counts as a pass, and an unreachable
- * server is never reported as a forgery.
- */
+/** `verify()`: `conclude` and `examineProof` run the checks in order, and `verdictOf` says what their results mean. */
 
 import { type AttestryError, isAttestryError } from "../errors.ts";
 import { followKeys, readProofKeys, withAllThefts } from "../log-keys/follow.ts";
 import { leafHash } from "../merkle/hash.ts";
-import type { Relation } from "../statement/claims.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
 import type { Trust } from "../trust.ts";
+import { examineAuthority, examineOperators, withOwnKeys } from "./authority.ts";
 import { noCache, type VerifyCache } from "./cache.ts";
 import { checkContent, checkOriginalSegments } from "./content.ts";
 import { describe, type Examined } from "./describe.ts";
+import { issuedByOf } from "./issued-by.ts";
 import { examineIssuer, examineSignature } from "./issuer.ts";
 import { examineLater, type LaterStatus } from "./later.ts";
 import { examineNotBefore } from "./not-before.ts";
 import type { RecordStatusOptions, Since, VerifyOptions } from "./options.ts";
 import type { ProofState } from "./renewal.ts";
-import type { Check, CheckName, LaterStatement, RecordStatusReport, Report, Verdict } from "./report.ts";
+import type { Check, RecordStatusReport, Report } from "./report.ts";
 import { type Source, sourceCheck } from "./source.ts";
 import { mathematics, step } from "./step.ts";
 import { summarise, summariseUnreadable } from "./summary.ts";
 import { earliestTime, examineTime, ownTime } from "./time.ts";
 import { examineTree, missing } from "./tree.ts";
+import { isBroken, isOpen, optional, problemOf, verdictOf } from "./verdict.ts";
 import { gradeOf } from "./vouched.ts";
 
 /**
@@ -62,77 +60,6 @@ export async function verifyRecordStatus(options: RecordStatusOptions): Promise<
   const verdict = check.name === "later" ? "superseded" : verdictOf([check], [], false, undefined);
   const currentAsOf = asOf(check);
   return { verdict, summary: check.detail, checks: [check], ...(currentAsOf !== undefined && { currentAsOf }) };
-}
-
-/** The conditions are tested in order, and the first that applies gives the verdict. */
-function verdictOf(
-  checks: readonly Check[],
-  later: readonly LaterStatement[],
-  isLaterOpen: boolean,
-  relation: Relation | undefined,
-): Verdict {
-  if (checks.some(isBroken)) return "invalid";
-  if (checks.some(isUnvouched)) return "untrusted";
-  if (checks.some(({ name, status }) => name === "content" && status === "fail")) return "altered";
-  if (later.some(({ kind }) => kind === "revokes")) return "revoked";
-  if (later.length > 0) return "superseded";
-  if (isLaterOpen || checks.some(isOpen)) return "incomplete";
-  // A revocation has the same content hash as the statement that it revokes, so its proof must not give `verified`.
-  return relation?.kind === "revokes" ? "revoked" : "verified";
-}
-
-/** Whether the check makes the proof invalid, regardless of the trust file. */
-function isBroken({ name, status, code }: Check): boolean {
-  return status === "fail" && essential.includes(name) && !unvouched.includes(code ?? "");
-}
-
-/** Whether the check failed only because no trusted party vouches for the log, the issuer or a ledger's block. */
-function isUnvouched(check: Check): boolean {
-  const { name, status } = check;
-  return status === "fail" && !isBroken(check) && name !== "content" && name !== "later";
-}
-
-/** Whether the verdict needs this check, and its result is unknown. */
-export function isOpen({ name, status, facts }: Check): boolean {
-  // Hardware evidence, renewals and status proofs are needed only where the trust file asks for them.
-  const isUnasked = ["evidence", "renewal", "status"].includes(name) && facts?.["wanted"] === 0;
-  return status === "unknown" && !optional.includes(name) && !isUnasked;
-}
-
-/** Checks whose failure makes the proof invalid, regardless of the trust file. */
-const essential: readonly CheckName[] = [
-  "format",
-  "issuer_key",
-  "signature",
-  "inclusion",
-  "receipt",
-  "checkpoint",
-  "witnesses",
-  "time",
-  "not_before",
-  "anchors",
-  "time_stamps",
-  "register",
-  "source",
-  "status",
-];
-/**
- * Error codes of essential checks that mean only that no trusted party vouches for the proof, for example because a key
- * has changed since. They give `untrusted`, not `invalid`.
- */
-const unvouched: readonly string[] = [
-  "VERIFY_UNTRUSTED",
-  "VERIFY_ANCHOR_LEDGER",
-  "VERIFY_ANCHOR_HEADER",
-  "VERIFY_ANCHOR_SEALS",
-  "VERIFY_ANCHOR_MEMBERS",
-];
-/** Checks that may be `unknown` without making the verdict incomplete; the report still lists them. */
-const optional: readonly CheckName[] = ["not_before", "anchors", "time_stamps", "later"];
-
-/** The first check that prevents a better verdict. */
-function problemOf({ verdict, checks }: Pick<Report, "verdict" | "checks">): Check | undefined {
-  return checks.find(verdict === "invalid" ? isBroken : verdict === "untrusted" ? isUnvouched : isOpen);
 }
 
 /**
@@ -178,13 +105,18 @@ async function conclude(
 ): Promise<Report> {
   const { trust } = options;
   const examined = await examineProof(proof, trust, options.cache);
+  const { tree, operators: known } = examined;
   const candidates = {
     carried: proof.later,
     given: options.later ?? [],
     elsewhere: options.laterElsewhere ?? [],
     asked: options.askedForLater,
   };
-  const earlier = { statement: proof.statement, origin: examined.tree?.origin, trust };
+  const earlier = {
+    statement: proof.statement,
+    origin: tree?.origin,
+    trust: withOwnKeys(trust, proof.statement, known.lists),
+  };
   const verifyOther = (candidate: ProofFile): Promise<LaterStatus> => verifyOtherProof(candidate, trust);
   const { checks: laterChecks, later: own, isOpen: isLaterOpen } = await examineLater(earlier, candidates, verifyOther);
   const later = [...own, ...(source?.report.later ?? [])];
@@ -192,38 +124,46 @@ async function conclude(
   const register =
     proof.statement.extract === undefined
       ? []
-      : await (await import("./register.ts")).examineRegister(
-          proof,
-          examined.tree?.origin,
-          verifyOther,
-          trust.registers,
-        );
+      : await (await import("./register.ts")).examineRegister(proof, tree?.origin, verifyOther, trust.registers);
   const proofs = { carried: proof.evidence.status, given: options.status };
-  const status =
+  const proven =
     later.length > 0 || (proofs.carried ?? proofs.given ?? trust.maxStatusAge) === undefined
-      ? []
-      : [
-          await (await import("./status.ts")).examineStatus(
-            { ...earlier, trust: withAllThefts(trust) },
-            proofs,
-            options.now ?? clock(),
-          ),
-        ];
+      ? undefined
+      : await (await import("./status.ts")).examineStatus(
+          { ...earlier, trust: withAllThefts(earlier.trust) },
+          proofs,
+          options.now ?? clock(),
+        );
+  const status = proven === undefined ? [] : [proven.check];
+  const stated = (proven?.ownKeys ?? []).map((keys) => ({ keys, by: "log" }) as const);
+  const operators = { ...known, lists: [...known.lists, ...stated] };
+  const hasHistory = register[0]?.status === "pass";
   const checks = [
     content,
     ...examined.checks,
     ...(options.renewals ?? []),
     ...register,
+    ...(await examineAuthority(proof.statement, { tree, trust, operators, hasHistory })),
     ...(source ? sourceCheck(source, problemOf(source.report)) : []),
     ...status,
     ...laterChecks,
   ];
   const verdict = verdictOf(checks, later, isLaterOpen, proof.statement.relation);
+  const vouchedBy = gradeOf(examined.checks, examined.notAfter);
+  const origin = tree?.included && verdict !== "invalid" ? tree.origin : undefined;
+  const issuedBy = issuedByOf(proof.statement, { checks, signer: vouchedBy.signer, origin }, operators);
   return {
     ...describe(proof, examined),
     verdict,
-    summary: summarise(verdict, problemOf({ verdict, checks }) ?? checks.at(-1), { checks, later, proof, source }),
-    vouchedBy: gradeOf(examined.checks, examined.notAfter),
+    summary: summarise(verdict, problemOf({ verdict, checks }) ?? checks.at(-1), {
+      checks,
+      later,
+      proof,
+      source,
+      issuedBy,
+    }),
+    vouchedBy,
+    ...(issuedBy && { issuedBy }),
     checks,
     later,
     ...(["verified", "incomplete"].includes(verdict) &&
@@ -246,7 +186,11 @@ function currencyOf([status]: readonly Check[], source: Source | undefined): Pic
  */
 async function examineProof(proof: ProofFile, given: Trust, cache: VerifyCache = noCache): Promise<Examined> {
   // A later statement, or the source of a redacted file, may use newer log keys than the proof that contains it.
-  const trust = (await readProofKeys(proof).catch(() => [])).reduce(followKeys, withAllThefts(given));
+  let trust = withAllThefts(given);
+  const keyChanges = await step("format", mathematics, async () => {
+    trust = (await readProofKeys(proof)).reduce(followKeys, trust);
+    return { detail: "The log's key changes are intact.", trust: mathematics };
+  });
   const target = leafHash(proof.statement.entry);
   // Signature checks are the slow part, so the issuer's and the log's run concurrently.
   const [{ issuerKey, signature, key }, ...trees] = await Promise.all([
@@ -269,8 +213,20 @@ async function examineProof(proof: ProofFile, given: Trust, cache: VerifyCache =
     proof.statement.recording === undefined
       ? []
       : await (await import("./evidence.ts")).examineEvidence(proof, trust, notAfter, key);
-  const checks = [issuerKey, signature, ...treeChecks, issuer, time, ...notBeforeChecks, ...hardware, ...anchors];
-  return { checks, tree, registered: ownTime(trees, tree), notAfter, notBefore };
+  const { operators, format } = await examineOperators(proof, tree, trust);
+  const damage = [keyChanges, ...format].filter(({ status }) => status !== "pass");
+  const checks = [
+    ...damage,
+    issuerKey,
+    signature,
+    ...treeChecks,
+    issuer,
+    time,
+    ...notBeforeChecks,
+    ...hardware,
+    ...anchors,
+  ];
+  return { checks, tree, operators, registered: ownTime(trees, tree), notAfter, notBefore };
 }
 
 /**

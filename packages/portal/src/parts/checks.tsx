@@ -117,6 +117,8 @@ function restsOn({ name, status, facts }: Check, basis: TrustBasis): keyof Verdi
       return facts?.["quorum"] === 0 ? "log" : "trust_file";
     case "issuer":
       return status !== "pass" ? "none" : facts?.["by"] === "enrolment" ? "log" : "trust_file";
+    case "authority":
+      return status === "unknown" ? "none" : facts?.["by"] === "trust_file" ? "trust_file" : "log";
     case "time":
       return status !== "pass" ? "none" : facts?.["source"] === "log" ? "log" : "trust_file";
     case "status":

@@ -24,19 +24,28 @@ export function Facts(props: FactsProps): VNode {
   );
 }
 
+/** The name of who signed. Where nothing is proven, it is the name that the statement claims. */
+export function signerText(words: FactsProps["words"], { issuedBy, statement }: FactsProps["report"]): string {
+  if (issuedBy?.role === "keeper") return words.keeper;
+  if (issuedBy?.role === "notary") return issuedBy.name ?? words.ownNotary(issuedBy.origin);
+  const name = issuedBy === undefined ? statement?.issuer : issuedBy.name;
+  return name === undefined || isKeyName(name) ? words.namedByKey : name;
+}
+
 /** Whether an issuer's name is only its key's thumbprint (RFC 9679). */
-export function isKeyName(issuer: string): boolean {
+function isKeyName(issuer: string): boolean {
   return issuer.startsWith("urn:ietf:params:oauth:ckt:");
 }
 
-function Who({ words, report: { statement, checks }, record }: FactsProps): VNode | null {
+function Who({ words, report, record }: FactsProps): VNode | null {
+  const { statement, checks } = report;
   if (statement === undefined) return null;
   const hardware = checks.find(({ name }) => name === "evidence")?.facts;
   const isKey = isKeyName(statement.issuer);
   return (
     <div class="facts__group">
       <dt>{words.who}</dt>
-      <dd class="facts__main">{isKey ? words.namedByKey : statement.issuer}</dd>
+      <dd class="facts__main">{signerText(words, report)}</dd>
       {isKey && (
         <dd class="facts__key">
           {words.key} <Hash hex={encodeHex(statement.keyThumbprint)} />

@@ -5,7 +5,7 @@ import { useMemo } from "preact/hooks";
 import { isMirror } from "../mirror.ts";
 import { useShell } from "../shell.ts";
 import type { Answer, Outcome } from "../verify/question.ts";
-import { isKeyName } from "./facts.tsx";
+import { signerText } from "./facts.tsx";
 import { Preview } from "./preview.tsx";
 import { Time } from "./time.tsx";
 import { useBlobUrl } from "./use-blob-url.ts";
@@ -50,8 +50,8 @@ export function Summary({ words, answer, file, proofName }: SummaryProps): VNode
           <div>
             {caption !== undefined && <h3>{facts[caption]}</h3>}
             <dl>
-              <dt>{summary.signer}</dt>
-              <dd>{isKeyName(report.statement.issuer) ? facts.namedByKey : report.statement.issuer}</dd>
+              <dt>{(report.issuedBy?.role ?? "issuer") === "issuer" ? summary.signer : facts.issuedBy}</dt>
+              <dd>{signerText(facts, report)}</dd>
               <dt>{summary.record}</dt>
               <dd>{extract === undefined ? (record ?? summary.noRecord) : words.extract.of(...extract)}</dd>
               <dt>{facts.proven}</dt>

@@ -18,7 +18,7 @@ import { withSigningThread } from "../keys/batch-signer.ts";
 import { openOrCreateSigner } from "../keys/file-signer.ts";
 import { readOwnKeys } from "../keys/own-keys.ts";
 import { createSeal, createSealCheck, type IsSealed, type SealedContent } from "../keys/seal.ts";
-import { createOwnState, type OwnState } from "../log/map/own-state.ts";
+import type { OwnState } from "../log/map/own-state.ts";
 import type { Notary } from "../notary/notary.ts";
 import type { Outcome } from "../notary/registration.ts";
 
@@ -71,7 +71,7 @@ export interface RegisteredEvent {
 }
 
 export interface NotaryIssuerParts {
-  readonly notary: Pick<Notary, "issuers" | "register" | "state">;
+  readonly notary: Pick<Notary, "issuers" | "register" | "nameOwnKeys">;
   /** The key's file, created if it does not exist. */
   readonly path: string;
   readonly passphrase?: string | undefined;
@@ -90,7 +90,7 @@ export async function openNotaryIssuer(parts: NotaryIssuerParts): Promise<Notary
   const { publicKey } = signer;
   const readKeys = (): Promise<PublicKey[]> => readOwnKeys({ keys: dirname(path) });
   const keys = await readKeys();
-  let state = createOwnState(notary.state, keys, publicKey);
+  let state = await notary.nameOwnKeys(keys, publicKey);
   const name = thumbprintUri(keyThumbprint(publicKey));
   /**
    * The arrays that `sign` returned, whose signatures need no check. They are compared by identity, so the same bytes
@@ -128,7 +128,7 @@ export async function openNotaryIssuer(parts: NotaryIssuerParts): Promise<Notary
       return state;
     },
     async reloadKeys() {
-      state = createOwnState(notary.state, await readKeys(), publicKey);
+      state = await notary.nameOwnKeys(await readKeys(), publicKey);
     },
     seal: (content) => createSeal(signer, content),
     isSealed: createSealCheck(keys),

@@ -137,7 +137,7 @@ test("a guard's alarms reach the people on duty, and are checked against the log
   await t.test("a guard that starts over cannot hide a scan, and guards of two issuers are separate", async () => {
     await scan(server, { alarms: [changedOwner] });
     await stranger().reportScans([await scan(server, { isFirst: true })]);
-    await stranger().reportScans([await inventGuard("county", server.issuer)(server)]);
+    await stranger().reportScans([await inventGuard("county", server.issuer)(server, { isSignedHere: true })]);
     assert.deepEqual((await as(auditor).list()).map(openReasons), [["silent", "unreported", "unreported"], []]);
   });
 

@@ -1,6 +1,6 @@
 /**
- * Decides which statements the log accepts: signed by an enrolled issuer's key, with claims within bounds. An entry is
- * permanent, so all checks are made here, before it is appended.
+ * Decides which statements the log accepts: signed by an enrolled issuer's key, with claims within bounds, and
+ * about something that the issuer may speak for. An entry is permanent, so all checks are made here, before it is appended.
  */
 import {
   AttestryError,
@@ -16,6 +16,7 @@ import {
   thumbprintUri,
 } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
+import type { CheckEntitled } from "./entitlement.ts";
 import type { Issuers } from "./issuers/issuers.ts";
 import { type CheckedStatement, checkOwnStatement } from "./signatures/check.ts";
 import type { CheckOutcome, CheckPool } from "./signatures/pool.ts";
@@ -28,6 +29,7 @@ export interface AdmissionOptions {
   /** The most seconds that a statement's time may be ahead of the notary's clock. Default 300. */
   readonly maxAhead?: number;
   readonly checks: Pick<CheckPool, "check" | "learn">;
+  readonly checkEntitled: CheckEntitled;
   /** The name that the notary gave the local user. Programs may also name that key by its thumbprint. */
   readonly localUser?: string | undefined;
 }
@@ -37,8 +39,8 @@ export type Admitted = AdmittedEntry | { readonly error: unknown };
 
 export interface Origin {
   /**
-   * True if this process signed all the statements and has held them in memory since. Their signatures are then not
-   * checked, so never set it for bytes from a request or a database.
+   * True if this process signed all the statements and has held them in memory since. Their signatures and their
+   * signer's right to sign them are then not checked, so never set it for bytes from a request or a database.
    */
   readonly isSignedHere?: boolean;
   /** The number of requests that the statements came in. Default 1. */
@@ -48,14 +50,14 @@ export interface Origin {
 export interface Admission {
   /**
    * Checks statements and turns them into entries. Each may be refused for its own reason: MALFORMED_*,
-   * POLICY_TOO_LARGE, POLICY_CLAIMS, POLICY_ISSUER_UNKNOWN, POLICY_ISSUER_REVOKED, VERIFY_ISSUER, VERIFY_ALGORITHM,
+   * POLICY_TOO_LARGE, POLICY_CLAIMS, POLICY_AUTHORITY, POLICY_ISSUER_UNKNOWN, POLICY_ISSUER_REVOKED, VERIFY_ISSUER, VERIFY_ALGORITHM,
    * VERIFY_SIGNATURE, VERIFY_CERTIFICATE, VERIFY_KEY_MISMATCH, or an unexpected error.
    */
   admit(statements: readonly Uint8Array[], origin?: Origin): Promise<Admitted[]>;
 }
 
 export function createAdmission(options: AdmissionOptions): Admission {
-  const { issuers, now, checks, localUser, maxAhead = 300 } = options;
+  const { issuers, now, checks, checkEntitled, localUser, maxAhead = 300 } = options;
   const certified = createCertifiedKeys(issuers);
   for (const issuer of issuers.list()) if (issuer.kind === "key") checks.learn(keyThumbprint(issuer.key), issuer.key);
 
@@ -102,8 +104,12 @@ export function createAdmission(options: AdmissionOptions): Admission {
       for (let at = 0; at < checked.length; at++) {
         const one = checked[at] as CheckOutcome;
         try {
-          const entry = "error" in one ? one : admitChecked(one, statements[at] as Uint8Array);
-          admitted.push(entry instanceof Promise ? await entry : entry);
+          if ("error" in one) throw one.error;
+          const pending = admitChecked(one, statements[at] as Uint8Array);
+          const entry = pending instanceof Promise ? await pending : pending;
+          const entitled = isSignedHere ? undefined : checkEntitled(one);
+          if (entitled !== undefined) await entitled;
+          admitted.push(entry);
         } catch (error) {
           admitted.push({ error });
         }

@@ -16,6 +16,7 @@ import {
   receiptEncoder,
   type Statement,
   type TreeEvidence,
+  thumbprintUri,
   type VerifierKey,
 } from "@attestry/core";
 import type { EntryState } from "@attestry/core/client";
@@ -30,6 +31,7 @@ import type { HeadSigner } from "./heads.ts";
 import { createChainReader } from "./issuers/chains.ts";
 import type { Issuers } from "./issuers/issuers.ts";
 import type { Mismatches } from "./map/mismatches.ts";
+import type { OwnKeys } from "./operator.ts";
 import type { LogReader } from "./reader.ts";
 import type { FoundEntry } from "./search.ts";
 import type { CurrentHead, LogStore } from "./store/log-store.ts";
@@ -68,6 +70,7 @@ export interface ProverOptions {
   readonly mismatches: Mismatches;
   /** Key changes of the log's predecessors. */
   readonly inheritedChanges?: () => Promise<readonly KeyChange[]>;
+  readonly own: () => OwnKeys;
   /** The current tree size. */
   readonly size: () => number;
   /** The newest head that witnesses cosigned, which may not be stored yet. */
@@ -83,7 +86,7 @@ export interface ProverOptions {
 const maxLater = 16;
 
 export function createProver(options: ProverOptions): Prover {
-  const { store, reader, entries, currency, signer, issuers, size, cosigned, anchored, logger } = options;
+  const { store, reader, entries, currency, signer, issuers, own: ownKeys, size, cosigned, anchored, logger } = options;
   const verifierKeys = signer.verifierKeys.map(({ text }) => text);
   const keyChanges = signer.keyChanges.map(({ bytes }) => bytes);
   const receiptKeys = [signer.receiptKey, ...signer.keyChanges.map(({ from }) => from.es256)];
@@ -209,7 +212,16 @@ export function createProver(options: ProverOptions): Prover {
 
   async function evidenceOf({ statement }: FoundEntry): Promise<Evidence> {
     const [who, checkpointAfter] = await Promise.all([keyOf(statement), quotedBy(statement)]);
-    return checkpointAfter === undefined ? who : { ...who, checkpointAfter };
+    const operator = ownKeys().has(statement.key) ? ownKeys().statement : undefined;
+    return { ...who, ...(checkpointAfter && { checkpointAfter }), operator };
+  }
+
+  /** The notary may have changed its key, so all its later statements about its own come first: none is displaced. */
+  async function laterOf({ statement, leafHash }: FoundEntry): Promise<number[]> {
+    const all = await entries.later(statement);
+    if (all.length <= maxLater || !ownKeys().has(statement.key)) return all.slice(0, maxLater);
+    const own = await Promise.all(ownKeys().thumbprints.map((key) => entries.about(leafHash, thumbprintUri(key))));
+    return [...new Set([...own.flat(), ...all])].slice(0, maxLater);
   }
 
   /** The checkpoint that the statement quotes, when it is one of this log. */
@@ -255,7 +267,7 @@ export function createProver(options: ProverOptions): Prover {
     async proofFile(index: number): Promise<Uint8Array> {
       const behind = await currency.check();
       const entry = await entries.read(index);
-      const indexes = (await entries.later(entry.statement)).slice(0, maxLater);
+      const indexes = await laterOf(entry);
       const later = await Promise.all(indexes.map(async (one) => assemble(await entries.read(one))));
       return assemble(entry, later, behind ?? (await currency.whyUnknown(entry)));
     },

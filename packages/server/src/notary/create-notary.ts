@@ -14,6 +14,7 @@ import { type ClockCheck, createClockCheck, httpClock } from "../log/clock.ts";
 import { makeCorrection } from "../log/clock-correction.ts";
 import { createContinuity, hasSignedHead } from "../log/continuity.ts";
 import { createCurrency } from "../log/currency.ts";
+import { createEntitlement } from "../log/entitlement.ts";
 import { createEntries } from "../log/entries.ts";
 import { type HeadRun, joinRuns } from "../log/head-run.ts";
 import { checkOrigin, type HeadSigner } from "../log/heads.ts";
@@ -23,6 +24,7 @@ import { createDigestIndex, type OpenDigestIndex } from "../log/map/digest-index
 import { type OpenLogState, openLogState } from "../log/map/log-state.ts";
 import { createMismatches } from "../log/map/mismatches.ts";
 import { type OpenedLog, openLog } from "../log/open.ts";
+import { type OwnKeys, signOwnKeys } from "../log/operator.ts";
 import { createProver } from "../log/proofs.ts";
 import { readProvedTile } from "../log/proved-tiles.ts";
 import { createLogReader } from "../log/reader.ts";
@@ -70,7 +72,7 @@ async function compose(
   const { clock = Date.now, logger = pino({ level: "silent" }), witnessWait = 1000, agency } = options;
   const { signPdf = async (pdf) => pdf } = options;
   const now = (): number => Math.floor(clock() / 1000);
-  const issuers = await createIssuers(issuerStore, now);
+  const issuers = await createIssuers(issuerStore, now, agency?.name);
   const reader = createLogReader(store);
   const mismatches = createMismatches(now, logger);
   const size = (): number => sequencer.head.size;
@@ -159,7 +161,11 @@ async function compose(
   const leads = (): boolean => peers?.has(leading) ?? true;
   const roots = createRoots({ signer, sequencer, state, currency, ...named, cosigned, leads, now, logger });
   opening.defer(() => roots.close());
+  const operator = { signer, log: state, name: agency?.name };
+  let ownKeys = await signOwnKeys(operator, await readOwnKeys(folder));
+  const own = (): OwnKeys => ownKeys;
   const prover = createProver({
+    own,
     store,
     reader,
     entries,
@@ -185,7 +191,9 @@ async function compose(
   });
   const checks = createCheckPool(options.signatureThreads);
   opening.defer(() => checks.close());
-  const admission = createAdmission({ issuers, now, checks, localUser: localUserName(signer.origin) });
+  const find: Notary["find"] = (query) => findEntries(store, sequencer.head.size, query, search);
+  const checkEntitled = createEntitlement({ issuers, state, name: agency?.name, own, find });
+  const admission = createAdmission({ issuers, now, checks, checkEntitled, localUser: localUserName(signer.origin) });
   const latency = openLatency(folder.latency, clock);
   opening.defer(() => latency.close());
   const register = createRegistration({
@@ -207,6 +215,13 @@ async function compose(
     },
     nameIssuers(list) {
       listIssuers = list;
+    },
+    async nameOwnKeys(keys, current) {
+      ownKeys = await signOwnKeys(operator, keys, current);
+      return ownKeys.state;
+    },
+    get operator(): Uint8Array {
+      return ownKeys.statement;
     },
     askLedgers: currency.askLedgers,
     registerRoot: roots.registerIfChanged,
@@ -244,7 +259,7 @@ async function compose(
     awaitAsked: anchoring.awaitAsked,
     compareCheckpoint: (note) => continuity.checkNote(note, "A client"),
     withRenewal: createRenewer(folder.folder, logger),
-    find: (query) => findEntries(store, sequencer.head.size, query, search),
+    find,
     entry: entries.read,
     certificate: async (index, wanted, stranger) => {
       const [proof, { registeredAt }] = await Promise.all([prover.proofFile(index), entries.read(index)]);

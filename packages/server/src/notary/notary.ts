@@ -16,6 +16,7 @@ import type { LedgerDoubts } from "../log/currency.ts";
 import type { HeadRun } from "../log/head-run.ts";
 import type { Issuers } from "../log/issuers/issuers.ts";
 import type { LogState } from "../log/map/log-state.ts";
+import type { OwnState } from "../log/map/own-state.ts";
 import type { Prover } from "../log/proofs.ts";
 import type { EntryQuery, FoundEntry, FoundPage } from "../log/search.ts";
 import type { RootsOptions } from "../log/status/roots.ts";
@@ -108,6 +109,10 @@ export interface Notary
   readonly receiptKeyUri: string;
   /** The changes that led to these keys, oldest first. */
   readonly keyChanges: readonly KeyChange[];
+  /** The log's signed statement of the agency's name and the notary's own keys (docs/format/authority.md). */
+  readonly operator: Uint8Array;
+  /** Names the keys of the notary's own events, with the one that signs now. Returns what they have put into the log. */
+  nameOwnKeys(keys: readonly PublicKey[], current: PublicKey): Promise<OwnState>;
   readonly issuers: Issuers;
   /** The storage of the notary's tables. It is closed with the notary. */
   readonly storage: Storage;

@@ -19,7 +19,9 @@ async function open(t: TestContext, data = temporaryFolder(t), issuer = createIs
   await notary.issuers.addKey(issuer.signer.publicKey);
   const own = createOwnState(notary.state, [issuer.signer.publicKey], issuer.signer.publicKey);
   const facts = own.facts(secret);
-  const submit = async (bytes: Uint8Array) => ((await notary.register([bytes])).outcomes[0] as { index: number }).index;
+  // The map must hold whatever is in the log, and earlier versions admitted events from any key.
+  const submit = async (bytes: Uint8Array) =>
+    ((await notary.register([bytes], { isSignedHere: true })).outcomes[0] as { index: number }).index;
   const state = async (stated: StatedFact[]) => submit(await issuer.statement({ contentType, facts: stated }));
   const read = async (name: string) => (await facts.read([name]))[0]!;
   const set = async (name: string, n: number | string) => state([facts.next(await read(name), valueFor(n))]);

@@ -30,9 +30,9 @@ async function open(t: TestContext, data = temporaryFolder(t)) {
   await notary.issuers.addKey(clerk.signer.publicKey);
   const own = await openNotaryIssuer({ notary, path: dataFolder(data).custodyKey, now: () => clock.seconds });
   const trust = trustIn(notary);
-  async function register(claims: Partial<StatementClaims> = {}, issuer = clerk) {
+  async function register(claims: Partial<StatementClaims> = {}, issuer = clerk, isSignedHere = false) {
     const statement = await issuer.statement({ issuedAt: clock.seconds, ...claims });
-    const { index } = (await notary.register([statement])).outcomes[0] as { index: number };
+    const { index } = (await notary.register([statement], { isSignedHere })).outcomes[0] as { index: number };
     const { entry, digest } = parseStatement(statement);
     const revocation = { relation: { kind: "revokes", target: leafHash(entry), reason: "error" } } as const;
     const proof = await notary.proofFile(index);
@@ -113,7 +113,7 @@ test("only the log's own key states a root, and no byte of a status proof can be
   const { subject, contentType, digest, mapRoot } = parseProofFile(proof.root).statement;
   const { size, rootHash } = notary.status.head;
   const claims = { subject, contentType, digest, mapRoot, after: { origin: notary.origin, size, rootHash } };
-  const imitation = await register(claims as Partial<StatementClaims>);
+  const imitation = await register(claims as Partial<StatementClaims>, undefined, true); // as earlier versions admitted it
   const forged = encodeStatusProof({ ...proof, root: await notary.proofFile(imitation.index) });
   assert.match((await deed.check(forged)).summary, /no statement of the map's root by the log/);
   const elsewhere = await (await open(t)).register();

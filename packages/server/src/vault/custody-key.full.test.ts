@@ -78,9 +78,9 @@ test("neither an earlier nor a new key can replace an old event", async (t) => {
     const signer = await createFileSigner(path);
     const name = thumbprintUri(keyThumbprint(signer.publicKey));
     const claims = { issuer: name, subject: "record 17", digest: sha256(forged), contentType: custodyContentType };
-    const { outcomes } = await server.notary.register([
-      await signStatement({ ...claims, issuedAt: Math.floor(Date.now() / 1000) }, signer),
-    ]);
+    const statement = await signStatement({ ...claims, issuedAt: Math.floor(Date.now() / 1000) }, signer);
+    // Admission refuses the replaced key; earlier versions did not.
+    const { outcomes } = await server.notary.register([statement], { isSignedHere: true });
     const index = outcomes[0] !== undefined && "index" in outcomes[0] ? outcomes[0].index : -1;
     database.prepare("UPDATE vault_custody SET event = ?, entry_index = ? WHERE sequence = 0").run(forged, index);
     assert.ok(

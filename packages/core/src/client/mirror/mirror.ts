@@ -157,9 +157,9 @@ async function listChanges(writer: MirrorWriter, lists: Record<"issuers" | "anch
 
 /** The notary's status, without the members that only describe the running process. */
 function statusOf({ status }: Source, root: SignedRoot, mirror: Manifest): NotaryStatus {
-  const { origin, version, verifierKeys, receiptKey, keyChanges, witnesses = [], anchoring } = status;
+  const { origin, version, verifierKeys, receiptKey, keyChanges, operator, witnesses = [], anchoring } = status;
   return {
-    ...{ origin, version, verifierKeys, receiptKey, keyChanges },
+    ...{ origin, version, verifierKeys, receiptKey, keyChanges, operator },
     treeSize: root.size,
     rootHash: encodeHex(root.rootHash),
     checkpointTime: isoTime(root.asOf),

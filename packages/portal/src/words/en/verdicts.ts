@@ -106,6 +106,7 @@ export const verdicts = {
       renewal: "Renewed before its algorithms became weak",
       time_stamps: "Time stamp of an authority",
       register: "Its register’s rules were obeyed",
+      authority: "The signer was entitled to issue it",
       evidence: "Hardware evidence of the recorder",
       source: "The recording that it was made from",
       status: "Status proof",
@@ -129,6 +130,7 @@ export const verdicts = {
       time_stamps: "A time stamp authority that you trust confirmed the log’s state.",
       register:
         "Every step of the record since the first registration is in the log and obeyed the register’s rules. This notary’s rules engine decided alone; no ledger took part.",
+      authority: "It is signed by the one who may speak for this register, guard or notary.",
       evidence:
         "Hardware evidence shows which code signed the recording, and your trust file names that code. A physical attack on the machine is not excluded.",
       source: "What is original in this redacted file is as its device signed it.",
@@ -152,6 +154,7 @@ export const verdicts = {
       renewal: "The renewal is not valid.",
       time_stamps: "The time stamp is not valid.",
       register: "A step of the record broke the register’s rules, or its history does not lead to this extract.",
+      authority: "Only the notary or a guard may sign this, and somebody else did.",
       evidence: "The recorder’s hardware evidence is not valid, or your trust file does not accept it.",
       source: "The proof of the recording that this redacted file was made from is invalid.",
       status: "The status proof in this proof file is invalid.",
@@ -174,6 +177,7 @@ export const verdicts = {
       renewal: "No renewal counts here: your trust file asks for none, or for one that this proof lacks.",
       time_stamps: "There is a time stamp; your trust file does not name its authority, or it cannot be checked here.",
       register: "The record’s history is missing or not proven yet.",
+      authority: "Nothing here names the notary’s own keys. Check it online, or with the agency’s newest trust file.",
       evidence: "The recorder has no hardware evidence, or your trust file does not name its code.",
       source: "It cannot be shown yet what is original in this redacted file.",
       status: "No status proof shows that it was current recently enough.",
@@ -214,6 +218,9 @@ export const verdicts = {
     claims: "What the proof claims; nobody vouches for it",
     who: "Who signed",
     key: "Key",
+    issuedBy: "Issued by",
+    ownNotary: (origin: string): string => `The notary ${origin}`,
+    keeper: "The register’s keeper, as its history shows",
     namedByKey: "A signer known only by a key",
     record: "Record",
     inside: {

@@ -109,6 +109,7 @@ export const verdicts: typeof en = {
       renewal: "Renovada antes de que sus algoritmos se debilitaran",
       time_stamps: "Sello de tiempo de una autoridad",
       register: "Se cumplieron las reglas de su registro",
+      authority: "El firmante tenía derecho a expedirlo",
       evidence: "Evidencia de hardware de la grabadora",
       source: "La grabación de la que se hizo",
       status: "Prueba de vigencia",
@@ -132,6 +133,7 @@ export const verdicts: typeof en = {
       time_stamps: "Una autoridad de sellado en la que usted confía confirmó el estado de la bitácora.",
       register:
         "Cada paso de la inscripción desde la primera está en la bitácora pública y cumplió las reglas. Decidió únicamente el motor de reglas de este servicio; no intervino ninguna cadena de bloques.",
+      authority: "Lo firmó quien puede hablar por este registro, vigilante o servicio.",
       evidence:
         "La evidencia de hardware muestra qué código firmó la grabación, y su archivo de confianza nombra ese código. No se excluye un ataque físico a la máquina.",
       source: "Lo que es original en este archivo censurado está como lo firmó su dispositivo.",
@@ -155,6 +157,7 @@ export const verdicts: typeof en = {
       renewal: "La renovación no se sostiene.",
       time_stamps: "El sello de tiempo no se sostiene.",
       register: "Un paso de la inscripción incumplió las reglas del registro, o su historial no lleva a este extracto.",
+      authority: "Solo el servicio o un vigilante puede firmar esto, y lo firmó otra persona.",
       evidence: "La evidencia de hardware de la grabadora no es válida, o su archivo de confianza no la acepta.",
       source: "La prueba de la grabación de la que se hizo este archivo censurado no es válida.",
       status: "La prueba de vigencia de este archivo de prueba no es válida.",
@@ -179,6 +182,8 @@ export const verdicts: typeof en = {
       time_stamps:
         "Hay un sello de tiempo; su archivo de confianza no nombra a su autoridad, o no puede comprobarse aquí.",
       register: "Falta el historial de la inscripción, o aún no está probado.",
+      authority:
+        "Nada aquí nombra las claves del propio servicio. Compruébelo en línea o con el archivo de confianza más reciente del organismo.",
       evidence: "La grabadora no tiene evidencia de hardware, o su archivo de confianza no nombra su código.",
       source: "Todavía no se puede mostrar qué es original en este archivo censurado.",
       status: "Ninguna prueba de vigencia lo bastante reciente muestra que siga vigente.",
@@ -218,6 +223,9 @@ export const verdicts: typeof en = {
     claims: "Lo que la prueba afirma, sin nadie que responda de ello",
     who: "Quién firmó",
     key: "Clave",
+    issuedBy: "Expedido por",
+    ownNotary: (origin: string): string => `El servicio ${origin}`,
+    keeper: "Quien lleva el registro, según su historial",
     namedByKey: "Un firmante conocido solo por su clave",
     record: "Expediente",
     inside: {

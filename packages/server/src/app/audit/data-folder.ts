@@ -3,7 +3,7 @@
  * vault against the log. It may run beside the notary, and needs the passphrase only to open the vault's content.
  */
 
-import { encodeHex, parseStatement, parseVerifierKey } from "@attestry/core";
+import { encodeHex, keyThumbprint, parseStatement, parseVerifierKey } from "@attestry/core";
 import { auditChains } from "../../access/audit/chains.ts";
 import { type AnchorCounts, auditAnchors } from "../../anchoring/audit.ts";
 import { createAnchorSealCheck } from "../../anchoring/seals.ts";
@@ -12,6 +12,7 @@ import { openStorage } from "../../db/storage.ts";
 import { type DataFolder, dataFolder, isWitnessFolder } from "../../folder/data-folder.ts";
 import { namesOf, readOwnKeys } from "../../keys/own-keys.ts";
 import { type AuditSummary, auditLog } from "../../log/audit/audit.ts";
+import { createAuthorityAudit } from "../../log/audit/authority.ts";
 import { checkFiles } from "../../log/audit/files.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import { auditKeyChanges } from "../../log/audit/key-changes.ts";
@@ -24,6 +25,7 @@ import { isCorrection } from "../../log/clock-correction.ts";
 import { createHeadVerifier, readLogPublicKeys } from "../../log/heads.ts";
 import { needsChain } from "../../log/issuers/chains.ts";
 import { lookUpKeys } from "../../log/look-up-keys.ts";
+import { receiptKeysOf } from "../../log/operator.ts";
 import type { LogStore } from "../../log/store/log-store.ts";
 import { openLogStore } from "../../log/store/open.ts";
 import { inheritedSize } from "../../log/succession.ts";
@@ -61,6 +63,8 @@ export interface AuditDataOptions {
 export interface DataAuditSummary extends AuditSummary {
   /** Stored data that nothing can be checked against, as sentences; also in `limits`. */
   readonly unknown: readonly string[];
+  /** Entries that their signers were not entitled to, as sentences. Earlier versions admitted them. */
+  readonly unentitled: readonly string[];
   /** Undefined when there is no vault. */
   readonly vault: VaultAuditSummary | undefined;
   /** Undefined when there is no register. */
@@ -79,7 +83,7 @@ export async function* auditData(options: AuditDataOptions): AsyncGenerator<Find
   if (isWitnessFolder(folder)) {
     const { found, logs, ...said } = await (await import("../../witness/audit/audit.ts")).auditWitness(folder);
     yield* found;
-    const none = { head: undefined, vault: undefined, registers: undefined };
+    const none = { head: undefined, unentitled: [], vault: undefined, registers: undefined };
     return { ...none, ...said, findings: found.length, witness: { logs } };
   }
   await using opened = new AsyncDisposableStack();
@@ -111,10 +115,15 @@ async function* auditAll(
   yield* auditKeyChanges(store, verifier.keyChanges);
   const notes = createNoteChecker(verifier, witnessKeys.map(parseVerifierKey));
   const certificates = new Set<string>();
+  const authority = createAuthorityAudit([
+    ...(await readOwnKeys(folder)).map(keyThumbprint),
+    ...receiptKeysOf(verifier),
+  ]);
   const summary = yield* auditLog({
     store,
-    deriveEntry(entry: Uint8Array) {
+    deriveEntry(entry: Uint8Array, index?: number) {
       const statement = parseStatement(entry);
+      if (index !== undefined) authority.add(index, statement);
       if (needsChain(statement)) certificates.add(encodeHex(statement.key.thumbprint));
       return { issuedAt: statement.issuedAt ?? 0, keys: lookUpKeys(statement) };
     },
@@ -149,7 +158,7 @@ async function* auditAll(
   const registers = counted && { records: counted.records, steps: counted.steps, erased: counted.erased };
   const limits = [...beside.unknown, ...notes.limits(), ...beside.limits, ...summary.limits, ...(vault?.limits ?? [])];
   limits.push(...(counted?.limits ?? []), ...renewed, ...inherited);
-  return { ...summary, limits, unknown: beside.unknown, vault, registers };
+  return { ...summary, limits, unknown: beside.unknown, unentitled: authority.unentitled(), vault, registers };
 }
 
 /** Audits what is stored beside the log: administrators' settings, and data from ledgers, authorities and witnesses. */

@@ -56,6 +56,7 @@ function toEnd({
   vault,
   limits,
   unknown,
+  unentitled,
 }: DataAuditSummary): Pick<AuditReport, "limits" | "unknown"> & { scope: AuditScope } {
   const { size = 0, rootHash, time } = head ?? {};
   const newest = {
@@ -63,7 +64,11 @@ function toEnd({
     ...(time !== undefined && { checkpointTime: new Date(time * 1000).toISOString() }),
   };
   const stored = vault && { objects: vault.objects, events: vault.events, bytes: vault.bytes };
-  return { scope: { treeSize: size, ...newest, ...(stored && { vault: stored }) }, limits, unknown };
+  return {
+    scope: { treeSize: size, ...newest, ...(stored && { vault: stored }) },
+    limits: [...unentitled, ...limits],
+    unknown,
+  };
 }
 
 function tell(message: AuditMessage): void {

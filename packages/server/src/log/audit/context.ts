@@ -6,9 +6,10 @@ export interface AuditOptions {
   readonly store: LogStore;
   /**
    * Derives the rows that an entry requires, as admission does.
+   * @param index Given once for each entry, in the log's order.
    * @throws If the entry cannot be parsed.
    */
-  deriveEntry(entry: Uint8Array): Pick<AdmittedEntry, "issuedAt" | "keys">;
+  deriveEntry(entry: Uint8Array, index?: number): Pick<AdmittedEntry, "issuedAt" | "keys">;
   /** Checks both signatures of a head. @throws when one is not valid */
   checkHead(head: SignedHead): Promise<void>;
   /** Checks the log's signatures on a checkpoint and parses it. @throws when one is not valid */

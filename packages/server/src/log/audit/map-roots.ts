@@ -1,9 +1,10 @@
 /** Builds the map of current state again in a temporary file, and compares it with each root that the log has stated. */
-import { encodeHex, keyThumbprint } from "@attestry/core";
+import { encodeHex } from "@attestry/core";
 import { addAndCompare, createStateMap, mapRootKind } from "@attestry/core/map";
 import type { HeadVerifier } from "../heads.ts";
 import { subjectKey } from "../look-up-keys.ts";
 import { openMapFile } from "../map/map-file.ts";
+import { receiptKeysOf } from "../operator.ts";
 import type { Head, LogStore } from "../store/log-store.ts";
 import type { Finding } from "./finding.ts";
 
@@ -12,13 +13,13 @@ const entriesAtOnce = 2048;
 /** Call it only after the entries and look-up rows up to `head` have passed their audit. */
 export async function* auditMapRoots(
   store: Pick<LogStore, "lookUp" | "readEntries">,
-  { receiptKeyThumbprint, keyChanges }: Pick<HeadVerifier, "receiptKeyThumbprint" | "keyChanges">,
+  verifier: Pick<HeadVerifier, "receiptKeyThumbprint" | "keyChanges">,
   head: Head,
 ): AsyncGenerator<Finding> {
   const range = { from: 0, to: head.size, limit: 1, order: "descending" } as const;
   const [newest] = await store.lookUp(subjectKey(mapRootKind.subject), range);
   if (newest === undefined) return;
-  const logKeys = [receiptKeyThumbprint, ...keyChanges.map(({ from }) => keyThumbprint(from.es256))];
+  const logKeys = receiptKeysOf(verifier);
   const file = await openMapFile("", undefined);
   try {
     const map = createStateMap(file);

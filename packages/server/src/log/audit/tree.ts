@@ -75,7 +75,7 @@ interface Derived {
 async function readLeaves(context: AuditContext, parts: Parts, from: number, to: number): Promise<Leaf[]> {
   const { entries, unreadable } = await readPresent(context, from, to);
   const byTile = await parts.tiles.readLeaves(from, to);
-  const derived = new Map([...entries].map(([index, entry]) => [index, derive(context, entry)]));
+  const derived = new Map([...entries].map(([index, entry]) => [index, derive(context, entry, index)]));
   const seenAt = await findSeen(parts.seen, derived);
   return byTile.map((hash, at): Leaf => {
     const index = from + at;
@@ -84,10 +84,10 @@ async function readLeaves(context: AuditContext, parts: Parts, from: number, to:
   });
 }
 
-function derive({ deriveEntry }: AuditContext, entry: Uint8Array): Derived {
+function derive({ deriveEntry }: AuditContext, entry: Uint8Array, index: number): Derived {
   const hash = leafHash(entry);
   try {
-    return { leafHash: hash, rows: deriveEntry(entry) };
+    return { leafHash: hash, rows: deriveEntry(entry, index) };
   } catch (error) {
     return { leafHash: hash, rows: { reason: reasonOf(error) } };
   }

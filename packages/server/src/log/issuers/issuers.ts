@@ -8,6 +8,7 @@ import {
   encodeCoseKey,
   isAttestryError,
   keyThumbprint,
+  namesLookAlike,
   type PublicKey,
   parseCoseKey,
   sha256,
@@ -62,7 +63,7 @@ export interface Issuers {
 
   /**
    * Enrolls a raw key; `issuer` defaults to its thumbprint URI. Repeating it with the same issuer is not an error.
-   * @throws CONFLICT_EXISTS when it is enrolled for another issuer, or was revoked
+   * @throws CONFLICT_EXISTS when it is enrolled for another issuer, or was revoked; POLICY_AUTHORITY for the agency's name
    */
   addKey(key: PublicKey, issuer?: string): Promise<EnrolledIssuer>;
 
@@ -89,8 +90,20 @@ export function localUserName(origin: string): string {
   return `local user of ${origin}`;
 }
 
-/** @param now whole seconds of Unix time */
-export async function createIssuers(store: IssuerStore, now: () => number): Promise<Issuers> {
+/** The refusal of an issuer's name that looks like the agency's. */
+export function agencysName(issuer: string): AttestryError {
+  const cure = "Enroll a new key under the name of an office or a person.";
+  return new AttestryError(
+    "POLICY_AUTHORITY",
+    `Only the notary signs as the agency, and "${issuer}" looks like its name. ${cure}`,
+  );
+}
+
+/**
+ * @param now whole seconds of Unix time
+ * @param agency the agency's name, which no issuer may take
+ */
+export async function createIssuers(store: IssuerStore, now: () => number, agency?: string): Promise<Issuers> {
   const byId = new Map<string, EnrolledIssuer>();
   const listeners: ((issuer: EnrolledIssuer) => Promise<void>)[] = [];
 
@@ -123,6 +136,8 @@ export async function createIssuers(store: IssuerStore, now: () => number): Prom
   }
 
   async function add(wanted: Issuer): Promise<EnrolledIssuer> {
+    if (agency !== undefined && wanted.issuer !== undefined && namesLookAlike(wanted.issuer, agency))
+      throw agencysName(wanted.issuer);
     const value = enrolled(wanted); // before storing the issuer, refuses one that admission could not use
     return lock.run(async () => {
       const known = byId.get(wanted.id);

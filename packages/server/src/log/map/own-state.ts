@@ -61,6 +61,8 @@ export interface OwnState {
   counts(entry: { readonly index: number; readonly statement: EventClaims }): Promise<boolean>;
   /** Whether a key is the notary's, or was. */
   isOwnKey(thumbprint: Uint8Array): boolean;
+  /** Whether a key is the notary's, and was not replaced before that index (default: the log's end). */
+  isInForce(thumbprint: Uint8Array, index?: number): Promise<boolean>;
   /**
    * "all" if the log has all these fact versions with these values, "none" if it has none of them, otherwise "others".
    */
@@ -144,6 +146,8 @@ export function createOwnState(log: LogState, keys: readonly PublicKey[], curren
     },
     findEvent,
     counts: async ({ index, statement }) => (await candidatesOf(statement)).includes(index),
+    isInForce: async (key, index = Number.MAX_SAFE_INTEGER) =>
+      (await readKeys()).some(({ thumbprint, until }) => index < until && equalBytes(thumbprint, key)),
     isOwnKey: (thumbprint) => thumbprints.some((own) => equalBytes(own, thumbprint)),
     hasStated: (facts) =>
       read((map, own) => {

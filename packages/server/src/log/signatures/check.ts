@@ -9,6 +9,7 @@ import {
   isAttestryError,
   keyForAlgorithm,
   leafHash,
+  ownerOf,
   type PublicKey,
   parseStatement,
   type Statement,
@@ -27,6 +28,8 @@ export interface CheckedStatement extends AdmittedEntry, Pick<Statement, "issuer
   readonly isSigned: boolean | undefined;
   /** Identifies the certificates in the statement's signed header; empty without any. */
   readonly chainId: string;
+  /** Set if only the notary or a guard may sign it (`ownerOf`). */
+  readonly isOwned?: true;
 }
 
 interface Refused {
@@ -100,5 +103,6 @@ function toChecked(statement: Statement, isSigned: boolean | undefined): Checked
   const { entry, issuedAt = 0, issuer, algorithm, key, signedChain } = statement;
   const chainId = signedChain === undefined ? "" : encodeHex(sha256(encodeCbor([...signedChain])));
   const keys = lookUpKeys(statement);
-  return { entry, leafHash: leafHash(entry), issuedAt, keys, issuer, algorithm, key, chainId, isSigned };
+  const checked = { entry, leafHash: leafHash(entry), issuedAt, keys, issuer, algorithm, key, chainId, isSigned };
+  return ownerOf(statement) === undefined ? checked : { ...checked, isOwned: true };
 }

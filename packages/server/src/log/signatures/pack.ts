@@ -35,11 +35,11 @@ export function packChecked(checked: readonly Checked[]): Uint8Array<ArrayBuffer
   const signers = new Map<string, Signer>();
   const rows = checked.map((one): CborValue => {
     if ("error" in one) return [one.error.code, one.error.message];
-    const { entry, leafHash, issuedAt, keys, issuer, algorithm, key, chainId, isSigned = null } = one;
+    const { entry, leafHash, issuedAt, keys, issuer, algorithm, key, chainId, isSigned = null, isOwned = false } = one;
     const id = `${algorithm} ${key.kind} ${encodeHex(key.thumbprint)} ${issuer}`;
     const signer = signers.get(id) ?? { position: signers.size, issuer, algorithm, key };
     signers.set(id, signer);
-    return [entry, leafHash, issuedAt, keys, signer.position, chainId, isSigned];
+    return [entry, leafHash, issuedAt, keys, signer.position, chainId, isSigned, isOwned];
   });
   const named = [...signers.values()].map(({ issuer, algorithm, key }): CborValue => {
     return [issuer, algorithm, key.kind, key.thumbprint];
@@ -57,9 +57,20 @@ export function unpackChecked(message: Uint8Array): Checked[] {
   }));
   return rows.map((row): Checked => {
     if (row.length === 2) return { error: new AttestryError(row[0], row[1]) };
-    const [entry, leafHash, issuedAt, keys, position, chainId, isSigned] = row;
+    const [entry, leafHash, issuedAt, keys, position, chainId, isSigned, isOwned] = row;
     const { issuer, algorithm, key } = signers[position] as Omit<Signer, "position">;
-    return { entry, leafHash, issuedAt, keys, issuer, algorithm, key, chainId, isSigned: isSigned ?? undefined };
+    const checked = {
+      entry,
+      leafHash,
+      issuedAt,
+      keys,
+      issuer,
+      algorithm,
+      key,
+      chainId,
+      isSigned: isSigned ?? undefined,
+    };
+    return isOwned ? { ...checked, isOwned } : checked;
   });
 }
 
@@ -85,6 +96,7 @@ type Fields = [
   signer: number,
   chainId: string,
   isSigned: boolean | null,
+  isOwned: boolean,
 ];
 
 function encode(value: CborValue): Uint8Array<ArrayBuffer> {

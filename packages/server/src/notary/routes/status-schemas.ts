@@ -84,6 +84,9 @@ export const statusSchema: TSchema = resource("StatusAnswer", "The log's keys, s
   keyChanges: Type.Optional(
     Type.Array(Type.String(), { description: "The signed changes of the log's keys, oldest first, base64" }),
   ),
+  operator: Type.Optional(
+    Type.String({ description: "The log's signed statement of the agency's name and the notary's own keys, base64" }),
+  ),
   treeSize: uint,
   rootHash: hash,
   checkpointTime: time,

@@ -90,7 +90,7 @@ test("a forged event releases no hold, whether it is pending or claims a log ent
   const common = { objectId, contentHash, subject, sequence: 2, ...access, time: 1, salt: new Uint8Array(16) };
   const event = encodeCustodyEvent({ ...common, action: "released", order: "case 7" });
   const statement = await vault.clerk.statement({ digest: sha256(event), subject, contentType: custodyContentType });
-  const [outcome] = (await vault.notary.register([statement])).outcomes;
+  const [outcome] = (await vault.notary.register([statement], { isSignedHere: true })).outcomes; // skips admission
   await vault.catalogue.addEvent({ objectId, sequence: 2, event, statement });
   await vault.sweep();
   await assert.rejects(vault.erase(objectId, "order 1", access), { code: "POLICY_RETAINED" });

@@ -1,0 +1,54 @@
+/**
+ * Compares texts as a hurried reader does, so that a reserved subject or name cannot be taken in disguise. The idea is
+ * the "skeleton" of UTS #39; the steps and the table are our own (docs/format/authority.md).
+ */
+
+/** Each character, and those that look like it but that NFKD does not turn into it. */
+const lookAlikes: Readonly<Record<string, string>> = {
+  a: "АаΑαɑᴀ",
+  b: "ВвЬьΒβʙ",
+  c: "Ссςᴄ",
+  d: "Ԁԁᴅđ",
+  e: "ЕеΕεᴇ",
+  f: "Ϝꜰ",
+  g: "Ԍɡɢց",
+  h: "НнҺһΗʜհ",
+  j: "Јјϳᴊ",
+  k: "КкΚκᴋ",
+  l: "ІіӀӏΙιıɩɪǀʟł",
+  m: "МмΜᴍ",
+  n: "пΝηɴո",
+  o: "ОоΟοσᴏօø",
+  p: "РрΡρᴘ",
+  q: "Ԛԛ",
+  r: "гʀ",
+  s: "Ѕѕꜱ",
+  t: "ТтΤτᴛ",
+  u: "υᴜս",
+  v: "Ѵѵνᴠ",
+  w: "Ԝԝᴡ",
+  x: "ХхΧχ",
+  y: "УуҮүΥγʏ",
+  z: "Ζᴢ",
+  ":": "ː˸։׃∶꞉",
+};
+
+const plainOf = new Map(Object.entries(lookAlikes).flatMap(([plain, all]) => [...all].map((one) => [one, plain])));
+
+/** The same text for all that differ only in case, accents, spaces, or characters that look alike. */
+export function skeleton(text: string): string {
+  return text
+    .normalize("NFKD")
+    .replace(/[^!-~]/gu, (one) => (/[\p{M}\p{Z}\p{C}]/u.test(one) ? "" : (plainOf.get(one) ?? one)))
+    .toLowerCase()
+    .replace(/[i1|]/g, "l")
+    .replaceAll("0", "o")
+    .replaceAll("rn", "m")
+    .replaceAll("vv", "w");
+}
+
+/** Whether a reader could take one name for the other. Punctuation does not tell names apart. */
+export function namesLookAlike(one: string, other: string): boolean {
+  const letters = (name: string): string => skeleton(name).replace(/[^\p{L}\p{N}]/gu, "");
+  return letters(one) === letters(other);
+}

@@ -1,0 +1,60 @@
+/**
+ * The operator statement (docs/format/authority.md): with its receipt key, a log names the agency that runs it, and the
+ * keys that the notary signs its own entries with. It is not an entry; proofs and the notary's status carry it.
+ */
+
+import { equalBytes } from "../bytes.ts";
+import { asArray, asBytes, asText, type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";
+import { coseAlgorithm, keyThumbprint } from "../cose/key.ts";
+import { encodeSign1, parseSign1, sigStructure } from "../cose/sign1.ts";
+import { type Signer, verifySignature } from "../crypto/index.ts";
+import { AttestryError } from "../errors.ts";
+import type { Operator } from "../trust.ts";
+import { encodeKccs, parseKccs } from "./kccs.ts";
+import { label } from "./labels.ts";
+
+const code = "MALFORMED_PROOF_FILE";
+const contentType = "application/vnd.attestry.operator+cbor";
+
+export interface SignedOperator extends Operator {
+  /** Thumbprint of the key that signed it. The caller decides whether that is a trusted log's. */
+  readonly signer: Uint8Array;
+}
+
+function headerOf({ algorithm }: Signer["publicKey"]): Uint8Array {
+  if (algorithm === "ML-DSA-44") throw new AttestryError(code, "A receipt key is not of that algorithm.");
+  return encodeCbor(
+    new Map<number, CborValue>([
+      [label.alg, coseAlgorithm[algorithm]],
+      [label.contentType, contentType],
+    ]),
+  );
+}
+
+/** @param signer the log's receipt key */
+export async function signOperator({ name, keys }: Operator, signer: Signer): Promise<Uint8Array> {
+  const protectedBytes = headerOf(signer.publicKey);
+  const payload = encodeCbor([name ?? null, [...keys]]);
+  const unprotected = new Map([[label.kccs, encodeKccs(signer.publicKey)]]);
+  const signature = await signer.sign(sigStructure(protectedBytes, payload));
+  return encodeSign1({ protectedBytes, unprotected, payload, signature });
+}
+
+/** Reads an operator statement strictly, and checks its signature. @throws MALFORMED_PROOF_FILE, MALFORMED_KEY */
+export async function checkOperator(bytes: Uint8Array): Promise<SignedOperator> {
+  const { protectedBytes, unprotected, payload, signature } = parseSign1(bytes, code);
+  const key = parseKccs(unprotected.get(label.kccs) ?? null, code);
+  const isSigned =
+    payload !== null &&
+    unprotected.size === 1 &&
+    equalBytes(protectedBytes, headerOf(key)) &&
+    (await verifySignature(key, sigStructure(protectedBytes, payload), signature));
+  if (!isSigned) throw new AttestryError(code, "The statement of who operates the log is damaged.");
+  const [name, keys, ...more] = asArray(decodeCbor(payload, { code }), "The operator", code);
+  if (more.length > 0) throw new AttestryError(code, "An operator is [name, keys].");
+  return {
+    name: name === null ? undefined : asText(name, "The operator's name", code),
+    keys: asArray(keys, "The operator's keys", code).map((one) => asBytes(one, "An operator's key", code, 32)),
+    signer: keyThumbprint(key),
+  };
+}

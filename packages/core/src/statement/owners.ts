@@ -1,0 +1,50 @@
+/**
+ * The subjects, content types and claims that not every issuer may sign (docs/format/authority.md). The notary's
+ * admission, the verifier and the audit all decide by this table.
+ */
+import { skeleton } from "../skeleton.ts";
+import type { StatementClaims } from "./claims.ts";
+
+/** `notary`: only the notary's own keys may sign it. `guard`: only the issuer of that guard. */
+type Owner = "notary" | "guard";
+
+const notary = {
+  claims: ["extract", "also", "facts", "mapRoot"] as const,
+  subjectPrefixes: ["register:", "Certificate of entry "].map(skeleton),
+  subjects: [
+    "administration",
+    "clock",
+    "current-state",
+    "custody key",
+    "log-keys",
+    "predecessor",
+    "register names",
+    "registers adopted",
+    "registers' secret",
+    "subscriptions sealed",
+  ].map(skeleton),
+  contentTypePrefix: skeleton("application/vnd.attestry"),
+};
+
+const guard = { subjectPrefix: skeleton("guard:"), contentType: "application/vnd.attestry.guard-scan+json" };
+
+type Owned = Pick<StatementClaims, "subject" | "contentType" | "extract" | "also" | "facts" | "mapRoot">;
+
+/** Who alone may sign these claims, or their look-alikes; undefined if every enrolled issuer may. */
+export function ownerOf(claims: Owned): Owner | undefined {
+  const subject = skeleton(claims.subject);
+  const isScan = claims.contentType === guard.contentType;
+  if (
+    notary.claims.some((name) => claims[name] !== undefined) ||
+    notary.subjects.includes(subject) ||
+    notary.subjectPrefixes.some((prefix) => subject.startsWith(prefix)) ||
+    (!isScan && skeleton(claims.contentType ?? "").startsWith(notary.contentTypePrefix))
+  )
+    return "notary";
+  return isScan || subject.startsWith(guard.subjectPrefix) ? "guard" : undefined;
+}
+
+/** The guard that a subject names: `guard:NAME` or `guard:NAME/…`, exactly. Undefined for every other subject. */
+export function guardOf(subject: string): string | undefined {
+  return /^guard:([a-z0-9][a-z0-9_-]{0,39})(?:\/|$)/.exec(subject)?.[1];
+}

@@ -1,0 +1,252 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { type TestLog, testLog, testSigner } from "../../test-kit/log.ts";
+import { freeClaims, notarysClaims } from "../../test-kit/owned.ts";
+import { digest, nameOf, withMap } from "../../test-kit/status.ts";
+import {
+  encodeProofFile,
+  keyThumbprint,
+  leafHash,
+  namesLookAlike,
+  parseProofFile,
+  parseTrustFile,
+  type Report,
+  type Signer,
+  signOperator,
+  speaksFor,
+  type Trust,
+  type TrustedLog,
+  thumbprintUri,
+  verify,
+} from "../index.ts";
+import { scanContentType } from "../row/scan.ts";
+import { examineAuthority } from "./authority.ts";
+import type { TreeFinding } from "./tree.ts";
+
+const time = 1_790_000_000;
+const origin = "log.example.gov/1";
+const [notary, earlier, bank] = [testSigner(), testSigner(), testSigner()];
+const keys = [notary, earlier].map(({ publicKey }) => keyThumbprint(publicKey));
+const credential = { subject: "register:births/S2", contentType: "application/dc+sd-jwt" };
+
+interface Given {
+  readonly operator?: Uint8Array;
+  readonly status?: Uint8Array;
+  readonly later?: Uint8Array[];
+  readonly trust?: Partial<Trust>;
+}
+
+function scene(log: TestLog = testLog(origin, time)) {
+  const [listing] = log.trust.logs as [TrustedLog];
+  const proofOf = async (index: number, operator?: Uint8Array): Promise<Uint8Array> => {
+    const { evidence } = parseProofFile(await log.proof(index));
+    return log.proof(index, { evidence: { ...evidence, operator } });
+  };
+  return {
+    ...withMap(log, time),
+    log,
+    listing,
+    proofOf,
+    operator: (signer: Signer = log.receiptSigner) => signOperator({ name: "Kent County", keys }, signer),
+    report: async (index: number, { operator, trust, ...more }: Given = {}): Promise<Report> =>
+      verify({ proof: await proofOf(index, operator), digest, trust: { ...log.trust, ...trust }, ...more }),
+  };
+}
+
+const operators = [{ origin, name: "County of Kent", keys, by: "trust_file" } as const];
+const authorityOf = ({ checks }: Report) => checks.find(({ name }) => name === "authority");
+
+test("what the notary owns is untrusted from another key, in every disguise; the rest is free", async () => {
+  const { add, report } = scene();
+  for (const claims of notarysClaims) {
+    const what = JSON.stringify(claims);
+    const forged = await report(await add(bank, claims), { trust: { operators } });
+    assert.deepEqual([forged.verdict, authorityOf(forged)?.code], ["untrusted", "VERIFY_AUTHORITY"], what);
+    assert.deepEqual([forged.issuedBy, speaksFor(forged)], [undefined, undefined], what);
+    assert.equal(authorityOf(await report(await add(notary, claims), { trust: { operators } }))?.status, "pass", what);
+  }
+  for (const claims of freeClaims) {
+    const free = await report(await add(bank, claims), { trust: { operators } });
+    assert.deepEqual([free.verdict, authorityOf(free), speaksFor(free)], ["verified", undefined, undefined]);
+  }
+});
+
+test("the trust file, the operator statement and a status proof each name the keeper; without them it is open", async () => {
+  const { add, stateRoot, report, operator } = scene();
+  const entries = [await add(notary, credential), await add(earlier, credential), await add(bank, credential)];
+  const root = await stateRoot({ ownKeys: keys });
+  for (const [at, index] of entries.entries()) {
+    const sources: [Given, string, string][] = [
+      [{ trust: { operators } }, "trust_file", "Issued by County of Kent."],
+      [{ operator: await operator() }, "log", "Issued by Kent County."],
+      [{ operator: await operator(), trust: { operators } }, "trust_file", "Issued by County of Kent."],
+      [{ status: await root.ofEntry(index) }, "log", `Issued by the notary ${origin}.`],
+    ];
+    for (const [given, by, words] of sources) {
+      const found = await report(index, given);
+      assert.equal(found.verdict, at < 2 ? "verified" : "untrusted");
+      if (at === 2) continue;
+      assert.equal(authorityOf(found)?.facts?.["by"], by);
+      assert.ok(found.summary.startsWith(words), found.summary);
+      assert.deepEqual(speaksFor(found), { kind: "register", register: "births", record: "S2" });
+    }
+    const open = await report(index);
+    assert.deepEqual([open.verdict, open.issuedBy, speaksFor(open)], ["incomplete", undefined, undefined]);
+  }
+});
+
+test("a list counts only from the entry's log or its successor, and from keys that nobody else may have", async () => {
+  const signers = { ES256: testSigner("ES256"), EdDSA: testSigner("EdDSA"), "ML-DSA-44": testSigner("ML-DSA-44") };
+  const logOf = (name: string): TestLog => testLog(name, time, (algorithm) => signers[algorithm as "ES256"]);
+  const { add, report, operator, listing } = scene(logOf(origin));
+  const index = await add(notary, credential);
+  const other = scene(testLog("other.example", time));
+  const generation = { ...other.listing, origin };
+  const byOther = await other.operator();
+  const named = (log: TrustedLog): Given => ({
+    trust: { logs: [listing, log], operators: operators.map((one) => ({ ...one, origin: log.origin })) },
+  });
+  const cases: [string, Given, Report["verdict"]][] = [
+    ["signed by the forger", { operator: await operator(bank) }, "incomplete"],
+    ["signed by another trusted log", { operator: byOther, trust: { logs: [listing, other.listing] } }, "incomplete"],
+    ["named for another log", named(other.listing), "incomplete"],
+    ["named for the successor", named(logOf("log.example.gov/2").trust.logs[0] as TrustedLog), "verified"],
+    ["signed by the log's newer keys", { operator: byOther, trust: { logs: [listing, generation] } }, "verified"],
+    ["replaced", { operator: byOther, trust: { logs: [listing, { ...generation, lastSize: 9 }] } }, "incomplete"],
+    ["stolen", { operator: byOther, trust: { logs: [listing, { ...generation, stolenSince: 9 }] } }, "incomplete"],
+    [
+      "listed twice, once as replaced",
+      { operator: byOther, trust: { logs: [listing, generation, { ...generation, lastSize: 9 }] } },
+      "incomplete",
+    ],
+    [
+      "of the receipt's time",
+      { operator: await operator(), trust: { logs: [{ ...listing, lastSize: 9 }] } },
+      "verified",
+    ],
+  ];
+  for (const [what, given, verdict] of cases) assert.equal((await report(index, given)).verdict, verdict, what);
+  const unproven = await report(index, { trust: { operators, logs: [{ ...listing, lastSize: 0 }] } });
+  assert.deepEqual([authorityOf(unproven)?.status, unproven.issuedBy], ["unknown", undefined]);
+});
+
+test("a change of any byte of the operator statement makes the proof invalid", async () => {
+  const { add, report, operator } = scene();
+  const [index, intact] = [await add(notary), await operator()];
+  for (let at = 0; at < intact.length; at += 3) {
+    const { verdict, issuedBy } = await report(index, { operator: intact.with(at, (intact[at] ?? 0) ^ 1) });
+    assert.deepEqual([verdict, issuedBy], ["invalid", undefined], `byte ${at}`);
+  }
+});
+
+test("an extract of an earlier version rests on its history, unless anything lists the notary's keys", async () => {
+  const { add, log, report } = scene();
+  const extract = { register: "land", record: "4711", version: 1, step: digest };
+  const index = await add(bank, { subject: "register:land/4711", extract });
+  const { statement } = parseProofFile(await log.proof(index));
+  const given = { tree: { included: true } as TreeFinding, trust: log.trust, hasHistory: true };
+  const [alone] = await examineAuthority(statement, { ...given, operators: { lists: [], logs: [] } });
+  assert.deepEqual([alone?.status, alone?.facts?.["by"]], ["pass", "history"]);
+  const [listed] = await examineAuthority(statement, { ...given, operators: { lists: operators, logs: [] } });
+  assert.equal(listed?.status, "fail");
+  assert.equal(authorityOf(await report(index))?.status, "unknown", "the claim alone is no history");
+});
+
+test("the log's own key speaks for the notary, and the whole register is told from a record", async () => {
+  const { add, log, report } = scene();
+  assert.deepEqual(speaksFor(await report(await add(log.receiptSigner, { subject: "clock" }))), { kind: "notary" });
+  for (const [subject, expected] of [
+    ["register:land", { kind: "register", register: "land" }],
+    ["register:*", { kind: "notary" }],
+    ["deed", undefined],
+  ] as const)
+    assert.deepEqual(speaksFor(await report(await add(notary, { subject }), { trust: { operators } })), expected);
+});
+
+test("a scan speaks for its signer's guard of that name, or for the one that the trust file names", async () => {
+  const { add, report } = scene();
+  const scan = { subject: "guard:county", contentType: scanContentType, issuer: "IT" };
+  const index = await add(bank, scan);
+  for (const [guards, verdict] of [
+    [[], "verified"],
+    [[{ name: "county", issuer: "IT" }], "verified"],
+    [[{ name: "city", issuer: "Clerk" }], "verified"],
+    [[{ name: "county", issuer: "Clerk" }], "untrusted"],
+  ] as const) {
+    const found = await report(index, { trust: { guards } });
+    assert.equal(found.verdict, verdict);
+    assert.deepEqual(speaksFor(found), verdict === "verified" ? { kind: "guard", guard: "county" } : undefined);
+  }
+  for (const subject of ["deed", "Guard:county", "guard:c\u043eunty", "guard:county ", "guard:"])
+    assert.equal((await report(await add(bank, { ...scan, subject }))).verdict, "untrusted", subject);
+});
+
+test("the notary's new key supersedes what its earlier key issued, and a stranger does not", async () => {
+  const { add, log, report, operator, stateRoot } = scene();
+  for (const [first, second, verdict] of [
+    [earlier, notary, "superseded"],
+    [earlier, bank, "verified"],
+    [bank, notary, "verified"],
+  ] as const) {
+    const index = await add(first);
+    const target = leafHash(parseProofFile(await log.proof(index)).statement.entry);
+    const later = [await log.proof(await add(second, { relation: { kind: "supersedes", target, reason: "sold" } }))];
+    assert.equal((await report(index, { operator: await operator(), later })).verdict, verdict);
+    const status = await (await stateRoot({ ownKeys: keys })).ofEntry(index);
+    assert.equal((await report(index, { status })).verdict, verdict === "verified" ? verdict : "incomplete");
+  }
+});
+
+test("a name comes from a trusted party, never from the document, and no issuer has the agency's", async () => {
+  const { add, report, operator, listing, log } = scene();
+  const [own, clerk] = [await add(notary), await add(bank, { issuer: "Clerk" })];
+  const [unnamed, taken] = [await add(bank), await add(bank, { issuer: "C0unty of Kent." })];
+  const byProof = { logs: [{ ...listing, isNamedByProof: true }] };
+  const issuers = (issuer: string): Partial<Trust> => ({
+    operators,
+    issuers: [{ issuer, keys: [keyThumbprint(bank.publicKey)] }],
+  });
+  const cases: [number, Given, object][] = [
+    [own, { operator: await operator() }, { role: "notary", name: "Kent County", namedBy: "log" }],
+    [own, { operator: await operator(), trust: byProof }, { role: "notary" }],
+    [clerk, { operator: await operator() }, { role: "issuer", name: "Clerk", namedBy: "log" }],
+    [clerk, { trust: issuers("Clerk") }, { role: "issuer", name: "Clerk", namedBy: "trust_file" }],
+    [clerk, { trust: byProof }, { role: "issuer" }],
+    [unnamed, {}, { role: "issuer" }],
+    [taken, { trust: { operators } }, { role: "issuer" }],
+    [taken, { trust: issuers("C0unty of Kent.") }, { role: "issuer", name: "C0unty of Kent.", namedBy: "trust_file" }],
+  ];
+  for (const [index, given, expected] of cases)
+    assert.deepEqual((await report(index, given)).issuedBy, { origin, ...expected });
+  assert.match((await report(clerk)).summary, /^Signed by Clerk\. /);
+  assert.match((await report(unnamed)).summary, /^Signed by a signer known only by a key\. /);
+  assert.equal((await report(clerk, { trust: { acceptEnrolled: false } })).issuedBy, undefined);
+  const bare = encodeProofFile({ ...parseProofFile(await log.proof(clerk)), receipts: [] });
+  assert.equal(
+    (await verify({ proof: bare, digest, trust: { ...log.trust, ...issuers("Clerk") } })).issuedBy,
+    undefined,
+  );
+});
+
+test("names look alike across case, punctuation, accents and scripts", () => {
+  for (const name of ["KENT COUNTY", "Kent-County", "Kent C0unty", "\u041aent Count\u0443", "Ként County."])
+    assert.ok(namesLookAlike(name, "Kent County"), name);
+  for (const name of ["Kent County Sheriff", "Kane County"]) assert.ok(!namesLookAlike(name, "Kent County"), name);
+});
+
+test("a trust file's operators and guards are read strictly", () => {
+  const [{ verifierKeys, receiptKeys }] = scene().log.trust.logs as [TrustedLog];
+  const logs = [
+    { origin, verifierKeys: verifierKeys.map(({ text }) => text), receiptKeys: receiptKeys.map(thumbprintUri) },
+  ];
+  const operator = { origin, name: "County of Kent", keys: [notary, earlier].map(nameOf) };
+  const read = (members: object): Trust => parseTrustFile(JSON.stringify({ logs, ...members }));
+  const guards = [{ name: "county", issuer: "IT" }];
+  assert.deepEqual([read({ operators: [operator] }).operators, read({ guards }).guards], [operators, guards]);
+  for (const members of [
+    { operators: [{ ...operator, origin: "other" }] },
+    { operators: [{ ...operator, keys: [] }] },
+    { guards: [{ name: "County", issuer: "IT" }] },
+  ])
+    assert.throws(() => read(members), { code: "MALFORMED_TRUST_FILE" });
+});

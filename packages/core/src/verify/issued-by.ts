@@ -1,0 +1,53 @@
+/** Who stands behind a document, and whom they speak for. Nothing here affects the verdict. */
+import { parseThumbprintUri } from "../cose/key.ts";
+import { namesLookAlike } from "../skeleton.ts";
+import type { Statement } from "../statement/statement.ts";
+import { type Operators, whoNamesOwnKey } from "./authority.ts";
+import type { Check, IssuedBy, Report, VouchedBy } from "./report.ts";
+
+/** Undefined unless the signature, the entry and the signer's right to sign it are proven. */
+export function issuedByOf(
+  statement: Statement,
+  { checks, signer, origin }: { checks: readonly Check[]; signer: VouchedBy["signer"]; origin: string | undefined },
+  operators: Operators,
+): IssuedBy | undefined {
+  const find = (name: Check["name"]): Check | undefined => checks.find((check) => check.name === name);
+  const needed = [find("signature"), find("issuer"), ...checks.filter(({ name }) => name === "authority")];
+  if (origin === undefined || needed.some((check) => check?.status !== "pass")) return undefined;
+  if (find("authority")?.facts?.["by"] === "history") return { role: "keeper", origin };
+  const agency = operators.lists.find(({ name }) => name !== undefined);
+  const isNotary = whoNamesOwnKey(statement, operators) !== undefined;
+  const unnamed = { role: isNotary ? "notary" : "issuer", origin } as const;
+  if (signer === "nobody") return unnamed;
+  if (isNotary) return agency?.name === undefined ? unnamed : { ...unnamed, name: agency.name, namedBy: agency.by };
+  const name = statement.issuer;
+  const isTaken = signer !== "trust_file" && agency?.name !== undefined && namesLookAlike(name, agency.name);
+  if (isTaken || parseThumbprintUri(name) !== undefined) return unnamed;
+  if (signer === "log") return { ...unnamed, name, namedBy: "log" };
+  return { ...unnamed, name, namedBy: find("issuer")?.facts?.["by"] === "key" ? "trust_file" : "certificate" };
+}
+
+/** The first line of a verdict, such as "Issued by Kent County". Only the notary issues; everybody else signs. */
+export function describeIssuer({ role, name, origin }: IssuedBy): string {
+  if (role === "keeper") return "Issued by the register's keeper, as its history shows";
+  if (role === "notary") return `Issued by ${name ?? `the notary ${origin}`}`;
+  return `Signed by ${name ?? "a signer known only by a key"}`;
+}
+
+/** Whom a statement speaks for. `record` is absent for a statement about the whole register. */
+export type Principal =
+  | { readonly kind: "register"; readonly register: string; readonly record?: string }
+  | { readonly kind: "guard"; readonly guard: string }
+  | { readonly kind: "notary" };
+
+/**
+ * Whom the report's statement is proven to speak for; undefined if it speaks only for its signer. Anybody can notarize
+ * a forged credential under a free subject, so compare the result with what the content claims to be.
+ */
+export function speaksFor({ checks, statement, issuedBy }: Report): Principal | undefined {
+  const facts = checks.find(({ name }) => name === "authority")?.facts;
+  if (issuedBy === undefined || statement === undefined || facts === undefined) return undefined;
+  if (facts["owner"] === "guard") return { kind: "guard", guard: String(facts["guard"]) };
+  const [, register, record] = /^register:([^/*]+)(?:\/(.+))?$/.exec(statement.subject) ?? [];
+  return register === undefined ? { kind: "notary" } : { kind: "register", register, ...(record && { record }) };
+}

@@ -1,0 +1,77 @@
+/**
+ * The only place that turns the results of checks into a verdict. An unknown result never counts as a pass, and an
+ * unreachable server is never reported as a forgery.
+ */
+import type { Relation } from "../statement/claims.ts";
+import type { Check, CheckName, LaterStatement, Report, Verdict } from "./report.ts";
+
+/** The conditions are tested in order, and the first that applies gives the verdict. */
+export function verdictOf(
+  checks: readonly Check[],
+  later: readonly LaterStatement[],
+  isLaterOpen: boolean,
+  relation: Relation | undefined,
+): Verdict {
+  if (checks.some(isBroken)) return "invalid";
+  if (checks.some(isUnvouched)) return "untrusted";
+  if (checks.some(({ name, status }) => name === "content" && status === "fail")) return "altered";
+  if (later.some(({ kind }) => kind === "revokes")) return "revoked";
+  if (later.length > 0) return "superseded";
+  if (isLaterOpen || checks.some(isOpen)) return "incomplete";
+  // A revocation has the same content hash as the statement that it revokes, so its proof must not give `verified`.
+  return relation?.kind === "revokes" ? "revoked" : "verified";
+}
+
+/** Whether the check makes the proof invalid, regardless of the trust file. */
+export function isBroken({ name, status, code }: Check): boolean {
+  return status === "fail" && essential.includes(name) && !unvouched.includes(code ?? "");
+}
+
+/** Whether the check failed only because no trusted party vouches for the log, the issuer or a ledger's block. */
+function isUnvouched(check: Check): boolean {
+  const { name, status } = check;
+  return status === "fail" && !isBroken(check) && name !== "content" && name !== "later";
+}
+
+/** Whether the verdict needs this check, and its result is unknown. */
+export function isOpen({ name, status, facts }: Check): boolean {
+  // Hardware evidence, renewals and status proofs are needed only where the trust file asks for them.
+  const isUnasked = ["evidence", "renewal", "status"].includes(name) && facts?.["wanted"] === 0;
+  return status === "unknown" && !optional.includes(name) && !isUnasked;
+}
+
+/** Checks whose failure makes the proof invalid, regardless of the trust file. */
+const essential: readonly CheckName[] = [
+  "format",
+  "issuer_key",
+  "signature",
+  "inclusion",
+  "receipt",
+  "checkpoint",
+  "witnesses",
+  "time",
+  "not_before",
+  "anchors",
+  "time_stamps",
+  "register",
+  "source",
+  "status",
+];
+/**
+ * Error codes of essential checks that mean only that no trusted party vouches for the proof, for example because a key
+ * has changed since. They give `untrusted`, not `invalid`.
+ */
+const unvouched: readonly string[] = [
+  "VERIFY_UNTRUSTED",
+  "VERIFY_ANCHOR_LEDGER",
+  "VERIFY_ANCHOR_HEADER",
+  "VERIFY_ANCHOR_SEALS",
+  "VERIFY_ANCHOR_MEMBERS",
+];
+/** Checks that may be `unknown` without making the verdict incomplete; the report still lists them. */
+export const optional: readonly CheckName[] = ["not_before", "anchors", "time_stamps", "later"];
+
+/** The first check that prevents a better verdict. */
+export function problemOf({ verdict, checks }: Pick<Report, "verdict" | "checks">): Check | undefined {
+  return checks.find(verdict === "invalid" ? isBroken : verdict === "untrusted" ? isUnvouched : isOpen);
+}

@@ -1,0 +1,55 @@
+/**
+ * Names the entries that their signers were not entitled to. Earlier versions admitted them. They are not damage: they
+ * stay in the log for good, and no repair removes them, so they are listed apart from the findings.
+ */
+import { encodeHex, guardOf, handOverKind, ownerOf, type Statement } from "@attestry/core";
+import { scanContentType } from "@attestry/core/row";
+
+export interface AuthorityAudit {
+  /** Call it for each entry, in the log's order. */
+  add(index: number, statement: Statement): void;
+  /** A sentence for each such entry, up to `most`, and then one that counts the rest. */
+  unentitled(): string[];
+}
+
+/** @param ownKeys thumbprints of the notary's own keys and of the log's receipt keys, current and earlier */
+export function createAuthorityAudit(ownKeys: readonly Uint8Array[], most = 1000): AuthorityAudit {
+  const own = new Set(ownKeys.map(encodeHex));
+  const replaced = new Set<string>();
+  /** By guard, the issuers of its scans; the first holds the name. */
+  const guards = new Map<string, string[]>();
+  const named: string[] = [];
+  let count = 0;
+
+  function checkGuard({ subject, contentType, issuer }: Statement): string | undefined {
+    const guard = guardOf(subject);
+    if (guard === undefined) return "It imitates a guard's statement.";
+    const issuers = guards.get(guard) ?? [];
+    if (issuers.includes(issuer)) return undefined;
+    if (contentType === scanContentType) guards.set(guard, [...issuers, issuer]);
+    return issuers[0] && `The guard ${guard} was first used by ${issuers[0]}. This issuer speaks only for its own.`;
+  }
+
+  function check(statement: Statement): string | undefined {
+    const { key, contentType, subject, digest } = statement;
+    const signer = encodeHex(key.thumbprint);
+    if (replaced.has(signer)) return "This key of the notary had been replaced by then.";
+    if (own.has(signer)) {
+      const isHandOver = contentType === handOverKind.contentType && subject === handOverKind.subject;
+      if (isHandOver && encodeHex(digest) !== signer) replaced.add(encodeHex(digest));
+      return undefined;
+    }
+    const owner = ownerOf(statement);
+    if (owner === "guard") return checkGuard(statement);
+    return owner && "Only the notary may sign that. It does not speak for the notary or its registers.";
+  }
+
+  return {
+    add(index, statement) {
+      const why = check(statement);
+      if (why === undefined || ++count > most) return;
+      named.push(`Entry ${index} (${statement.subject}) is signed by ${statement.issuer}. ${why}`);
+    },
+    unentitled: () => (count > most ? [...named, `There are ${count - most} more such entries.`] : named),
+  };
+}

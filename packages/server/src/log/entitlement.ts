@@ -1,0 +1,102 @@
+/**
+ * The last step of admission: may this signer sign this? Only the notary speaks for its registers and its own events,
+ * and a guard's name belongs to the issuer that used it first (docs/format/authority.md).
+ */
+import {
+  AttestryError,
+  decodeBase64Url,
+  guardOf,
+  namesLookAlike,
+  ownerOf,
+  parseStatement,
+  type Statement,
+} from "@attestry/core";
+import { createLock } from "@attestry/core/lock";
+import { eventsKey } from "@attestry/core/map";
+import { guardSubject, scanContentType } from "@attestry/core/row";
+import { agencysName, type Issuers } from "./issuers/issuers.ts";
+import type { LogState } from "./map/log-state.ts";
+import type { OwnKeys } from "./operator.ts";
+import { type EntryQuery, type FoundPage, findNewest } from "./search.ts";
+import type { CheckedStatement } from "./signatures/check.ts";
+
+export interface EntitlementOptions {
+  readonly issuers: Pick<Issuers, "list" | "findKey">;
+  readonly state: LogState;
+  /** The agency's name. */
+  readonly name: string | undefined;
+  own(): OwnKeys;
+  find(query: EntryQuery): Promise<FoundPage>;
+}
+
+/**
+ * Checks a statement whose signature is valid. Returns nothing at once for most statements, which nobody owns.
+ * @throws POLICY_AUTHORITY
+ */
+export type CheckEntitled = (statement: CheckedStatement) => Promise<void> | undefined;
+
+type Signer = Pick<Statement, "issuer" | "key">;
+
+export function createEntitlement(options: EntitlementOptions): CheckEntitled {
+  const { issuers, state, name: agency, own } = options;
+  /** By guard, the signers whose scans this process has admitted. The log may not have those scans yet. */
+  const admitted = new Map<string, Signer[]>();
+  const lock = createLock();
+  let lastName: string | undefined; // statements mostly come in runs by one issuer
+
+  /** Who has registered scans of the guard. The map lists those of enrolled keys; certified ones are searched for. */
+  async function signersOf(guard: string, issuer: string): Promise<Signer[]> {
+    const subject = guardSubject(guard);
+    const keys = issuers.list().flatMap((one): Signer[] => {
+      return one.kind === "key"
+        ? [{ issuer: one.issuer, key: { kind: "kid", thumbprint: decodeBase64Url(one.id) } }]
+        : [];
+    });
+    const listed = await state.read((map) =>
+      keys.filter(({ key }) => map.get(eventsKey(key.thumbprint, scanContentType, subject)) !== undefined),
+    );
+    const found = await Promise.all([findNewest(options, { subject }), findNewest(options, { subject, issuer })]);
+    return [
+      ...listed,
+      ...found.flatMap((one) => (one?.statement.contentType === scanContentType ? one.statement : [])),
+    ];
+  }
+
+  async function checkGuard({ subject, contentType, issuer, key }: Statement): Promise<void> {
+    const guard = guardOf(subject);
+    if (guard === undefined)
+      throw refusal('Subjects that begin with "guard:", and the content type of scans, are only for guards.');
+    const known = admitted.get(guard) ?? [];
+    if (known.some((one) => one.issuer === issuer)) return;
+    const signers = [...known, ...(await signersOf(guard, issuer))];
+    const holder = signers.find((one) => issuers.findKey(one.key.thumbprint)?.revoked === undefined);
+    if (holder !== undefined && !signers.some((one) => one.issuer === issuer))
+      throw refusal(
+        `The guard ${guard} belongs to ${holder.issuer}. Give your guard another name, or have that issuer's key revoked.`,
+      );
+    if (contentType === scanContentType) admitted.set(guard, [...known, { issuer, key }]);
+  }
+
+  async function checkOwned({ entry, key }: CheckedStatement): Promise<void> {
+    if (own().has(key)) {
+      if (await own().state.isInForce(key.thumbprint)) return;
+      throw refusal("This key of the notary was replaced, and can no longer register statements.");
+    }
+    const statement = parseStatement(entry);
+    if (ownerOf(statement) === "guard") return lock.run(() => checkGuard(statement));
+    throw refusal(
+      `Only the notary itself may sign this: its subject (${statement.subject}), its content type or one of its claims is reserved. Use another subject.`,
+    );
+  }
+
+  return (statement) => {
+    const { issuer, isOwned, key } = statement;
+    if (agency !== undefined && issuer !== lastName && namesLookAlike(issuer, agency)) throw agencysName(issuer);
+    lastName = issuer;
+    return isOwned || own().has(key) ? checkOwned(statement) : undefined;
+  };
+}
+
+function refusal(message: string): AttestryError {
+  return new AttestryError("POLICY_AUTHORITY", message);
+}
