@@ -242,7 +242,9 @@ export async function openRecorder(options: RecorderOptions, resumeFrom: StartMa
     async end(reason, given) {
       if (fullSince !== undefined) gap("disk-full", elapsed());
       cutter.end(lastCame);
-      const video = (await tap?.end()) ?? whole?.video ?? given;
+      // A fault in reading the frames is thrown only after the recording was closed, so that its segments are signed.
+      const faults: unknown[] = [];
+      const video = (await tap?.end().catch((error: unknown) => void faults.push(error))) ?? whole?.video ?? given;
       frames = video?.marks(maxProofFileLength - evidenceRoom - markRoom * frontier.size) ?? [];
       await signing;
       hasEnded = true;
@@ -251,6 +253,7 @@ export async function openRecorder(options: RecorderOptions, resumeFrom: StartMa
       await content?.datasync();
       await content?.close();
       if (failure !== undefined) throw failure;
+      if (faults.length > 0) throw faults[0];
       spool.setPrevious(recording.id, frontier.root());
     },
   };

@@ -80,7 +80,7 @@ export async function* readTopics(
     });
     client.on("error", (error) => {
       if (protocolVersion === 5 && otherVersion.has(error.code) && client === connection) {
-        void client.endAsync(true).catch(() => {});
+        void client.endAsync(true).catch(() => {}); // harmless: clean-up
         connection = open(4);
       } else onTrouble(error.message || String(error.code));
     });
@@ -101,7 +101,7 @@ export async function* readTopics(
     }
   } finally {
     stop.removeEventListener("abort", wake);
-    await connection.endAsync().catch(() => {});
+    await connection.endAsync().catch(() => {}); // harmless: clean-up
   }
 }
 

@@ -71,7 +71,7 @@ function inThread(file: FileHandle, size: number, stop: AbortSignal | undefined)
   const options = { execArgv: [], workerData, resourceLimits: { maxYoungGenerationSizeMb: 2 } };
   const thread = new Worker(new URL("./hash-thread.ts", import.meta.url), options);
   const hashed = once(thread, "message") as Promise<[HashedPrefixes]>;
-  hashed.catch(() => {}); // awaited later, unless the file is not a video
+  hashed.catch(() => {}); // harmless: awaited elsewhere; unless the file is not a video
   const spare = new Uint8Array(1024 * 1024);
   return {
     async read(from, wanted, isBrief) {

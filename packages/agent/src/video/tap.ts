@@ -1,10 +1,11 @@
 /** Reads the frames of a stream while it is recorded, so that they can be signed when the recording ends. */
+import { fallbackIf } from "@attestry/core/fallback";
 import { type IndexedVideo, indexVideo, type Read } from "@attestry/core/frames";
 
 export interface FrameTap {
   /** Resolves when the reader needs more bytes. */
   add(bytes: Uint8Array): Promise<void>;
-  /** Undefined if the content is not a video, or cannot be read in one pass without seeking back. */
+  /** Undefined if the content is not a video, or cannot be read in one pass without seeking back. Rejects on any other fault. */
   end(): Promise<IndexedVideo | undefined>;
 }
 
@@ -13,6 +14,8 @@ export interface FrameTap {
  * signed without frames.
  */
 const mostHeld = 64 * 1024 * 1024;
+
+class OutOfOrder extends Error {}
 
 export function tapFrames(): FrameTap {
   let held: Uint8Array[] = [];
@@ -26,7 +29,7 @@ export function tapFrames(): FrameTap {
     });
 
   const read: Read = async (from, to, isBrief) => {
-    if (from < start || to - start > mostHeld) throw new RangeError("The video cannot be read in order.");
+    if (from < start || to - start > mostHeld) throw new OutOfOrder("The video cannot be read in order.");
     if (to > end && state === "open") {
       await new Promise<void>((resume) => {
         waiting = { to, resume };
@@ -45,13 +48,14 @@ export function tapFrames(): FrameTap {
     return bytes;
   };
 
-  // An error in reading the frames must not stop the recording. The stream is then signed by its segments alone.
+  // Such a stream is signed by its segments alone.
   const indexed = indexVideo(read)
-    .catch(() => undefined)
+    .catch(fallbackIf((error) => error instanceof OutOfOrder, undefined))
     .finally(() => {
       [state, held] = ["done", []];
       onWaiting();
     });
+  indexed.catch(() => {}); // harmless: awaited elsewhere; `end` returns it
   const resume = (): void => {
     waiting?.resume();
     waiting = undefined;

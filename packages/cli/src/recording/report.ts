@@ -1,7 +1,7 @@
 /** A recorder's output: each recording's proof file, progress messages and errors. */
 import { existsSync } from "node:fs";
 import type { Recorded } from "@attestry/agent";
-import { type AttestryError, equalBytes, parseProofFile } from "@attestry/core";
+import { type AttestryError, equalBytes, isAttestryError, parseProofFile } from "@attestry/core";
 import { readProof } from "../files/proof.ts";
 import { saveCopy, writeFileWhole } from "../files/write-file.ts";
 import { type Output, plain } from "../terminal/output.ts";
@@ -57,7 +57,8 @@ export function writeRecordingProof(path: string, proof: Uint8Array): void {
 function isOfSameContent(path: string, proof: Uint8Array): boolean {
   try {
     return equalBytes(readProof(path).statement.digest, parseProofFile(proof).statement.digest);
-  } catch {
-    return false; // an unreadable file is kept too
+  } catch (error) {
+    if (isAttestryError(error)) return false; // an unreadable file is kept too
+    throw error;
   }
 }

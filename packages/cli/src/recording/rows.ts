@@ -4,6 +4,7 @@ import {
   createFrontier,
   encodeHex,
   encodeMark,
+  isAttestryError,
   isWhole,
   leafHash,
   parseProofFile,
@@ -75,7 +76,8 @@ function rootsOf({ marks }: Recording): readonly string[] {
 function tryParse(proof: Uint8Array): ReturnType<typeof parseProofFile> | undefined {
   try {
     return parseProofFile(proof);
-  } catch {
-    return undefined; // a damaged proof is reported by the file's verdict
+  } catch (error) {
+    if (isAttestryError(error)) return undefined; // a damaged proof is reported by the file's verdict
+    throw error;
   }
 }

@@ -166,7 +166,7 @@ async function recordOne(
   const events = { note, onTrouble, onErrorPage, onFiles };
   const resumed = device.interrupted();
   const resuming = device.resume();
-  resuming.catch(() => {}); // the promise is awaited below
+  resuming.catch(() => {}); // harmless: awaited elsewhere
   if (source === undefined || !comesOnce(source)) await resuming;
   while (source !== undefined && !stop.aborted) {
     try {

@@ -26,8 +26,9 @@ export function* readMessages(content: Uint8Array): Generator<Sighting> {
 function parse(text: string): unknown {
   try {
     return JSON.parse(text);
-  } catch {
-    return undefined;
+  } catch (error) {
+    if (error instanceof SyntaxError) return undefined;
+    throw error;
   }
 }
 

@@ -102,7 +102,11 @@ async function take(seen: Seen, recording: Recording): Promise<boolean> {
     recording.note(
       plain(`${name} ${whyAgain[found.kind]} It is now ${encodeFileSubject(subject)}; the earlier proof stays.`),
     );
-  if (version > 1 && found.kind === "new" && recording.device.uploads().some((one) => one.path === path))
+  if (
+    version > 1 &&
+    (found.kind === "new" || found.kind === "unknown") &&
+    recording.device.uploads().some((one) => one.path === path)
+  )
     recording.note(`The earlier ${plain(name)} was replaced before it was uploaded, and is not in the vault.`);
   const tellEnding = async (): Promise<void> => {
     const ending = await endingOf(path);
@@ -124,6 +128,7 @@ const doubts = {
 
 const whyAgain = {
   new: "has other content than before, and is signed as a further recording.",
+  unknown: "cannot be compared with its damaged proof, and is signed as a further recording.",
   grown: "has grown since it was signed, and is signed again.",
   edited: "changed when it was finished, and is signed again.",
 } as const;

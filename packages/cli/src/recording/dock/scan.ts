@@ -39,6 +39,7 @@ export async function scanFolder(folder: string, proofs: string): Promise<Scan> 
     const litter = whyLitter(entry.name, entry.isDirectory());
     if (entry.name.startsWith(".")) passedOver.set(name, "it is hidden");
     else if (litter !== undefined) passedOver.set(name, litter);
+    // harmless: reported
     else if (entry.isDirectory()) await list(`${name}/`).catch(() => passedOver.set(name, "it cannot be listed"));
     else if (!entry.isFile()) passedOver.set(name, "it is a link or a device");
     else if (temporary.test(name)) passedOver.set(name, "its name marks an unfinished copy");

@@ -11,14 +11,17 @@ import type { DockedFile } from "./scan.ts";
 export type Comparison =
   /** The file is already signed, and has a proof. */
   | { readonly kind: "signed" }
-  /** `grown`: an earlier version is a prefix of the file. `version`: the next free version number. */
-  | { readonly kind: "new" | "grown"; readonly version: number }
+  /**
+   * `grown`: an earlier version is a prefix of the file. `unknown`: the proof of an earlier version is damaged, so the
+   * file may be that one or an edit of it. `version`: the next free version number.
+   */
+  | { readonly kind: "new" | "grown" | "unknown"; readonly version: number }
   /** The file contains most of an earlier version, but not all. `changes` describes the differences. */
   | { readonly kind: "edited"; readonly version: number; readonly changes: string };
 
 /**
  * @param folder the folder that contains the proofs
- * @throws as `hashFile`
+ * @throws as `hashFile`; USAGE_FILE when a proof cannot be read
  */
 export async function compareWithSigned({ path, name }: DockedFile, folder: string): Promise<Comparison> {
   const paths: string[] = [];
@@ -37,7 +40,7 @@ export async function compareWithSigned({ path, name }: DockedFile, folder: stri
     const changes = await findEdits(path, digest, proof, end);
     if (changes !== undefined) return { kind: "edited", version, changes };
   }
-  return { kind: "new", version };
+  return { kind: proofs.length < paths.length ? "unknown" : "new", version };
 }
 
 /** Undefined if the proof is damaged. Its version number is still not used again. */
@@ -45,7 +48,7 @@ function tryProof(path: string): ProofFile | undefined {
   try {
     return readProof(path);
   } catch (error) {
-    if (isAttestryError(error)) return undefined;
+    if (isAttestryError(error) && error.code !== "USAGE_FILE") return undefined;
     throw error;
   }
 }

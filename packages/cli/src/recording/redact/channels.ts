@@ -12,8 +12,13 @@ export type Changed = ReadonlyMap<number, number>;
 export function countTracks(path: string, { length }: SegmentMark): Promise<number> {
   return withContent(path, async (content) => {
     const movie = parseMovie(boxAt(await content.read(0, length), "moov"));
-    return movie?.tracks.size ?? 0;
+    if (movie === undefined) throw notSeparable(path);
+    return movie.tracks.size;
   });
+}
+
+function notSeparable(path: string): AttestryError {
+  return new AttestryError("USAGE_FILE", `${path} is not a video with separable tracks.`);
 }
 
 /**
@@ -75,7 +80,7 @@ export async function* composeRedacted(composition: Composition): AsyncGenerator
   const { path, content, all, header, chosen, redacted, changed, choice } = composition;
   const original = await content.read(0, header.length);
   const movie = parseMovie(boxAt(original, "moov"));
-  if (movie === undefined) throw new AttestryError("USAGE_FILE", `${path} is not a video with separable tracks.`);
+  if (movie === undefined) throw notSeparable(path);
   const ids = [...movie.tracks.keys()];
   const wanted = [...changed].map(([channel, position]): WantedTrack => ({ position, id: ids[channel - 1] ?? 0 }));
   const tracks = await readTracks(redacted, wanted, timescaleOf(original));

@@ -68,6 +68,6 @@ function start(program: string, path: string, before: readonly string[], after: 
       throw new AttestryError("USAGE", message, { cause });
     },
   );
-  ended.catch(() => {}); // awaited where the output ends
+  ended.catch(() => {}); // harmless: awaited elsewhere; where the output ends
   return { output: child.stdout, ended };
 }

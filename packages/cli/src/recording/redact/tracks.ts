@@ -75,11 +75,12 @@ export async function readTracks(path: string, tracks: readonly WantedTrack[], t
     const movie = parseMovie(header);
     if (header === undefined || movie === undefined)
       throw new AttestryError("USAGE_FILE", `${path} has no track that can be read.`, { data: { path } });
-    return { header, movie, fragments: readFragments(boxes, movie, ended) };
+    return { header, movie, fragments: readFragments(path, boxes, movie, ended) };
   }
 }
 
 async function* readFragments(
+  path: string,
   boxes: AsyncIterable<WholeBox>,
   movie: Movie,
   ended: Promise<void>,
@@ -87,7 +88,11 @@ async function* readFragments(
   let begun: WholeBox | undefined;
   for await (const box of boxes) {
     const fragment = begun && parseFragment(begun.bytes.subarray(begun.header), movie);
-    if (box.type === "mdat" && begun !== undefined && fragment !== undefined)
+    if (begun !== undefined && (box.type !== "mdat" || fragment === undefined))
+      throw new AttestryError("USAGE_FILE", `ffmpeg made a fragment of ${path} that cannot be read.`, {
+        data: { path },
+      });
+    if (begun !== undefined && fragment !== undefined)
       yield { ...fragment, bytes: Buffer.concat([begun.bytes, box.bytes]) };
     begun = box.type === "moof" ? box : undefined;
   }
