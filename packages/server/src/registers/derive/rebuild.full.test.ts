@@ -53,4 +53,5 @@ test("missing records are derived from their steps, and a lost register is not s
   await assert.rejects(createRegisterClient({ url: without.url }).registers(), {
     message: /Restore that from a backup/,
   });
+  await assert.rejects(createRegisterClient({ url: without.url }).record("land", "1"), { code: "UNAVAILABLE_STORAGE" });
 });

@@ -48,12 +48,15 @@ function replaceErrors(app: FastifyInstance, behind: BehindParts): void {
   });
 }
 
-/** Answers NOT_FOUND on all register routes, for a notary without registers. @param reason why the notary has none */
-function addRefusal(app: FastifyInstance, reason = ""): void {
-  const refuse = async (): Promise<never> => {
-    const message = `This notary keeps no registers. ${reason}`;
-    throw new AttestryError("NOT_FOUND", message);
+/**
+ * Refuses all register routes, for a notary without registers. If they could not be opened, no record is denied.
+ * @param reason why they could not be opened
+ */
+function addRefusal(app: FastifyInstance, reason: string | undefined): void {
+  const message = `This notary keeps no registers. ${reason ?? ""}`;
+  const refuse = (code: "NOT_FOUND" | "UNAVAILABLE_STORAGE") => async (): Promise<never> => {
+    throw new AttestryError(code, message, { data: { reason: message } });
   };
-  app.all("/v1/registers", { schema: { hide: true } }, refuse);
-  app.all("/v1/registers/*", { schema: { hide: true } }, refuse);
+  app.all("/v1/registers", { schema: { hide: true } }, refuse("NOT_FOUND"));
+  app.all("/v1/registers/*", { schema: { hide: true } }, refuse(reason ? "UNAVAILABLE_STORAGE" : "NOT_FOUND"));
 }
