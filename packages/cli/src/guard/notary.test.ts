@@ -70,7 +70,7 @@ test("earlier values move to the vault, are proved as of their scan, and are era
   await guard.begin(...source, "--vault", "general");
   sql("kept", "UPDATE deeds SET owner = 'Second Owner' WHERE id = 1; DELETE FROM deeds WHERE id = 2");
   const refused = await run(["guard", "scan", "kept", ...as("reader"), ...notaryArgs], { home });
-  assert.equal(refused.code, 0);
+  assert.equal(refused.code, 2);
   assert.match(refused.stderr, /could not be moved to the vault/);
   const erase = (...args: string[]) =>
     guard.call("erase", "deeds", "1", "--order", "CV-9", "--purpose", "sealed", ...args);

@@ -33,17 +33,23 @@ export function configureScan(guard: Command): void {
   ).addHelpText(
     "after",
     `${examples(["attestry guard scan county", "once, or from a nightly job"])}
-Exit codes: 0 no alarm · 1 alarms, or the guard's state differs from the log · 2 wrong usage · 3 nothing could be read or registered\n`,
+Exit codes: 0 no alarm · 1 alarms, or the guard's state differs from the log · 2 wrong usage · 3 the scan or its delivery failed\n`,
   );
   action<GuardOptions & IdentityOptions & { readonly every?: string }>(scan, ({ output }, options, name) =>
     withGuard(options, name, async (opened) => {
       let exit: ExitCode = 0;
+      const undone: AttestryError[] = [];
       const every = options.every === undefined ? undefined : wholeNumber(options.every, "--every", 1, 400 * 86_400);
-      await scanGuard(opened, await issuerOf(options, output), { kind: "scan", every }, (result) => {
+      const warn = (what: string, cause: unknown): void => {
+        const { code, message, data } = asAttestryError(cause);
+        undone.push(new AttestryError(code, `${what} ${message}`, { data, cause }));
+      };
+      await scanGuard(opened, { ...(await issuerOf(options, output)), warn }, { kind: "scan", every }, (result) => {
         showResult(result, output);
         exit = result.alarmCount > 0 ? 1 : 0;
       });
-      return exit;
+      for (const error of undone) printError(error, output);
+      return exit || (undone[0]?.facts.exit ?? 0);
     }),
   );
 
