@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError, isAttestryError, parseProofFile, type QuotedCheckpoint, type Signer } from "@attestry/core";
-import { createNotaryClient, type NotaryClient, type NotaryStatus, type Registration } from "@attestry/core/client";
+import type { NotaryClient, NotaryStatus, Registration } from "@attestry/core/client";
 import { cachedName, cacheName } from "./name-cache.ts";
 import type { NotaryConnection } from "./registrar.ts";
 import type { Identity } from "./signing.ts";
@@ -28,10 +28,10 @@ export interface ConnectionOptions {
   /** @throws UNAVAILABLE_*, and VERIFY_UNTRUSTED when the notary's keys differ from the pinned ones */
   contact(): Promise<{ readonly notary: NotaryClient; readonly status: NotaryStatus }>;
   /**
-   * Opens the signing key.
-   * @param name the signer's name from the last contact, if the notary cannot be reached now
+   * Opens the signing key, without asking the notary.
+   * @param name the signer's name from the last contact; it is used until the notary has been asked
    */
-  openIdentity(notary: NotaryClient, name: string | undefined): Promise<Identity>;
+  openIdentity(name: string | undefined): Promise<Identity>;
   enrolledName(signer: Signer, notary: NotaryClient): Promise<string>;
   /** Adds advice for the user to a refusal. */
   explainRefusal(identity: Identity, error: AttestryError): AttestryError;
@@ -53,10 +53,10 @@ const firstWait = 3000;
 export async function openConnection(options: ConnectionOptions): Promise<RecorderConnection> {
   const { server, data, isNamed, contact, openIdentity, enrolledName, explainRefusal } = options;
   let connection: Promise<NotaryClient> | undefined;
-  let identity: Identity | undefined;
+  let identity = await openIdentity(isNamed ? undefined : cachedName(data, server));
   /** Asks for the name that the key is enrolled under, since the notary refuses statements under any other name. */
   const learnName = async (notary: NotaryClient): Promise<NotaryClient> => {
-    if (isNamed || identity === undefined) return notary;
+    if (isNamed) return notary;
     identity = { ...identity, issuer: await enrolledName(identity.signer, notary) };
     cacheName(data, server, identity.issuer);
     return notary;
@@ -81,11 +81,7 @@ export async function openConnection(options: ConnectionOptions): Promise<Record
     });
     return connection;
   };
-  const notary = await ifInTime(connect());
-  const known = notary === undefined && !isNamed ? cachedName(data, server) : undefined;
-  const opened = await openIdentity(notary ?? createNotaryClient({ url: server, timeout: firstWait }), known);
-  identity = opened;
-  if (notary !== undefined && !isNamed) cacheName(data, server, opened.issuer);
+  await ifInTime(connect());
   const register = inBatches(async (statements) => {
     const client = await connect();
     const answers = await client.register(statements);
@@ -97,7 +93,7 @@ export async function openConnection(options: ConnectionOptions): Promise<Record
     return answers;
   });
   return {
-    identity: () => identity ?? opened,
+    identity: () => identity,
     connect,
     clockError: () => clockError,
     async newestCheckpoint() {
@@ -106,7 +102,7 @@ export async function openConnection(options: ConnectionOptions): Promise<Record
     async register(statement, isLast) {
       const answer = await register(statement);
       if (answer === undefined || "error" in answer)
-        throw explainRefusal(identity ?? opened, answer?.error ?? new AttestryError("FATAL_INTERNAL"));
+        throw explainRefusal(identity, answer?.error ?? new AttestryError("FATAL_INTERNAL"));
       return isLast ? withQuoted(await connect(), answer) : answer.proof;
     },
     async time() {

@@ -14,6 +14,7 @@ import { checkValues, connectIssuer } from "../notarize/connect.ts";
 import { type Connection, type NotarizeOptions, notarizeFiles } from "../notarize/notarize.ts";
 import { createRunSummary } from "../notarize/output.ts";
 import { registerOne } from "../notarize/registration.ts";
+import { checkMayEnd, revokerHelp } from "../notarize/relation.ts";
 import { storeFiles } from "../notarize/store.ts";
 import { signDigest } from "../notarize/thumbprint.ts";
 import { openJournal } from "../notarize/uploads.ts";
@@ -35,6 +36,7 @@ interface Options extends IdentityOptions {
   readonly subject?: string;
   readonly type?: string;
   readonly supersedes?: string;
+  readonly trust?: string;
   readonly reason?: string;
   readonly force?: boolean;
   readonly store?: boolean;
@@ -76,6 +78,7 @@ export function configure(command: Command): void {
     .option("--encoding <name>", "code page of a table that is not in Unicode, such as windows-1250")
     .option("--type <media-type>", "media type of the file (default: by its extension)")
     .option("--supersedes <proof>", "declare that this file replaces the one of an earlier proof")
+    .option("--trust <file>", `with --supersedes, ${revokerHelp}`)
     .option("--reason <text>", "the reason, shown to everybody who verifies the earlier file or manifest")
     .option("--force", "notarize again files that have a proof, even if they changed")
     .option("--store", "also store the files in the notary's vault; resumes interrupted uploads")
@@ -120,7 +123,8 @@ async function notarize(context: Context, options: Options, paths: readonly stri
   manifests?.checkManifestFolder(paths[0] ?? "");
   if (paths[0] === standardInput && options.out !== undefined) checkWritable(join(options.out, inputProof));
   const { supersedes, reason = "" } = options;
-  const relation = supersedes === undefined ? undefined : relationTo(readProof(supersedes), "supersedes", reason);
+  const earlier = supersedes === undefined ? undefined : readProof(supersedes);
+  const relation = earlier && relationTo(earlier, "supersedes", reason);
   const server = serverUrl(options.server);
   const data = dataFolder(options.data);
   let origin = "";
@@ -128,6 +132,7 @@ async function notarize(context: Context, options: Options, paths: readonly stri
   const connection = connectIssuer({ server, data, token }, options, relation, (notary) =>
     openIdentity(options, { data, server, notary }, output),
   ).then((connected) => {
+    if (earlier !== undefined) checkMayEnd(connected.identity, earlier.statement, options.trust);
     origin = connected.origin;
     return connected;
   });
@@ -187,6 +192,7 @@ function checkUse(options: Options, paths: readonly string[], json: boolean): vo
     usage("--manifest accepts one folder, and excludes --list and --supersedes.");
   if (!options.manifest && (options.supersedes === undefined) !== (options.reason === undefined))
     usage("--supersedes and --reason require each other.");
+  if (options.trust !== undefined && options.supersedes === undefined) usage("--trust requires --supersedes.");
   if (options.supersedes !== undefined && paths.length !== 1)
     usage("--supersedes accepts one file: the one that replaces the earlier.");
 }

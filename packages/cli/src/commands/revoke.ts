@@ -9,6 +9,7 @@ import { readProof } from "../files/proof.ts";
 import { examples } from "../help.ts";
 import { findOtherEntries, type OtherEntry } from "../notarize/other-entries.ts";
 import { registerAs } from "../notarize/registration.ts";
+import { checkMayEnd, revokerHelp } from "../notarize/relation.ts";
 import { signDigest } from "../notarize/thumbprint.ts";
 import { contactNotary } from "../settings/contact.ts";
 import { addIdentityOptions, type IdentityOptions, openIdentity } from "../settings/identity.ts";
@@ -19,6 +20,7 @@ interface Options extends IdentityOptions {
   readonly reason: string;
   readonly all?: boolean;
   readonly only?: boolean;
+  readonly trust?: string;
   readonly server?: string;
   readonly data?: string;
 }
@@ -34,6 +36,7 @@ export function configure(command: Command): void {
     .requiredOption("--reason <text>", "the reason, shown to everybody who verifies it; no personal data")
     .option("--all", "also revoke this content under other record numbers")
     .option("--only", "revoke only this proof's entry")
+    .option("--trust <file>", revokerHelp)
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--data <dir>", "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--json", "print one JSON object");
@@ -60,13 +63,7 @@ async function revoke({ output }: Context, options: Options, path: string): Prom
   const { notary } = await contactNotary(server, data);
   await checkClock({ url: server });
   const identity = await openIdentity(options, { data, server, notary }, output);
-  const { issuer } = proof.statement;
-  if (identity.issuer !== issuer) {
-    output.note(
-      `Note: it was issued by ${plain(issuer)}, and you sign as ${plain(identity.issuer)}. That counts only if`,
-    );
-    output.note("a trust file permits you to revoke for that issuer.");
-  }
+  checkMayEnd(identity, proof.statement, options.trust);
   const others = options.only
     ? []
     : [...(await findOtherEntries(notary, proof.statement)), ...sealedInside(path, proof.statement)];

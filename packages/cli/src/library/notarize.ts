@@ -7,6 +7,7 @@ import { readProof, relationTo } from "../files/proof.ts";
 import type { FoundFile } from "../files/walk.ts";
 import { checkValues, connectIssuer } from "../notarize/connect.ts";
 import { type NotarizeEvents, notarizeFiles, type Outcome } from "../notarize/notarize.ts";
+import { checkMayEnd } from "../notarize/relation.ts";
 import { storeFiles } from "../notarize/store.ts";
 import { openJournal } from "../notarize/uploads.ts";
 import { bearerToken } from "../settings/administrator.ts";
@@ -23,12 +24,14 @@ export async function notarize(path: string, options: NotarizeOptions): Promise<
   const claims = { subject, type, purpose, recordClass, reason: supersedes?.reason };
   checkValues(claims);
   checkText("--issuer", issuer);
-  const relation = supersedes && relationTo(readProof(supersedes.proof), "supersedes", supersedes.reason);
+  const earlier = supersedes && readProof(supersedes.proof);
+  const relation = earlier && relationTo(earlier, "supersedes", supersedes.reason);
   const [server, data] = [serverUrl(options.server), dataFolder(options.data)];
   const token = store ? (options.token ?? bearerToken({ data }, "a token with the role creator")) : undefined;
   const connected = await connectIssuer({ server, data, token }, claims, relation, (notary) =>
     identityOf(key, { issuer, chain }, notary),
   );
+  if (earlier !== undefined) checkMayEnd(connected.identity, earlier.statement, supersedes?.trust);
   const stated = {
     ...defined({ subject, contentType: type, out, force, relation, recordClass }),
     connection: Promise.resolve(connected),
@@ -74,6 +77,7 @@ function checkUse(path: string, options: NotarizeOptions): void {
   if (options.supersedes !== undefined) {
     checkString(options.supersedes.proof, "supersedes.proof");
     checkString(options.supersedes.reason, "supersedes.reason");
+    if (options.supersedes.trust !== undefined) checkString(options.supersedes.trust, "supersedes.trust");
   }
   if (!options.store && (options.recordClass ?? options.purpose) !== undefined)
     throw new AttestryError("USAGE", "The options recordClass and purpose require store: true.");

@@ -36,8 +36,11 @@ export interface NotarizeOptions extends NotaryOptions {
   readonly chain?: string | undefined;
   /** The folder for the proof. Default: beside the file. */
   readonly out?: string | undefined;
-  /** The path of an earlier file's proof, which this file replaces, and the public reason. */
-  readonly supersedes?: { readonly proof: string; readonly reason: string } | undefined;
+  /**
+   * The path of an earlier file's proof, which this file replaces, and the public reason. For another issuer's file,
+   * `trust` is the path of a trust file that names you as a revoker.
+   */
+  readonly supersedes?: { readonly proof: string; readonly reason: string; readonly trust?: string } | undefined;
   /** Notarizes a file again even if it has a proof, and even if it has changed. The earlier proof is kept. */
   readonly force?: boolean | undefined;
   /** Also stores the file in the notary's vault. An interrupted upload resumes at the next call. */

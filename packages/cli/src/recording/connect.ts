@@ -16,8 +16,8 @@ export function connectRecorder(
     data,
     isNamed: (options.issuer ?? options.chain) !== undefined,
     contact: () => contactNotary(server, data),
-    openIdentity: (notary, issuer) =>
-      openIdentity({ ...options, ...(issuer !== undefined && { issuer }) }, { data, server, notary }, output),
+    openIdentity: (issuer) =>
+      openIdentity({ ...options, ...(issuer !== undefined && { issuer }) }, { data, server }, output),
     enrolledName,
     explainRefusal,
   });

@@ -11,7 +11,7 @@ import {
   thumbprintUri,
   tidyText,
 } from "@attestry/core";
-import type { NotaryClient } from "@attestry/core/client";
+import { type NotaryClient, withinRate } from "@attestry/core/client";
 import type { Command } from "commander";
 import type { Output } from "../terminal/output.ts";
 import { askPassphrase } from "../terminal/prompt.ts";
@@ -52,11 +52,12 @@ export function issuerKeyPath(dataFolder: string): string {
 
 /**
  * Opens the signing key. The data folder's own key is created if there is none yet.
- * @throws USAGE_FILE, USAGE_PASSPHRASE, MALFORMED_KEY, MALFORMED_CERTIFICATE, VERIFY_KEY_MISMATCH, NOT_FOUND
+ * @param target without a notary, an unnamed key gets its thumbprint as its name: for a recorder, which asks later
+ * @throws USAGE_FILE, USAGE_PASSPHRASE, MALFORMED_KEY, MALFORMED_CERTIFICATE, VERIFY_KEY_MISMATCH, NOT_FOUND, UNAVAILABLE_*
  */
 export async function openIdentity(
   options: IdentityOptions,
-  target: { readonly data: string; readonly server: string; readonly notary: NotaryClient },
+  target: { readonly data: string; readonly server: string; readonly notary?: NotaryClient },
   output: Output,
 ): Promise<Identity> {
   checkText("--issuer", options.issuer);
@@ -102,10 +103,10 @@ async function openKeyFile(
 export async function identityOf(
   signer: Signer,
   { issuer, chain }: { readonly issuer?: string | undefined; readonly chain?: string | undefined },
-  notary: NotaryClient,
+  notary: NotaryClient | undefined,
 ): Promise<Identity> {
   if (chain !== undefined) return certified(signer, chain, issuer);
-  return { signer, issuer: issuer ?? (await enrolledName(signer, notary)) };
+  return { signer, issuer: issuer ?? (notary === undefined ? ownName(signer) : await enrolledName(signer, notary)) };
 }
 
 /** The instructions for an administrator to enroll this key. */
@@ -136,10 +137,18 @@ async function makeKey(path: string, passphrase: string | undefined, server: str
   }
 }
 
-/** The name that the notary has for the key; otherwise the key's thumbprint (RFC 9679). */
+/** The key's thumbprint (RFC 9679). */
+function ownName(signer: Signer): string {
+  return thumbprintUri(keyThumbprint(signer.publicKey));
+}
+
+/**
+ * The name that the notary has for the key; the key's thumbprint if the notary says that it has none.
+ * @throws UNAVAILABLE_*: under a guessed name, the signer could not revoke its own statements
+ */
 export async function enrolledName(signer: Signer, notary: NotaryClient): Promise<string> {
-  const own = thumbprintUri(keyThumbprint(signer.publicKey));
-  const issuers = await notary.listIssuers().catch(() => []);
+  const own = ownName(signer);
+  const issuers = await withinRate(() => notary.listIssuers());
   return issuers.find(({ kind, thumbprint }) => kind === "key" && own.endsWith(thumbprint))?.issuer ?? own;
 }
 

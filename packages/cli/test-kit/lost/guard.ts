@@ -1,0 +1,56 @@
+/** The commands of a guard that report to the notary, or use its vault. */
+import { guardOf, sqliteIn } from "../guard.ts";
+import type { Json } from "../program.ts";
+import type { Office, Scenario } from "./trial.ts";
+
+/** Guards a table, scans it, and then changes a row. */
+async function changed({ home, data, url }: Office, id: string, ...options: string[]): Promise<void> {
+  const { deeds, sql } = sqliteIn(home, data);
+  await guardOf(id, home, ["--server", url, "--data", data]).begin(...deeds(id, 2), ...options);
+  sql(`${id}.db`, "UPDATE deeds SET owner = 'another' WHERE id = 1");
+}
+
+async function stateOf(office: Office, id: string): Promise<Json> {
+  return (await office.get("/v1/guards")).guards.find(({ name }: Json) => name === id);
+}
+
+async function objectsOf(office: Office, id: string): Promise<Json[]> {
+  return (await office.get("/v1/objects")).objects.filter(({ subject }: Json) => subject.includes(id));
+}
+
+export const guardScenarios: Readonly<Record<string, Scenario>> = {
+  async "guard scan"(office, id) {
+    await changed(office, id, "--vault", "general");
+    return {
+      args: id,
+      isDone: async () =>
+        (await stateOf(office, id)).scans.some((scan: Json) => scan.changed === 1) &&
+        (await objectsOf(office, id)).length > 0,
+    };
+  },
+
+  async "guard acknowledge"(office, id) {
+    await changed(office, id, "--rule", "deeds:append-only");
+    await office.ask(`guard scan ${id}`);
+    return { args: `${id} --all --reason known`, isDone: async () => (await stateOf(office, id)).openAlarms === 0 };
+  },
+
+  async "guard prove"(office, id) {
+    await changed(office, id, "--vault", "general");
+    await office.must(`guard scan ${id}`);
+    const [object] = await objectsOf(office, id);
+    return {
+      args: `${id} deeds 1 --scan 1 --out ${id}.json`,
+      isDone: async () => (await office.get(`/v1/objects/${object.id}/custody`)).events.at(-1).action !== "stored",
+    };
+  },
+
+  async "guard erase"(office, id) {
+    await changed(office, id, "--vault", "general");
+    await office.must(`guard scan ${id}`);
+    return {
+      args: `${id} deeds 1 --order 12 --purpose sealed --yes`,
+      isDone: async () => (await objectsOf(office, id)).map(({ state }) => state).join() === "erased",
+    };
+  },
+};

@@ -1,0 +1,43 @@
+/** Every command of the program: with a scenario if it sends a change to a notary, otherwise declared here. */
+import { accessScenarios } from "./access.ts";
+import { guardScenarios } from "./guard.ts";
+import { logScenarios } from "./log.ts";
+import { registerScenarios } from "./register.ts";
+import type { Scenario } from "./trial.ts";
+import { vaultScenarios } from "./vault.ts";
+
+/** By command; options that choose another path through it may follow its name. */
+export const scenarios: Readonly<Record<string, Scenario>> = {
+  ...logScenarios,
+  ...accessScenarios,
+  ...vaultScenarios,
+  ...guardScenarios,
+  ...registerScenarios,
+};
+
+/** Services that never end with a result, and the command whose work each repeats. */
+export const repeating: Readonly<Record<string, string>> = { "guard run": "guard scan" };
+
+const below = (group: string, names: string): string[] => names.split(" ").map((name) => `${group} ${name}`);
+
+/** They only read from a notary, or work on files, a data folder or a ledger. */
+export const sendingNoChange: readonly string[] = [
+  ..."anchors audit backup custody demo doctor find inspect install join mirror monitor repair restore".split(" "),
+  ..."status up verify witness".split(" "),
+  ...below("devices", "list"),
+  ...below("guard", "add changes list release status"),
+  ...below("issuer", "list"),
+  ...below("key", "accept import list new"),
+  ...below("key replace", "admin-token custody log passphrase registers time-stamp"),
+  ...below(
+    "ledger",
+    "account approve approve-rules chaincode cordapp deploy propose resign rotate-log-key status trust",
+  ),
+  ...below("network", "accept down files invite join new remove renew replace status up upgrade"),
+  ...below("proof", "absence check export refresh"),
+  ...below("register", "disclose export find mine show steps work"),
+  ...below("renew", "files key"),
+  ...below("token", "list"),
+  ...below("trust", "export new show"),
+  ...below("vault", "classes list"),
+];

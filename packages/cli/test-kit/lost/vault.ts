@@ -1,0 +1,65 @@
+/** The commands that change the vault, or add to a record's custody. */
+import type { Json } from "../program.ts";
+import type { Office, Scenario } from "./trial.ts";
+
+/** Stores a file, and returns its object's id. */
+async function stored(office: Office, id: string): Promise<string> {
+  await office.must(`notarize ${office.write(id)} --store --subject ${id}`);
+  return (await office.get(`/v1/objects?subject=${id}`)).objects[0].id;
+}
+
+/** A command on one stored record. @param before the same kind of command, which prepares it */
+function onRecord(args: string, isDone: (object: Json) => boolean, before?: string): Scenario {
+  return async (office, id) => {
+    const object = await stored(office, id);
+    if (before !== undefined) await office.must(`${before} ${object}`);
+    return { args: `${id} ${args}`, isDone: async () => isDone(await office.get(`/v1/objects/${object}`)) };
+  };
+}
+
+const order = "--order 12 --purpose case";
+
+export const vaultScenarios: Readonly<Record<string, Scenario>> = {
+  "vault hold": onRecord(order, ({ holds }) => holds.includes("12")),
+  "vault release": onRecord(order, ({ holds }) => holds.length === 0, `vault hold ${order}`),
+  "vault erase": onRecord(`${order} --yes`, ({ state }) => state === "erased"),
+
+  async "vault reclassify"(office, id) {
+    await office.once("class", () => office.must("vault set-class long --keep 730"));
+    return onRecord("--class long --purpose case", ({ recordClass }) => recordClass === "long")(office, id);
+  },
+
+  async "vault get"(office, id) {
+    const object = await stored(office, id);
+    return {
+      args: `${id} --out ${id}.copy --purpose case`,
+      isDone: async () => (await office.get(`/v1/objects/${object}/custody`)).events.at(-1).action === "exported",
+    };
+  },
+
+  "vault set-class": async (office, id) => ({
+    args: `${id} --keep 30`,
+    isDone: async () => (await office.must("vault classes")).recordClasses.some(({ name }: Json) => name === id),
+  }),
+
+  async "vault rotate"(office, id) {
+    await stored(office, id);
+    const before = await office.get("/v1/vault/keys");
+    return {
+      args: "",
+      async isDone() {
+        const { key, pending } = await office.get("/v1/vault/keys");
+        return key !== before.key && pending === 0;
+      },
+    };
+  },
+
+  async "vault sweep"(office) {
+    const before = await newestAction(office);
+    return { args: "", isDone: async () => (await newestAction(office)) !== before };
+  },
+};
+
+async function newestAction(office: Office): Promise<string> {
+  return JSON.stringify((await office.get("/v1/actions?limit=1")).actions[0]);
+}
