@@ -80,7 +80,7 @@ export async function hasFfmpeg(): Promise<boolean> {
   const child = spawn("ffmpeg", ["-version"], { stdio: "ignore" });
   return once(child, "close").then(
     ([code]) => code === 0,
-    () => false,
+    () => false, // harmless: probe
   );
 }
 

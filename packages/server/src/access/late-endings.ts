@@ -99,10 +99,11 @@ export async function openLateEndings({
   /** Copies the endings that other notaries announce, so that they are not lost if those notaries stop. */
   async function listen(): Promise<void> {
     const { size } = waiting;
-    // harmless: tried again
-    for (const ending of heard())
+    for (const ending of heard()) {
+      // harmless: tried again
       if (!waiting.has(ending.what) && !(await readEnding(issuer.state, ending.what).catch(() => undefined)))
         waiting.set(ending.what, ending);
+    }
     if (waiting.size !== size) await save();
   }
 

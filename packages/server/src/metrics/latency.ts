@@ -49,7 +49,7 @@ export function openLatency(path: string, now: () => number): Latency {
   const saving = every("saving the history of latencies", 60_000, async () => {
     if (!changed) return;
     changed = false;
-    await write(path, rings).catch(() => {}); // on a full disk only the plots lose data
+    await write(path, rings).catch(() => {}); // harmless: optional; on a full disk only the plots lose data
   });
   return {
     observe(milliseconds: number): void {

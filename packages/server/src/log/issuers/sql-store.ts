@@ -44,7 +44,7 @@ export function issuerStore(tables: Tables<IssuerTables>): IssuerStore {
       if (found !== known) await onChange();
       known = found;
     };
-    // The heartbeat reports a database that does not answer, and the reader reports rows that do not fit.
+    // harmless: reported; by the heartbeat if the database does not answer, by the reader if rows do not fit
     every("watching the issuers", interval, () => ask().catch(() => {}), { signal: closing.signal });
     return ask;
   }

@@ -69,7 +69,7 @@ export function watchSize(database: Database, sql: LogSql): { watch: SharedLog["
       const ask = (): Promise<unknown> =>
         readSize(database, sql)
           .then(onSize)
-          .catch(() => {});
+          .catch(() => {}); // harmless: reported
       every("watching the log's size", interval, ask, { signal: stopping.signal });
     },
     stop: () => stopping.abort(),
