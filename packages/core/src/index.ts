@@ -92,6 +92,7 @@ export { belowManifest, isManifestPath, manifestName } from "./document/manifest
 export {
   checkSealable,
   encodeSeal,
+  listSeals,
   maxSealedPdfLength,
   openSealedPdf,
   type SealRefusal,

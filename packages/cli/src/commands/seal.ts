@@ -24,6 +24,7 @@ import {
 } from "../settings/pdf-certificate.ts";
 import { checkText, dataFolder, serverUrl } from "../settings/settings.ts";
 import { type Output, plain, printError } from "../terminal/output.ts";
+import { innerSealWarnings } from "../verify/inner-seals.ts";
 
 interface Options extends IdentityOptions, PdfCertificateOptions {
   readonly server?: string;
@@ -99,7 +100,9 @@ async function seal({ output }: Context, options: Options, paths: readonly strin
     try {
       const out = outOf(file);
       if (options.force && isOtherOriginal(out, file.path)) throw replacesInput(file.path, out);
-      show(file.path, await sealFile(file.path, out, sealing), output);
+      const sealed = await sealFile(file.path, out, sealing);
+      show(file.path, sealed, output);
+      for (const warning of await innerSealWarnings(sealed.out, options)) output.note(plain(warning));
     } catch (thrown) {
       await connection; // throws if connecting failed, which would affect every file
       const error = asAttestryError(thrown);

@@ -12,7 +12,7 @@ import { hashStandardInput } from "../files/hash-file.ts";
 import { orExported, proofAmong } from "../files/proof.ts";
 import { type FoundFile, standardInput, walkFiles } from "../files/walk.ts";
 import { examples } from "../help.ts";
-import { judgeFile, type ProofLocation } from "../library/judge-file.ts";
+import { type HashedExhibit, judgeFile, type ProofLocation } from "../library/judge-file.ts";
 import { type HashOutcome, hashFiles } from "../notarize/hash-pool.ts";
 import { proofPathFor } from "../notarize/thumbprint.ts";
 import { createRows } from "../recording/rows.ts";
@@ -21,7 +21,6 @@ import { dataFolder, nodeUrl, serverUrl, wholeNumber } from "../settings/setting
 import { type Output, plain, printError, quoted } from "../terminal/output.ts";
 import { createProgress, followTotals } from "../terminal/progress.ts";
 import { trustFrom } from "../trust/read.ts";
-import { lookInside } from "../verify/contents.ts";
 import { createManifests } from "../verify/manifests.ts";
 import { createInventory } from "../verify/missing.ts";
 import { patientFetch } from "../verify/patience.ts";
@@ -33,6 +32,8 @@ import { exitOf, type FileReport, type VerifyContext } from "../verify/verificat
 interface Options {
   readonly proof?: string;
   readonly revision?: string;
+  readonly nonce?: string;
+  readonly audience?: string;
   readonly manifest?: boolean;
   readonly exclude?: readonly string[];
   readonly server?: string;
@@ -56,6 +57,8 @@ export function configure(command: Command): void {
     .argument("<path...>", 'files, folders, quoted globs, or "-" for standard input')
     .option("--proof <file>", "the proof file; for several files, the folder with their proofs")
     .option("--revision <file>", "if something was added to a PDF, save its registered revision there")
+    .option("--nonce <text>", "for a credential: the nonce that you asked its holder to sign")
+    .option("--audience <name>", "for a credential: your name, as you asked its holder to sign it")
     .option("--manifest", "fail unless a signed list (attestry notarize --manifest) covers every file")
     .option(...excludeOption)
     .option("--server <url>", "the notary to ask (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
@@ -89,6 +92,8 @@ async function verifyPaths({ output }: Context, options: Options, paths: readonl
     throw new AttestryError("USAGE", 'Standard input ("-") cannot be combined with other paths.');
   if (options.revision !== undefined && (!isOneFile(paths) || paths[0] === standardInput))
     throw new AttestryError("USAGE", "--revision accepts one file.");
+  if ((options.nonce ?? options.audience) !== undefined && (!isOneFile(paths) || paths[0] === standardInput))
+    throw new AttestryError("USAGE", "--nonce and --audience accept one file, a credential.");
   if (options.manifest && paths[0] === standardInput)
     throw new AttestryError("USAGE", "--manifest accepts folders, mails and ZIP archives.");
   const locateProof = proofLocations(paths, options.proof);
@@ -97,7 +102,12 @@ async function verifyPaths({ output }: Context, options: Options, paths: readonl
   const cache = isOneFile(paths) ? undefined : createVerifyCache();
   if (paths[0] !== standardInput) return verifyFiles(paths, options, locateProof, { ...verifying, cache }, output);
   const { digest } = await hashStandardInput();
-  return show(standardInput, await judgeFile(undefined, digest, locateProof(undefined), verifying), output, true);
+  return show(
+    standardInput,
+    await judgeFile({ path: undefined, digest }, locateProof(undefined), verifying),
+    output,
+    true,
+  );
 }
 
 /** @throws USAGE when one proof is named for several files */
@@ -144,7 +154,7 @@ async function openVerifyContext(options: Options, reach: typeof reachNotary, ou
 
 async function verifyFiles(
   paths: readonly string[],
-  { proof, exclude, revision, manifest }: Options,
+  { proof, exclude, revision, manifest, nonce, audience }: Options,
   locateProof: (file: FoundFile) => ProofLocation | undefined,
   verifying: VerifyContext,
   output: Output,
@@ -178,13 +188,13 @@ async function verifyFiles(
       inventory.addFile(proofPathFor(file), digest);
       manifests.addFile(file.path, digest);
     }
-    for (const [{ path }, report] of await judgeAll(outcomes, locateProof, verifying)) {
+    for (const [{ path }, report] of await judgeAll(outcomes, locateProof, verifying, { nonce, audience })) {
       progress.addFiles(1);
       progress.clear();
       if (!inDetail && !isAttestryError(report) && report.statement?.isRecording) rows.add(path, report.proof);
       if (isAttestryError(report)) fail(path, report);
       else if (!manifests.defer(path, report)) {
-        for (const [name, one] of await lookInside(path, report, verifying)) {
+        for (const { path: name, ...one } of report.contents ?? [{ ...report, path }]) {
           manifests.addDocument(name, name !== path);
           summary.add(show(name, one, output, inDetail && name === path), one);
         }
@@ -222,6 +232,7 @@ async function judgeAll(
   outcomes: readonly HashOutcome[],
   locateProof: (file: FoundFile) => ProofLocation | undefined,
   verifying: VerifyContext,
+  challenge: Pick<HashedExhibit, "nonce" | "audience">,
 ): Promise<readonly (readonly [FoundFile, FileReport | AttestryError])[]> {
   const results: (readonly [FoundFile, FileReport | AttestryError])[] = [];
   // Ledger nodes get a request for each file, so with them fewer files are verified at once.
@@ -230,7 +241,10 @@ async function judgeAll(
   const judgeRemaining = async (): Promise<void> => {
     for (const [at, { file, digest, start, error }] of remaining) {
       const judging =
-        digest && judgeFile(file.path, digest, locateProof(file), verifying, start).catch(asAttestryError);
+        digest &&
+        judgeFile({ ...challenge, path: file.path, digest, start }, locateProof(file), verifying).catch(
+          asAttestryError,
+        );
       results[at] = [file, (await judging) ?? asAttestryError(error)];
     }
   };

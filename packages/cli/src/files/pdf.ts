@@ -1,7 +1,6 @@
 /** Reads PDFs from disk, and the proofs inside sealed ones. */
 import { closeSync, fstatSync, openSync, readFileSync, readSync, realpathSync, statSync } from "node:fs";
-import { beginsLikePdf, decodeHex, encodeSeal, maxSealedPdfLength, openSealedPdf } from "@attestry/core";
-import type { ReadPdf } from "@attestry/core/client/judge";
+import { beginsLikePdf, encodeSeal, maxSealedPdfLength, openSealedPdf } from "@attestry/core";
 import { fileError } from "../errors.ts";
 import { writeFileWhole } from "./write-file.ts";
 
@@ -20,14 +19,6 @@ export function readPdf(path: string): Uint8Array | undefined {
   } finally {
     if (descriptor !== undefined) closeSync(descriptor);
   }
-}
-
-/** @param start the file's first bytes in hexadecimal, if they were read already; then only a PDF is opened again */
-export function pdfReader(path: string, start?: string): ReadPdf {
-  return async (use) => {
-    const pdf = start === undefined || beginsLikePdf(decodeHex(start)) ? readPdf(path) : undefined;
-    return pdf && use(pdf);
-  };
 }
 
 /** The original and the proof of a sealed PDF; undefined for any other file. @throws USAGE_FILE */

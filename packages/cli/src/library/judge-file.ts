@@ -1,18 +1,18 @@
-/** Verifies one hashed file of any kind: a document, a credential, a guarded row or a recording. */
+/** Brings one hashed file and its proof to core's judge, and adds advice that depends on the files around it. */
 import { existsSync } from "node:fs";
-import { pdfReader } from "../files/pdf.ts";
+import { decodeHex } from "@attestry/core";
+import type { Exhibit } from "@attestry/core/client/judge";
+import { withFileContent } from "../files/content.ts";
 import { readProofBytes } from "../files/proof.ts";
 import { standardInput } from "../files/walk.ts";
 import { cameraSignature } from "../recording/camera.ts";
 import { openRecordingNote } from "../recording/open.ts";
 import { rehasher } from "../renew/rehash.ts";
-import { readCredentialFile, withCredential } from "../verify/credential.ts";
+import { withContents } from "../verify/contents.ts";
 import { withOwnProof } from "../verify/own-proof.ts";
 import { withRestoreHint } from "../verify/restore-hint.ts";
-import { verifyIfRow } from "../verify/row.ts";
 import { proofOfVersion, withSameName } from "../verify/same-name.ts";
-import { findSegments } from "../verify/segments.ts";
-import { type FileReport, type VerifyContext, verifyByLookUp, verifyWithProof } from "../verify/verification.ts";
+import { askJudge, type FileReport, reportOn, type VerifyContext } from "../verify/verification.ts";
 
 /** The expected path of a file's proof; `required` when the user named it, so that its absence is an error. */
 export interface ProofLocation {
@@ -22,52 +22,45 @@ export interface ProofLocation {
   readonly folder?: string | undefined;
 }
 
-/**
- * @param path undefined for content that cannot be read again
- * @param start the file's first bytes (`HashedFile.start`), which tell whether it is a PDF or a video without opening
- *   it again
- */
+export interface HashedExhibit extends Pick<Exhibit, "nonce" | "audience"> {
+  /** Undefined for content that cannot be read again. */
+  readonly path: string | undefined;
+  readonly digest: Uint8Array;
+  /** The file's first bytes (`HashedFile.start`), which tell its kind without opening it again. */
+  readonly start?: string | undefined;
+}
+
 export async function judgeFile(
-  path: string | undefined,
-  whole: Uint8Array,
+  file: HashedExhibit,
   location: ProofLocation | undefined,
-  verifying: VerifyContext,
-  start?: string,
+  context: VerifyContext,
 ): Promise<FileReport> {
-  const own = location?.required === false ? { ...location, path: proofOfVersion(location.path, whole) } : location;
-  return withSameName(await judgeByProof(path, whole, own, verifying, start), location?.path, verifying);
+  const own =
+    location?.required === false ? { ...location, path: proofOfVersion(location.path, file.digest) } : location;
+  return withSameName(await judgeByProof(file, own, context), location?.path, context);
 }
 
 async function judgeByProof(
-  path: string | undefined,
-  whole: Uint8Array,
+  { path, start, ...known }: HashedExhibit,
   location: ProofLocation | undefined,
-  given: VerifyContext,
-  start: string | undefined,
+  context: VerifyContext,
 ): Promise<FileReport> {
-  const verifying =
-    path === undefined ? given : { ...given, rehash: rehasher(path, whole), readPdf: pdfReader(path, start) };
-  const credential = await readCredentialFile(path);
-  const digest = credential?.digest ?? whole;
-  if (location === undefined || !(location.required || existsSync(location.path))) {
-    const row = await verifyIfRow(path, given);
-    if (row !== undefined) return { ...row, hash: whole };
-    const found = await verifyByLookUp(digest, verifying, location?.folder === undefined ? undefined : location.path);
-    const note = path !== undefined && found.verdict === "not_found" ? openRecordingNote(path) : undefined;
-    const told = note === undefined ? found : { ...found, warnings: [...found.warnings, note] };
-    return withCredential({ ...told, hash: whole }, credential);
-  }
-  const proof = readProofBytes(location.path);
-  const verified = await verifyWithProof(
-    proof,
-    location.path,
-    digest,
-    verifying,
-    await findSegments(proof, path, digest, given.cache),
+  const { digest } = known;
+  const source = location !== undefined && (location.required || existsSync(location.path)) ? location.path : undefined;
+  const proof = source === undefined ? undefined : readProofBytes(source);
+  const exhibit = { ...known, proof, name: path, start: start === undefined ? undefined : decodeHex(start) };
+  const answer = await withFileContent(path, (content) =>
+    askJudge({ ...exhibit, content }, path === undefined ? context : { ...context, rehash: rehasher(path, digest) }),
   );
-  const report = withRestoreHint(verified, location.path, path);
+  const sought = location?.folder === undefined ? undefined : location.path;
+  const report = { ...(await reportOn(answer, context, { source, sought })), hash: digest };
+  if (source === undefined) {
+    const note = path !== undefined && report.verdict === "not_found" ? openRecordingNote(path) : undefined;
+    const told = note === undefined ? report : { ...report, warnings: [...report.warnings, note] };
+    return withContents(told, path ?? standardInput, answer, context);
+  }
   const at = report.notAfter?.time ?? Date.now() / 1000;
-  const camera = path && (await cameraSignature(path, verifying.trust, at, start));
-  const told = { ...report, hash: whole, ...(camera && { camera }) };
-  return withCredential(withOwnProof(told, path ?? standardInput, location.path, digest), credential);
+  const camera = path && (await cameraSignature(path, context.trust, at, start));
+  const told = { ...withRestoreHint(report, source, path), ...(camera && { camera }) };
+  return withOwnProof(told, path ?? standardInput, source, digest);
 }

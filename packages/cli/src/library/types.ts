@@ -120,6 +120,10 @@ export interface Sealed {
 export interface VerifyFileOptions extends NotaryOptions {
   /** The path of the proof. Default: `FILE.proof`; if that is missing, the notary is asked for one. */
   readonly proof?: string | undefined;
+  /** For a credential: the nonce that you asked its holder to sign. Without that signature it is not verified. */
+  readonly nonce?: string | undefined;
+  /** For a credential: your name, as you asked its holder to sign it. */
+  readonly audience?: string | undefined;
   /** The path of a trust file, or the result of `parseTrustFile`. Default: a log's keys are pinned at first contact. */
   readonly trust?: string | Trust | undefined;
   /** Uses no network, so a revocation that is not in the proof goes unnoticed. */
@@ -131,7 +135,7 @@ export interface VerifyFileOptions extends NotaryOptions {
 /** The verdict on a file. It also has the other members of `Report`, such as `statement` and `notAfter`. */
 export interface FileVerification extends Omit<Report, "verdict" | "checks"> {
   /** Only `verified` is a pass. */
-  readonly verdict: Verdict | "issuer_revoked";
+  readonly verdict: Verdict;
   /** The verdict as a sentence for people. */
   readonly summary: string;
   /** Each check, with its result and what it relies on. */
@@ -144,6 +148,8 @@ export interface FileVerification extends Omit<Report, "verdict" | "checks"> {
   readonly unsignedSearch?: true | undefined;
   /** For the verified proof of a guarded row: its table, its scan, and the values that it shows. */
   readonly row?: ShownRow | undefined;
+  /** For a mail or ZIP archive without a proof: the verdict on each document in it. They never become its own. */
+  readonly contents?: readonly FileInFolder[] | undefined;
   /** For a recording: which of its segments the file holds. */
   readonly segments?: SegmentsReport | undefined;
   /** Warnings to show to the user, whatever the verdict. */

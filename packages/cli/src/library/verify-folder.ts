@@ -28,7 +28,7 @@ export async function verifyFolder(folder: string, options: VerifyFolderOptions)
     const { digest } = await hashFile(file.path);
     manifests.addFile(file.path, digest);
     const location = { path: orExported(proofPathFor(file)), required: false, folder: proofs };
-    const report = await judgeFile(file.path, digest, location, context);
+    const report = await judgeFile({ path: file.path, digest }, location, context);
     if (manifests.defer(file.path, report)) continue;
     manifests.addDocument(file.path, false);
     documents.push({ ...report, path: file.path });

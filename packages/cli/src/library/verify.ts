@@ -14,7 +14,9 @@ import { judgeFile } from "./judge-file.ts";
 import type { FileVerification, VerifyFileOptions } from "./types.ts";
 
 /** The options that `verifyFile` and `verifyFolder` share. */
-export const verifyOptions: Parameters<typeof checkOptions<Omit<VerifyFileOptions, "proof">>>[1] = {
+export const verifyOptions: Parameters<
+  typeof checkOptions<Omit<VerifyFileOptions, "proof" | "nonce" | "audience">>
+>[1] = {
   ...notaryOptions,
   trust: "string or object",
   offline: "boolean",
@@ -23,13 +25,14 @@ export const verifyOptions: Parameters<typeof checkOptions<Omit<VerifyFileOption
 
 export async function verifyFile(path: string, options: VerifyFileOptions): Promise<FileVerification> {
   checkString(path, "The file's path");
-  checkOptions(options, { ...verifyOptions, proof: "string" });
+  checkOptions(options, { ...verifyOptions, proof: "string", nonce: "string", audience: "string" });
   const context = contextOf(options);
   const location = {
     path: options.proof ?? orExported(proofPathFor({ path, relative: basename(path) })),
     required: options.proof !== undefined,
   };
-  return judgeFile(path, (await hashFile(path)).digest, location, context);
+  const { digest } = await hashFile(path);
+  return judgeFile({ path, digest, nonce: options.nonce, audience: options.audience }, location, context);
 }
 
 /** @throws USAGE, USAGE_FILE */

@@ -22,7 +22,7 @@ import { checkWritable } from "../files/writable.ts";
 import { nextCopy, writeFileWhole } from "../files/write-file.ts";
 import { openPins } from "../settings/pins.ts";
 import { listDifferences } from "../verify/manifests.ts";
-import { verifyWithProof } from "../verify/verification.ts";
+import { askJudge, reportOn } from "../verify/verification.ts";
 import { type NotarizeEvents, type NotarizeOptions, type Outcome, writeProof } from "./notarize.ts";
 import { registerOne } from "./registration.ts";
 import { newProofPathFor, proofPathFor, signDigest } from "./thumbprint.ts";
@@ -147,8 +147,13 @@ async function checkEarlier(
   const bytes = existsSync(file.path) ? readManifest(file.path) : new Uint8Array();
   const proof = existsSync(proofPath) ? readProofBytes(proofPath) : new Uint8Array();
   const digest = sha256(bytes);
-  const context = { pins: openPins(data), reach: () => reachNotary({ url: server }) };
-  const { verdict, unanswered, statement, entry } = await verifyWithProof(proof, proofPath, digest, context);
+  const reached = reachNotary({ url: server });
+  const context = { pins: openPins(data), reach: () => reached };
+  const { verdict, unanswered, statement, entry } = await reportOn(
+    await askJudge({ proof, digest }, context),
+    context,
+    {},
+  );
   const isValid = verdict === "verified" && !unanswered;
   const report = isValid ? compareManifest({ path: manifestName, bytes, statement, files }) : undefined;
   if (manifestVerdict(report) === "verified") return { status: "already", proofPath, digest };

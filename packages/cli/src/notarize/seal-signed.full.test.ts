@@ -7,7 +7,7 @@ import { dirname, join } from "node:path";
 import { after, test } from "node:test";
 import { emptyTrust, openSealedPdf, sha256 } from "@attestry/core";
 import { createNotaryClient } from "@attestry/core/client";
-import { judgePdf } from "../../../core/src/client/judge-pdf.ts";
+import { judgePdf } from "../../../core/src/client/judging.ts";
 import { noOpenssl } from "../../../core/test-kit/openssl.ts";
 import { testPdf } from "../../../core/test-kit/pdf.ts";
 import { temporaryFolder } from "../../../files/test-kit/folder.ts";

@@ -12,7 +12,7 @@ import { type AdministratorOptions, bearerToken } from "../settings/administrato
 import { publicKeyFrom } from "../settings/public-key.ts";
 import { readBytes, readText, serverUrl } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
-import { describeValue } from "../verify/credential.ts";
+import { describeValue } from "../verify/claims.ts";
 
 export interface CredentialOptions extends AdministratorOptions {
   readonly server?: string;

@@ -77,18 +77,17 @@ export function createManifests({ paths, exclude, isRequired }: ManifestsOptions
  * Compares a verified manifest with its folder, and adds the result to the manifest's report. A report with any other
  * verdict is returned unchanged.
  */
-export function withFolder(
-  report: FileReport,
-  path: string,
-  bytes: Uint8Array,
-  files: Iterable<PresentFile>,
-): FileReport {
+function withFolder(report: FileReport, path: string, bytes: Uint8Array, files: Iterable<PresentFile>): FileReport {
   const { verdict: own, statement } = report;
   if (own !== "verified") return report;
   const manifest = compareManifest({ path, bytes, statement, files });
-  const verdict = manifestVerdict(manifest);
-  const said = describe(manifest, `the manifest that ${statement?.issuer} signed`);
-  return { ...report, verdict, manifest, summary: verdict === "verified" ? `${said} ${report.summary}` : said };
+  return describeFolder({ ...report, verdict: manifestVerdict(manifest) }, manifest);
+}
+
+/** Adds to the report on a manifest how its folder differs from it. */
+export function describeFolder(report: FileReport, manifest: ManifestReport | undefined): FileReport {
+  const said = describe(manifest, `the manifest that ${report.statement?.issuer} signed`);
+  return { ...report, manifest, summary: report.verdict === "verified" ? `${said} ${report.summary}` : said };
 }
 
 function describe(report: ManifestReport | undefined, manifest: string): string {

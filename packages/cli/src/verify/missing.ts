@@ -1,7 +1,7 @@
 /** Finds missing files: those whose proofs exist, although the files themselves do not. */
 import { globSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
-import { encodeHex, type ProofFile } from "@attestry/core";
+import { encodeHex, isAttestryError, type ProofFile } from "@attestry/core";
 import { outOfBagProofs } from "../files/bag.ts";
 import { isInExcluded } from "../files/exclude.ts";
 import { readProof } from "../files/proof.ts";
@@ -52,7 +52,8 @@ function isRecord(path: string, contents: Set<string>): boolean {
   let proof: ProofFile;
   try {
     proof = readProof(path);
-  } catch {
+  } catch (error) {
+    if (!isAttestryError(error)) throw error;
     return true; // a damaged file counts as a proof because of its name
   }
   const { digest, relation } = proof.statement;

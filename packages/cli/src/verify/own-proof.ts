@@ -3,7 +3,7 @@
  * kept as FILE.proof.1; or, in a folder of proofs, files of the same name overwrote each other's proof.
  */
 import { existsSync } from "node:fs";
-import { equalBytes } from "@attestry/core";
+import { equalBytes, isAttestryError } from "@attestry/core";
 import { readProof } from "../files/proof.ts";
 import { quoted } from "../terminal/output.ts";
 import type { FileReport } from "./verification.ts";
@@ -35,7 +35,8 @@ function findOwnProof(proof: string, digest: Uint8Array): string | undefined {
 function isOf(path: string, digest: Uint8Array): boolean {
   try {
     return equalBytes(readProof(path).statement.digest, digest);
-  } catch {
+  } catch (error) {
+    if (!isAttestryError(error)) throw error;
     return false; // damaged: it proves nothing
   }
 }

@@ -1,10 +1,18 @@
 /** Formats a verdict as text for a terminal, and as JSON. */
-import { type Check, defaultSubject, encodeHex, type Report, thumbprintUri, type VouchedBy } from "@attestry/core";
+import {
+  type Check,
+  defaultSubject,
+  encodeHex,
+  type Report,
+  thumbprintUri,
+  type Verdict,
+  type VouchedBy,
+} from "@attestry/core";
 import { type Output, plain } from "../terminal/output.ts";
 import { listDifferences } from "./manifests.ts";
-import type { FileReport, FileVerdict } from "./verification.ts";
+import type { FileReport } from "./verification.ts";
 
-const words: Readonly<Record<FileVerdict, string>> = {
+const words: Readonly<Record<Verdict, string>> = {
   verified: "verified",
   altered: "ALTERED",
   not_found: "not found",
@@ -130,6 +138,11 @@ export function reportJson(file: string, report: FileReport): object {
     ownEntry,
     ownProof,
     revisionLength: report.revisionLength,
+    seals: report.seals?.map(({ verdict, decides, report: seal }) => ({
+      ...(seal && sourceJson(seal)),
+      verdict,
+      decides,
+    })),
     segments,
     ...(source && { source: sourceJson(source) }),
     manifest: report.manifest,
@@ -147,7 +160,7 @@ export function reportJson(file: string, report: FileReport): object {
   };
 }
 
-/** For a redacted file: the recording that its original parts are from. */
+/** What a file was made from: the recording of a redacted file, or a sealed document inside a PDF. */
 function sourceJson({ verdict, vouchedBy, statement, entry, notAfter, notBefore, checks }: Report): object {
   return {
     verdict,

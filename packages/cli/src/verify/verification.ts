@@ -1,54 +1,34 @@
-/**
- * Verifies a file with core's `judge()`, and builds the command line's report: the verdict, a summary sentence,
- * and warnings.
- */
-import type { Check, Report, SegmentsReport, Trust, Verdict, VerifyCache } from "@attestry/core";
+/** Puts the answer of core's judge into the command's words: a summary sentence, and warnings. */
+import { type Check, defaultSubject, type Report, type SegmentsReport, type Verdict } from "@attestry/core";
 import type { CameraSignature } from "@attestry/core/camera";
 import {
   type Answer,
+  type Exhibit,
+  type InnerSeal,
   type JudgeContext,
-  judgePdf,
-  type LedgerNode,
+  judgeContent,
   maxLookedUp,
-  type PdfAnswer,
-  type Question,
   type Reached,
-  type ReadPdf,
   type Warning,
   type Withdrawal,
 } from "@attestry/core/client/judge";
-import type { ShownCredential } from "@attestry/core/credential";
+import type { Binding, ShownCredential } from "@attestry/core/credential";
 import type { ManifestReport } from "@attestry/core/manifest";
 import type { ReadRowProof } from "@attestry/core/row";
 import type { ExitCode } from "../command.ts";
 import { changedKeysWarning, type NotedLogs } from "../settings/pins.ts";
+import { describeClaims } from "./claims.ts";
 import { describeMirror } from "./mirror-age.ts";
 import { describeExtent, describeRedacted, describeSegments } from "./segments.ts";
 
-export interface VerifyContext {
-  /** The trust file's content; without one, logs are trusted by their pins. */
-  readonly trust?: Trust | undefined;
+export interface VerifyContext extends JudgeContext {
   readonly pins: NotedLogs;
-  /** Connects to the notary. If it is undefined, no notary is asked. */
-  readonly reach?: (() => Promise<Reached>) | undefined;
-  /** Hashes the file again, for a renewal. */
-  readonly rehash?: JudgeContext["rehash"];
-  /** Reads the file again, if it is a PDF. */
-  readonly readPdf?: ReadPdf | undefined;
-  /** Shared by the files of one run, if there are several. */
-  readonly cache?: VerifyCache | undefined;
-  /** Nodes to check anchors with. */
-  readonly ledgers?: readonly LedgerNode[] | undefined;
 }
 
 /** One of the checks in core's report, or the check "proof", which says whether a proof exists. */
 export type FileCheck = Omit<Check, "name"> & { readonly name: Check["name"] | "proof" };
 
-/** Core's verdicts, and `issuer_revoked`: proven, but the notary has revoked its signer's enrollment since. */
-export type FileVerdict = Verdict | "issuer_revoked";
-
-export interface FileReport extends Omit<Report, "checks" | "verdict"> {
-  readonly verdict: FileVerdict;
+export interface FileReport extends Omit<Report, "checks"> {
   readonly checks: readonly FileCheck[];
   /** SHA-256 of the file, as it was read. */
   readonly hash?: Uint8Array | undefined;
@@ -60,16 +40,21 @@ export interface FileReport extends Omit<Report, "checks" | "verdict"> {
   readonly ownEntry?: number | undefined;
   /** For a PDF that was appended to after its registration: the length in bytes of the registered revision. */
   readonly revisionLength?: number | undefined;
+  /** The sealed documents that a PDF was made from. */
+  readonly seals?: readonly InnerSeal[] | undefined;
   /** The parts of a recording in the file. */
   readonly segments?: SegmentsReport | undefined;
   /** The claims that a register's credential discloses. */
   readonly credential?: Pick<ShownCredential, "register" | "record" | "version" | "hidden"> & {
     readonly shown: ShownCredential["claims"];
+    readonly binding: Binding;
   };
   /** What the proof of a guarded row shows, if it is verified. */
   readonly row?: ReadRowProof["row"];
   /** If the file is a manifest: how its folder differs from it. */
   readonly manifest?: ManifestReport | undefined;
+  /** For a mail or ZIP archive without a proof: the documents in it. */
+  readonly contents?: readonly (FileReport & { readonly path: string })[] | undefined;
   /** The camera's own signature in a video. */
   readonly camera?: CameraSignature | undefined;
   /** Path of the file's own proof, if the proof at the expected path belongs to another file. */
@@ -84,7 +69,7 @@ export interface FileReport extends Omit<Report, "checks" | "verdict"> {
   readonly warnings: readonly string[];
 }
 
-export const exitOf: Readonly<Record<FileVerdict, ExitCode>> = {
+export const exitOf: Readonly<Record<Verdict, ExitCode>> = {
   verified: 0,
   altered: 1,
   not_found: 1,
@@ -96,38 +81,20 @@ export const exitOf: Readonly<Record<FileVerdict, ExitCode>> = {
   incomplete: 3,
 };
 
-/**
- * Verifies content with that hash by a given proof.
- * @param source the proof's path
- * @param segments the recording's segments in the file
- */
-export async function verifyWithProof(
-  proof: Uint8Array,
-  source: string,
-  digest: Uint8Array,
-  context: VerifyContext,
-  segments?: SegmentsReport | undefined,
-): Promise<FileReport> {
-  return reportOn({ proof, digest, segments }, context, { source });
-}
-
-/** Verifies content by a proof from the notary. @param sought where a proof was expected, if not beside the file */
-export async function verifyByLookUp(digest: Uint8Array, context: VerifyContext, sought?: string): Promise<FileReport> {
-  return reportOn({ digest }, context, { sought });
-}
-
-/** The path of the given proof, or where one was expected. */
-interface Where {
-  readonly source?: string;
+/** The path of the given proof, or where one was expected if not beside the file. */
+export interface Where {
+  readonly source?: string | undefined;
   readonly sought?: string | undefined;
 }
 
-async function reportOn(question: Question, context: VerifyContext, where: Where): Promise<FileReport> {
+/** The user may have been given a proof from a log that is not known here yet, so its keys are taken from the proof. */
+export function askJudge(exhibit: Exhibit, context: VerifyContext): Promise<Answer> {
+  return judgeContent(exhibit, { ...context, takesKeysOfProofs: true });
+}
+
+export async function reportOn(answer: Answer, context: VerifyContext, where: Where): Promise<FileReport> {
   const reached = await context.reach?.();
-  // `takesKeysOfProofs` is set because the user may have been given a proof from a log that is not known here yet.
-  const { readPdf = async () => undefined } = context;
-  const answer = await judgePdf(question, { ...context, takesKeysOfProofs: true }, readPdf);
-  const report = withUnsignedSearch(describeAnswer(answer, question, context, reached, where), answer);
+  const report = withUnsignedSearch(describeAnswer(answer, context, reached, where), answer);
   const mirrorAsOf = reached !== undefined && "status" in reached ? reached.mirror?.asOf : undefined;
   if (mirrorAsOf === undefined) return report;
   return {
@@ -146,15 +113,18 @@ function withUnsignedSearch(report: FileReport, { isSearchUnsigned }: Answer): F
 }
 
 function describeAnswer(
-  answer: PdfAnswer,
-  question: Question,
+  answer: Answer,
   context: VerifyContext,
   reached: Reached | undefined,
   { source, sought }: Where,
 ): FileReport {
   const who = `the ${reached !== undefined && "status" in reached && reached.mirror ? "mirror" : "notary"} at ${reached?.url}`;
-  const warnings = [...answer.warnings.map((one) => warningText(one, context.pins)), ...besideWarnings(answer)];
-  const { report, ended, ownEntry, revisionLength } = answer;
+  const warnings = [
+    ...answer.warnings.map((one) => warningText(one, context.pins)),
+    ...besideWarnings(answer),
+    ...sealWarnings(answer),
+  ];
+  const { verdict, report, ended, ownEntry, revisionLength, segments, seals, credential, row } = answer;
   if (report === undefined) {
     const treeSize = reached !== undefined && "status" in reached ? reached.status.treeSize : 0;
     return { ...withoutProof(answer, who, treeSize, sought), warnings };
@@ -162,14 +132,18 @@ function describeAnswer(
   const checks = report.checks.map((check) =>
     check.name === "later" || check.name === "status" ? explainLater(check, answer.why) : check,
   );
-  const verdict: FileVerdict = answer.outcome === "issuer_revoked" ? "issuer_revoked" : report.verdict;
-  const { segments } = question;
-  const summary = withSegments(summaryOf(answer, report, who), verdict, segments, report);
+  const summary = describeClaims(withSegments(summaryOf(answer, report, who), verdict, segments, report), answer);
   const proof = answer.isProofInside ? "the file itself" : (source ?? who);
-  const told = { ...report, verdict, summary, checks, proof, ended, ownEntry, revisionLength, segments, warnings };
+  const found = { revisionLength, segments, seals, ...(row && { row }), ...(credential && shownOf(credential)) };
+  const told = { ...report, summary, checks, proof, ended, ownEntry, ...found, warnings };
   if (verdict !== "verified" || !isUnanswered(answer, report)) return told;
   const caveat = `It may have been revoked or replaced since. ${answer.why ?? ""}`.trimEnd();
   return { ...told, summary: `${summary} ${caveat}`, unanswered: true };
+}
+
+function shownOf(credential: NonNullable<Answer["credential"]>): Pick<FileReport, "credential"> {
+  const { register, record, version, claims, hidden, binding } = credential;
+  return { credential: { register, record, version, shown: claims, hidden, binding } };
 }
 
 function isUnanswered({ contact }: Answer, { checks }: Report): boolean {
@@ -179,7 +153,7 @@ function isUnanswered({ contact }: Answer, { checks }: Report): boolean {
 /** Adds to the summary which parts of a recording the file holds, or which parts differ. */
 function withSegments(
   summary: string,
-  verdict: FileVerdict,
+  verdict: Verdict,
   segments: SegmentsReport | undefined,
   { statement, source }: Report,
 ): string {
@@ -196,17 +170,31 @@ function withSegments(
   return `This is not ${segments.isRemux ? "the file that was" : "the recording as it was"} signed. ${differences}`;
 }
 
-function summaryOf({ ended, ownEntry, outcome, revisionLength }: PdfAnswer, { summary }: Report, who: string): string {
+function summaryOf({ ended, ownEntry, outcome, revisionLength, seals }: Answer, report: Report, who: string): string {
+  const { summary } = report;
+  if (seals?.some(({ decides }) => decides)) return `This PDF contains ${nameOf(report)}. ${summary}`;
   if (revisionLength !== undefined)
     return `Something was added to this PDF after it was registered, which may change what it shows. Its first ${revisionLength} bytes are the registered revision: save them with --revision FILE, and read that.`;
   if (outcome === "other_file")
     return `The proof belongs to another file. This file has its own entry at ${who}: ${ownEntry}.`;
-  if (ended === undefined) return summary;
-  const when = ended.at.slice(0, 10);
-  if (outcome === "verified")
-    return `${summary} The notary has not accepted its signer since ${when} (${ended.reason}); this was registered before, and stays good.`;
-  if (outcome !== "issuer_revoked") return summary;
-  return `It was signed and registered, but the notary has not accepted its signer since ${when}: ${ended.reason}. Ask the agency before you rely on it.`;
+  if (ended === undefined || outcome !== "verified") return summary;
+  return `${summary} The notary has not accepted its signer since ${ended.at.slice(0, 10)} (${ended.reason}); this was registered before, and stays good.`;
+}
+
+function nameOf({ statement, entry }: Report): string {
+  const isNamed = statement !== undefined && statement.subject !== defaultSubject(statement.digest);
+  return isNamed ? `the sealed record ${statement.subject}` : `the sealed document of entry ${entry?.index}`;
+}
+
+/** The signer of a PDF vouches for what was appended to a sealed document; that document's own signer does not. */
+function sealWarnings({ seals = [] }: Answer): string[] {
+  return seals
+    .filter(({ decides }) => !decides)
+    .map(({ verdict, report }) =>
+      report?.entry === undefined || verdict === "invalid" || verdict === "altered"
+        ? "WARNING: this PDF contains an earlier seal that is damaged or forged."
+        : `This PDF was made from ${nameOf(report)} (${verdict}), which ${report.statement?.issuer} signed. That signature does not cover what was added.`,
+    );
 }
 
 function explainLater(check: Check, why: string | undefined): Check {

@@ -14,8 +14,24 @@ export {
 } from "./ask-later.ts";
 export { checkNotary, type Reached, type ReachedNotary, reachNotary, type Warning } from "./check-notary.ts";
 export { findInherited } from "./find-inherited.ts";
-export { type Answer, type JudgeContext, judge, type Obstacle, type Outcome, type Question } from "./judge.ts";
-export { judgePdf, type PdfAnswer, type ReadPdf } from "./judge-pdf.ts";
+export type {
+  Answer,
+  Answer as PdfAnswer,
+  Exhibit,
+  InnerSeal,
+  JudgeContext,
+  JudgedDocument,
+  Obstacle,
+  Outcome,
+  PaperAddress,
+  Question,
+  Refused,
+} from "./judge/answer.ts";
+export { withFolder } from "./judge/folder.ts";
+export { judgeContent } from "./judge/judge.ts";
+export { judgePdf, type ReadPdf } from "./judge/pdf.ts";
+export { judge } from "./judge/proof.ts";
+export { contentOf } from "./judge/read.ts";
 export {
   followPin,
   keysToPin,

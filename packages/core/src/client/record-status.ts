@@ -162,20 +162,30 @@ async function isUnchanged({ proof, report, trust }: Verified, reached: ReachedN
   return (await reached.isUnchanged?.(entry)) ?? false;
 }
 
-/** Whether the notary has withdrawn the enrollment of the issuer's key, or of a certificate in its chain. */
 async function askEnrolment(
-  { statement, evidence }: ProofFile,
+  proof: ProofFile,
   notary: ReachedNotary,
-): Promise<{ readonly ended?: Withdrawal; readonly gap?: AttestryError }> {
+): Promise<{ readonly ended?: Withdrawal | undefined; readonly gap?: AttestryError }> {
   try {
-    const own = [statement.key.thumbprint, ...(evidence.chain ?? []).map(sha256)].map(encodeBase64Url);
-    const ended = (await notary.issuers()).find(
-      (issuer): issuer is EnrolledIssuer & { revokedAt: string } =>
-        issuer.revokedAt !== undefined && own.includes(issuer.thumbprint),
-    );
-    return ended === undefined ? {} : { ended: { at: ended.revokedAt, reason: ended.reason ?? "" } };
+    return { ended: endOf(proof, await notary.issuers()) };
   } catch (gap) {
     if (isAttestryError(gap)) return { gap };
     throw gap;
   }
+}
+
+type Enrollment = Pick<EnrolledIssuer, "thumbprint" | "revokedAt" | "reason">;
+
+/** Whether the notary has withdrawn the enrollment of the issuer's key, or of a certificate in its chain. */
+function endOf({ statement, evidence }: ProofFile, issuers: readonly Enrollment[]): Withdrawal | undefined {
+  const own = [statement.key.thumbprint, ...(evidence.chain ?? []).map(sha256)].map(encodeBase64Url);
+  const ended = issuers.find(({ revokedAt, thumbprint }) => revokedAt !== undefined && own.includes(thumbprint));
+  return ended?.revokedAt === undefined ? undefined : { at: ended.revokedAt, reason: ended.reason ?? "" };
+}
+
+/** What the notary would answer about a proof that it has just made, which carries its later statements. */
+export function ownStatus(proof: ProofFile, issuers: readonly Enrollment[]): RecordStatus {
+  const told = { ...ownWord, ended: endOf(proof, issuers) };
+  if (proof.evidence.laterUnknown !== undefined) return { ...told, contact: "behind" };
+  return { ...told, contact: "reached", later: { askedForLater: "the log itself" } };
 }

@@ -4,7 +4,7 @@ import { testLog, testSigner } from "../../test-kit/log.ts";
 import { testPdf } from "../../test-kit/pdf.ts";
 import { positions } from "../../test-kit/runs.ts";
 import { concatBytes, encodeUtf8 } from "../bytes.ts";
-import { judgePdf, type PdfAnswer } from "../client/judge-pdf.ts";
+import { judgePdf, type PdfAnswer } from "../client/judging.ts";
 import { sha256 } from "../crypto/index.ts";
 import { signStatement } from "../statement/statement.ts";
 import { checkSealable, openSealedPdf, sealPdf } from "./seal.ts";

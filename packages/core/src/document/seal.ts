@@ -5,7 +5,7 @@ import { AttestryError } from "../errors.ts";
 import { parseProofFile } from "../statement/proof-file.ts";
 import { beginsLikePdf, findBackwards, textAt } from "./search.ts";
 import { parseTrailer, type Trailer } from "./trailer.ts";
-import { encodeUpdate, type ParsedUpdate, parseUpdate, sealKeyword } from "./update.ts";
+import { encodeUpdate, isOwnUpdate, type ParsedUpdate, parseUpdate, sealKeyword } from "./update.ts";
 
 /** The largest PDF that is sealed: 500 MiB. The whole file is held in memory, both to seal and to verify it. */
 const maxPdfLength = 500 * 1024 * 1024;
@@ -113,6 +113,22 @@ export function findSeal(pdf: Uint8Array): FoundSeal | undefined {
     if (++tried === maxSealsTried) break;
   }
   return undefined;
+}
+
+/** The most seals that a PDF may have. */
+export const maxSeals = 16;
+
+/**
+ * All seals of a PDF, the last first; undefined if it has more than `maxSeals`. Those of attached PDFs are left out:
+ * they name a length at which no update of this file begins.
+ */
+export function listSeals(pdf: Uint8Array): ParsedUpdate[] | undefined {
+  const seals: ParsedUpdate[] = [];
+  for (const at of findBackwards(pdf, sealKeyword)) {
+    const update = isOwnUpdate(pdf, at) ? parseUpdate(pdf, at) : undefined;
+    if (update !== undefined && seals.push(update) > maxSeals) return undefined;
+  }
+  return seals;
 }
 
 function fits(pdf: Uint8Array, { length, proof, end }: ParsedUpdate): boolean {

@@ -57,3 +57,9 @@ export function parseUpdate(pdf: Uint8Array, at: number): ParsedUpdate | undefin
   const isHex = digits.length === 2 * count && !/[^0-9a-f]/.test(digits);
   return { length: Number(found[1]), proof: isHex ? decodeHex(digits) : new Uint8Array(), end: at + found[0].length };
 }
+
+/** Whether an update begins where the seal says that its original ends. @param at the position of `sealKeyword` */
+export function isOwnUpdate(pdf: Uint8Array, at: number): boolean {
+  const length = Number(closing.exec(textAt(pdf, at, at + 80))?.[1]);
+  return length < at && /^\n(xref\n|\d+ 0 obj\n)/.test(textAt(pdf, length, length + 24));
+}

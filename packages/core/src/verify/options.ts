@@ -20,6 +20,8 @@ export interface VerifyOptions {
   /** Hashes the file with another algorithm. Needed if the trust file requires a renewal that covers the content. */
   readonly rehash?: RenewalContext["rehash"];
   readonly trust: Trust;
+  /** Set if the question is about the log's entry, and no file is at hand. An extract then needs no history. */
+  readonly isOfEntry?: boolean | undefined;
   /** Proof files of later statements about the entry, in addition to those in the proof. */
   readonly later?: readonly Uint8Array[] | undefined;
   /**

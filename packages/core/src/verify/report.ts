@@ -10,6 +10,7 @@ import type { Relation } from "../statement/claims.ts";
  * - `not_found`: the notary has no entry of this content (never from `verify()`, which works offline)
  * - `incomplete`: nothing is wrong, but something is missing; the checks say what
  * - `superseded`, `revoked`: proven, and then replaced or withdrawn by a later statement
+ * - `issuer_revoked`: proven, but registered after its signer's enrollment was revoked (never from `verify()`)
  * - `untrusted`: the proof is consistent, but the log or the issuer is not trusted
  * - `invalid`: the proof is damaged, forged, or not a proof file
  */
@@ -20,6 +21,7 @@ export type Verdict =
   | "incomplete"
   | "superseded"
   | "revoked"
+  | "issuer_revoked"
   | "untrusted"
   | "invalid";
 
@@ -43,6 +45,7 @@ export type CheckName =
   | "authority"
   | "evidence"
   | "source"
+  | "credential"
   | "status"
   | "later";
 

@@ -98,7 +98,7 @@ async function verifyState({ proof, trust, checks: renewals }: ProofState, given
 async function conclude(
   proof: ProofFile,
   content: Check,
-  options: Pick<VerifyOptions, "trust" | "now" | "cache" | Since> & {
+  options: Pick<VerifyOptions, "trust" | "now" | "cache" | "isOfEntry" | Since> & {
     readonly renewals?: readonly Check[];
   },
   source?: Source,
@@ -122,7 +122,7 @@ async function conclude(
   const later = [...own, ...(source?.report.later ?? [])];
   // Checks that few proofs need are imported on demand, here and below.
   const register =
-    proof.statement.extract === undefined
+    proof.statement.extract === undefined || (options.isOfEntry && proof.evidence.history === undefined)
       ? []
       : await (await import("./register.ts")).examineRegister(proof, tree?.origin, verifyOther, trust.registers);
   const proofs = { carried: proof.evidence.status, given: options.status };

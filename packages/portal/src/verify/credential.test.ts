@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
-import { discloseOnly, issueCredential, signedPart } from "@attestry/core/credential";
+import { credentialContentType, discloseOnly, issueCredential, signedPart } from "@attestry/core/credential";
 import { createIssuer, startTestServer } from "../../../server/test-kit/notary.ts";
 import { register } from "../../test-kit/records.ts";
 import { judge } from "./judge.ts";
@@ -26,7 +26,12 @@ test("a credential's disclosed fields verify, and a credential from another sign
     return judge({ notary: server.url, trust: { pins: [] }, hash, file: new Blob([text]) });
   };
   const whole = await issueCredential(content, server.issuer.signer);
-  await register(server, { content: signedPart(whole) });
+  const claims = { subject: "register:births/B17", contentType: credentialContentType };
+  const registerAsKeeper = async (text: string) =>
+    server.notary.register([await server.issuer.statement({ ...claims, digest: sha256(signedPart(text)) })], {
+      isSignedHere: true,
+    });
+  await registerAsKeeper(whole);
   const shown = await judged(await discloseOnly(whole, ["born before 2008"]));
   assert.deepEqual([shown.outcome, shown.credential?.claims], ["verified", content.claims.slice(1)]);
   assert.equal(shown.credential?.hidden, 1);

@@ -1,31 +1,19 @@
-/** Runs core's `judge()` for the page, and returns its answer with further data for display. */
-import {
-  decodeHex,
-  decodeSavedProof,
-  defaultSubject,
-  isAttestryError,
-  parseProofFile,
-  parseTrustFile,
-  type Report,
-} from "@attestry/core";
-import { followPin, judgePdf, type LogKeys, reachNotary, type Warning as Told } from "@attestry/core/client";
-import { findCredential, isByRegistrant } from "./credential.ts";
-import { pdfReader } from "./pdf.ts";
+/** Brings the page's question to core's judge, and adds what the page needs to show the answer. */
+import { decodeHex, decodeSavedProof, defaultSubject, parseTrustFile, type Report } from "@attestry/core";
+import { followPin, judgeContent, type LogKeys, reachNotary, type Warning as Told } from "@attestry/core/client/judge";
+import { contentOf } from "./content.ts";
 import type { Answer, Link, Pin, Question, Warning } from "./question.ts";
-import { rehashBlob } from "./rehash.ts";
-import { findRow } from "./row.ts";
 
 /**
  * Does not throw for a bad file, proof or answer of a notary.
  * @throws MALFORMED_TRUST_FILE; USAGE_FILE when the file cannot be read any more
  */
 export async function judge(
-  { notary, hash, file: content, proof: saved, link, trust }: Question,
+  { notary, hash, file: content, name, proof: saved, link, paper, trust }: Question,
   send?: typeof fetch,
   onRead?: (bytes: number) => void,
 ): Promise<Answer> {
-  const row = saved === undefined && link === undefined ? await findRow(content) : undefined;
-  const proof = saved ? decodeSavedProof(saved) : row?.proof;
+  const proof = saved && decodeSavedProof(saved);
   const file = trust.file === undefined ? undefined : parseTrustFile(trust.file);
   const reaching = reachNotary({ url: notary, ...(send && { fetch: send }) });
   let pins: readonly Pin[] = trust.pins;
@@ -37,50 +25,33 @@ export async function judge(
       ? pins.map((pin) => followPin(pin, keys))
       : [...pins, { ...keys, firstSeen: new Date().toISOString() }];
   };
-  const segments =
-    hash && proof && !row && isOfRecording(proof)
-      ? await (await import("./recording.ts")).findRecording(proof, hash, content, onRead)
-      : undefined;
-  const credential = await findCredential(content);
-  const compared = credential?.hash ?? hash;
-  const digest = row?.digest ?? (compared === undefined ? undefined : decodeHex(compared));
-  const question = { digest, segments, proof, record: recordOf(link) };
-  const rehash = content instanceof Blob && !row ? rehashBlob(content) : undefined;
-  const context = { trust: file, rehash, pins: { list: () => pins, add }, reach: () => reaching };
-  const { warnings, ...judged } = await judgePdf(question, context, pdfReader(content));
-  const isForeign = credential !== undefined && judged.report !== undefined && !isByRegistrant(credential, judged);
-  const answer = isForeign ? { ...judged, outcome: "invalid" as const } : judged;
-  const { report } = answer;
+  const exhibit = {
+    digest: hash === undefined ? undefined : decodeHex(hash),
+    content: content && contentOf(content, onRead),
+    // Reading a stored object is recorded in its custody, so it is read only to compare it with a recording.
+    start: content instanceof Blob ? await contentOf(content).read(0, 8) : new Uint8Array(),
+    ...{ name, proof, paper, record: recordOf(link) },
+  };
+  const context = { trust: file, pins: { list: () => pins, add }, reach: () => reaching };
+  const { warnings, ...answer } = await judgeContent(exhibit, context);
+  const { verdict, report, segments } = answer;
   const notedOn = pins.find(({ origin }) => origin === report?.entry?.origin)?.firstSeen;
   const isUnknown = report !== undefined && notedOn === undefined;
+  const isSigned = verdict !== "invalid" && verdict !== "untrusted";
   const reached = await reaching;
   return {
     ...answer,
     basis: file !== undefined ? "trust_file" : isUnknown ? "nothing" : "noted",
     notedOn: file === undefined ? notedOn : undefined,
     record: report && nameOf(report),
-    credential: isSigned(answer.outcome) && answer.outcome !== "altered" && report ? credential?.shown : undefined,
-    ...(row && { isProofInside: true, row: answer.outcome === "verified" ? row.row : null }),
-    recording: isSigned(answer.outcome) ? segments : undefined,
+    recording:
+      isSigned && proof && segments
+        ? await (await import("./recording.ts")).describeRecording(proof, segments)
+        : undefined,
     treeSize: "status" in reached ? reached.status.treeSize : undefined,
     firstContact,
     warnings: warnings.flatMap(warningOf),
   };
-}
-
-function isOfRecording(proof: Uint8Array): boolean {
-  try {
-    const { recording, source } = parseProofFile(proof);
-    return recording !== undefined || source !== undefined;
-  } catch (error) {
-    if (isAttestryError(error)) return false; // the verdict says what is wrong with the proof
-    throw error;
-  }
-}
-
-/** Whether the proof is valid and trusted. Otherwise a recording's segments and a credential's facts are not shown. */
-function isSigned(outcome: Answer["outcome"]): boolean {
-  return outcome !== "invalid" && outcome !== "untrusted";
 }
 
 function recordOf(link: Link | undefined): number | Uint8Array | undefined {

@@ -1,8 +1,7 @@
 /** Messages between the page and the verifier in the worker. */
-import type { LogKeys, PaperQuestion, PdfAnswer, Pin } from "@attestry/core/client";
-import type { ShownCredential } from "@attestry/core/credential";
-import type { ReadRowProof } from "@attestry/core/row";
-import type { RecordingFound, RemoteContent } from "./recording.ts";
+import type { Answer as Judged, LogKeys, PaperAddress, Pin } from "@attestry/core/client";
+import type { RemoteContent } from "./content.ts";
+import type { RecordingFound } from "./recording.ts";
 
 export type { LogKeys, Outcome, Pin } from "@attestry/core/client";
 
@@ -22,6 +21,10 @@ export interface Question {
   readonly hash?: string;
   /** The file itself, for checks that need more than its hash, such as comparing it with a recording's segments. */
   readonly file?: Blob | RemoteContent;
+  /** Given for a dropped file, so that a mail or ZIP archive is looked into. */
+  readonly name?: string;
+  /** The facts in an extract's QR code. */
+  readonly paper?: PaperAddress;
   /** Bytes of a given proof file. */
   readonly proof?: Uint8Array;
   readonly link?: Link;
@@ -35,16 +38,13 @@ export interface RecordQuestion extends Pick<Question, "notary" | "trust"> {
   readonly lastEntry: number;
 }
 
-/** Asks whether the notary issued the facts in an extract's QR code. */
-export type PaperRequest = PaperQuestion & Pick<Question, "trust">;
-
 /** The basis of the trust in the log. */
 export type TrustBasis = "trust_file" | "noted" | "nothing";
 
 /** Shown to the user whatever the outcome. */
 export type Warning = "keys_changed" | "proof_keys_changed" | "entry_lost";
 
-export interface Answer extends Omit<PdfAnswer, "warnings"> {
+export interface Answer extends Omit<Judged, "warnings"> {
   readonly basis: TrustBasis;
   /** When the log's keys were pinned, if the trust is based on a pin. */
   readonly notedOn?: string | undefined;
@@ -52,10 +52,6 @@ export interface Answer extends Omit<PdfAnswer, "warnings"> {
   readonly record?: string | undefined;
   /** Which parts of a recording the file contains, if the proof lists its segments. */
   readonly recording?: RecordingFound | undefined;
-  /** The claims that a register's credential discloses. */
-  readonly credential?: ShownCredential | undefined;
-  /** Set if the file is the proof of a guarded row: the row's values if they are verified, and null otherwise. */
-  readonly row?: ReadRowProof["row"] | null | undefined;
   /** How many entries the notary's log has. */
   readonly treeSize?: number | undefined;
   /** Keys for the page to pin: set at the first contact with the log, and to update its pin, as after a key change. */

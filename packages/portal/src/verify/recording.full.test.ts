@@ -3,12 +3,13 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { test } from "node:test";
 import { encodeProofFile, isAttestryError, sha256 } from "@attestry/core";
+import { contentOf, judgeContent } from "@attestry/core/client/judge";
 import { framesOf, signVideo, videoOf } from "../../../core/test-kit/video.ts";
 import { startTestServer } from "../../../server/test-kit/notary.ts";
 import { registerRecording } from "../../test-kit/recordings.ts";
 import type { TestFile } from "../../test-kit/records.ts";
 import { judge } from "./judge.ts";
-import { findRecording } from "./recording.ts";
+import { describeRecording } from "./recording.ts";
 
 test("a file is compared only if it differs; the comparison reports progress and can be cancelled", async (t) => {
   const server = await startTestServer(t);
@@ -45,16 +46,28 @@ test("no recording details are shown for an untrusted proof or an unreadable fil
   assert.deepEqual([answer.outcome, answer.recording], ["untrusted", undefined]);
   const lost = { size: 5000, slice: () => ({ arrayBuffer: () => Promise.reject(new Error("moved")) }) };
   Object.setPrototypeOf(lost, Blob.prototype);
-  const reading = findRecording(proof.buffer, sha256(new Uint8Array(5000)).toHex(), lost as unknown as Blob);
+  const reading = judge({
+    notary: server.url,
+    trust: { pins: [] },
+    hash: "00".repeat(32),
+    file: lost as unknown as Blob,
+    proof: proof.buffer,
+  });
   await assert.rejects(reading, (error) => isAttestryError(error) && error.code === "USAGE_FILE");
 });
+
+async function findRecording(proof: Uint8Array, bytes: Uint8Array) {
+  const exhibit = { proof, digest: sha256(bytes), content: contentOf(bytes) };
+  const { segments } = await judgeContent(exhibit, { pins: { list: () => [], add() {} } });
+  return segments && describeRecording(proof, segments);
+}
 
 test("a video that was signed while it grew is shown in seconds, whole or cut", async () => {
   const pictures = framesOf(6).filter(({ track }) => track === 0);
   const whole = videoOf(pictures, "transport");
   const proof = encodeProofFile({ ...(await signVideo(whole, "bytes")), receipts: [] });
   for (const bytes of [whole, videoOf(pictures.slice(20), "transport")]) {
-    const found = await findRecording(proof, sha256(bytes).toHex(), new Blob([new Uint8Array(bytes)]));
+    const found = await findRecording(proof, new Uint8Array(bytes));
     assert.deepEqual([found?.unit, found?.extent, found?.isIntact], ["seconds", { from: 0, to: 6 }, bytes === whole]);
   }
 });
@@ -66,7 +79,7 @@ test("a missing channel is named, and the lengths of a part's channels are not a
   const { proof, clip } = await registerRecording(server, taken, { name: "bus-9" });
   const find = (file: TestFile, parts: readonly Uint8Array[]) => {
     const content = new Uint8Array(Buffer.concat(parts));
-    return findRecording(file.buffer, sha256(content).toHex(), new Blob([content]));
+    return findRecording(file.buffer, content);
   };
   const first = seconds.filter((_, at) => at % 2 === 0);
   assert.deepEqual((await find(proof, first))?.missing, [{ from: 0, to: 3, channel: 2 }]);

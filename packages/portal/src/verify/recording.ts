@@ -1,25 +1,5 @@
-/** Compares a file with the segment marks in its recording's proof. */
-import {
-  AttestryError,
-  type Content,
-  compareContent,
-  decodeHex,
-  isAttestryError,
-  type ProofFile,
-  parseProofFile,
-  type Recording,
-  type SegmentsReport,
-  type Span,
-  segmentsOf,
-  startOf,
-} from "@attestry/core";
-
-/** Content that the notary serves by range. */
-export interface RemoteContent {
-  readonly address: string;
-  /** Bytes. */
-  readonly size: number;
-}
+/** What the page shows of a recording: its name, its extent, and where its segments are in the file. */
+import { parseProofFile, type Recording, type SegmentsReport, type Span, segmentsOf, startOf } from "@attestry/core";
 
 export interface RecordingFound extends SegmentsReport {
   /** The recording's name, as its device signed it. */
@@ -44,32 +24,14 @@ export interface RecordingFound extends SegmentsReport {
     | undefined;
 }
 
-/**
- * Undefined when the proof is not of a recording. The file is read again only if it is not the whole signed recording;
- * if it is needed but missing, the result is undefined too.
- * @param hash SHA-256 of the file, hexadecimal
- * @param onRead called with the offset read so far; throwing ends the comparison
- * @throws USAGE_FILE when the file cannot be read any more; UNAVAILABLE_SERVER
- */
-export async function findRecording(
+/** @param report the judge's comparison of a file with the recording in this proof */
+export async function describeRecording(
   proof: Uint8Array,
-  hash: string,
-  file: Blob | RemoteContent | undefined,
-  onRead: (bytes: number) => void = () => {},
+  report: SegmentsReport,
 ): Promise<RecordingFound | undefined> {
-  const parsed = tryParse(proof);
-  const recording = parsed?.recording ?? parsed?.source?.proof.recording;
-  if (parsed === undefined || recording === undefined) return undefined;
-  const given = file && (file instanceof Blob ? contentOf(file) : remoteContent(file));
-  const followed = ({ size, read }: Content): Content => ({
-    size,
-    read(from, to) {
-      onRead(to);
-      return read(from, to);
-    },
-  });
-  const report = await compareContent(parsed, decodeHex(hash), given && followed(given));
-  if (report === undefined) return undefined;
+  const parsed = parseProofFile(proof);
+  const recording = parsed.recording ?? parsed.source?.proof.recording;
+  if (recording === undefined) return undefined;
   const { statement, source } = parsed;
   const { subject: name, issuer: recordedBy } = source?.proof.statement ?? statement;
   const { time: began, unit } = startOf(recording);
@@ -120,46 +82,4 @@ function extentOf(recording: Recording, { parts }: SegmentsReport): Span {
     return isTimed ? (mark.from + duration) / 1000 : mark.offset + length;
   });
   return { from: 0, to: ends.reduce((last, end) => Math.max(last, end), 0) };
-}
-
-function tryParse(proof: Uint8Array): ProofFile | undefined {
-  try {
-    return parseProofFile(proof);
-  } catch (error) {
-    if (isAttestryError(error)) return undefined; // the verdict says what is wrong with the proof
-    throw error;
-  }
-}
-
-function remoteContent({ address, size }: RemoteContent): Content {
-  return { size, read: (from, to) => readRange(address, from, to) };
-}
-
-/**
- * Fetches a range of bytes.
- * @throws UNAVAILABLE_SERVER when the range does not arrive completely
- */
-export async function readRange(address: string, from: number, to: number, signal?: AbortSignal): Promise<Uint8Array> {
-  try {
-    const headers = { range: `bytes=${from}-${to - 1}` };
-    const answer = await fetch(address, { headers, ...(signal && { signal }) });
-    const bytes = new Uint8Array(await answer.arrayBuffer());
-    if (answer.status === 206 && bytes.length === to - from) return bytes;
-  } catch (cause) {
-    throw new AttestryError("UNAVAILABLE_SERVER", undefined, { cause });
-  }
-  throw new AttestryError("UNAVAILABLE_SERVER");
-}
-
-function contentOf(file: Blob): Content {
-  return {
-    size: file.size,
-    async read(from, to) {
-      try {
-        return new Uint8Array(await file.slice(from, to).arrayBuffer());
-      } catch (cause) {
-        throw new AttestryError("USAGE_FILE", "The file cannot be read to its end.", { cause });
-      }
-    },
-  };
 }

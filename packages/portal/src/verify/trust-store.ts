@@ -38,8 +38,11 @@ export function forgetPin(origin: string): void {
   );
 }
 
+/** A damaged one is returned without text, which the verifier refuses: the user did not want to rely on pins. */
 export function loadTrustFile(): TrustFile | undefined {
-  return load<TrustFile>(fileKey, isTrustFile);
+  return (
+    load<TrustFile>(fileKey, isTrustFile) ?? (stored(fileKey) === null ? undefined : { name: "?", text: "", logs: [] })
+  );
 }
 
 /** Returns false if the browser's storage is unavailable. */
@@ -51,7 +54,7 @@ export function removeTrustFile(): void {
   try {
     localStorage.removeItem(fileKey);
   } catch {
-    // Storage is unavailable, so there is no trust file to remove.
+    // harmless: clean-up; without storage there is no trust file
   }
 }
 
@@ -60,12 +63,20 @@ export function trustInput(): TrustInput {
   return { pins: loadPins(), ...(file && { file: file.text }) };
 }
 
+function stored(key: string): string | null {
+  try {
+    return localStorage.getItem(key);
+  } catch {
+    return null; // harmless: probe; a browser may have no storage
+  }
+}
+
 function load<Value>(key: string, isValid: (value: unknown) => boolean): Value | undefined {
   try {
-    const value: unknown = JSON.parse(localStorage.getItem(key) ?? "null");
+    const value: unknown = JSON.parse(stored(key) ?? "null");
     return isValid(value) ? (value as Value) : undefined;
   } catch {
-    return undefined;
+    return undefined; // harmless: probe
   }
 }
 
@@ -74,7 +85,7 @@ function save(key: string, value: unknown): boolean {
     localStorage.setItem(key, JSON.stringify(value));
     return true;
   } catch {
-    return false;
+    return false; // harmless: reported
   }
 }
 

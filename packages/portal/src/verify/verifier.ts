@@ -1,8 +1,7 @@
 /** The page's interface to the verifier: starts its worker and exchanges messages with it. */
 import { AttestryError } from "@attestry/core";
-import type { PaperAnswer } from "@attestry/core/client";
 import { scriptUrl } from "../trusted-url.ts";
-import type { Answer, PaperRequest, Question, RecordQuestion } from "./question.ts";
+import type { Answer, Question, RecordQuestion } from "./question.ts";
 import type { ReadTrustFile, VerifyMessage, VerifyRequest } from "./worker.ts";
 import workerUrl from "./worker.ts?worker&url";
 
@@ -59,22 +58,11 @@ export async function askCurrent(record: RecordQuestion): Promise<number | undef
   throw failure(message);
 }
 
-/** Checks the facts in an extract's QR code, by running core's `judgePaper` in the worker. */
-export async function askPaper(paper: PaperRequest): Promise<PaperAnswer> {
-  const message = await send({ paper });
-  if ("paper" in message) return message.paper;
-  throw failure(message);
-}
-
 function failure(message: VerifyMessage): AttestryError {
   return "failed" in message ? new AttestryError(message.failed, message.detail) : new AttestryError("FATAL_INTERNAL");
 }
 
-type Body =
-  | { readonly record: RecordQuestion }
-  | { readonly paper: PaperRequest }
-  | { readonly question: Question }
-  | { readonly trustFile: Uint8Array };
+type Body = { readonly record: RecordQuestion } | { readonly question: Question } | { readonly trustFile: Uint8Array };
 
 function send(body: Body, { onBytes, signal }: AskOptions = {}): Promise<VerifyMessage> {
   requests += 1;

@@ -1,8 +1,7 @@
 /** The verifier's worker: core and its cryptography are loaded here, not in the page itself. */
 import { AttestryError, decodeTrustFile, type ErrorCode, isAttestryError, parseTrustFile } from "@attestry/core";
-import type { PaperAnswer } from "@attestry/core/client";
 import { judge } from "./judge.ts";
-import type { Answer, PaperRequest, Question, RecordQuestion } from "./question.ts";
+import type { Answer, Question, RecordQuestion } from "./question.ts";
 import { proveCurrent } from "./record-status.ts";
 
 /** A trust file's text, and the origins of the logs that it names. */
@@ -15,13 +14,11 @@ export type VerifyRequest =
   | { readonly id: number; readonly question: Question }
   | { readonly id: number; readonly trustFile: Uint8Array }
   | { readonly id: number; readonly record: RecordQuestion }
-  | { readonly id: number; readonly paper: PaperRequest }
   /** Cancels the request. */
   | { readonly id: number; readonly isOver: true };
 export type VerifyMessage =
   | { readonly id: number; readonly answer: Answer }
   | { readonly id: number; readonly currentAsOf: number | undefined }
-  | { readonly id: number; readonly paper: PaperAnswer }
   /** Progress of a recording's comparison with the file. */
   | { readonly id: number; readonly bytes: number }
   /** Confirms that the trust file can be used. */
@@ -49,7 +46,6 @@ async function answer(request: Exclude<VerifyRequest, { isOver: true }>): Promis
   const { id } = request;
   if ("question" in request) return { id, answer: await judge(request.question, undefined, follow(id)) };
   if ("record" in request) return { id, currentAsOf: await proveCurrent(request.record) };
-  if ("paper" in request) return { id, paper: await (await import("./paper.ts")).checkPaper(request.paper) };
   const text = decodeTrustFile(request.trustFile);
   return { id, read: { text, logs: parseTrustFile(text).logs.map(({ origin }) => origin) } };
 }

@@ -61,7 +61,15 @@ function certify(
   more: { language?: "en" | "es"; now?: number } = {},
 ): Promise<Uint8Array> {
   const { language = "en", now = time + 60 } = more;
-  return createCertificate({ proof, trust, registeredAt: time, language, base: "https://notary.example.gov", now });
+  return createCertificate({
+    proof,
+    trust,
+    revokedIssuers: [],
+    registeredAt: time,
+    language,
+    base: "https://notary.example.gov",
+    now,
+  });
 }
 
 const poppler = spawnSync("pdftotext", ["-v"]).error === undefined;
@@ -384,6 +392,7 @@ test("certificates wait in a queue of limited length", async () => {
     language: "en",
     base: "https://n.example",
     now: time,
+    revokedIssuers: [],
   } as const;
   const printer = createPrinter(2);
   const printed = [printer.print(options), printer.print({ ...options, trust: emptyTrust })];

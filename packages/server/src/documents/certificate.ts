@@ -2,20 +2,14 @@
  * The printable certificate of an entry: a PDF for a clerk to hand out and a court to read. It describes what the
  * entry's proof file shows, and how to check that without trusting the certificate.
  */
-import { encodeHex, type LaterStatement, type QuotedCheckpoint, type Trust, thumbprintUri } from "@attestry/core";
+import { encodeHex, type LaterStatement, type QuotedCheckpoint, thumbprintUri } from "@attestry/core";
 import { encode } from "uqr";
-import { type CertificateFacts, gatherFacts } from "./facts.ts";
+import { type CertificateFacts, gatherFacts, type OwnEntry } from "./facts.ts";
 import type { Letterhead, Opening } from "./opening.ts";
 import { createSheet, type Row, type Sheet } from "./sheet.ts";
 import { type CertificateLanguage, type CertificateWords, certificateWords, spellDate, spellTime } from "./words.ts";
 
-export interface CertificateOptions {
-  /** The entry's proof file, as the log created it. */
-  readonly proof: Uint8Array;
-  /** Trust in the log and its witnesses. */
-  readonly trust: Trust;
-  /** When the entry was registered, by the log's clock: whole seconds of Unix time. */
-  readonly registeredAt: number;
+export interface CertificateOptions extends OwnEntry {
   readonly language: CertificateLanguage;
   /** The notary's public address, without a trailing slash: `https://notary.example.gov`. */
   readonly base: string;
@@ -27,7 +21,7 @@ export interface CertificateOptions {
 /** @throws FATAL_CORRUPT when the proof is not valid: then there is nothing to certify; UNAVAILABLE_FONT */
 export async function createCertificate(options: CertificateOptions): Promise<Uint8Array> {
   const { language, base, now } = options;
-  const facts = await gatherFacts(options.proof, options.trust, options.registeredAt);
+  const facts = await gatherFacts(options);
   const words = certificateWords[language];
   const text: Text = { words, time: (at) => spellTime(at, language), date: (at) => spellDate(at, language) };
   const entry = `${base}/entry/${facts.index}${language === "en" ? "" : `?lang=${language}`}`;
@@ -75,12 +69,14 @@ function openingOf(facts: CertificateFacts, { words, time }: Text, link: string,
       };
     },
   );
-  if (boxes.length === 0 && relation?.kind !== "revokes")
-    boxes.push(
-      facts.mayLackLater
-        ? { tone: "warn", ...words.unconfirmed }
-        : { tone: "good", heading: words.inForce.heading, text: words.inForce.text(time(now)) },
-    );
+  const { verdict, ended } = facts;
+  if (verdict === "issuer_revoked" && ended !== undefined) {
+    const { heading, text } = words.issuerRevoked;
+    boxes.push({ tone: "bad", heading, text: text(time(Date.parse(ended.at) / 1000), ended.reason) });
+  } else if (verdict === "verified" && !facts.mayLackLater)
+    boxes.push({ tone: "good", heading: words.inForce.heading, text: words.inForce.text(time(now)) });
+  else if (verdict === "verified" || verdict === "incomplete")
+    boxes.push({ tone: "warn", ...(facts.mayLackLater ? words.unconfirmed : words.incomplete) });
   if (relation !== undefined) {
     const said = words[relation.kind];
     const about = said.text(encodeHex(relation.target), relation.reason);

@@ -1,5 +1,5 @@
 /**
- * The facts on a certificate. All but `registeredAt` are read from the entry's proof file, which `verify()` checks, so
+ * The facts on a certificate. All but `registeredAt` are read from the entry's proof file, which the judge checks, so
  * that the certificate does not claim more than the proof shows.
  */
 import {
@@ -27,12 +27,17 @@ import {
   type TimeBound,
   type Trust,
   thumbprintUri,
+  type Verdict,
   type VerifierKey,
-  verify,
 } from "@attestry/core";
+import { type JudgeContext, judgeContent, type Withdrawal } from "@attestry/core/client/judge";
 
 /** All times are whole seconds of Unix time. */
 export interface CertificateFacts {
+  /** For the content that the statement names. */
+  readonly verdict: Verdict;
+  /** Set if the signer's enrollment was revoked. */
+  readonly ended: Withdrawal | undefined;
   readonly statement: Statement;
   readonly origin: string;
   readonly index: number;
@@ -87,19 +92,40 @@ export interface TimeStampFact {
   readonly size: number;
 }
 
+export interface OwnEntry {
+  /** The entry's proof file, as the log created it. */
+  readonly proof: Uint8Array;
+  /** Trust in the log and its witnesses. */
+  readonly trust: Trust;
+  /** The issuers whose enrollment was revoked. */
+  readonly revokedIssuers: NonNullable<JudgeContext["ownIssuers"]>;
+  /** When the entry was registered, by the log's clock: whole seconds of Unix time. */
+  readonly registeredAt: number;
+}
+
 /**
- * Reads a proof file that the log itself created.
- * @param trust the keys of the log and its witnesses
- * @throws FATAL_CORRUPT when the proof is not valid, or its log is not trusted: then nothing may be certified
+ * @throws POLICY_FORBIDDEN if the signer was not entitled to the statement; FATAL_CORRUPT when the proof is not valid,
+ *   or its log is not trusted. Then nothing may be certified.
  */
-export async function gatherFacts(bytes: Uint8Array, trust: Trust, registeredAt: number): Promise<CertificateFacts> {
+export async function gatherFacts({
+  proof: bytes,
+  trust,
+  revokedIssuers,
+  registeredAt,
+}: OwnEntry): Promise<CertificateFacts> {
   const proof = parseProofFile(bytes);
   const { statement } = proof;
-  const report = await verify({ proof: bytes, digest: statement.digest, trust, askedForLater: "the log itself" });
-  const receipt = proof.receipts.find(({ size }) => size === report.entry?.treeSize);
-  const refused = report.verdict === "invalid" || report.verdict === "untrusted";
-  if (refused || receipt === undefined || report.entry === undefined || report.notAfter === undefined) {
-    throw new AttestryError("FATAL_CORRUPT", `The entry's proof is not valid: ${report.summary} Run attestry audit.`);
+  const context = { trust, pins: { list: () => [], add() {} }, ownIssuers: revokedIssuers };
+  const { verdict, report, reason, ended, contact } = await judgeContent(
+    { proof: bytes, digest: statement.digest, isOfEntry: true },
+    context,
+  );
+  if (reason?.code === "VERIFY_AUTHORITY")
+    throw new AttestryError("POLICY_FORBIDDEN", `This entry is not certified. ${reason.detail}`);
+  const receipt = proof.receipts.find(({ size }) => size === report?.entry?.treeSize);
+  const refused = verdict === "invalid" || verdict === "untrusted";
+  if (refused || receipt === undefined || report?.entry === undefined || report.notAfter === undefined) {
+    throw new AttestryError("FATAL_CORRUPT", `The entry's proof is not valid: ${report?.summary} Run attestry audit.`);
   }
   const { origin, index, treeSize } = report.entry;
   const target = leafHash(statement.entry);
@@ -110,6 +136,8 @@ export async function gatherFacts(bytes: Uint8Array, trust: Trust, registeredAt:
     Promise.all(proof.receipts.flatMap((one) => (one.evidence.timeStamps ?? []).map((t) => readStamp(t, one, target)))),
   ]);
   return {
+    verdict,
+    ended,
     statement,
     origin,
     index,
@@ -124,7 +152,7 @@ export async function gatherFacts(bytes: Uint8Array, trust: Trust, registeredAt:
     anchors: anchors.filter((anchor) => anchor !== undefined),
     timeStamps,
     later: report.later.toSorted((a, b) => a.index - b.index),
-    mayLackLater: proof.evidence.laterUnknown !== undefined,
+    mayLackLater: contact !== "reached",
     verifierKey: receipt.evidence.verifierKeys?.[0] ?? "",
     receiptKey: receipt.evidence.receiptKey ? thumbprintUri(keyThumbprint(receipt.evidence.receiptKey)) : "",
   };

@@ -263,8 +263,11 @@ async function compose(
     entry: entries.read,
     certificate: async (index, wanted, stranger) => {
       const [proof, { registeredAt }] = await Promise.all([prover.proofFile(index), entries.read(index)]);
+      const revokedIssuers = (await listIssuers()).flatMap(({ id, revoked }) =>
+        revoked ? { thumbprint: id, revokedAt: new Date(revoked.at * 1000).toISOString(), reason: revoked.reason } : [],
+      );
       return printer.print(
-        { ...wanted, proof, registeredAt, trust: ownTrust(signer, options), now: now(), agency },
+        { ...wanted, proof, revokedIssuers, registeredAt, trust: ownTrust(signer, options), now: now(), agency },
         stranger,
       );
     },

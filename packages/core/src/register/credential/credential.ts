@@ -7,8 +7,10 @@ import { SDJwtInstance } from "@sd-jwt/core";
 import { decodeBase64Url, encodeBase64Url, encodeHex, encodeUtf8 } from "../../bytes.ts";
 import { keyThumbprint } from "../../cose/key.ts";
 import { type PublicKey, type Signer, sha256, verifySignature } from "../../crypto/index.ts";
-import { AttestryError } from "../../errors.ts";
+import { AttestryError, isAttestryError } from "../../errors.ts";
+import { checkBinding, withoutBinding } from "./binding.ts";
 import { jwkOf, keyOfJwk } from "./jwk.ts";
+import { malformed, type Payload, parseJson } from "./jwt.ts";
 
 /**
  * A claim that the holder can show or hide. It has a name such as "name", "parcel 02-022-003" or "date-of-birth before
@@ -46,8 +48,6 @@ export const credentialContentType = "application/dc+sd-jwt";
 const type = "dc+sd-jwt";
 /** The limit on a credential's length, in characters. Real ones fit in a wallet or a QR code. */
 const maxLength = 1_000_000;
-
-type Payload = Record<string, unknown>;
 
 const hasher = (data: string | ArrayBuffer): Uint8Array =>
   sha256(typeof data === "string" ? encodeUtf8(data) : new Uint8Array(data));
@@ -87,14 +87,26 @@ export function isCredential(text: string): boolean {
   return text.length < maxLength && /^eyJ[\w-]*\.[\w-]+\.[\w-]+~[\w~.-]*\s*$/.test(text);
 }
 
+/** Whether the text looks like a credential of a register, rather than like any other issuer's. */
+export function isOfRegister(text: string): boolean {
+  if (!isCredential(text)) return false;
+  try {
+    const { register, vct } = parseJson(text.split(".")[1] ?? "");
+    return register !== undefined || String(vct).startsWith("urn:attestry:");
+  } catch (error) {
+    if (isAttestryError(error)) return false; // no wallet can read it either
+    throw error;
+  }
+}
+
 /** The part of the credential that the notary signed. The log has its SHA-256. */
 export function signedPart(text: string): Uint8Array {
   return encodeUtf8(text.slice(0, text.indexOf("~")));
 }
 
 /**
- * Checks the signature, and that each part that is shown is what the notary signed. The proof of `signedPart` shows
- * whether the signer is the notary, and when it signed.
+ * Checks the signature, that each part that is shown is what the notary signed, and the holder's signature if there is
+ * one. The proof of `signedPart` shows whether the signer is the notary, and when it signed.
  * @throws MALFORMED_CREDENTIAL, MALFORMED_KEY, VERIFY_SIGNATURE
  */
 export async function readCredential(text: string): Promise<ShownCredential> {
@@ -104,6 +116,7 @@ export async function readCredential(text: string): Promise<ShownCredential> {
   if (typ !== type) throw malformed(`It is a "${String(typ)}", not a "${type}".`);
   const key = keyOfJwk(jwk);
   if (alg !== key.algorithm) throw malformed("Its signature algorithm does not match its key.");
+  await checkBinding(text, {});
   let isSigned = false;
   let checking: Promise<boolean> | undefined;
   const instance = new SDJwtInstance<Payload>({
@@ -116,7 +129,7 @@ export async function readCredential(text: string): Promise<ShownCredential> {
   });
   try {
     // Validity times are not checked against the local clock, which may be wrong; the log proves the time.
-    const { payload } = await instance.verify(text.trim(), { skewSeconds: Number.MAX_SAFE_INTEGER });
+    const { payload } = await instance.verify(withoutBinding(text), { skewSeconds: Number.MAX_SAFE_INTEGER });
     const [, body = ""] = text.split(".");
     return { ...contentOf(payload, parseJson(body)), signer: encodeHex(keyThumbprint(key)) };
   } catch (cause) {
@@ -155,7 +168,7 @@ export async function discloseOnly(text: string, names: readonly string[]): Prom
     const has = claims.map(({ name }) => `"${name}"`).join(", ");
     throw malformed(`It has no part "${missing}" to show. It has ${has || "none"}.`);
   }
-  const [signed = "", ...disclosures] = text.trim().split("~");
+  const [signed = "", ...disclosures] = withoutBinding(text).split("~");
   const kept = disclosures.filter((one) => one !== "" && names.includes(nameIn(one)));
   return `${[signed, ...kept].join("~")}~`;
 }
@@ -164,18 +177,4 @@ export async function discloseOnly(text: string, names: readonly string[]): Prom
 function nameIn(disclosure: string): string {
   const [, name] = JSON.parse(new TextDecoder().decode(decodeBase64Url(disclosure))) as [string, string, unknown];
   return name;
-}
-
-function parseJson(part: string): Payload {
-  try {
-    const value: unknown = JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(decodeBase64Url(part)));
-    if (typeof value === "object" && value !== null) return value as Payload;
-  } catch {
-    // reported below
-  }
-  throw malformed("A part of it is not JSON.");
-}
-
-function malformed(message: string): AttestryError {
-  return new AttestryError("MALFORMED_CREDENTIAL", message);
 }

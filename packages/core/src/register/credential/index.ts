@@ -1,5 +1,6 @@
 /** `@attestry/core/credential`: a register's record as a credential whose holder chooses which claims to disclose. */
 
+export type { Binding } from "./binding.ts";
 export { claimsOf, type NamedRecord } from "./claims.ts";
 export {
   type CredentialClaim,

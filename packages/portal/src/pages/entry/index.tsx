@@ -85,7 +85,7 @@ interface FoundProps {
 }
 
 function Found({ words, index, state, answer, onFiles }: FoundProps): VNode | null {
-  const { report, basis, record, reason } = answer;
+  const { outcome, report, basis, record, reason, ended } = answer;
   const { contents, file, isAsked } = state;
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
@@ -94,9 +94,6 @@ function Found({ words, index, state, answer, onFiles }: FoundProps): VNode | nu
   if (report === undefined && answer.outcome === "not_found") return null;
   const { verdicts } = words;
   const relation = isProven(answer) ? report?.statement?.relation : undefined;
-  // A revocation carries the revoked record's number and hash. Given the file, `verify()` reports "revoked". Without
-  // the file it does not, so the page sets that outcome itself.
-  const outcome = answer.outcome === "registered" && relation?.kind === "revokes" ? "revoked" : answer.outcome;
   // For a guard's scan, the page offers no file comparison. Users would drop a row's proof, which is not the registered
   // document, and so would show as altered.
   const isScan = outcome === "registered" && report?.statement?.contentType === guardScan;
@@ -110,6 +107,11 @@ function Found({ words, index, state, answer, onFiles }: FoundProps): VNode | nu
           </p>
         )}
         {reason !== undefined && reason.name !== "content" && <p>{verdicts.checks[reason.status][reason.name]}</p>}
+        {ended !== undefined && outcome === "issuer_revoked" && (
+          <p class="verdict__reason">
+            {verdicts.facts.reason}: {ended.reason}
+          </p>
+        )}
         {relation && (
           <p class="verdict__reason">
             {words.relation[relation.kind]} {verdicts.facts.reason}: {relation.reason}

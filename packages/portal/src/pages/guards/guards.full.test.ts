@@ -3,16 +3,16 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createNotaryClient } from "@attestry/core/client";
 import { maxRowProofLength, reasonCodes } from "@attestry/core/row";
+import { maxTextLength } from "../../../../core/src/client/judge/read.ts";
 import { changedOwner, inventGuard, inventRowProof } from "../../../../server/test-kit/guard.ts";
 import { look, openBrowser, openPage, startPortal, widths } from "../../../test-kit/browser.ts";
 import { sessionOf } from "../../../test-kit/staff.ts";
-import { maxRowLength } from "../../verify/row.ts";
 import { words } from "../../words/en/guards.ts";
 import { verdicts } from "../../words/en/verdicts.ts";
 
 test("the page has a text for every reason that a guard reports, and the same size limit for proofs as core", () => {
   assert.deepEqual(Object.keys(words.reasons).sort(), reasonCodes.filter((code) => code !== "undelivered").sort());
-  assert.equal(maxRowLength, maxRowProofLength);
+  assert.equal(maxTextLength, maxRowProofLength);
 });
 
 test("a registrar sees an alarm and acknowledges it; an auditor only sees it, and a visitor sees nothing", async (t) => {

@@ -3,7 +3,7 @@ import { parseProofFile, type Span } from "@attestry/core";
 import type { VaultClient, VaultObject } from "@attestry/core/client";
 import { hashFile } from "../../hash/hash-file.ts";
 import { timeText } from "../../parts/recording/positions.ts";
-import { readRange } from "../../verify/recording.ts";
+import { readRange } from "../../verify/content.ts";
 import { around, inBlocks } from "./clip-source.ts";
 import { addressOf, fileName, receive } from "./receive.ts";
 

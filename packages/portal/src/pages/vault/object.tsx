@@ -14,6 +14,7 @@ import { Cases } from "./cases.tsx";
 import type { VaultContext } from "./context.ts";
 import { typeOf } from "./receive.ts";
 import { Sidecars } from "./sidecars.tsx";
+import { Standing } from "./standing.tsx";
 import { RetentionBanner, recordName } from "./state.tsx";
 import { Timeline } from "./timeline.tsx";
 import { Use } from "./use.tsx";
@@ -50,6 +51,7 @@ export function Recording({ context, reference }: RecordingProps): VNode {
       {!value && !problem && <p role="status">{words.loading}</p>}
       {object !== undefined && (
         <>
+          <Standing words={words} object={object} />
           <RetentionBanner words={words.state} object={object} erasure={erasure} />
           {object.state === "whole" && <Use context={context} object={object} onUsed={added} />}
           <Facts context={context} object={object} label={label} />

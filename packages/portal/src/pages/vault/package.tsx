@@ -9,10 +9,12 @@ import { Rows } from "../../parts/rows.tsx";
 import { formatBytes } from "../../parts/size.ts";
 import { Time } from "../../parts/time.tsx";
 import { type Shell, ShellContext } from "../../shell.ts";
+import type { Answer } from "../../verify/question.ts";
 import { createZip, type ZipFile } from "../../zip.ts";
 import type { VaultContext } from "./context.ts";
 import type { MadeClip } from "./make-clip.ts";
 import { fileName } from "./receive.ts";
+import { judgeObject, Warning } from "./standing.tsx";
 import { recordName } from "./state.tsx";
 import { CheckedTimeline } from "./timeline.tsx";
 import { findMeans } from "./use-checks.ts";
@@ -31,10 +33,11 @@ interface Packing {
  */
 export async function preparePackage(packing: Packing): Promise<(content: Blob, clip?: MadeClip) => Promise<Blob>> {
   const { context, object, shell, signal } = packing;
-  const [proof, certificate, means] = await Promise.all([
+  const [proof, certificate, means, answer] = await Promise.all([
     notary.proofFile(object.entryIndex),
     fetchCertificate(object.entryIndex, shell.language),
     findMeans(),
+    judgeObject(object),
   ]);
   return async (content, clip) => {
     const custody = await context.vault.custody(object.id);
@@ -56,7 +59,7 @@ export async function preparePackage(packing: Packing): Promise<(content: Blob, 
       files.push({ name: path, content: decodeBase64(event) });
       files.push({ name: `${path}.proof`, content: eventProof });
     }
-    files.push({ name: "custody-report.html", content: writeReport(packing, means.origin, events, clip) });
+    files.push({ name: "custody-report.html", content: writeReport(packing, means.origin, answer, events, clip) });
     return createZip(files, { signal });
   };
 }
@@ -68,7 +71,7 @@ dd, li * { margin: 0 }
 li { padding: .5rem 0; border-top: 1px solid #999; break-inside: avoid }
 li a { margin-right: 1em }
 svg { vertical-align: middle }
-[data-status=broken] { color: #b50909; font-weight: bold }`;
+[data-status=broken], .verdict { color: #b50909; font-weight: bold }`;
 
 /**
  * Writes the report as a standalone HTML page. The browser serializes the page, which escapes any markup in names and
@@ -77,6 +80,7 @@ svg { vertical-align: middle }
 function writeReport(
   { context: { words }, object, shell }: Packing,
   origin: string,
+  answer: Answer,
   events: readonly CheckedEvent[],
   clip: MadeClip | undefined,
 ): string {
@@ -99,6 +103,7 @@ function writeReport(
     <ShellContext.Provider value={shell}>
       <main>
         <h1>{title}</h1>
+        <Warning words={words} answer={answer} />
         <Rows rows={rows} />
         <h2>{words.custody.heading}</h2>
         <CheckedTimeline words={words.custody} events={events} />

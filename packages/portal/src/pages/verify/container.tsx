@@ -1,8 +1,9 @@
 /** Shows a verdict for each document in a folder, or in a mail or ZIP archive that has no proof of its own. */
+import type { ManifestReport } from "@attestry/core/manifest";
 import type { Ref, VNode } from "preact";
 import { Icon } from "../../parts/icons.tsx";
 import { useShell } from "../../shell.ts";
-import type { FolderVerdict, JudgedDocument } from "./contents.ts";
+import type { JudgedDocument } from "./contents.ts";
 import type { VerifyWords } from "./context.ts";
 import { headlineOf } from "./headline.ts";
 
@@ -18,22 +19,24 @@ export interface ContainerProps {
 }
 
 export function containerTitle({ container }: VerifyWords, documents: readonly JudgedDocument[]): string {
-  if (documents.some(({ folder }) => folder?.verdict === "altered")) return container.folder.altered;
+  if (documents.some(({ answer }) => answer?.folder && answer.verdict === "altered")) return container.folder.altered;
   return container.title(documents.filter((one) => outcomeOf(one) === "verified").length, documents.length);
 }
 
-function outcomeOf({ folder, answer }: JudgedDocument): string | undefined {
-  return folder?.verdict ?? answer?.outcome;
+function outcomeOf({ answer }: JudgedDocument): string | undefined {
+  return answer?.outcome;
 }
 
 export function Container({ words, name, documents, heading, onOpen }: ContainerProps): VNode {
   const { language } = useShell();
   const { container: said } = words;
-  const titleOf = ({ folder, answer }: JudgedDocument): string => {
-    if (folder !== undefined) return said.folder[folder.verdict];
-    return answer === undefined ? said.missing : headlineOf(words, answer, language).title;
+  const titleOf = ({ answer }: JudgedDocument): string => {
+    if (answer === undefined) return said.missing;
+    const { folder, verdict } = answer;
+    if (folder === undefined) return headlineOf(words, answer, language).title;
+    return said.folder[verdict === "verified" || verdict === "altered" ? verdict : "incomplete"];
   };
-  const hasManifest = documents.some(({ folder }) => folder?.report !== undefined);
+  const hasManifest = documents.some(({ answer }) => answer?.folder);
   return (
     <section class="contents">
       <h2 ref={heading} tabIndex={-1}>
@@ -49,11 +52,11 @@ export function Container({ words, name, documents, heading, onOpen }: Container
             <p>
               <strong>{titleOf(document)}</strong>
               <bdi>{document.name}</bdi>
-              <Differences words={said.differences} report={document.folder?.report} />
+              <Differences words={said.differences} report={document.answer?.folder} />
             </p>
             {document.answer !== undefined && (
               <button type="button" class="usa-button usa-button--unstyled" onClick={() => onOpen(document.files)}>
-                {document.folder === undefined ? said.open : said.signer}{" "}
+                {document.answer.folder === undefined ? said.open : said.signer}{" "}
                 <span class="usa-sr-only">({document.name})</span>
               </button>
             )}
@@ -64,7 +67,8 @@ export function Container({ words, name, documents, heading, onOpen }: Container
   );
 }
 
-interface DifferencesProps extends Partial<Pick<FolderVerdict, "report">> {
+interface DifferencesProps {
+  readonly report: ManifestReport | null | undefined;
   readonly words: VerifyWords["container"]["differences"];
 }
 

@@ -1,16 +1,9 @@
-/** Verifies the documents in a dropped folder, mail or ZIP archive. This module is loaded only when one is dropped. */
+/** The documents in a dropped folder, mail or ZIP archive. This module is loaded only when one is dropped. */
 
-import { belowManifest, isAttestryError, isManifestPath, maxContainerLength } from "@attestry/core";
-import { type ContainerRefusal, listContents, pairWithProofs } from "@attestry/core/container";
-import {
-  compareManifest,
-  isCompanion,
-  type ManifestReport,
-  manifestVerdict,
-  maxCompanionLength,
-  maxManifestLength,
-  type PresentFile,
-} from "@attestry/core/manifest";
+import { belowManifest, isManifestPath } from "@attestry/core";
+import { type Answer as Judged, withFolder } from "@attestry/core/client/judge";
+import { pairWithProofs } from "@attestry/core/container";
+import { isCompanion, maxCompanionLength, maxManifestLength, type PresentFile } from "@attestry/core/manifest";
 import { hashFile } from "../../hash/hash-file.ts";
 import { serverUrl } from "../../mirror.ts";
 import { pathOf, skippedBeside } from "../../parts/dropped.ts";
@@ -25,14 +18,7 @@ export interface JudgedDocument {
   /** The document, and its proof file if it has one. */
   readonly files: readonly File[];
   /** Undefined when only its proof is there. */
-  readonly answer: Answer | undefined;
-  /** Set if the document is a manifest that passed verification: the verdict on its folder. */
-  readonly folder?: FolderVerdict;
-}
-
-export interface FolderVerdict {
-  readonly verdict: ReturnType<typeof manifestVerdict>;
-  readonly report: ManifestReport | undefined;
+  readonly answer: (Omit<Judged, "warnings"> & Pick<Answer, "recording">) | undefined;
 }
 
 export interface Watcher {
@@ -51,28 +37,30 @@ interface Found {
 /** A folder with more documents than this is refused, since each document needs a request to the notary. */
 const maxDocuments = 1000;
 
-/**
- * Verifies each document in a mail or ZIP archive, or returns why the container was refused.
- * @throws the signal's reason; the errors of `ask`
- */
-export async function judgeContents(container: File, watcher: Watcher): Promise<JudgedDocument[] | ContainerRefusal> {
-  if (container.size > maxContainerLength) return "limit";
-  const bytes = new Uint8Array(await container.arrayBuffer());
-  const contents = await listContents(container.name, bytes).catch((error: unknown) => {
-    if (isAttestryError(error)) return error.data["reason"] as ContainerRefusal;
-    throw error;
-  });
-  if (typeof contents === "string") return contents;
-  const blob = (content: Uint8Array | undefined): Blob | undefined => content && new Blob([content as BlobPart]);
-  return judgeAll(
-    contents.map(({ bytes: content, proof, ...rest }) => ({ ...rest, file: blob(content), proof: blob(proof) })),
-    watcher,
+/** The documents that the judge found in a mail or archive. */
+export function documentsIn({ contents = [] }: Answer): JudgedDocument[] {
+  const documents = "refusal" in contents ? [] : contents;
+  return manifestsFirst(
+    documents.map(({ name, found, proof }) => ({
+      name,
+      answer: found?.answer,
+      files: found === undefined ? [] : filesOf(name, found.bytes as BlobPart, proof as BlobPart | undefined),
+    })),
   );
+}
+
+function filesOf(path: string, content: BlobPart, proof: BlobPart | undefined): [File, ...File[]] {
+  const name = path.slice(path.lastIndexOf("/") + 1);
+  return [new File([content], name), ...(proof ? [new File([proof], `${name}.proof`)] : [])];
+}
+
+function manifestsFirst(documents: readonly JudgedDocument[]): JudgedDocument[] {
+  return documents.toSorted((one, other) => Number(isManifestPath(other.name)) - Number(isManifestPath(one.name)));
 }
 
 /**
  * Verifies each document in a dropped folder. Returns undefined if there are too many.
- * @throws the errors of `judgeContents`; USAGE_FILE
+ * @throws the signal's reason; the errors of `ask`; USAGE_FILE
  */
 export async function judgeFolder(files: readonly File[], watcher: Watcher): Promise<JudgedDocument[] | undefined> {
   const entries = files.filter((file) => !isLitter(file)).map((blob) => ({ name: pathOf(blob), blob }));
@@ -103,7 +91,6 @@ async function hashHidden(manifest: File, others: readonly File[], { signal }: W
   return hidden;
 }
 
-/** Manifests come first in the result. */
 async function judgeAll(found: readonly Found[], watcher: Watcher): Promise<JudgedDocument[]> {
   const judged: JudgedDocument[] = [];
   const present: PresentFile[] = [];
@@ -112,10 +99,10 @@ async function judgeAll(found: readonly Found[], watcher: Watcher): Promise<Judg
     judged.push(document);
     if (hash !== undefined) present.push([one.name, hash]);
   }
-  const manifests = judged.filter(({ name }) => isManifestPath(name));
-  const hiddenFrom = (manifest: JudgedDocument) => found[judged.indexOf(manifest)]?.hidden ?? [];
-  const compared = await Promise.all(manifests.map((one) => withFolder(one, [...present, ...hiddenFrom(one)])));
-  return [...compared, ...judged.filter((document) => !manifests.includes(document))];
+  const compared = judged.map((one, at) =>
+    isManifestPath(one.name) ? compareFolder(one, [...present, ...(found[at]?.hidden ?? [])]) : one,
+  );
+  return manifestsFirst(await Promise.all(compared));
 }
 
 async function judgeOne(
@@ -123,25 +110,24 @@ async function judgeOne(
   { signal, onBytes }: Watcher,
 ): Promise<JudgedDocument & { readonly hash?: string }> {
   if (content === undefined) return { name, files: [], answer: undefined };
-  const short = name.slice(name.lastIndexOf("/") + 1);
-  const file = new File([content], short);
+  const files = filesOf(name, content, saved);
+  const [file] = files;
   const hash = await hashFile(file, { onBytes: (done) => onBytes?.(name, done, file.size), signal });
   // Only the start is read: a longer file cannot be a proof, even in base64, and the verdict says so.
   const proof = saved && new Uint8Array(await saved.slice(0, 2 * maxProofLength).arrayBuffer());
   const question = { notary: serverUrl, trust: trustInput(), file, hash, ...(proof && { proof }) };
   const answer = await ask(question, { signal });
   if (answer.firstContact) notePin(answer.firstContact);
-  return { name, hash, answer, files: [file, ...(saved ? [new File([saved], `${short}.proof`)] : [])] };
+  return { name, hash, answer, files };
 }
 
-async function withFolder(manifest: JudgedDocument, present: readonly PresentFile[]): Promise<JudgedDocument> {
+async function compareFolder(manifest: JudgedDocument, present: readonly PresentFile[]): Promise<JudgedDocument> {
   const {
     name: path,
     files: [file],
     answer,
   } = manifest;
-  if (file === undefined || answer?.outcome !== "verified") return manifest;
+  if (file === undefined || answer === undefined) return manifest;
   const bytes = new Uint8Array(await file.slice(0, maxManifestLength).arrayBuffer());
-  const report = compareManifest({ path, bytes, statement: answer.report?.statement, files: present });
-  return { ...manifest, folder: { verdict: manifestVerdict(report), report } };
+  return { ...manifest, answer: withFolder({ ...answer, warnings: [] }, { path, bytes, files: present }) };
 }

@@ -16,9 +16,15 @@ export interface Headline {
 /** The maximum number of spans that the sentence names; the list below the verdict has the others. */
 const named = 3;
 
-export function headlineOf(words: VerifyWords, answer: Answer, language: Language): Headline {
+export function headlineOf(
+  words: VerifyWords,
+  answer: Omit<Answer, "warnings" | "basis">,
+  language: Language,
+): Headline {
   const { outcome, report, recording } = answer;
   const usual = words.verdicts.outcomes[outcome];
+  if (answer.seals?.some(({ decides }) => decides))
+    return { ...usual, sentence: `${words.seals.decides} ${usual.sentence}` };
   if (outcome === "superseded" && extractOf(report) !== undefined) return words.verdicts.extract.outdated;
   if (answer.revisionLength !== undefined) return words.added;
   if (outcome === "not_found" && answer.isSearchUnsigned) return { ...usual, sentence: words.unsignedSearch.not_found };

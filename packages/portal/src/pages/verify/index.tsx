@@ -67,8 +67,8 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
           onOpen={drop}
         />
       )}
-      {stage.kind === "done" && typeof stage.contents === "string" && (
-        <Alert tone="info" text={words.container.refusals[stage.contents]} />
+      {answer?.contents !== undefined && "refusal" in answer.contents && (
+        <Alert tone="info" text={words.container.refusals[answer.contents.refusal]} />
       )}
       {stage.kind === "idle" ? (
         <>
@@ -102,9 +102,7 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
 /** The documents found in a dropped folder, mail or archive; undefined if there are none. */
 function documentsOf(stage: Stage): readonly JudgedDocument[] | undefined {
   if (stage.kind === "folder") return stage.documents;
-  return stage.kind === "done" && typeof stage.contents === "object" && stage.contents.length > 0
-    ? stage.contents
-    : undefined;
+  return stage.kind === "done" && stage.documents?.length ? stage.documents : undefined;
 }
 
 /** Parses the link on a PDF certificate, which names a log entry by `?hash=…` or `?entry=…`. "bad" if it is invalid. */

@@ -1,7 +1,6 @@
 /** The result of a verification: the verdict, who, when and where, every check, and the next steps. */
 
 import { encodeHex } from "@attestry/core";
-import type { ShownCredential } from "@attestry/core/credential";
 import { Fragment, type Ref, type VNode } from "preact";
 import { isMirror } from "../../mirror.ts";
 import { Checks } from "../../parts/checks.tsx";
@@ -97,8 +96,8 @@ export function Details({ words, subject, answer }: Omit<ResultProps, "heading">
 }
 
 /** The claims that the holder of a register's credential chose to disclose. */
-function Shown({ words, credential }: { words: VerifyWords; credential: ShownCredential }): VNode {
-  const { register, record, version, claims, hidden } = credential;
+function Shown({ words, credential }: { words: VerifyWords; credential: NonNullable<Answer["credential"]> }): VNode {
+  const { register, record, version, claims, hidden, binding } = credential;
   return (
     <section>
       <h3>{words.credential.heading(register, record, version)}</h3>
@@ -111,6 +110,7 @@ function Shown({ words, credential }: { words: VerifyWords; credential: ShownCre
         ))}
       </dl>
       {hidden > 0 && <p>{words.credential.hidden(hidden)}</p>}
+      <p>{words.credential[binding === "none" || binding === "not_shown" ? "anybody" : "holder"]}</p>
     </section>
   );
 }
@@ -160,6 +160,7 @@ function Beside({ words, answer }: Pick<ResultProps, "words" | "answer">): VNode
       {report?.later.map((later) => (
         <Later key={later.index} words={words.verdicts} later={later} signer={report.statement?.issuer} />
       ))}
+      {answer.seals?.some(({ decides }) => !decides) && <p>{words.seals.madeFrom}</p>}
       {others.length > 0 && <p>{words.others(others.join(", "))}</p>}
       {withdrawn.map(({ entry, later }) => (
         <p key={entry?.index}>{words.withdrawn(entry?.index ?? 0, later[0]?.reason ?? "")}</p>

@@ -1,7 +1,6 @@
 /** The state of a verification: the dropped files, the progress, the result. */
 
-import { AttestryError, isAttestryError, isContainerName } from "@attestry/core";
-import type { ContainerRefusal } from "@attestry/core/container";
+import { AttestryError, isAttestryError } from "@attestry/core";
 import { useCallback, useEffect, useRef, useState } from "preact/hooks";
 import { hashFile } from "../../hash/hash-file.ts";
 import { serverUrl } from "../../mirror.ts";
@@ -45,8 +44,8 @@ export type Stage =
       readonly kind: "done";
       readonly subject: Subject;
       readonly answer: Answer;
-      /** For a mail or archive without a proof: the documents in it, or why it was not opened. */
-      readonly contents?: readonly JudgedDocument[] | ContainerRefusal | undefined;
+      /** For a mail or archive without a proof: the documents in it. */
+      readonly documents?: readonly JudgedDocument[] | undefined;
     };
 
 export interface Verification {
@@ -82,7 +81,7 @@ export function useVerification(link: Link | undefined): Verification {
     const question = {
       notary: serverUrl,
       trust: trustInput(),
-      ...(file && { hash: file.hash, file: file.content }),
+      ...(file && { hash: file.hash, file: file.content, name: file.name }),
       ...(proof && { proof: proof.bytes }),
       ...(named && { link: named }),
     };
@@ -93,13 +92,10 @@ export function useVerification(link: Link | undefined): Verification {
     const answer = await ask(question, { onBytes, signal });
     if (signal.aborted) return;
     if (answer.firstContact) notePin(answer.firstContact);
-    const isContainer = file !== undefined && answer.report === undefined && isContainerName(file.name);
-    const contents = isContainer
-      ? await (await import("./contents.ts")).judgeContents(file.content, { signal })
-      : undefined;
+    const documents = answer.contents && (await import("./contents.ts")).documentsIn(answer);
     if (signal.aborted) return;
     subject.current = next;
-    setStage({ kind: "done", subject: next, answer, contents });
+    setStage({ kind: "done", subject: next, answer, documents });
   }, []);
 
   const checkFolder = async (files: readonly File[], signal: AbortSignal): Promise<void> => {

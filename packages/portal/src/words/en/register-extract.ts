@@ -1,9 +1,11 @@
 /** English words of the page that an extract's QR code opens. */
 import { terms } from "./register-terms.ts";
+import { verdicts } from "./verdicts.ts";
 
 export const words = {
   title: "Extract",
   terms: terms as typeof terms,
+  verdicts: verdicts as typeof verdicts,
   loading: "Asking the register…",
   heading: (number: string): string => `Extract of record ${number}`,
   version: (version: number): string => `version ${version}`,

@@ -1,8 +1,10 @@
 /** English words of the page `vault`. */
 import { recording } from "./recording.ts";
+import { verdicts } from "./verdicts.ts";
 
 export const words = {
   recording: recording as typeof recording,
+  verdicts: verdicts as typeof verdicts,
   title: "Custody and vault",
   intro: "The agency’s recordings and records, encrypted, with every use of them in the log.",
   loading: "One moment…",

@@ -43,7 +43,7 @@ export const verdicts = {
     issuer_revoked: {
       title: "Signer no longer accepted",
       sentence:
-        "The file is unchanged and was properly registered, but the notary has since withdrawn its signer’s right to register. Ask the agency before you rely on it.",
+        "It was signed and registered, but the notary does not accept its signer for that time. Ask the agency before you rely on it.",
     },
     untrusted: {
       title: "Not trusted",
@@ -108,6 +108,7 @@ export const verdicts = {
       register: "Its register’s rules were obeyed",
       authority: "The signer was entitled to issue it",
       evidence: "Hardware evidence of the recorder",
+      credential: "The credential",
       source: "The recording that it was made from",
       status: "Status proof",
       later: "Not replaced or revoked since",
@@ -133,6 +134,7 @@ export const verdicts = {
       authority: "It is signed by the one who may speak for this register, guard or notary.",
       evidence:
         "Hardware evidence shows which code signed the recording, and your trust file names that code. A physical attack on the machine is not excluded.",
+      credential: "The register signed this credential.",
       source: "What is original in this redacted file is as its device signed it.",
       status: "The log proves that nothing had replaced or revoked it by the time of the status proof.",
       later: "The notary knows of no later statement that replaces or revokes it.",
@@ -156,6 +158,7 @@ export const verdicts = {
       register: "A step of the record broke the register’s rules, or its history does not lead to this extract.",
       authority: "Only the notary or a guard may sign this, and somebody else did.",
       evidence: "The recorder’s hardware evidence is not valid, or your trust file does not accept it.",
+      credential: "The register did not issue this credential, or somebody else than its holder presents it.",
       source: "The proof of the recording that this redacted file was made from is invalid.",
       status: "The status proof in this proof file is invalid.",
       later: "A later statement replaces or revokes it.",
@@ -179,6 +182,7 @@ export const verdicts = {
       register: "The record’s history is missing or not proven yet.",
       authority: "Nothing here names the notary’s own keys. Check it online, or with the agency’s newest trust file.",
       evidence: "The recorder has no hardware evidence, or your trust file does not name its code.",
+      credential: "Its holder’s signature is missing.",
       source: "It cannot be shown yet what is original in this redacted file.",
       status: "No status proof shows that it was current recently enough.",
       later: "It could not be checked whether it was replaced or revoked since.",

@@ -34,6 +34,8 @@ export const words = {
     heading: (register: string, record: string, version: number): string =>
       `Shown of ${register} ${record}, version ${version}`,
     hidden: (count: number): string => (count === 1 ? "One part is hidden." : `${count} parts are hidden.`),
+    anybody: "Nothing shows that the person who presents it is its holder.",
+    holder: "Its holder signed this presentation. It may be a copy of an earlier one.",
     yes: "yes",
     no: "no",
   },
@@ -120,6 +122,10 @@ export const words = {
     },
   },
   proofInside: "inside the file",
+  seals: {
+    decides: "This PDF contains a sealed document, and this verdict is about that document.",
+    madeFrom: "This PDF was made from an earlier sealed document, whose signer does not vouch for what was added.",
+  },
   added: {
     title: "Altered: something was added",
     sentence:

@@ -1,10 +1,12 @@
 /** Spanish words of the page that an extract's QR code opens. */
 import type { words as en } from "../en/register-extract.ts";
 import { terms } from "./register-terms.ts";
+import { verdicts } from "./verdicts.ts";
 
 export const words: typeof en = {
   title: "Extracto",
   terms,
+  verdicts,
   loading: "Consultando el registro…",
   heading: (number) => `Extracto de la inscripción ${number}`,
   version: (version) => `versión ${version}`,

@@ -1,9 +1,11 @@
 /** Spanish words of the page `vault`. */
 import type { words as en } from "../en/vault.ts";
 import { recording } from "./recording.ts";
+import { verdicts } from "./verdicts.ts";
 
 export const words: typeof en = {
   recording,
+  verdicts,
   title: "Custodia y bóveda",
   intro: "Grabaciones y documentos tal como los guarda la agencia: cifrados, y con cada uso anotado en la bitácora.",
   loading: "Un momento…",

@@ -46,7 +46,7 @@ export const verdicts: typeof en = {
     issuer_revoked: {
       title: "Firmante ya no aceptado",
       sentence:
-        "El archivo no ha cambiado y se registró en regla, pero después el servicio retiró al firmante el derecho de registrar. Pregunte a la agencia antes de fiarse de él.",
+        "Se firmó y se registró, pero el servicio no acepta a su firmante para ese momento. Pregunte a la agencia antes de fiarse de él.",
     },
     untrusted: {
       title: "Sin confianza",
@@ -111,6 +111,7 @@ export const verdicts: typeof en = {
       register: "Se cumplieron las reglas de su registro",
       authority: "El firmante tenía derecho a expedirlo",
       evidence: "Evidencia de hardware de la grabadora",
+      credential: "La credencial",
       source: "La grabación de la que se hizo",
       status: "Prueba de vigencia",
       later: "Ni sustituido ni revocado después",
@@ -136,6 +137,7 @@ export const verdicts: typeof en = {
       authority: "Lo firmó quien puede hablar por este registro, vigilante o servicio.",
       evidence:
         "La evidencia de hardware muestra qué código firmó la grabación, y su archivo de confianza nombra ese código. No se excluye un ataque físico a la máquina.",
+      credential: "El registro firmó esta credencial.",
       source: "Lo que es original en este archivo censurado está como lo firmó su dispositivo.",
       status: "La bitácora demuestra que nada lo había sustituido ni revocado a la hora de la prueba de vigencia.",
       later: "El servicio no conoce ninguna declaración posterior que lo sustituya o revoque.",
@@ -159,6 +161,7 @@ export const verdicts: typeof en = {
       register: "Un paso de la inscripción incumplió las reglas del registro, o su historial no lleva a este extracto.",
       authority: "Solo el servicio o un vigilante puede firmar esto, y lo firmó otra persona.",
       evidence: "La evidencia de hardware de la grabadora no es válida, o su archivo de confianza no la acepta.",
+      credential: "El registro no emitió esta credencial, o la presenta alguien que no es su titular.",
       source: "La prueba de la grabación de la que se hizo este archivo censurado no es válida.",
       status: "La prueba de vigencia de este archivo de prueba no es válida.",
       later: "Una declaración posterior lo sustituye o revoca.",
@@ -185,6 +188,7 @@ export const verdicts: typeof en = {
       authority:
         "Nada aquí nombra las claves del propio servicio. Compruébelo en línea o con el archivo de confianza más reciente del organismo.",
       evidence: "La grabadora no tiene evidencia de hardware, o su archivo de confianza no nombra su código.",
+      credential: "Falta la firma de su titular.",
       source: "Todavía no se puede mostrar qué es original en este archivo censurado.",
       status: "Ninguna prueba de vigencia lo bastante reciente muestra que siga vigente.",
       later: "No se pudo preguntar a nadie si se sustituyó o revocó después.",

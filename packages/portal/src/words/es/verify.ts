@@ -32,6 +32,8 @@ export const words: typeof en = {
   credential: {
     heading: (register, record, version) => `Lo que se muestra de ${register} ${record}, versión ${version}`,
     hidden: (count) => (count === 1 ? "Una parte está oculta." : `${count} partes están ocultas.`),
+    anybody: "Nada muestra que quien la presenta sea su titular.",
+    holder: "Su titular firmó esta presentación. Puede ser copia de una anterior.",
     yes: "sí",
     no: "no",
   },
@@ -118,6 +120,10 @@ export const words: typeof en = {
     },
   },
   proofInside: "dentro del archivo",
+  seals: {
+    decides: "Este PDF contiene un documento sellado, y este resultado se refiere a ese documento.",
+    madeFrom: "Este PDF se hizo a partir de un documento sellado anterior, cuyo firmante no responde de lo añadido.",
+  },
   added: {
     title: "Alterado: se añadió algo",
     sentence:

@@ -12,6 +12,8 @@ export interface CertificateWords {
   readonly qrAlt: (url: string) => string;
   readonly inForce: { readonly heading: string; readonly text: (time: string) => string };
   readonly unconfirmed: { readonly heading: string; readonly text: string };
+  readonly incomplete: { readonly heading: string; readonly text: string };
+  readonly issuerRevoked: { readonly heading: string; readonly text: (time: string, reason: string) => string };
   readonly revoked: { readonly heading: string; readonly text: LaterText };
   readonly superseded: { readonly heading: string; readonly text: LaterText };
   readonly revokes: { readonly heading: string; readonly text: (target: string, reason: string) => string };

@@ -19,6 +19,15 @@ export const en: CertificateWords = {
     heading: "May have been revoked or replaced",
     text: "This notary may lack later registrations, so it cannot tell whether one replaces or revokes this statement. Ask the issuer.",
   },
+  incomplete: {
+    heading: "Cannot tell yet",
+    text: "Nothing is wrong so far, but the proof of this registration is not complete. The address in the QR code says what is missing.",
+  },
+  issuerRevoked: {
+    heading: "Signer no longer accepted",
+    text: (time, reason) =>
+      `The notary has not accepted this signer since ${time}, and this statement was registered after that. Reason given: “${reason}”`,
+  },
   revoked: {
     heading: "Revoked",
     text: (issuer, time, entry, reason) =>

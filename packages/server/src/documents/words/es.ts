@@ -19,6 +19,15 @@ export const es: CertificateWords = {
     heading: "Puede haber sido revocado o reemplazado",
     text: "A este servicio pueden faltarle asientos posteriores, por lo que no sabe si alguno reemplaza esta declaración o la retira. Pregunte al emisor.",
   },
+  incomplete: {
+    heading: "Todavía no se puede saber",
+    text: "Hasta ahora nada está mal, pero la prueba de este asiento no está completa. La dirección del código QR dice qué falta.",
+  },
+  issuerRevoked: {
+    heading: "Firmante ya no aceptado",
+    text: (time, reason) =>
+      `El servicio no acepta a este firmante desde el ${time}, y esta declaración se asentó después. Motivo indicado: «${reason}»`,
+  },
   revoked: {
     heading: "Revocado",
     text: (issuer, time, entry, reason) =>

@@ -2,8 +2,8 @@
  * The page behind an extract's QR code: whether the extract is still current, and what has been registered since. The
  * names that it shows come from the address's fragment, which no server gets.
  */
-import { isAttestryError } from "@attestry/core";
-import type { PaperAnswer, RegisterRecord, VersionStatus } from "@attestry/core/client";
+import { isAttestryError, type Verdict } from "@attestry/core";
+import type { RegisterRecord, VersionStatus } from "@attestry/core/client";
 import { isPublicRegister, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useRef } from "preact/hooks";
@@ -11,8 +11,9 @@ import type { PageProps } from "../../../page.ts";
 import { Failure } from "../../../parts/failure.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { useRemote } from "../../../remote.ts";
+import type { Answer } from "../../../verify/question.ts";
 import { trustInput } from "../../../verify/trust-store.ts";
-import { askCurrent, askPaper } from "../../../verify/verifier.ts";
+import { ask, askCurrent } from "../../../verify/verifier.ts";
 import type { words as en } from "../../../words/en/register-extract.ts";
 import { fetchRules, registers } from "../api.ts";
 import { readRoute, recordHref } from "../hrefs.ts";
@@ -50,10 +51,25 @@ async function loadFacts(
   record: string,
   version: number,
   fragment: string,
-): Promise<PaperAnswer | undefined> {
+): Promise<Answer | undefined> {
   if (fragment === "") return undefined;
-  const question = { url: location.origin, trust: trustInput(), register, record, version, fragment };
-  return askPaper(question).catch((): PaperAnswer => ({ outcome: "unknown" })); // harmless: reported
+  return ask({ notary: location.origin, trust: trustInput(), paper: { register, record, version, fragment } });
+}
+
+/** The verdicts on a QR code's facts after which the page says nothing else about the extract. */
+const doubts: { readonly [verdict in Verdict]?: keyof Words["doubts"] } = {
+  invalid: "not_issued",
+  altered: "not_issued",
+  not_found: "not_issued",
+  untrusted: "unknown",
+  issuer_revoked: "unknown",
+  incomplete: "unknown",
+};
+
+/** The notary says what has happened to the record. It cannot call an extract current that the judge does not. */
+function statusOf(status: VersionStatus | undefined, paper: Answer | undefined): VersionStatus | undefined {
+  if (status?.standing !== "current" || paper === undefined || paper.verdict === "verified") return status;
+  return { ...status, standing: paper.verdict === "revoked" ? "revoked" : "outdated" };
 }
 
 /**
@@ -76,9 +92,9 @@ export function Page({ words, route }: PageProps<Words>): VNode {
   );
   const [loaded, paper] = value ?? [];
   // If the QR code's facts are not confirmed, the page must not say "Still current", which would vouch for a forgery.
-  const doubt = paper?.outcome === "issued" || loaded?.status === undefined ? undefined : paper?.outcome;
+  const doubt = paper && loaded?.status && doubts[paper.verdict];
   return (
-    <div class="registers">
+    <div class="registers" data-verdict={paper?.verdict}>
       <h1>{words.heading(number)}</h1>
       <p class="intro">
         {titleOf(words.terms, { name: register, title: loaded?.rules.title ?? register })}, {words.version(version)}
@@ -91,14 +107,19 @@ export function Page({ words, route }: PageProps<Words>): VNode {
         </Notice>
       )}
       {loaded && at !== undefined && doubt === undefined && (
-        <ExtractValidity words={words} status={loaded.status} record={loaded.record} at={Math.floor(at / 1000)} />
+        <ExtractValidity
+          words={words}
+          status={statusOf(loaded.status, paper)}
+          record={loaded.record}
+          at={Math.floor(at / 1000)}
+        />
       )}
-      {paper?.outcome === "issued" && <Facts words={words} facts={paper.facts} />}
+      {paper?.paper && doubt === undefined && <Facts words={words} facts={paper.paper} />}
       {loaded && (
         <>
           <h2>{paper === undefined ? words.paper.heading : words.paper.file}</h2>
           {paper === undefined && <p>{words.paper.text}</p>}
-          <Paper words={words.paper} about={{ register, number, version }} />
+          <Paper words={words.paper} verdicts={words.verdicts} about={{ register, number, version }} />
           <div class="buttons">
             {isPublicRegister(loaded.rules) && (
               <a class="usa-button" href={recordHref(register, number)}>
@@ -128,9 +149,9 @@ interface ExtractValidityProps extends Pick<Loaded, "status" | "record"> {
 function Proved({ words, record, children }: { words: Words; record: RegisterRecord; children: VNode }): VNode {
   const { register, number, steps } = record;
   const lastEntry = steps.at(-1)?.entryIndex ?? 0;
-  const ask = (): Promise<number | undefined> =>
+  const prove = (): Promise<number | undefined> =>
     askCurrent({ notary: location.origin, trust: trustInput(), register, record: number, lastEntry });
-  const { value: time } = useRemote(ask, `${register} ${number} ${lastEntry}`);
+  const { value: time } = useRemote(prove, `${register} ${number} ${lastEntry}`);
   if (time === undefined) return children;
   return (
     <p>

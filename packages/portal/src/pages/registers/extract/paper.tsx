@@ -6,26 +6,37 @@ import { useState } from "preact/hooks";
 import { FileDrop } from "../../../parts/file-drop.tsx";
 import { hashDropped } from "../../../parts/hash-dropped.ts";
 import { Time } from "../../../parts/time.tsx";
+import { Verdict, type VerdictWords } from "../../../parts/verdict.tsx";
 import { useShell } from "../../../shell.ts";
+import type { Answer } from "../../../verify/question.ts";
+import { trustInput } from "../../../verify/trust-store.ts";
+import { ask } from "../../../verify/verifier.ts";
 import type { words as en } from "../../../words/en/register-extract.ts";
 import { registers } from "../api.ts";
 
 export interface PaperProps {
   readonly words: (typeof en)["paper"];
+  readonly verdicts: VerdictWords;
   /** The extract that the page is about. */
   readonly about: Pick<ExtractStatus, "register" | "number" | "version">;
 }
 
-export function Paper({ words, about }: PaperProps): VNode {
+export function Paper({ words, verdicts, about }: PaperProps): VNode {
   const { mismatch } = useShell().words.problem;
   const [told, setTold] = useState<string>();
   const [found, setFound] = useState<ExtractStatus>();
+  const [answer, setAnswer] = useState<Answer>();
   const compare = async (files: readonly File[]): Promise<void> => {
     setFound(undefined);
+    setAnswer(undefined);
     const hash = await hashDropped(files, words, setTold);
-    if (hash === undefined) return;
+    const [file] = files;
+    if (hash === undefined || file === undefined) return;
     try {
-      setFound(await registers.extractStatus(hash));
+      const status = await registers.extractStatus(hash);
+      const judged = await ask({ notary: location.origin, trust: trustInput(), hash, file });
+      if (judged.verdict !== "verified") setAnswer(judged);
+      if (["verified", "superseded", "revoked"].includes(judged.verdict)) setFound(status);
     } catch (error) {
       const code = isAttestryError(error) ? error.code : undefined;
       setTold(code === "NOT_FOUND" ? words.unknown : code === "UNAVAILABLE_MISMATCH" ? mismatch : words.unreachable);
@@ -45,6 +56,7 @@ export function Paper({ words, about }: PaperProps): VNode {
           </>
         )}
       </p>
+      {answer && <Verdict words={verdicts} outcome={answer.outcome} />}
     </>
   );
 }

@@ -8,7 +8,7 @@ import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { useRemote } from "../../../remote.ts";
 import { readVideoTracks } from "../../../track/track.ts";
-import { readRange } from "../../../verify/recording.ts";
+import { readRange } from "../../../verify/content.ts";
 import type { VaultContext } from "../context.ts";
 import { addressOf, essenceOf, transportStream } from "../receive.ts";
 import { recordName } from "../state.tsx";

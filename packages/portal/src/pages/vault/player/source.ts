@@ -1,7 +1,7 @@
 /** Decides whether a recording is streamed to the player through Media Source Extensions, and sets up the stream. */
 import { type Recording, type SegmentMark, segmentsOf, startOf } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
-import { readRange } from "../../../verify/recording.ts";
+import { readRange } from "../../../verify/content.ts";
 import { essenceOf, transportStream } from "../receive.ts";
 import { type FeedSource, feed } from "./feed.ts";
 import { beginsOf, readHeader } from "./fragments.ts";

@@ -4,7 +4,7 @@ import type { VNode } from "preact";
 import { Failure } from "../../../parts/failure.tsx";
 import { useRemote } from "../../../remote.ts";
 import { mostBytes, readTracks } from "../../../track/track.ts";
-import { readRange } from "../../../verify/recording.ts";
+import { readRange } from "../../../verify/content.ts";
 import type { VaultContext } from "../context.ts";
 import { addressOf } from "../receive.ts";
 import { Seconds } from "./seconds.tsx";

@@ -1,73 +1,39 @@
 /**
- * Verifies with a notary's help, for the command line and the portal. It gathers the inputs of `verify()` (the given
- * proof or the notary's, later statements, the trust) and adds the outcomes that need a notary. An unreachable notary
- * never weakens a given proof; it only leaves checks open.
+ * Judges one statement with a notary's help. It gathers the inputs of `verify()`: the given proof or the notary's, later
+ * statements, the trust. An unreachable notary never weakens a given proof; it only leaves checks open.
  */
 
-import { isAttestryError } from "../errors.ts";
-import { followKeys, readProofKeys } from "../log-keys/follow.ts";
-import type { SegmentsReport } from "../recording/differences.ts";
-import { isWhole } from "../recording/recording.ts";
-import type { ProofFile } from "../statement/proof-file.ts";
-import type { Trust } from "../trust.ts";
-import { noCache } from "../verify/cache.ts";
-import { withNothingLater } from "../verify/later.ts";
-import type { VerifyOptions } from "../verify/options.ts";
-import type { Report } from "../verify/report.ts";
-import { verify } from "../verify/verify.ts";
-import { isInLog } from "./ask-later.ts";
+import { isAttestryError } from "../../errors.ts";
+import { fallbackIf } from "../../fallback.ts";
+import { followKeys, readProofKeys } from "../../log-keys/follow.ts";
+import { isWhole } from "../../recording/recording.ts";
+import type { ProofFile } from "../../statement/proof-file.ts";
+import type { Trust } from "../../trust.ts";
+import { noCache } from "../../verify/cache.ts";
+import { withNothingLater } from "../../verify/later.ts";
+import type { VerifyOptions } from "../../verify/options.ts";
+import type { Report } from "../../verify/report.ts";
+import { verify } from "../../verify/verify.ts";
+import { isInLog } from "../ask-later.ts";
 import {
   type CheckedNotary,
   checkNotary,
   findChangedKeys,
   pinKeys,
-  type Reached,
   type ReachedNotary,
   trustProofKeys,
   type Warning,
-} from "./check-notary.ts";
-import { keysBeside, type LogKeys, type Pins, proofItself } from "./known-logs.ts";
-import { askLedgers, type LedgerNode } from "./ledger-nodes.ts";
-import { type Judgement, lookUp } from "./look-up.ts";
-import { type Answer, isSettled, type Obstacle, type Outcome, outcomeOf, reasonOf } from "./outcome.ts";
-import { askRecordStatus, type NotaryContact } from "./record-status.ts";
-import { rulesOutEarlier, withIssuerInDoubt } from "./withdrawal.ts";
-
-export type { Answer, Obstacle, Outcome };
-
-export interface Question {
-  /** SHA-256 of the file: 32 bytes; left out when there is none to compare. */
-  readonly digest?: Uint8Array | undefined;
-  /** The result of `compareContent`, where the content may be a part of a recording. */
-  readonly segments?: SegmentsReport | undefined;
-  /** Bytes of the given proof file. */
-  readonly proof?: Uint8Array | undefined;
-  /** The record that a link names, when no proof is given: its index, or the SHA-256 of its content. */
-  readonly record?: number | Uint8Array | undefined;
-}
-
-export interface JudgeContext {
-  /** A trust file's content; without it logs are trusted by their pins. */
-  readonly trust?: Trust | undefined;
-  readonly pins: Pins;
-  /** Connects to the notary. If it is omitted, no notary is asked. */
-  readonly reach?: (() => Promise<Reached>) | undefined;
-  /** Hashes the file with another algorithm. Needed if the trust file requires a renewal that covers the content. */
-  readonly rehash?: VerifyOptions["rehash"];
-  readonly cache?: VerifyOptions["cache"];
-  /** Ledger nodes to ask about the blocks that the proof's anchors name. */
-  readonly ledgers?: readonly LedgerNode[] | undefined;
-  /**
-   * Whether to use the keys inside a proof for an otherwise unknown log. The verdict then says that nobody vouches for
-   * them.
-   */
-  readonly takesKeysOfProofs?: boolean | undefined;
-}
-
-const nothingBeside = { others: [], withdrawn: [], warnings: [] };
+} from "../check-notary.ts";
+import { keysBeside, type LogKeys, proofItself } from "../known-logs.ts";
+import { askLedgers } from "../ledger-nodes.ts";
+import { type Judgement, lookUp } from "../look-up.ts";
+import { askRecordStatus, type NotaryContact, ownStatus } from "../record-status.ts";
+import type { Answer, JudgeContext, Obstacle, Outcome, Question } from "./answer.ts";
+import { answerOn, isSettled } from "./conclude.ts";
+import { nothingBeside } from "./precedence.ts";
 
 /**
- * Verifies by the given proof, or by the notary's. Does not throw on bad input from a file, proof, notary or ledger.
+ * Verifies a hash by the given proof, or by the notary's; `judgeContent` also looks at the content. Does not throw on bad input from a file, proof, notary or ledger.
  */
 export async function judge(question: Question, context: JudgeContext): Promise<Answer> {
   const notary = checkNotary(await context.reach?.(), context.pins, context.trust);
@@ -91,7 +57,7 @@ async function judgeRecord(question: Question, context: JudgeContext, notary: Ch
     const behind = reached.status.behind ?? reached.answers?.behind ?? whyTooOld(reached, notary.trust);
     if (!isTrusted) return obstructed("other_keys", "other_keys");
     if (behind !== undefined) return obstructed("behind", "behind", String(behind));
-    return searched({ outcome: "not_found", contact: "reached", ...nothingBeside });
+    return searched({ verdict: "not_found", outcome: "not_found", contact: "reached", ...nothingBeside });
   };
   const searched = (answer: Answer): Answer =>
     reached.answers?.areSigned ? answer : { ...answer, isSearchUnsigned: true };
@@ -117,12 +83,12 @@ function whyTooOld({ mirror }: ReachedNotary, { maxStatusAge = Number.POSITIVE_I
   return isTooOld ? `The mirror is older than the ${maxStatusAge} seconds that the trust file allows.` : undefined;
 }
 
-function obstructed(obstacle: Obstacle, contact: NotaryContact, why?: string): Answer {
-  return { outcome: "incomplete", obstacle, contact, why, ...nothingBeside };
+export function obstructed(obstacle: Obstacle, contact: NotaryContact, why?: string): Answer {
+  return { verdict: "incomplete", outcome: "incomplete", obstacle, contact, why, ...nothingBeside };
 }
 
-function unreachable(why: string): Answer {
-  return { outcome: "unreachable", contact: "unreachable", why, ...nothingBeside };
+export function unreachable(why: string): Answer {
+  return { verdict: "incomplete", outcome: "unreachable", contact: "unreachable", why, ...nothingBeside };
 }
 
 const statusOfOutcome: { readonly [outcome in Outcome]?: Judgement<Answer>["standing"] } = {
@@ -141,18 +107,26 @@ function judgementOf(answer: Answer): Judgement<Answer> {
 async function judgeProof(
   bytes: Uint8Array,
   proofFrom: "file" | "notary",
-  { digest, segments }: Question,
+  { digest, segments, isOfEntry = digest === undefined }: Question,
   context: JudgeContext,
   notary: CheckedNotary,
 ): Promise<Answer> {
   const proof = tryParse(bytes, context);
   const { trust, newKeys, warnings } = await gatherTrust(proof, context, notary);
-  const given = { trust, segments, rehash: context.rehash, cache: context.cache, ...(digest && { digest }) };
+  const given = {
+    trust,
+    segments,
+    isOfEntry,
+    rehash: context.rehash,
+    cache: context.cache,
+    now: context.now,
+    ...(digest && { digest }),
+  };
   const alone = await verify({ proof: bytes, ...given });
-  const { contact, why, issuers, lost, ...news } = await askRecordStatus(
-    proof && { proof, report: alone, trust },
-    notary,
-  );
+  const { contact, why, issuers, lost, ...news } =
+    proof !== undefined && context.ownIssuers !== undefined
+      ? ownStatus(proof, context.ownIssuers)
+      : await askRecordStatus(proof && { proof, report: alone, trust }, notary);
   const about = { ...given, ...news.later, source: await askSource(proof, alone, trust, notary) };
   let report =
     (news.proof ?? news.inherited ?? about.status) === undefined && about.source === undefined
@@ -165,7 +139,7 @@ async function judgeProof(
   if (news.inherited !== undefined && proofFrom === "file" && isWholeFile && isOfUnknownLog(proof, report, trust)) {
     // The proof's log is not trusted, but the notary's log succeeds it and has the same statement. So the notary's
     // proof is verified instead, as if the file had come without a proof.
-    const answer = await judgeProof(news.inherited, "notary", { digest, segments }, context, notary);
+    const answer = await judgeProof(news.inherited, "notary", { digest, segments, isOfEntry }, context, notary);
     if (answer.report !== undefined && isSettled(answer.report)) return answer;
   }
   const isOutdated = report.verdict === "untrusted" && isByEarlierKeys(proof, notary);
@@ -178,16 +152,9 @@ async function judgeProof(
   warnings.push(...held.flatMap((keys) => pinKeys(context.pins, keys, proofItself)));
   if (lost !== undefined) warnings.push({ kind: "entry_lost", index: lost, url: notary.reached?.url ?? "" });
   const ownEntry = await findOwn(report, digest, notary);
-  const outcome = outcomeOf(report, { ownEntry, ended: news.ended, hasFile: digest !== undefined });
-  const answer = { ...nothingBeside, outcome, contact, why, report, proofFrom, proof: best, ownEntry, warnings };
-  if (outcome === "issuer_revoked" && news.ended !== undefined && issuers !== "notary") {
-    const isOwnProof = proofFrom === "file" && best === bytes;
-    if (issuers !== "root" || !(isOwnProof || rulesOutEarlier(best, report, news.ended))) {
-      const doubted = withIssuerInDoubt(report, news.ended);
-      return { ...answer, outcome: "incomplete", obstacle: "issuer_in_doubt", report: doubted };
-    }
-  }
-  return { ...answer, reason: reasonOf(report), ended: issuers === "nothing" ? undefined : news.ended };
+  const beside = { ...nothingBeside, contact, why, proofFrom, proof: best, ownEntry, warnings };
+  const isOwnProof = proofFrom === "file" && best === bytes;
+  return answerOn(report, beside, { hasFile: digest !== undefined, ended: news.ended, issuers, isOwnProof });
 }
 
 /**
@@ -216,11 +183,12 @@ async function askSource(
   return (await askRecordStatus({ proof: proof.source.proof, report, trust }, notary)).later;
 }
 
-function tryParse(bytes: Uint8Array, { cache = noCache }: JudgeContext): ProofFile | undefined {
+/** Undefined for a damaged proof, which `verify` then reports. */
+export function tryParse(bytes: Uint8Array, { cache = noCache }: JudgeContext): ProofFile | undefined {
   try {
     return cache.parseProofFile(bytes);
   } catch (error) {
-    if (isAttestryError(error)) return undefined; // `verify` reports the defect
+    if (isAttestryError(error)) return undefined;
     throw error;
   }
 }
@@ -238,7 +206,7 @@ async function gatherTrust(
   { trust, warnings: told }: CheckedNotary,
 ): Promise<GatheredTrust> {
   if (proof === undefined) return { trust, newKeys: [], warnings: [] };
-  const histories = await readProofKeys(proof).catch(() => []); // `verify` reports the defects
+  const histories = await readProofKeys(proof).catch(fallbackIf(isAttestryError, [])); // `verify` reports the defects
   const warnings = file === undefined ? findChangedKeys(proof, pins, told, histories.reduce(followKeys, trust)) : [];
   const extended =
     file === undefined && takesKeysOfProofs ? trustProofKeys(proof, trust, histories) : { trust, keys: [] };

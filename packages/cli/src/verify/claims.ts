@@ -1,0 +1,27 @@
+/** Words for what a credential or the proof of a row says. */
+import type { Answer } from "@attestry/core/client/judge";
+
+/** Adds the claims to the summary, if they are genuine. */
+export function describeClaims(summary: string, { verdict, credential, row, report }: Answer): string {
+  if (credential !== undefined) {
+    const { register, record, version, claims, hidden } = credential;
+    const said = claims.map(({ name, value }) => `${name}: ${describeValue(value)}`).join("; ");
+    const holder = report?.checks.find(({ name, status }) => name === "credential" && status === "pass")?.detail;
+    const told = `${summary} It says of ${register} ${record}, version ${version}: ${said || "nothing"}.`;
+    return `${told}${describeHidden(hidden, "part")}${holder === undefined ? "" : ` ${holder}`}`;
+  }
+  if (row === null && verdict === "altered")
+    return "The scan is proven, but it did not have the row as this file shows it. Do not rely on it.";
+  if (!row) return summary;
+  const values = Object.entries(row.values).map(([name, value]) => `${name}: ${JSON.stringify(value)}`);
+  const said = `At scan ${row.scan} of the guard ${row.guard}, the table ${row.table} had this row: ${values.join("; ")}.`;
+  return `${summary} ${said}${describeHidden(row.hidden, "column")}`;
+}
+
+function describeHidden(count: number, noun: string): string {
+  return count === 0 ? "" : count === 1 ? ` 1 ${noun} is hidden.` : ` ${count} ${noun}s are hidden.`;
+}
+
+export function describeValue(value: string | number | boolean): string {
+  return typeof value === "boolean" ? (value ? "yes" : "no") : String(value);
+}

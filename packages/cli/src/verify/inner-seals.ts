@@ -1,0 +1,21 @@
+/** Tells whoever seals a PDF what verifiers will say about a sealed document inside it. */
+import { listSeals, sha256 } from "@attestry/core";
+import { contentOf, reachNotary } from "@attestry/core/client/judge";
+import { readPdf } from "../files/pdf.ts";
+import { openPins } from "../settings/pins.ts";
+import { dataFolder, serverUrl } from "../settings/settings.ts";
+import { askJudge, reportOn } from "./verification.ts";
+
+/** @param path a sealed PDF */
+export async function innerSealWarnings(
+  path: string,
+  { server, data }: { readonly server?: string; readonly data?: string },
+): Promise<readonly string[]> {
+  const pdf = readPdf(path);
+  if (pdf === undefined || listSeals(pdf)?.length === 1) return [];
+  const reached = reachNotary({ url: serverUrl(server) });
+  const context = { pins: openPins(dataFolder(data)), reach: () => reached };
+  const answer = await askJudge({ digest: sha256(pdf), content: contentOf(pdf) }, context);
+  const { verdict, summary, warnings } = await reportOn(answer, context, {});
+  return verdict === "verified" ? warnings : [`WARNING: ${path} will not verify. ${summary}`];
+}

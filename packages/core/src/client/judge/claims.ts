@@ -1,0 +1,33 @@
+/** Judges texts that make claims in the name of a register or a guard: credentials, and proofs of rows. */
+import { equalBytes } from "../../bytes.ts";
+import { isOfRegister } from "../../register/credential/credential.ts";
+import { isRowProof } from "../../row/proof.ts";
+import type { Answer, Exhibit, JudgeContext } from "./answer.ts";
+import { judgeCredential } from "./credential.ts";
+import { isWorse } from "./precedence.ts";
+import { tryParse } from "./proof.ts";
+import { judgeRow } from "./row.ts";
+
+/**
+ * Undefined for any other text. If the whole text was registered as a file too, as in an archive, both are judged, and
+ * the worse verdict counts.
+ * @param asFile judges the whole text as a plain file
+ */
+export async function judgeClaims(
+  text: string,
+  exhibit: Exhibit,
+  given: JudgeContext,
+  asFile: () => Promise<Answer>,
+): Promise<Answer | undefined> {
+  const isRow = isRowProof(text);
+  if (!isRow && !isOfRegister(text)) return undefined;
+  const { proof, record, digest } = exhibit;
+  const signed = proof && tryParse(proof, given)?.statement.digest;
+  // A row carries the proof of its scan, so any other proof is one of the file.
+  const hasFileProof = isRow ? (proof ?? record) !== undefined : signed && digest && equalBytes(signed, digest);
+  const [context, own] = [{ ...given, rehash: undefined }, hasFileProof ? { ...exhibit, proof: undefined } : exhibit];
+  const claimed = await (isRow ? judgeRow(text, context) : judgeCredential(text, own, context, asFile));
+  if (!hasFileProof) return claimed;
+  const file = await asFile();
+  return isWorse(file.verdict, claimed.verdict) ? file : claimed;
+}

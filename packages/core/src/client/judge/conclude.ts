@@ -1,0 +1,97 @@
+/** From a report to the answer: adds what only the notary knows, such as that the issuer was revoked. */
+import { parseProofFile } from "../../statement/proof-file.ts";
+import { clocksDiffer } from "../../verify/not-before.ts";
+import type { Check, Report } from "../../verify/report.ts";
+import { isOpen } from "../../verify/verdict.ts";
+import type { RecordStatus, Withdrawal } from "../record-status.ts";
+import type { Answer, Outcome } from "./answer.ts";
+import { lower } from "./precedence.ts";
+
+interface Known extends Pick<RecordStatus, "ended" | "issuers"> {
+  readonly hasFile: boolean;
+  /** Whether the proof is the one that the user gave, so that the server cannot have chosen a late one. */
+  readonly isOwnProof: boolean;
+}
+
+type Beside = Omit<Answer, "verdict" | "outcome"> & { readonly proof: Uint8Array };
+
+export function answerOn(report: Report, beside: Beside, { hasFile, ended, issuers, isOwnProof }: Known): Answer {
+  const told = { ...beside, reason: reasonOf(report), ended: issuers === "nothing" ? undefined : ended };
+  const answer = { ...told, report, verdict: report.verdict, outcome: outcomeOf(report, beside, hasFile) };
+  // A revocation has the hash of what it revokes, so its own proof never shows a record in force.
+  if (answer.outcome === "registered" && report.statement?.relation?.kind === "revokes")
+    return lower(answer, "revoked");
+  if (ended === undefined || !isOtherwiseGood(report, hasFile) || isBefore(report, ended)) return answer;
+  const isProven =
+    issuers === "notary" || (issuers === "root" && (isOwnProof || rulesOutEarlier(beside.proof, report, ended)));
+  if (!isProven) {
+    const doubted = withIssuerInDoubt(report, ended);
+    return { ...beside, verdict: "incomplete", outcome: "incomplete", obstacle: "issuer_in_doubt", report: doubted };
+  }
+  const summary = `It was signed and registered, but the notary has not accepted its signer since ${ended.at.slice(0, 10)}: ${ended.reason}. Ask the agency before you rely on it.`;
+  return lower({ ...answer, ...(!hasFile && { reason: undefined }) }, "issuer_revoked", summary);
+}
+
+function outcomeOf(report: Report, { ownEntry }: Beside, hasFile: boolean): Outcome {
+  const { verdict } = report;
+  if (verdict === "altered" && ownEntry !== undefined) return "other_file";
+  return verdict === "incomplete" && !hasFile && openBesideContent(report) === undefined ? "registered" : verdict;
+}
+
+/**
+ * Whether nothing else speaks against the entry. One that was registered after its issuer was revoked gets no status
+ * proof, which a trust file may require.
+ */
+function isOtherwiseGood({ verdict, checks }: Report, hasFile: boolean): boolean {
+  const isExcused = ({ name }: Check): boolean => name === "status" || (name === "content" && !hasFile);
+  return verdict === "verified" || (verdict === "incomplete" && checks.filter(isOpen).every(isExcused));
+}
+
+/** The first failed or undecided check other than the content check. */
+function openBesideContent({ checks }: Report): Check | undefined {
+  return checks.find((check) => check.name !== "content" && (check.status === "fail" || isOpen(check)));
+}
+
+/** Whether a more complete proof could not change the verdict. */
+export function isSettled(report: Report): boolean {
+  const { verdict } = report;
+  return verdict === "revoked" || verdict === "superseded" || openBesideContent(report) === undefined;
+}
+
+function reasonOf({ verdict, checks }: Report): Check | undefined {
+  if (verdict === "verified") return undefined;
+  const failed = checks.find(({ name, status }) => status === "fail" && name !== "content" && name !== "later");
+  return failed ?? checks.find(isOpen);
+}
+
+/**
+ * Whether the entry was registered while its issuer was still enrolled. The log's own clock is good enough here,
+ * because the end of the enrollment is also the log's claim.
+ */
+function isBefore({ registeredAt, notAfter }: Report, { at }: Withdrawal): boolean {
+  const registered = Math.min(registeredAt ?? Number.POSITIVE_INFINITY, notAfter?.time ?? Number.POSITIVE_INFINITY);
+  return registered <= Date.parse(at) / 1000;
+}
+
+/**
+ * For a proof whose time is after the revocation: whether it is certain that no earlier proof exists. An entry is in
+ * every head from its registration on, and a mirror may have omitted the first such head. That is ruled out if the
+ * entry is the last one of a head in the proof, or if the issuer dated the statement after the revocation.
+ */
+function rulesOutEarlier(proof: Uint8Array, { entry }: Report, { at }: Withdrawal): boolean {
+  const { statement, receipts } = parseProofFile(proof);
+  const isFirstHead = receipts.some(({ size, claims }) => claims.iss === entry?.origin && size - 1 === entry?.index);
+  return isFirstHead || (statement.issuedAt ?? 0) > Date.parse(at) / 1000 + clocksDiffer;
+}
+
+/**
+ * The report for when the server claims that the entry's issuer was revoked, but the revocation or the entry's time is
+ * not proven.
+ */
+function withIssuerInDoubt(report: Report, { at }: Withdrawal): Report {
+  const detail = `The server says that its signer is revoked since ${at.slice(0, 10)}, but does not prove that this applies to the entry. Ask the notary itself.`;
+  const check: Check = { name: "status", status: "unknown", detail, trust: "nothing", facts: { wanted: 1 } };
+  const { currentAsOf, ...rest } = report;
+  const checks = [...report.checks.filter(({ name }) => name !== "status"), check];
+  return { ...rest, verdict: "incomplete", summary: detail, checks };
+}

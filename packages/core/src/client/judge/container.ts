@@ -1,0 +1,61 @@
+/** Judges the documents in a mail or ZIP archive that has no proof of its own. */
+import { createLock } from "../../async/lock.ts";
+import { encodeHex } from "../../bytes.ts";
+import { sha256 } from "../../crypto/index.ts";
+import { type Contained, listContents } from "../../document/container.ts";
+import { maxContainerLength } from "../../document/container-name.ts";
+import type { PresentFile } from "../../document/manifest.ts";
+import { isManifestPath } from "../../document/manifest-name.ts";
+import { type ContainerRefusal, containerRefusal } from "../../document/zip.ts";
+import { type AttestryError, isAttestryError } from "../../errors.ts";
+import type { Content } from "../../recording/content.ts";
+import { decodeSavedProof } from "../../saved-proof.ts";
+import type { Answer, Exhibit, JudgedDocument, Refused } from "./answer.ts";
+import { withFolder } from "./folder.ts";
+import { contentOf } from "./read.ts";
+
+/** Many files may be judged at once, and only one container is unpacked. */
+const memory = createLock();
+
+/** @param judge judges one document; it gets no name, since `listContents` has opened what is to be opened */
+export function judgeDocuments(
+  name: string,
+  { size, read }: Content,
+  judge: (exhibit: Exhibit) => Promise<Answer>,
+): Promise<JudgedDocument[] | Refused> {
+  return memory.run(async () => {
+    if (size > maxContainerLength) return refused(containerRefusal("limit"));
+    const bytes = await read(0, size);
+    let contents: Contained[];
+    try {
+      contents = await listContents(name, bytes);
+    } catch (error) {
+      if (isAttestryError(error)) return refused(error);
+      throw error;
+    }
+    return judgeEach(contents, judge);
+  });
+}
+
+function refused({ data, message }: AttestryError): Refused {
+  return { refusal: data["reason"] as ContainerRefusal, why: message };
+}
+
+async function judgeEach(
+  contents: readonly Contained[],
+  judge: (exhibit: Exhibit) => Promise<Answer>,
+): Promise<JudgedDocument[]> {
+  const hashed = contents.map((one) => ({ ...one, digest: one.bytes && sha256(one.bytes) }));
+  const present = hashed.flatMap(({ name, digest }): PresentFile[] => (digest ? [[name, encodeHex(digest)]] : []));
+  const documents: JudgedDocument[] = [];
+  for (const { name, bytes, digest, proof, hidden = [] } of hashed) {
+    if (bytes === undefined || digest === undefined) {
+      documents.push({ name, proof, found: undefined });
+      continue;
+    }
+    const own = await judge({ digest, content: contentOf(bytes), proof: proof && decodeSavedProof(proof) });
+    const answer = isManifestPath(name) ? withFolder(own, { path: name, bytes, files: [...present, ...hidden] }) : own;
+    documents.push({ name, proof, found: { bytes, digest, answer } });
+  }
+  return documents;
+}

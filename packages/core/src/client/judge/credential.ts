@@ -1,0 +1,78 @@
+/**
+ * Judges a register's credential. Its holder chooses which claims to disclose, so the log has the hash of only the part
+ * that the register signed.
+ */
+import { encodeHex } from "../../bytes.ts";
+import { sha256 } from "../../crypto/index.ts";
+import { type AttestryError, isAttestryError } from "../../errors.ts";
+import { type Binding, checkBinding, withoutBinding } from "../../register/credential/binding.ts";
+import {
+  credentialContentType,
+  readCredential,
+  type ShownCredential,
+  signedPart,
+} from "../../register/credential/credential.ts";
+import { recordSubject } from "../../register/subject.ts";
+import type { Check } from "../../verify/report.ts";
+import type { Answer, Exhibit, JudgeContext } from "./answer.ts";
+import { isGenuine, withCheck } from "./precedence.ts";
+import { judge } from "./proof.ts";
+import { contentOf, rehasher } from "./read.ts";
+
+/** @param asFile judges the whole text as a plain file */
+export async function judgeCredential(
+  text: string,
+  { proof, record, nonce, audience }: Exhibit,
+  context: JudgeContext,
+  asFile: () => Promise<Answer>,
+): Promise<Answer> {
+  const shown = await orRefusal(readCredential(withoutBinding(text)));
+  if (isAttestryError(shown)) {
+    // Nothing in it can be relied on, and as a whole it is not what the register signed.
+    const whole = await asFile();
+    return isGenuine(whole) ? withCheck(whole, failed(shown.message, shown.code), "invalid") : whole;
+  }
+  const signed = signedPart(text);
+  const rehash = rehasher(contentOf(signed));
+  const answer = await judge({ digest: sha256(signed), proof, record }, { ...context, rehash });
+  const statement = answer.report?.statement;
+  if (statement === undefined || !isGenuine(answer)) return answer;
+  if (encodeHex(statement.keyThumbprint) !== shown.signer)
+    return withCheck(answer, failed(byAnother, "VERIFY_SIGNATURE"), "invalid");
+  // Only the register's keeper can use this subject; `verify` has checked that.
+  if (
+    statement.subject !== recordSubject(shown.register, shown.record) ||
+    statement.contentType !== credentialContentType
+  )
+    return withCheck(answer, failed(notByRegister(shown), "VERIFY_UNTRUSTED"), "untrusted");
+  const binding = await orRefusal(checkBinding(text, { nonce, audience }));
+  if (isAttestryError(binding)) return withCheck(answer, failed(binding.message, binding.code), "invalid");
+  const check: Check = { name: "credential", status: "pass", detail: holders[binding], trust: "mathematics" };
+  return { ...withCheck(answer, check, "verified"), credential: { ...shown, binding } };
+}
+
+const byAnother = "The credential is signed by somebody else than who registered it. Do not rely on it.";
+
+function notByRegister({ register }: ShownCredential): string {
+  return `The register ${register} did not issue this credential: somebody registered it as a file of their own. Do not rely on it.`;
+}
+
+const holders: Readonly<Record<Binding, string>> = {
+  none: "It was issued to no holder's key, so anybody with a copy can present it.",
+  not_shown: "It was issued to a holder's key, and nothing shows that the one who presents it has that key.",
+  shown: "Its holder signed this presentation, which may be a copy of an earlier one: you asked for no nonce.",
+  fresh: "Its holder signed this presentation for your nonce.",
+};
+
+function failed(detail: string, code: string): Check {
+  return { name: "credential", status: "fail", detail, trust: "mathematics", code };
+}
+
+async function orRefusal<T>(reading: Promise<T>): Promise<T | AttestryError> {
+  try {
+    return await reading;
+  } catch (error) {
+    if (isAttestryError(error)) return error;
+    throw error;
+  }
+}

@@ -1,0 +1,60 @@
+/**
+ * The one judge (docs/format/verification.md). The command, the library, the portal and certificates bring content and
+ * a way to reach a notary, and only put the answer into words. The code for each kind of content is loaded when that
+ * kind is met.
+ */
+import { isContainerName } from "../../document/container-name.ts";
+import { beginsLikePdf } from "../../document/search.ts";
+import type { Answer, Exhibit, JudgeContext } from "./answer.ts";
+import { judgePdf } from "./pdf.ts";
+import { withCheck } from "./precedence.ts";
+import { judge, tryParse } from "./proof.ts";
+import { pdfReader, readStart, readText, rehasher } from "./read.ts";
+
+/**
+ * Judges any content: a file, a sealed PDF, an extract, a credential, a row, a recording or clip, a mail or ZIP archive,
+ * or the facts in a QR code. Bad content, a bad proof and a bad answer of a notary each give a verdict.
+ * @throws only what `content.read` or `context.rehash` throws
+ * @example
+ * const { verdict } = await judgeContent({ digest: sha256(bytes), content: contentOf(bytes), proof }, { trust, pins });
+ */
+export async function judgeContent(exhibit: Exhibit, context: JudgeContext): Promise<Answer> {
+  const { paper, content, name = "" } = exhibit;
+  if (paper !== undefined) return (await import("./paper.ts")).judgeFacts(paper, exhibit.proof, context);
+  if (content === undefined) return withChallenge(await judge(exhibit, context), exhibit);
+  const start = exhibit.start ?? (await readStart(content));
+  const asFile = (): Promise<Answer> => judgeFile({ ...exhibit, start }, context);
+
+  // A credential and a row's proof make claims. Registering one as a plain file proves none of them.
+  const text = await readText(content, start);
+  const claimed = text && (await (await import("./claims.ts")).judgeClaims(text, exhibit, context, asFile));
+  const answer = withChallenge(claimed || (await asFile()), exhibit);
+  if (claimed || answer.report !== undefined || !isContainerName(name)) return answer;
+  const { judgeDocuments } = await import("./container.ts");
+  const judgeInner = (inner: Exhibit): Promise<Answer> => judgeContent(inner, { ...context, rehash: undefined });
+  return { ...answer, contents: await judgeDocuments(name, content, judgeInner) };
+}
+
+/** Whoever asks for a holder's signature must not get a pass without one, whatever the content turns out to be. */
+function withChallenge(answer: Answer, { nonce, audience }: Exhibit): Answer {
+  const binding = answer.credential?.binding;
+  if ((nonce ?? audience) === undefined || binding === "shown" || binding === "fresh") return answer;
+  const detail = "You asked for the signature of a credential's holder, and there is none.";
+  return withCheck(answer, { name: "credential", status: "unknown", detail, trust: "nothing" }, "incomplete");
+}
+
+/** Judges content by its bytes: as a whole, by a recording's segments, or by the seals in a PDF. */
+async function judgeFile(exhibit: Exhibit & { readonly start: Uint8Array }, given: JudgeContext): Promise<Answer> {
+  const { digest, content, proof, record, start } = exhibit;
+  const context = { ...given, rehash: given.rehash ?? (content && rehasher(content)) };
+  const parsed = proof && tryParse(proof, context);
+  const isRecording = parsed !== undefined && (parsed.recording ?? parsed.source) !== undefined;
+  const segments =
+    isRecording && digest !== undefined
+      ? await (await import("../../frames/compare-content.ts")).compareContent(parsed, digest, content)
+      : undefined;
+  const question = { digest, segments, proof, record };
+  const isPdf = content !== undefined && beginsLikePdf(start);
+  const answer = await (isPdf ? judgePdf(question, context, pdfReader(content)) : judge(question, context));
+  return segments === undefined ? answer : { ...answer, segments };
+}

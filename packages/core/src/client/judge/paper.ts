@@ -1,0 +1,77 @@
+/** Judges the facts in an extract's QR code (docs/format/paper.md). The notary is told only their salted hash. */
+import { encodeHex } from "../../bytes.ts";
+import { verifySignature } from "../../crypto/index.ts";
+import { isAttestryError } from "../../errors.ts";
+import { type ParsedPaper, parsePaper } from "../../register/paper.ts";
+import { recordSubject } from "../../register/subject.ts";
+import type { ProofFile } from "../../statement/proof-file.ts";
+import { defaultSubject } from "../../statement/statement.ts";
+import { checkNotary } from "../check-notary.ts";
+import { createRegisterClient } from "../register-client.ts";
+import type { Answer, JudgeContext, PaperAddress } from "./answer.ts";
+import { isGenuine, nothingBeside, unreadable } from "./precedence.ts";
+import { judge, obstructed, tryParse, unreachable } from "./proof.ts";
+
+const noHash = new Uint8Array(32);
+
+/**
+ * The facts have the verdict of the extract that they were printed on. Their signature alone is not enough: a key that
+ * the notary has replaced can still sign, but can no longer register.
+ * @param given the extract's proof; without it the notary is asked
+ */
+export async function judgeFacts(
+  address: PaperAddress,
+  given: Uint8Array | undefined,
+  context: JudgeContext,
+): Promise<Answer> {
+  let paper: ParsedPaper;
+  try {
+    paper = parsePaper(address.fragment);
+  } catch (error) {
+    if (isAttestryError(error)) return unreadable("The facts in this QR code cannot be read.", error);
+    throw error;
+  }
+  const { facts } = paper;
+  if ((["register", "record", "version"] as const).some((part) => facts[part] !== address[part]))
+    return { verdict: "altered", outcome: "altered", contact: "not_asked", ...nothingBeside };
+  const proof = given ?? (await fetchProof(paper, context));
+  if (!(proof instanceof Uint8Array)) return proof;
+  const parsed = tryParse(proof, context);
+  // The facts stand in for the extract's content if they are its own.
+  const digest = parsed !== undefined && (await isOfExtract(paper, parsed)) ? parsed.statement.digest : noHash;
+  const answer = await judge({ proof, digest, isOfEntry: true }, context);
+  if (answer.verdict === "invalid" && given === undefined) return obstructed("damaged_copy", "reached");
+  return isGenuine(answer) ? { ...answer, paper: facts } : answer;
+}
+
+async function isOfExtract(
+  { facts, digest, toBeSigned, signature }: ParsedPaper,
+  { statement, evidence }: ProofFile,
+): Promise<boolean> {
+  if (statement.subject !== recordSubject(facts.register, facts.record)) return false;
+  if (!statement.also?.includes(defaultSubject(digest)) || evidence.coseKey === undefined) return false;
+  return verifySignature(evidence.coseKey, toBeSigned, signature);
+}
+
+/** The proof of the extract with these facts, or the answer if there is none. */
+async function fetchProof({ facts, digest }: ParsedPaper, context: JudgeContext): Promise<Uint8Array | Answer> {
+  const { reached, isTrusted } = checkNotary(await context.reach?.(), context.pins, context.trust);
+  if (reached === undefined) return obstructed("not_asked", "not_asked");
+  if ("error" in reached) return unreachable(reached.error.message);
+  if (!isTrusted) return obstructed("other_keys", "other_keys");
+  const none: Answer = { verdict: "not_found", outcome: "not_found", contact: "reached", ...nothingBeside };
+  try {
+    const registers = createRegisterClient({ url: reached.url });
+    const { entryIndex, behind } = await registers.versionStatus(
+      facts.register,
+      facts.record,
+      facts.version,
+      encodeHex(digest),
+    );
+    if (entryIndex !== undefined) return await reached.notary.proofFile(entryIndex);
+    return behind === undefined ? none : obstructed("behind", "behind", String(behind));
+  } catch (error) {
+    if (!isAttestryError(error)) throw error;
+    return error.code === "NOT_FOUND" ? none : unreachable(error.message);
+  }
+}

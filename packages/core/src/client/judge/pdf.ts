@@ -1,0 +1,149 @@
+/** Judges a PDF by every seal in it, and finds a registered revision that was appended to (docs/format/sealed-pdf.md). */
+import { equalBytes } from "../../bytes.ts";
+import { sha256 } from "../../crypto/index.ts";
+import { revisionLengths } from "../../document/revisions.ts";
+import { type FoundSeal, findSeal, listSeals, maxSeals } from "../../document/seal.ts";
+import type { VerifyOptions } from "../../verify/options.ts";
+import type { Answer, JudgeContext, Question } from "./answer.ts";
+import { isGenuine, isWithdrawn, isWorse, withCheck } from "./precedence.ts";
+import { judge as judgeHash } from "./proof.ts";
+
+/**
+ * Reads the whole file and applies the function to it, so that the bytes are not kept while a notary is asked.
+ * Undefined if the file is not a PDF, or longer than `maxSealedPdfLength`.
+ */
+export type ReadPdf = <T>(use: (pdf: Uint8Array) => T) => Promise<T | undefined>;
+
+/**
+ * Judges content by its hash alone.
+ * @param rehash is used instead of the context's `rehash`
+ */
+type JudgeHash = (question: Question, rehash?: VerifyOptions["rehash"]) => Promise<Answer>;
+
+interface Beginning {
+  readonly length: number;
+  readonly digest: Uint8Array;
+}
+
+/** As `judge`, for a file that may be a PDF. `question.digest` is that of the whole file. @throws what `read` throws */
+export async function judgePdf(question: Question, context: JudgeContext, read: ReadPdf): Promise<Answer> {
+  const judge: JudgeHash = (asked, rehash = context.rehash) => judgeHash(asked, { ...context, rehash });
+  const isNamed = (question.proof ?? question.record) !== undefined;
+  const answer = await (isNamed ? judgeAgainstNamed : judgeAlone)(question, read, judge);
+  return isGenuine(answer) ? withInnerSeals(answer, read, judge) : answer;
+}
+
+/** A proof or record that the user names takes precedence over a proof embedded in the file. */
+async function judgeAgainstNamed(question: Question, read: ReadPdf, judge: JudgeHash): Promise<Answer> {
+  const answer = await judge(question);
+  const { digest } = answer.report?.statement ?? {};
+  if (
+    digest === undefined ||
+    !answer.report?.checks.some(({ name, status }) => name === "content" && status === "fail")
+  )
+    return answer;
+  const seal = await read(hashSeal);
+  if (seal?.state === "intact" && equalBytes(seal.digest, digest))
+    return judge({ ...question, digest }, rehashOriginal(read, seal));
+  return withRevision(answer, [...(seal ? [sealedRevision(seal)] : []), ...((await read(hashRevisions)) ?? [])]);
+}
+
+/**
+ * Judges the file's other seals. A withdrawn document stays withdrawn when somebody appends to it, or registers it
+ * again. The exception is an amendment: a document that was superseded by another entry of this same file.
+ */
+async function withInnerSeals(answer: Answer, read: ReadPdf, judge: JudgeHash): Promise<Answer> {
+  const found = (await read((pdf) => hashSeals(pdf, answer.isProofInside === true))) ?? [];
+  if (found === "too_many") {
+    const detail = `This PDF has more than ${maxSeals} seals, too many to check. Verify the documents that it was made from.`;
+    return withCheck(answer, { name: "format", status: "unknown", detail, trust: "nothing" }, "incomplete");
+  }
+  const inner: Answer[] = [];
+  for (const seal of found)
+    inner.push(await judge({ proof: seal.proof, digest: seal.digest }, rehashOriginal(read, seal)));
+  const others = inner.filter((one) => !isSameEntry(one, answer));
+  if (others.length === 0) return answer;
+  const inFile = [answer, ...others].filter(isGenuine);
+  const decisive = others
+    .filter((one) => isWithdrawn(one) && !isAmended(one, inFile))
+    .reduce((worst, one) => (isWorse(one.verdict, worst.verdict) ? one : worst), answer);
+  const seals = others.map((one) => ({ verdict: one.verdict, report: one.report, decides: one === decisive }));
+  return decisive === answer ? { ...answer, seals } : { ...decisive, isProofInside: true, seals };
+}
+
+function isSameEntry({ report: one }: Answer, { report: other }: Answer): boolean {
+  return one?.entry !== undefined && other?.entry !== undefined && equalBytes(one.entry.leafHash, other.entry.leafHash);
+}
+
+function isAmended({ verdict, report }: Answer, inFile: readonly Answer[]): boolean {
+  const entries = inFile.map((one) => one.report?.entry).filter((entry) => entry?.origin === report?.entry?.origin);
+  const isInFile = ({ index }: { readonly index: number }): boolean => entries.some((entry) => entry?.index === index);
+  return verdict === "superseded" && report !== undefined && report.later.every(isInFile);
+}
+
+async function judgeAlone(question: Question, read: ReadPdf, judge: JudgeHash): Promise<Answer> {
+  const seal = await read(hashSeal);
+  if (seal?.state === "intact") {
+    const answer = await judge({ proof: seal.proof, digest: seal.digest }, rehashOriginal(read, seal));
+    return { ...answer, isProofInside: true };
+  }
+  // From here on each proof is compared with the hash of the whole file, so added bytes cannot verify.
+  const answer = await judge(question);
+  if (answer.report !== undefined) return answer;
+  if (seal !== undefined) {
+    const sealed = await judge({ ...question, proof: seal.proof });
+    return withRevision({ ...sealed, isProofInside: true }, [sealedRevision(seal)]);
+  }
+  for (const revision of (answer.outcome === "not_found" && (await read(hashRevisions))) || []) {
+    const earlier = await judge({ ...question, record: revision.digest });
+    if (earlier.outcome === "altered") return withRevision(earlier, [revision]);
+  }
+  return answer;
+}
+
+function withRevision(answer: Answer, revisions: readonly Beginning[]): Answer {
+  const signed = answer.outcome === "altered" ? answer.report?.statement?.digest : undefined;
+  const found = signed && revisions.find(({ digest }) => equalBytes(digest, signed));
+  return found === undefined ? answer : { ...answer, revisionLength: found.length };
+}
+
+/** If data was appended after a valid seal, the revision includes the seal, so that it verifies when extracted. */
+function sealedRevision({ state, length, end, digest }: FoundSeal & Beginning): Beginning {
+  return { length: state === "extended" ? end : length, digest };
+}
+
+function hashSeal(pdf: Uint8Array): (FoundSeal & Beginning) | undefined {
+  const seal = findSeal(pdf);
+  return seal && { ...seal, digest: sha256(pdf.subarray(0, seal.length)) };
+}
+
+/** @param isLastJudged whether to leave out the seal that ends the file */
+function hashSeals(
+  pdf: Uint8Array,
+  isLastJudged: boolean,
+): (Beginning & { readonly proof: Uint8Array })[] | "too_many" {
+  const seals = listSeals(pdf);
+  if (seals === undefined) return "too_many";
+  return seals
+    .filter(({ end }) => !isLastJudged || end < pdf.length)
+    .map(({ length, proof }) => ({ length, proof, digest: sha256(pdf.subarray(0, length)) }));
+}
+
+function hashRevisions(pdf: Uint8Array): Beginning[] {
+  return revisionLengths(pdf).map((length) => ({ length, digest: sha256(pdf.subarray(0, length)) }));
+}
+
+/**
+ * Hashes only the original part of a sealed PDF, which is what a renewal covers. If the file changed since it was read,
+ * gives an empty hash, which matches no renewal.
+ */
+function rehashOriginal(read: ReadPdf, { length, digest }: Beginning): VerifyOptions["rehash"] {
+  return async (hash) => {
+    const { hashFunctions } = await import("../../renewal/index.ts");
+    const rehashed = await read((pdf) => {
+      const original = pdf.subarray(0, length);
+      return equalBytes(sha256(original), digest) ? hashFunctions[hash](original) : undefined;
+    });
+    return rehashed ?? new Uint8Array();
+  };
+}

@@ -1,0 +1,58 @@
+/** How a finding about content, or about something in it, bears on a verdict (docs/format/verification.md). */
+import type { Check, Verdict } from "../../verify/report.ts";
+import type { Answer } from "./answer.ts";
+
+/** Where two verdicts meet, the earlier one here decides. */
+const precedence: readonly Verdict[] = [
+  "invalid",
+  "untrusted",
+  "altered",
+  "not_found",
+  "revoked",
+  "superseded",
+  "issuer_revoked",
+  "incomplete",
+  "verified",
+];
+
+export function isWorse(one: Verdict, other: Verdict): boolean {
+  return precedence.indexOf(one) < precedence.indexOf(other);
+}
+
+/** Whether the content is what a trusted issuer registered, whether or not it is still in force. */
+export function isGenuine({ verdict, report }: Answer): boolean {
+  return report !== undefined && isWorse("not_found", verdict);
+}
+
+/** Whether it was genuine, and is no longer in force. */
+export function isWithdrawn(answer: Answer): boolean {
+  return isGenuine(answer) && isWorse(answer.verdict, "incomplete");
+}
+
+export const nothingBeside: Pick<Answer, "others" | "withdrawn" | "warnings"> = {
+  others: [],
+  withdrawn: [],
+  warnings: [],
+};
+
+/** Lowers the answer to that verdict. A verdict is never raised. */
+export function lower(answer: Answer, verdict: Verdict, summary?: string): Answer {
+  if (!isWorse(verdict, answer.verdict)) return answer;
+  if (answer.report === undefined) return { ...answer, verdict, outcome: verdict };
+  const { currentAsOf, ...report } = answer.report;
+  return { ...answer, verdict, outcome: verdict, report: { ...report, verdict, summary: summary ?? report.summary } };
+}
+
+/** Adds a check that `verify()` cannot make, since it needs the content. @param verdict the best that it allows */
+export function withCheck(answer: Answer, check: Check, verdict: Verdict): Answer {
+  if (answer.report === undefined) return answer;
+  const listed = { ...answer, report: { ...answer.report, checks: [...answer.report.checks, check] } };
+  return isWorse(verdict, answer.verdict) ? { ...lower(listed, verdict, check.detail), reason: check } : listed;
+}
+
+/** The answer on content that carries its own proof, and cannot be read. */
+export function unreadable(summary: string, { message, code }: { message: string; code: string }): Answer {
+  const check: Check = { name: "format", status: "fail", detail: message, trust: "mathematics", code };
+  const report = { verdict: "invalid", summary, checks: [check], later: [] } as const;
+  return { verdict: "invalid", outcome: "invalid", contact: "not_asked", report, reason: check, ...nothingBeside };
+}

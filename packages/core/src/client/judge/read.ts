@@ -1,0 +1,51 @@
+/** Reads as much of the content as its kind needs. */
+import { createLock } from "../../async/lock.ts";
+import { maxSealedPdfLength } from "../../document/seal.ts";
+import type { Content } from "../../recording/content.ts";
+import { decodeSavedText } from "../../saved-text.ts";
+import type { VerifyOptions } from "../../verify/options.ts";
+import type { ReadPdf } from "./pdf.ts";
+
+/** Content that is in memory. */
+export function contentOf(bytes: Uint8Array): Content {
+  return { size: bytes.length, read: async (from, to) => bytes.subarray(from, to) };
+}
+
+export function readStart({ size, read }: Content): Promise<Uint8Array> {
+  return read(0, Math.min(8, size));
+}
+
+/** Many files may be judged at once, and only one of them is in memory. */
+const memory = createLock();
+
+export function pdfReader({ size, read }: Content): ReadPdf {
+  return async (use) => (size > maxSealedPdfLength ? undefined : memory.run(async () => use(await read(0, size))));
+}
+
+/** The size limit of a row's proof, which is larger than that of a credential. */
+export const maxTextLength: number = 32 * 1024 * 1024;
+
+/** The content's text if it may be a credential or a row's proof, in any encoding that an editor saves. */
+export async function readText({ size, read }: Content, start: Uint8Array): Promise<string | undefined> {
+  const mayBe = start.length > 0 && /^\s*(\{|eyJ|ey?$|$)/.test(decodeSavedText(start, "replace"));
+  if (!mayBe || size > maxTextLength) return undefined;
+  return memory.run(async () => {
+    const text = decodeSavedText(await read(0, size), "replace").trim();
+    return text.startsWith("eyJ") || text.includes('"attestry-row/') ? text : undefined;
+  });
+}
+
+const pieceLength = 8 * 1024 * 1024;
+
+/** `verify`'s option `rehash`, which reads the content once for each algorithm. */
+export function rehasher({ size, read }: Content): NonNullable<VerifyOptions["rehash"]> {
+  const known = new Map<string, Uint8Array>();
+  return async (hash) => {
+    const hasher = (await import("../../renewal/index.ts")).hashFunctions[hash].create();
+    if (!known.has(hash))
+      for (let at = 0; at < size; at += pieceLength) hasher.update(await read(at, Math.min(size, at + pieceLength)));
+    const digest = known.get(hash) ?? hasher.digest();
+    known.set(hash, digest);
+    return digest;
+  };
+}
