@@ -52,16 +52,12 @@ const groups: readonly (readonly Tampering[])[] = [
     {
       what: "a token un-revoked",
       tamper: (data) => edit(data, "access.db", "UPDATE credentials SET revoked_at = NULL WHERE name = 'former clerk'"),
-      expected: [
-        "token",
-        "changed",
-        /"former clerk" was revoked by entry \d+, but its revocation was removed.*attestry repair/,
-      ],
+      expected: ["token", "changed", /"former clerk" .* edited: revoked is none, not 2.*attestry repair/],
     },
     {
       what: "a token given another role",
       tamper: (data) => edit(data, "access.db", "UPDATE credentials SET roles = 'administrator' WHERE name = 'camera'"),
-      expected: ["token", "changed", /"camera" was changed.*roles.*attestry repair/],
+      expected: ["token", "changed", /"camera" .* edited: roles.*attestry repair/],
     },
     {
       what: "an issuer added",
@@ -81,17 +77,13 @@ const groups: readonly (readonly Tampering[])[] = [
           "issuers.db",
           "UPDATE issuers SET issuer = 'https://x.example' WHERE issuer = 'https://clerk.example'",
         ),
-      expected: ["issuer", "changed", /renamed.*https:\/\/clerk\.example, but it registers for https:\/\/x\.example/],
+      expected: ["issuer", "changed", /name is "https:\/\/x\.example", not "https:\/\/clerk\.example"/],
     },
     {
       what: "an issuer's revocation taken back",
       tamper: (data) =>
         edit(data, "issuers.db", "UPDATE issuers SET revoked_at = NULL, reason = NULL WHERE revoked_at IS NOT NULL"),
-      expected: [
-        "issuer",
-        "changed",
-        /former\.example was revoked by entry \d+, but may register again.*attestry repair/,
-      ],
+      expected: ["issuer", "changed", /former\.example .* edited: revoked is none, not 2.*attestry repair/],
     },
     {
       what: "a record class shortened",
@@ -114,7 +106,7 @@ const groups: readonly (readonly Tampering[])[] = [
       what: "a token given another secret",
       tamper: (data) =>
         edit(data, "access.db", `UPDATE credentials SET key = '${"0".repeat(64)}' WHERE name = 'camera'`),
-      expected: ["token", "changed", /"camera" was changed.*secret/],
+      expected: ["token", "changed", /"camera" .* edited: secret/],
     },
     {
       what: "a token added",
@@ -130,12 +122,12 @@ const groups: readonly (readonly Tampering[])[] = [
     {
       what: "the notary's own issuer renamed",
       tamper: (data) => edit(data, "issuers.db", "UPDATE issuers SET issuer = 'https://x.example' WHERE place = 1"),
-      expected: ["issuer", "changed", /renamed/],
+      expected: ["issuer", "changed", /edited: name is "https:\/\/x\.example", not "(local user|urn:)/],
     },
     {
       what: "an issuer deleted",
       tamper: (data) => edit(data, "issuers.db", "DELETE FROM issuers WHERE issuer = 'https://clerk.example'"),
-      expected: ["issuer", "missing", /clerk\.example was enrolled by entry \d+.*repair --from BACKUP/],
+      expected: ["issuer", "missing", /clerk\.example is missing.*repair --from BACKUP/],
     },
   ],
   [
@@ -147,7 +139,7 @@ const groups: readonly (readonly Tampering[])[] = [
     {
       what: "a token deleted",
       tamper: (data) => edit(data, "access.db", "DELETE FROM credentials WHERE name = 'camera'"),
-      expected: ["token", "missing", /"camera" was created by entry \d+.*repair/],
+      expected: ["token", "missing", /"camera" is missing.*repair/],
     },
   ],
   [
@@ -163,7 +155,7 @@ const groups: readonly (readonly Tampering[])[] = [
     {
       what: "the record of an act deleted",
       tamper: (data) => edit(data, "access.db", "DELETE FROM actions WHERE sequence = 1"),
-      expected: ["act", "missing", /entry \d+ .* is missing from access\.db.*backup/],
+      expected: ["act", "missing", /entry \d+ is missing from access\.db.*--from BACKUP/],
     },
   ],
   [

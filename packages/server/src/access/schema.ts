@@ -1,5 +1,5 @@
 /** The tables of access control: `access.db`, or part of a shared database. */
-import type { Generated } from "kysely";
+import type { Generated, Selectable } from "kysely";
 import type { Migrator, Schema } from "../db/sql/schema.ts";
 
 export interface AccessTables {
@@ -27,6 +27,8 @@ export interface AccessTables {
   actions: { sequence: Generated<number>; event: Uint8Array; entry_index: number | null };
   invitations: { key: string; name: string; by: string; kind: string; expires_at: number; seal: string | null };
 }
+
+export type AccessRow<Table extends keyof AccessTables> = Selectable<AccessTables[Table]>;
 
 async function createTables({ dialect, createTable, createIndex }: Migrator): Promise<void> {
   const isFile = dialect.name === "sqlite";

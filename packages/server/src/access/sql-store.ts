@@ -1,6 +1,6 @@
 /** The `AccessStore` in `access.db` or in a shared database; every write is durable before it resolves. */
 import { AttestryError } from "@attestry/core";
-import type { Kysely, Selectable } from "kysely";
+import type { Kysely } from "kysely";
 import { currentStorage } from "../db/left-file.ts";
 import { take } from "../db/sql/dialect.ts";
 import type { OpenOptions, Sql, Tables } from "../db/sql/schema.ts";
@@ -8,11 +8,10 @@ import { openSqliteTables } from "../db/sqlite/tables.ts";
 import type { Storage } from "../db/storage.ts";
 import { openTables } from "../db/tables.ts";
 import { isRole, type Role } from "./roles.ts";
-import { type AccessTables, accessSchema } from "./schema.ts";
+import { type AccessRow, type AccessTables, accessSchema } from "./schema.ts";
 import type { AccessStore, Action, Credential, Invitation, Session } from "./store.ts";
 
 type Db = Kysely<AccessTables>;
-type Row<Table extends keyof AccessTables> = Selectable<AccessTables[Table]>;
 /** The methods of `AccessStore` whose names contain `Word`. */
 type Methods<Word extends string> = Pick<AccessStore, keyof AccessStore & `${string}${Word}${string}`>;
 
@@ -136,7 +135,7 @@ function actionMethods({ db, dialect }: Sql<AccessTables>): Methods<"Action"> {
   };
 }
 
-export function toCredential(row: Row<"credentials">): Credential {
+export function toCredential(row: AccessRow<"credentials">): Credential {
   return {
     id: row.id,
     kind: row.kind as Credential["kind"],
@@ -150,7 +149,7 @@ export function toCredential(row: Row<"credentials">): Credential {
   };
 }
 
-export function toSession({ key, name, roles, provider, started_at, seen_at, seal }: Row<"sessions">): Session {
+export function toSession({ key, name, roles, provider, started_at, seen_at, seal }: AccessRow<"sessions">): Session {
   return {
     key,
     name,
@@ -162,11 +161,11 @@ export function toSession({ key, name, roles, provider, started_at, seen_at, sea
   };
 }
 
-export function toInvitation({ key, name, by, kind, expires_at, seal }: Row<"invitations">): Invitation {
+export function toInvitation({ key, name, by, kind, expires_at, seal }: AccessRow<"invitations">): Invitation {
   return { key, name, by, as: kind as Invitation["as"], expiresAt: expires_at, ...(seal ? { seal } : {}) };
 }
 
-function toAction({ sequence, event, entry_index }: Row<"actions">): Action {
+function toAction({ sequence, event, entry_index }: AccessRow<"actions">): Action {
   return { sequence, event, entryIndex: entry_index ?? undefined };
 }
 

@@ -62,13 +62,6 @@ export function emptyExpected(): Expected {
   return { issuers: new Map(), tokens: new Map(), classes: new Map() };
 }
 
-/** @param acts oldest first */
-export function expectedAfter(acts: readonly RecordedAction[]): Expected {
-  const expected = emptyExpected();
-  for (const act of acts) applyAction(expected, act);
-  return expected;
-}
-
 /** Applies an action to the expected settings. If something is revoked twice, the first revocation counts. */
 export function applyAction({ issuers, tokens, classes }: Expected, act: RecordedAction): void {
   const { action, facts, details, time, entryIndex: entry } = act;

@@ -50,7 +50,7 @@ export async function readHistory(
 ): Promise<History> {
   // The entries are listed before the rows are read, since an action's row is written before its entry.
   const indexes = await own.indexesOf(actionContentType, actionSubject);
-  const rows = await actionsByDigest(store);
+  const rows = byDigest([...(await store.listPendingActions()), ...(await Array.fromAsync(allActions(store)))]);
   let count = indexes.length;
   const actions: Proved<RecordedAction>[] = [];
   const expected = emptyExpected();
@@ -108,11 +108,7 @@ function unlessDamaged(error: unknown): undefined {
   throw error;
 }
 
-/** All rows, by the SHA-256 of their events in hexadecimal. */
-export async function actionsByDigest(store: ActionRows): Promise<Map<string, Action>> {
-  return byDigest([...(await store.listPendingActions()), ...(await Array.fromAsync(allActions(store)))]);
-}
-
+/** The rows, by the SHA-256 of their events in hexadecimal. */
 function byDigest(rows: readonly Action[]): Map<string, Action> {
   return new Map(rows.map((row) => [encodeHex(sha256(row.event)), row]));
 }

@@ -109,7 +109,7 @@ test("a token of the first release keeps the secret that it had at the upgrade",
   assert.equal(await statusOf(token), 200);
   sql("access.db", `UPDATE credentials SET key = '${hashSecret(own)}'`);
   assert.equal(await statusOf(own), 503);
-  assert.match((await findingsOf({ data })).join(), /"chief" was changed .* its secret/);
+  assert.match((await findingsOf({ data })).join(), /"chief" .* edited: secret is/);
   await whileStopped(() => sql("access.db", "DELETE FROM actions WHERE sequence > 1"));
   assert.equal(await statusOf(own), 503, "also without the action that adopted it");
 });
@@ -146,7 +146,7 @@ test("an issuer's time of enrollment cannot be changed, even if the row's seal i
   await whileStopped(() => sql("issuers.db", "UPDATE issuers SET added_at = added_at - 30, seal = NULL"));
   assert.deepEqual((await list()).slice(0, right.length), right); // the test server enrolls one more issuer at each start
   assert.equal(mismatches().length, right.length);
-  const named = (await findingsOf({ data })).filter((message) => /another time of enrollment/.test(message));
+  const named = (await findingsOf({ data })).filter((message) => /edited: addedAt is/.test(message));
   assert.equal(named.length, right.length);
 });
 

@@ -35,7 +35,7 @@ export interface IssuerProof {
 }
 
 /** The maximum number of seconds between an action and the change to its row. */
-export const actionDelay = 60;
+const actionDelay = 60;
 const unknownReason = "unknown";
 
 /**
@@ -105,7 +105,7 @@ async function isRecent({ issuer }: IssuerProofParts, id: string, now: number): 
  * Prefers the row's time if it is close to the action's, because the first releases read the clock once for the action
  * and again for the row.
  */
-function near(stored: number, logged: number | undefined): number {
+export function near(stored: number, logged: number | undefined): number {
   return logged === undefined || Math.abs(stored - logged) <= actionDelay ? stored : logged;
 }
 

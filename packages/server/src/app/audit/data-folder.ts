@@ -4,7 +4,7 @@
  */
 
 import { encodeHex, keyThumbprint, parseStatement, parseVerifierKey } from "@attestry/core";
-import { auditChains } from "../../access/audit/chains.ts";
+import { actionContentType } from "../../access/action-event.ts";
 import { type AnchorCounts, auditAnchors } from "../../anchoring/audit.ts";
 import { createAnchorSealCheck } from "../../anchoring/seals.ts";
 import type { Storage } from "../../db/storage.ts";
@@ -18,6 +18,7 @@ import type { Finding } from "../../log/audit/finding.ts";
 import { auditKeyChanges } from "../../log/audit/key-changes.ts";
 import { auditMapRoots } from "../../log/audit/map-roots.ts";
 import { createNoteChecker } from "../../log/audit/notes.ts";
+import { openOwnEvents } from "../../log/audit/own-events.ts";
 import { auditPredecessors } from "../../log/audit/predecessors.ts";
 import { auditedLog } from "../../log/audit/read-log.ts";
 import { openAuditedState } from "../../log/audit/state.ts";
@@ -26,10 +27,10 @@ import { createHeadVerifier, readLogPublicKeys } from "../../log/heads.ts";
 import { needsChain } from "../../log/issuers/chains.ts";
 import { lookUpKeys } from "../../log/look-up-keys.ts";
 import { receiptKeysOf } from "../../log/operator.ts";
+import type { OwnState } from "../../log/map/own-state.ts";
 import type { LogStore } from "../../log/store/log-store.ts";
 import { openLogStore } from "../../log/store/open.ts";
 import { inheritedSize } from "../../log/succession.ts";
-import { auditPeers } from "../../peers/audit.ts";
 import type { RegistersAuditSummary } from "../../registers/audit/audit.ts";
 import { auditRenewals } from "../../renewal/audit.ts";
 import type { VaultAuditSummary } from "../../vault/audit/audit.ts";
@@ -139,7 +140,8 @@ async function* auditAll(
   const inherited = yield* auditPredecessors({ data: folder.folder, log: store, own: issuers, isShared });
   const damage = await checkFiles(storage, schemas);
   yield* damage;
-  const besideSteps = auditBeside(folder, storage, store, { certificates, isLogWhole: summary.findings === 0 });
+  using own = await openOwnEvents(store, await readOwnKeys(folder), [actionContentType]);
+  const besideSteps = auditBeside(storage, store, own, { certificates, isLogWhole: summary.findings === 0 });
   const beside = (yield* auditPart(parts.beside, damage, besideSteps)) ?? { unknown: [], limits: [] };
   const { auditVaultData } = await import("../../vault/audit/open.ts");
   const vaultSteps = auditVaultData({ folder, storage, passphrase, log: store, onProgress: onObjects });
@@ -163,26 +165,18 @@ async function* auditAll(
 
 /** Audits what is stored beside the log: administrators' settings, and data from ledgers, authorities and witnesses. */
 async function* auditBeside(
-  folder: DataFolder,
   storage: Storage,
   store: LogStore,
+  own: OwnState,
   { certificates, isLogWhole }: { readonly certificates: ReadonlySet<string>; readonly isLogWhole: boolean },
 ): AsyncGenerator<Finding, { readonly unknown: readonly string[]; readonly limits: readonly string[] }> {
   const found: Finding[] = [];
-  const keys = await readOwnKeys(folder);
+  const [{ folder }, { keys }] = [storage, own];
   // The mark and the actions are read first: a running notary can only add to what they list.
   const mark = await readMark(folder, keys, found);
-  const settings = await auditSettings({
-    folder,
-    storage,
-    log: auditedLog(store),
-    own: namesOf(keys),
-    mark,
-    origin: store.origin,
-  });
+  const hasEntries = ((await store.readHead())?.size ?? 0) > 0;
+  const settings = await auditSettings({ storage, own, mark, origin: store.origin, certificates, hasEntries });
   yield* settings.findings;
-  yield* auditChains(storage, certificates);
-  yield* auditPeers(storage);
   const { es256, changes } = await readLogPublicKeys(folder.keys);
   const isSealed = createAnchorSealCheck(es256, changes);
   const anchors = yield* auditAnchors({ storage, log: store, isSealed });

@@ -1,43 +1,20 @@
-/**
- * Audits administrators' settings: issuers, credentials, retention periods. Each action is in the log before it is
- * carried out, so the expected settings are derived from the actions and compared with the stored ones, in both
- * directions.
- */
-
+/** Audits the declared collections, and the retention periods in `vault.json`, against the administrative actions. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { isAttestryError } from "@attestry/core";
-import type { RecordedAction } from "../../access/action-event.ts";
-import { actionContentType, actionSubject } from "../../access/action-event.ts";
-import { checkActs } from "../../access/audit/acts.ts";
-import { checkIssuers } from "../../access/audit/issuers.ts";
-import { checkSeals } from "../../access/audit/seals.ts";
-import { checkTokens } from "../../access/audit/tokens.ts";
-import type { NotaryMark } from "../../access/notary-mark.ts";
+import { actionContentType, actionSubject, type RecordedAction } from "../../access/action-event.ts";
+import { type AccessSources, readRecorded } from "../../access/collections/recorded.ts";
 import { accessSchema } from "../../access/schema.ts";
-import { openAccessStore } from "../../access/sql-store.ts";
-import { expectedAfter } from "../../access/state/expected.ts";
-import type { AccessStore } from "../../access/store.ts";
 import { currentStorage } from "../../db/left-file.ts";
-import type { Storage } from "../../db/storage.ts";
-import type { DataFolder } from "../../folder/data-folder.ts";
-import { readKeyIds, readOwnKeys } from "../../keys/own-keys.ts";
 import { createSealCheck } from "../../keys/seal.ts";
 import type { Finding } from "../../log/audit/finding.ts";
-import type { AuditedLog } from "../../log/audit/read-log.ts";
-import type { IssuerStore } from "../../log/issuers/issuer-store.ts";
-import { localUserName } from "../../log/issuers/issuers.ts";
-import { lacksIssuers, openIssuerStore } from "../../log/issuers/sql-store.ts";
+import { lacksIssuers } from "../../log/issuers/sql-store.ts";
+import { auditCollections } from "../../log/state/audit.ts";
+import { tablesIn } from "../../log/state/rows.ts";
 import { readVaultConfig } from "../../vault/config.ts";
+import { collections } from "../collections.ts";
 import { checkClasses } from "./classes.ts";
 
-export interface SettingsAuditOptions {
-  readonly folder: DataFolder;
-  readonly storage: Storage;
-  readonly log: AuditedLog;
-  /** Names of the notary's own keys, including earlier ones. */
-  readonly own: readonly string[];
-  readonly mark: NotaryMark | undefined;
-  readonly origin: string;
+export interface SettingsAuditOptions extends Omit<AccessSources, "tables" | "isSealed"> {
+  readonly hasEntries: boolean;
 }
 
 export interface SettingsAudit {
@@ -55,110 +32,69 @@ const maxRepeats = 20;
 
 /** Changes nothing, and may run beside the notary. @throws as `readVaultConfig`; UNAVAILABLE_STORAGE */
 export async function auditSettings(options: SettingsAuditOptions): Promise<SettingsAudit> {
+  const { own } = options;
+  const countActions = async (): Promise<number> => {
+    await own.log.refresh();
+    return (await own.indexesOf(actionContentType, actionSubject)).length;
+  };
   for (let left = maxRepeats; ; left--) {
-    const audit = await compare(options);
+    const count = await countActions();
+    const audit = await compare(options, count);
     const newest = audit.acts.at(-1)?.time ?? 0;
-    const isDone = Math.abs(Date.now() / 1000 - newest) > underWay;
+    const isDone = Math.abs(Date.now() / 1000 - newest) > underWay && count === (await countActions());
     if (audit.findings.length === 0 || isDone || left === 0) return audit;
     await sleep(500); // the most recent actions may still be in progress
   }
 }
 
-async function compare(options: SettingsAuditOptions): Promise<SettingsAudit> {
-  const { folder, storage, mark } = options;
+/** @param count the number of actions in the log */
+async function compare(options: SettingsAuditOptions, count: number): Promise<SettingsAudit> {
+  const { storage, own, hasEntries } = options;
+  await using opened = new AsyncDisposableStack();
+  const access = currentStorage(storage, accessSchema);
+  const tables = tablesIn(opened, (schema) => (schema === accessSchema ? access : storage), { readOnly: true });
+  const sources = { ...options, tables, isSealed: createSealCheck(own.keys) };
   const findings: Finding[] = [];
-  const unknown: string[] = [];
-  await using open = new AsyncDisposableStack();
-  const access = open.adopt(await openAccess(options, findings), (store) => store?.close());
-  const issuers = open.adopt(await openIssuers(options, findings), (store) => store?.close());
-  const isInDatabase = currentStorage(storage, accessSchema).isShared;
-  const where = isInDatabase ? "database" : storage.isShared ? "file of several" : "file";
-  const acts = access
-    ? await checkActs(access, options.log, options.own, findings, where, mark?.heads)
-    : { list: [], isWhole: false, elsewhere: 0, foreign: 0, stated: new Set<string>() };
-  if (acts.foreign > 0)
-    unknown.push(
-      `Whether administrators created all tokens: access.db has ${acts.foreign} actions that no key of this notary signed. Review attestry token list.`,
-    );
-  if (acts.elsewhere > 0)
-    unknown.push(
-      `Administrative actions that are not ${isInDatabase ? "in the database" : "in this data folder"}: ${acts.elsewhere}. Another notary of this database has them in its own folder, until it starts with this version.`,
-    );
-  const expected = expectedAfter(acts.list);
-  const stored = (await issuers?.list()) ?? [];
-  const isSealed = createSealCheck(await readOwnKeys(folder));
-  const location = storage.isShared ? "the database" : "issuers.db";
-  const unsealed: Finding[] = [];
-  const seals = await checkSeals({ access, issuers: stored, isSealed, stated: acts.stated, location }, unsealed);
-  if (issuers !== undefined) {
-    const isWhole = !storage.isShared && acts.isWhole && mark?.isWhole === true;
-    const ownIds = await readKeyIds(folder);
-    const parts = {
-      stored,
-      ...seals,
-      acts: expected.issuers,
-      mark,
-      ownIds,
-      ownName: localUserName(options.origin),
-      isWhole,
-      location,
-    };
-    const untold = checkIssuers(parts, findings);
-    if (untold.length > 0) unknown.push(untoldIssuers(untold, storage.isShared));
+  const lack = (what: string, more?: Partial<Finding>): void => {
+    const message = `${what} Run attestry repair --from BACKUP.`;
+    findings.push({ record: "storage", problem: "missing", at: {}, ...more, message });
+  };
+  if (count > 0 && (await tables(accessSchema)) === undefined) {
+    const name = storage.isShared ? "The access store" : "access.db";
+    const expected = `${count} acts`;
+    lack(`${name} is missing, and the log has ${count} administrative actions that belong in it.`, { expected });
   }
-  const named = new Set(findings.flatMap(({ at }) => at["issuer"] ?? []));
-  findings.push(...unsealed.filter(({ at }) => !named.has(at["issuer"] ?? "")));
-  if (access !== undefined) {
-    const parts = { stored: await access.listCredentials(), acts: expected.tokens, isWhole: acts.isWhole };
-    const untold = checkTokens(parts, findings);
-    if (untold.length > 0)
-      unknown.push(
-        `Whether these tokens still have their original secrets (an earlier version created them): ${names(untold)}.`,
-      );
-  }
+  if (hasEntries && lacksIssuers(storage)) lack("issuers.db, the list of enrolled and revoked issuers, is missing.");
+
+  const unrecorded: string[] = [];
+  for await (const finding of auditCollections(collections, sources, ({ table, at }, { wanted, expected }) => {
+    if (table === "issuers" && expected.is === "absent") unrecorded.push(String(at?.(wanted)["name"]));
+  }))
+    findings.push(finding);
+
+  const { history, foreign, elsewhere } = await readRecorded(sources);
+  const { tokens, classes } = history.expected;
+  const early = [...tokens.values()].filter((one) => (!one.key || one.isAdopted) && one.revokedBy === undefined);
   // On a shared database, differences in vault.json are not findings: the classes in the log override the file, which
   // lags behind while its notary is stopped.
-  const { recordClasses } = readVaultConfig(folder.vaultConfig);
-  const written = checkClasses(recordClasses, expected.classes, isInDatabase ? [] : findings);
-  if (written.length > 0)
-    unknown.push(
-      `Whether these record classes are as the operator wrote them into vault.json, which no action records: ${names(written)}.`,
-    );
-  const located = findings.map((one) => ({ ...one, message: one.message.replaceAll("access.db", "the database") }));
-  return { findings: isInDatabase ? located : findings, unknown, acts: acts.list };
-}
-
-async function openAccess(
-  { storage, log, own }: SettingsAuditOptions,
-  found: Finding[],
-): Promise<AccessStore | undefined> {
-  try {
-    return await openAccessStore(storage, { readOnly: true });
-  } catch (error) {
-    if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
-  }
-  let count = 0;
-  for await (const _act of log.ofKind(own, actionSubject, actionContentType)) count += 1;
-  if (count === 0) return undefined;
-  const message = `${storage.isShared ? "The access store" : "access.db"} is missing, and the log has ${count} administrative actions that belong in it. Run attestry repair --from BACKUP.`;
-  found.push({ record: "storage", problem: "missing", at: {}, expected: `${count} acts`, message });
-  return undefined;
-}
-
-async function openIssuers({ storage, log }: SettingsAuditOptions, found: Finding[]): Promise<IssuerStore | undefined> {
-  if (!lacksIssuers(storage)) return openIssuerStore(storage, { readOnly: true });
-  if ((await log.entry(0)) === undefined) return undefined;
-  const message =
-    "issuers.db, the list of enrolled and revoked issuers, is missing. Run attestry repair --from BACKUP.";
-  found.push({ record: "storage", problem: "missing", at: {}, message });
-  return undefined;
-}
-
-function untoldIssuers(untold: readonly string[], isShared: boolean): string {
-  const why = isShared
+  const { recordClasses } = readVaultConfig(storage.folder.vaultConfig);
+  const written = checkClasses(recordClasses, classes, access.isShared ? [] : findings);
+  const why = storage.isShared
     ? "a program may have, or another notary whose actions are still in its own data folder"
     : "an earlier version did not record enrollments by programs";
-  return `Whether an administrator enrolled these issuers (${why}): ${names(untold)}. Revoke the unknown ones.`;
+  const unknown = [
+    foreign > 0 &&
+      `Whether administrators created all tokens: ${foreign} stored actions are signed by no key of this notary. Review attestry token list.`,
+    elsewhere > 0 &&
+      `Administrative actions that are not ${access.isShared ? "in the database" : "in this data folder"}: ${elsewhere}. Another notary of this database has them in its own folder, until it starts with this version.`,
+    unrecorded.length > 0 &&
+      `Whether an administrator enrolled these issuers (${why}): ${names(unrecorded)}. Revoke the unknown ones.`,
+    early.length > 0 &&
+      `Whether these tokens still have their original secrets (an earlier version created them): ${names(early.map(({ name }) => name))}.`,
+    written.length > 0 &&
+      `Whether these record classes are as the operator wrote them into vault.json, which no action records: ${names(written)}.`,
+  ];
+  return { findings, unknown: unknown.filter((sentence) => sentence !== false), acts: history.actions };
 }
 
 function names(all: readonly string[]): string {

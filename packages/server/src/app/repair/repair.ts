@@ -2,12 +2,12 @@
  * Repairs a stopped notary: first the log, then everything that follows from it; an audit reports the remaining
  * problems (docs/repair.md).
  */
+
 import { existsSync, rmSync } from "node:fs";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { type Logger, pino } from "pino";
 import { removeMovedAccess } from "../../access/move.ts";
 import { openNotaryIssuer } from "../../access/notary-issuer.ts";
-import { repairAccess } from "../../access/repair.ts";
 import { repairAnchors } from "../../anchoring/repair.ts";
 import type { Repaired } from "../../db/mending.ts";
 import { openStorage, type Storage } from "../../db/storage.ts";
@@ -22,7 +22,6 @@ import { ledgerPart } from "../../log/map/mismatches.ts";
 import { repairLog } from "../../log/repair/repair.ts";
 import { openLogStore } from "../../log/store/open.ts";
 import { createNotary } from "../../notary/create-notary.ts";
-import { repairPeers } from "../../peers/audit.ts";
 import { openNotes } from "../../peers/open.ts";
 import { peersSchema } from "../../peers/schema.ts";
 import { type RegistersRepair, repairRegisters } from "../../registers/repair/repair.ts";
@@ -39,6 +38,7 @@ import { announceWriteOff } from "./announce.ts";
 import { createEvidence, type Evidence } from "./evidence.ts";
 import { dropPlantedCode, restoreContent, restoreRenewals } from "./files.ts";
 import { type Older, type OlderLocation, openOlder } from "./older.ts";
+import { repairSettings } from "./settings.ts";
 import { removeStrayContent } from "./stray-content.ts";
 
 export interface RepairOptions {
@@ -177,7 +177,6 @@ async function repairOwnLog(job: Job): Promise<boolean> {
   await using opened = new AsyncDisposableStack();
   const log = opened.adopt(await openLogStore(storage, { readOnly: true }), (one) => one.close());
   note(job, await attempt(job, "the anchors", ["anchors.db"], () => repairAnchors({ ...partsOf(job), log })));
-  note(job, await attempt(job, "the notaries' notes", [], () => repairPeers(storage, evidence.saveRow)));
   if (older !== undefined)
     job.mended.push(...(await restoreRenewals(data, older.storage.folder.folder, log, evidence)));
   return true;
@@ -196,7 +195,7 @@ async function repairFeatures(job: Job): Promise<Pick<KeyWrapper, "unwrap"> | un
   const now = (): number => Math.floor(Date.now() / 1000);
   const issuer = await openNotaryIssuer({ notary, path: storage.folder.custodyKey, passphrase, now });
   const parts = { ...partsOf(job), issuer, origin: notary.origin, logger };
-  const access = await attempt(job, "tokens and issuers", ["access.db"], () => repairAccess(parts));
+  const access = await attempt(job, "tokens and issuers", ["access.db"], () => repairSettings(parts));
   note(job, access);
   if (access !== undefined) await removeMovedAccess(notary);
   const { names, reason = "" } = job.writeOff ?? {};

@@ -21,8 +21,6 @@ export interface AuditedLog {
   custody(issuers: readonly string[]): AsyncIterable<LoggedStatement>;
   /** The given issuers' statements about registers (steps, rule files and erasures), in order. */
   registered(issuers: readonly string[]): AsyncIterable<LoggedStatement>;
-  /** The given issuers' statements with the given subject and content type, in order. */
-  ofKind(issuers: readonly string[], subject: string, contentType: string): AsyncIterable<LoggedStatement>;
   /**
    * Maps each of the given issuers whose key was replaced by another of them to the index of the entry that replaced
    * it. Its later signatures do not count.
@@ -87,11 +85,6 @@ export function auditedLog(store: LogStore): AuditedLog {
     async *registered(issuers) {
       for await (const one of statements(issuers.map(issuerKey), issuers)) {
         if (registerTypes.includes(one.statement.contentType)) yield one;
-      }
-    },
-    async *ofKind(issuers, subject, contentType) {
-      for await (const one of statements([subjectKey(subject)], issuers)) {
-        if (one.statement.contentType === contentType) yield one;
       }
     },
   };

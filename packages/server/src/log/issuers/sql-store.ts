@@ -80,10 +80,7 @@ export function issuerStore(tables: Tables<IssuerTables>): IssuerStore {
 
     async readChain(x5t) {
       const row = await db.selectFrom("chains").select("certificates").where("x5t", "=", x5t).executeTakeFirst();
-      if (row === undefined) return undefined;
-      const chain = decodeCbor(toBytes(row.certificates), { code: "FATAL_CORRUPT" });
-      if (Array.isArray(chain) && chain.every((one) => one instanceof Uint8Array)) return chain;
-      throw new AttestryError("FATAL_CORRUPT", "A stored certificate chain is damaged.");
+      return row && toChain(row);
     },
 
     ...(dialect.name !== "sqlite" && { watch }),
@@ -93,6 +90,13 @@ export function issuerStore(tables: Tables<IssuerTables>): IssuerStore {
       await tables.close();
     },
   };
+}
+
+/** @throws FATAL_CORRUPT */
+export function toChain({ certificates }: Pick<IssuerTables["chains"], "certificates">): Uint8Array[] {
+  const chain = decodeCbor(toBytes(certificates), { code: "FATAL_CORRUPT" });
+  if (Array.isArray(chain) && chain.every((one) => one instanceof Uint8Array)) return chain;
+  throw new AttestryError("FATAL_CORRUPT", "A stored certificate chain is damaged.");
 }
 
 export function fromIssuer(one: Issuer): Omit<IssuerTables["issuers"], "place"> {

@@ -36,6 +36,9 @@ export interface LogState {
   snapshot(): Promise<MapSnapshot & { readonly covered: Covered }>;
 }
 
+/** What it takes to read the notary's own events. */
+export type EventLog = Omit<LogState, "hashAhead" | "snapshot">;
+
 export interface OpenLogState extends LogState {
   /** Adds entries that this process has just appended, so that they need not be read again. */
   appended(run: EntryRun): void;

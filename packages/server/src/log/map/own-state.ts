@@ -16,7 +16,7 @@ import {
   parseLoggedFact,
   type StatedFact,
 } from "@attestry/core/map";
-import type { LogState, ProvedEntry } from "./log-state.ts";
+import type { EventLog, ProvedEntry } from "./log-state.ts";
 
 declare const provedMark: unique symbol;
 
@@ -49,7 +49,7 @@ export interface Facts {
 type EventClaims = Partial<Pick<Statement, "facts" | "contentType" | "subject">>;
 
 export interface OwnState {
-  readonly log: LogState;
+  readonly log: EventLog;
   /** The notary's keys, current and earlier. */
   readonly keys: readonly PublicKey[];
   /** The notary's own events of one kind about a subject, all of them, oldest first. @param kind as for `eventsKey` */
@@ -83,7 +83,7 @@ interface OwnKey {
  * @param keys the notary's own, current and earlier (`readOwnKeys`)
  * @param current the key that signs now. It stays valid even if an entry says that another key replaced it.
  */
-export function createOwnState(log: LogState, keys: readonly PublicKey[], current: PublicKey | undefined): OwnState {
+export function createOwnState(log: EventLog, keys: readonly PublicKey[], current: PublicKey | undefined): OwnState {
   const thumbprints = keys.map(keyThumbprint);
   let known: { readonly handOvers: string; readonly keys: Promise<OwnKey[]> } | undefined;
 

@@ -2,14 +2,14 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { encodeBase64Url, encodeCoseKey } from "@attestry/core";
-import { createIssuer, now, postJson, startTestServer } from "../../test-kit/notary.ts";
-import { edit } from "../../test-kit/tampering.ts";
-import { auditData } from "../app/audit/data-folder.ts";
-import { storageOf } from "../db/storage.ts";
-import { dataFolder } from "../folder/data-folder.ts";
-import { createNotary } from "../notary/create-notary.ts";
-import { openNotaryIssuer } from "./notary-issuer.ts";
-import { repairAccess } from "./repair.ts";
+import { createIssuer, now, postJson, startTestServer } from "../../../test-kit/notary.ts";
+import { edit } from "../../../test-kit/tampering.ts";
+import { openNotaryIssuer } from "../../access/notary-issuer.ts";
+import { storageOf } from "../../db/storage.ts";
+import { dataFolder } from "../../folder/data-folder.ts";
+import { createNotary } from "../../notary/create-notary.ts";
+import { auditData } from "../audit/data-folder.ts";
+import { repairSettings } from "./settings.ts";
 
 test("repair derives tokens and issuers again and removes planted rows, so that the audit passes", async (t) => {
   const server = await startTestServer(t);
@@ -35,8 +35,8 @@ test("repair derives tokens and issuers again and removes planted rows, so that 
   const evidence: string[] = [];
   const saveEvidence = (table: string) => void evidence.push(table);
   const parts = { storage: storageOf(folder), issuer, origin: notary.origin, saveEvidence };
-  assert.deepEqual((await repairAccess(parts)).needsBackup, []);
+  assert.deepEqual((await repairSettings(parts)).needsBackup, []);
   assert.deepEqual(evidence, ["actions", "credentials", "invitations", "issuers", "issuers"]);
-  assert.deepEqual(await repairAccess(parts), { mended: [], needsBackup: [] });
+  assert.deepEqual(await repairSettings(parts), { mended: [], needsBackup: [] });
   assert.deepEqual(await Array.fromAsync(auditData({ data })), []);
 });

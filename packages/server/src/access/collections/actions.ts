@@ -1,0 +1,48 @@
+/** Administrative actions: the table has every action whose hash is in the log, unchanged, and no other. */
+import { encodeHex, sha256 } from "@attestry/core";
+import type { Collection, Expected } from "../../log/state/collection.ts";
+import { type AccessRow, accessSchema } from "../schema.ts";
+import { type AccessSources, type Recorded, readRecorded, signerOf } from "./recorded.ts";
+
+type Row = AccessRow<"actions">;
+
+export const actions: Collection<Row, AccessSources> = {
+  trust: "logged",
+  schema: accessSchema,
+  table: "actions",
+  key: ["sequence"],
+  record: "act",
+  name: ({ entry_index: entry }) =>
+    `the administrative action ${entry === null ? "without an entry" : `of entry ${entry}`}`,
+  at: ({ entry_index: entry }) => (typeof entry === "number" ? { entry } : {}),
+
+  async *required(sources) {
+    for (const [index, row] of (await readRecorded(sources)).rows) if (row === undefined) yield { entry_index: index };
+  },
+
+  async expect({ entry_index: named = null }, { stored }, sources) {
+    const recorded = await readRecorded(sources);
+    const { rows, entries } = recorded;
+    if (stored === undefined) return named === null ? { is: "absent" } : restored(recorded, named, true);
+    const index = entries.get(encodeHex(sha256(stored.event)));
+    if (index !== undefined) {
+      if (rows.get(index)?.sequence !== stored.sequence) return { is: "absent" };
+      if (named !== null) return { is: "present", row: { entry_index: index } };
+      // A crash leaves a row without its entry, and the next start completes that action. With a single notary, only
+      // the newest action needs that.
+      const isLeft = recorded.isShared || index === recorded.history.actions.at(-1)?.entryIndex;
+      return isLeft ? { is: "any" } : { is: "present", row: { entry_index: index }, isTolerated: true };
+    }
+    if (named === null) return { is: "absent", isTolerated: true }; // it has not reached the log
+    if (rows.has(named)) return rows.get(named) === undefined ? restored(recorded, named, false) : { is: "absent" };
+    const signer = await signerOf(sources.own, { event: stored.event, entryIndex: named });
+    return { is: signer === "nobody" ? "absent" : "any" };
+  },
+};
+
+/** An action whose event is in no stored row, from the backup. */
+function restored({ history, lost }: Recorded, index: number, isMissing: boolean): Expected<Row> {
+  const { event, sequence } = history.actions.find(({ entryIndex }) => entryIndex === index) ?? {};
+  if (event === undefined || sequence === undefined) return { is: isMissing && !lost.has(index) ? "any" : "lost" };
+  return { is: "present", row: { event, entry_index: index, ...(isMissing && { sequence }) } };
+}

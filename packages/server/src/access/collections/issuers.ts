@@ -1,0 +1,108 @@
+/** The enrolled issuers, by the same proof as admission, and the certificate chains that their entries need. */
+import { decodeHex, encodeHex } from "@attestry/core";
+import type { Selectable } from "kysely";
+import { describeChain, isValidChain, unlessInvalid } from "../../log/issuers/chains.ts";
+import type { Issuer } from "../../log/issuers/issuer-store.ts";
+import { type IssuerTables, issuersSchema } from "../../log/issuers/schema.ts";
+import { fromIssuer, issuerStore, toChain, toIssuer } from "../../log/issuers/sql-store.ts";
+import { type Collection, once, type TablesOf } from "../../log/state/collection.ts";
+import { idOf, proveIssuer } from "../state/issuers.ts";
+import { issuerContent } from "../state/sealed.ts";
+import { type AccessSources, readRecorded } from "./recorded.ts";
+
+type IssuerRow = Selectable<IssuerTables["issuers"]>;
+
+async function listIssuers(tablesOf: TablesOf | undefined): Promise<Issuer[]> {
+  const tables = await tablesOf?.(issuersSchema);
+  return tables === undefined ? [] : issuerStore(tables).list();
+}
+
+/** The issuers that an action or `notary.mark` knows, by their ids. */
+const readEnrolled = once(async (sources: AccessSources) => {
+  const { history, mark } = await readRecorded(sources);
+  return new Map<string, Pick<Issuer, "issuer">>([...(mark?.issuers ?? []), ...history.expected.issuers]);
+});
+
+/** Whether an enrollment that nothing records may be an earlier version's. Once one row has a seal, all must have one. */
+const mayBeUnrecorded = once(async (sources: AccessSources) => {
+  const { isShared, isWhole, mark } = await readRecorded(sources);
+  for (const row of await listIssuers(sources.tables))
+    if (await sources.isSealed(issuerContent(row), row.seal)) return false;
+  return isShared || !isWhole || mark?.isWhole !== true;
+});
+
+export const issuers: Collection<IssuerRow, AccessSources> = {
+  trust: "derived",
+  schema: issuersSchema,
+  table: "issuers",
+  key: ["id"],
+  record: "issuer",
+  name: ({ id, issuer }) => `the issuer ${issuer ?? id}`,
+  at: ({ id = "", issuer }) => ({ issuer: id, name: issuer ?? id }),
+  fields: { issuer: "name", material: "key", revoked_at: "revoked" },
+  secondary: ["reason", "seal"],
+
+  async *required(sources) {
+    const older = (await listIssuers(sources.older)).map((one) => [one.id, one] as const);
+    for (const [id, { issuer = null }] of new Map([...older, ...(await readEnrolled(sources))])) yield { id, issuer };
+  },
+
+  async expect({ id = "" }, { stored, older }, sources) {
+    const recorded = await readRecorded(sources);
+    const prove = (row: IssuerRow | undefined) => row && proveIssuer(recorded, toIssuer(row), Number.POSITIVE_INFINITY);
+    const own = await prove(stored);
+    if (own !== undefined && own.row !== "edited") return { is: "any" };
+    const earlier = await prove(older);
+    // Only a sealed row proves the exact time of an enrollment, so that time is taken from the backup's row.
+    const time = earlier?.row === "sealed" && older !== undefined ? { addedAt: older.added_at } : {};
+    const proved = own?.proved ? { ...own.proved, ...time } : earlier?.proved;
+    const { addedBy, revoked } = recorded.history.expected.issuers.get(id) ?? {};
+    const entry = revoked?.by ?? addedBy;
+    const at = entry === undefined ? {} : { entry };
+    if (proved !== undefined) {
+      const seal = (await sources.seal?.(issuerContent(proved))) ?? "";
+      return { is: "present", row: fromIssuer({ ...proved, seal }), at };
+    }
+    if (!(await readEnrolled(sources)).has(id)) {
+      const finding = { problem: "extra", says: "has a row, but no administrator enrolled it" } as const;
+      return { is: "absent", finding, isTolerated: !stored?.seal && (await mayBeUnrecorded(sources)) };
+    }
+    if (stored === undefined) return { is: "lost", at };
+    if (idOf(toIssuer(stored)) !== id) return { is: "lost", row: {}, unfit: ["material"], at };
+    // An action that is not known may have revoked it.
+    return { is: "lost", at, isTolerated: !stored.seal && recorded.history.unknownAt >= 0 };
+  },
+};
+
+/** The issuers' rows, once they are repaired, and whether every enrolled issuer has one with its key. */
+const readRoots = once(async (sources: AccessSources) => {
+  const all = await listIssuers(sources.tables);
+  const ids = new Set(all.map(idOf));
+  return { all, isWhole: [...(await readEnrolled(sources)).keys()].every((id) => ids.has(id)) };
+});
+
+export const chains: Collection<IssuerTables["chains"], AccessSources> = {
+  trust: "logged",
+  schema: issuersSchema,
+  table: "chains",
+  key: ["x5t"],
+  record: "issuer",
+  name: ({ x5t = new Uint8Array() }) => describeChain(x5t),
+  at: ({ x5t = new Uint8Array() }) => ({ certificate: encodeHex(x5t) }),
+
+  async *required({ certificates = [], older }) {
+    for (const x5t of certificates) yield { x5t: decodeHex(x5t) };
+    yield* (await (await older?.(issuersSchema))?.db.selectFrom("chains").select("x5t").execute()) ?? [];
+  },
+
+  async expect({ x5t = new Uint8Array() }, { stored, older }, sources) {
+    const { all, isWhole } = await readRoots(sources);
+    for (const row of [stored, older]) {
+      const chain = row && (await unlessInvalid(async () => toChain(row)));
+      if (row && chain && (await isValidChain(x5t, chain, all))) return { is: "present", row };
+    }
+    // While an issuer's root certificate is missing, the chains under it cannot be validated.
+    if (sources.certificates?.has(encodeHex(x5t)) || (stored !== undefined && !isWhole)) return { is: "lost" };
+    return { is: "absent", finding: { problem: "changed", says: "was inserted or edited" } };
+  },
+};

@@ -1,0 +1,88 @@
+/** What the log and the data folder say about access, read once for an audit or a repair. */
+import { encodeHex, equalBytes, isAttestryError, sha256 } from "@attestry/core";
+import type { Storage } from "../../db/storage.ts";
+import { readKeyIds } from "../../keys/own-keys.ts";
+import { localUserName } from "../../log/issuers/issuers.ts";
+import type { OwnState } from "../../log/map/own-state.ts";
+import { once, type Sources, type TablesOf } from "../../log/state/collection.ts";
+import { actionContentType, actionSubject } from "../action-event.ts";
+import type { NotaryMark } from "../notary-mark.ts";
+import { accessSchema } from "../schema.ts";
+import { accessStore } from "../sql-store.ts";
+import { allActions, readHistory, wasStoredWith } from "../state/history.ts";
+import type { IssuerProofParts } from "../state/issuers.ts";
+import type { Action } from "../store.ts";
+
+export interface AccessSources extends Sources {
+  readonly storage: Storage;
+  /** The log's origin. */
+  readonly origin: string;
+  readonly mark: NotaryMark | undefined;
+  /** The hashes of the certificates that entries name without their chains, in hexadecimal. */
+  readonly certificates?: ReadonlySet<string>;
+}
+
+export interface Recorded extends IssuerProofParts {
+  /** For each action of the log, by its entry: the row that has its event, if any has. */
+  readonly rows: ReadonlyMap<number, Action | undefined>;
+  /** The entries of the actions, by the hashes of their events in hexadecimal. */
+  readonly entries: ReadonlyMap<string, number>;
+  /** The actions that are in no copy, and cannot be in the data folder of another notary. */
+  readonly lost: ReadonlySet<number>;
+  /** The number of actions that an earlier version may have left in the data folder of another notary. */
+  readonly elsewhere: number;
+  /** The number of actions signed by a key that is not in the data folder. They prove nothing. */
+  readonly foreign: number;
+  /** Whether every action is known. If so, a change that has no action was unauthorized. */
+  readonly isWhole: boolean;
+}
+
+export const readRecorded: (sources: AccessSources) => Promise<Recorded> = once(async (sources) => {
+  const { own, isSealed, storage, origin, mark } = sources;
+  const { isShared } = storage;
+  const indexes = await own.indexesOf(actionContentType, actionSubject);
+  const [stored, older] = [await listActions(sources.tables), await listActions(sources.older)];
+  const copies = { listPendingActions: async () => [...older, ...stored], listActions: async () => [] };
+  const history = await readHistory(copies, own, isShared, mark?.heads);
+  const entries = new Map(history.actions.map(({ event, entryIndex }) => [encodeHex(sha256(event)), entryIndex]));
+  const rows = new Map<number, Action | undefined>(indexes.map((index) => [index, undefined]));
+  let foreign = 0;
+  for (const row of stored) {
+    const index = entries.get(encodeHex(sha256(row.event)));
+    if (index === undefined) foreign += Number((await signerOf(own, row)) === "foreign");
+    else if (rows.get(index)?.entryIndex !== index) rows.set(index, row);
+  }
+  const known = new Set(entries.values());
+  const unknown = indexes.filter((index) => !known.has(index));
+  // A file that has not moved into the shared database yet has only its own notary's actions.
+  const isOwnFile = isShared && (await sources.tables(accessSchema))?.dialect.name === "sqlite";
+  const lost = new Set(
+    isOwnFile ? unknown.filter((index) => wasStoredWith(history.actions, mark?.heads, index)) : history.lost,
+  );
+  const ids = { ownIds: await readKeyIds(storage.folder), ownName: localUserName(origin) };
+  const counts = { foreign, elsewhere: unknown.length - lost.size, isWhole: unknown.length + foreign === 0 };
+  return { issuer: { state: own, isSealed }, history, mark, isShared, rows, entries, lost, ...ids, ...counts };
+});
+
+async function listActions(tablesOf: TablesOf | undefined): Promise<Action[]> {
+  const tables = await tablesOf?.(accessSchema);
+  if (tables === undefined) return [];
+  const store = accessStore(tables);
+  return [...(await store.listPendingActions()), ...(await Array.fromAsync(allActions(store)))];
+}
+
+/** Who signed the event's hash in the entry that the row names. `unreadable`: the log's own audit reports that entry. */
+export async function signerOf(
+  own: OwnState,
+  { event, entryIndex }: Pick<Action, "event" | "entryIndex">,
+): Promise<"own" | "foreign" | "nobody" | "unreadable"> {
+  if (entryIndex === undefined) return "nobody";
+  try {
+    const { digest, key } = (await own.log.entry(entryIndex)).statement;
+    if (!equalBytes(digest, sha256(event))) return "nobody";
+    return own.isOwnKey(key.thumbprint) ? "own" : "foreign";
+  } catch (error) {
+    if (!isAttestryError(error) || !["MALFORMED_REQUEST", "FATAL_CORRUPT"].includes(error.code)) throw error;
+    return error.code === "FATAL_CORRUPT" ? "unreadable" : "nobody";
+  }
+}

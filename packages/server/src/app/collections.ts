@@ -1,0 +1,10 @@
+/**
+ * The collections that the audit compares with the log and the repair mends, in that order. The vault's are apart
+ * (`vault/collections/`), since they need its keys.
+ */
+import { accessCollections } from "../access/collections/index.ts";
+import type { AccessSources } from "../access/collections/recorded.ts";
+import type { Collection } from "../log/state/collection.ts";
+import { peerCollections } from "../peers/collections.ts";
+
+export const collections: readonly Collection<object, AccessSources>[] = [...accessCollections, ...peerCollections];

@@ -1,0 +1,92 @@
+/**
+ * The notary's own events for an audit, in a temporary map. The entries are not proved here: the log's own audit does
+ * that. So one damaged entry hides no finding about the others.
+ */
+import {
+  AttestryError,
+  emptyRoot,
+  handOverKind,
+  isAttestryError,
+  leafHash,
+  type PublicKey,
+  parseStatement,
+} from "@attestry/core";
+import { createLock } from "@attestry/core/lock";
+import { addEntry, createStateMap } from "@attestry/core/map";
+import type { EventLog } from "../map/log-state.ts";
+import { startMapFile } from "../map/map-file.ts";
+import { createMismatches } from "../map/mismatches.ts";
+import { createOwnState, type OwnState } from "../map/own-state.ts";
+import type { EntryRun } from "../map/proved-entries.ts";
+import type { LogStore } from "../store/log-store.ts";
+
+const runLength = 2048;
+
+/**
+ * @param keys the notary's own public keys
+ * @param kinds the content types of the events that the map must have
+ */
+export async function openOwnEvents(
+  store: Pick<LogStore, "readHead" | "readEntries">,
+  keys: readonly PublicKey[],
+  kinds: readonly string[],
+): Promise<OwnState & Disposable> {
+  const marks = [...kinds, handOverKind.contentType].map((kind) => Buffer.from(kind));
+  const file = startMapFile("", undefined);
+  const map = createStateMap(file);
+  const lock = createLock();
+  let size = 0;
+
+  /** An entry that cannot be read is empty. */
+  async function read(from: number, to: number): Promise<Uint8Array[]> {
+    const entries = await store.readEntries(from, to).catch(unlessDamaged);
+    if (entries?.length === to - from) return entries;
+    if (to - from === 1) return [new Uint8Array()];
+    const middle = Math.floor((from + to) / 2);
+    return [...(await read(from, middle)), ...(await read(middle, to))];
+  }
+
+  async function* scan(start: number, end = size): AsyncGenerator<EntryRun> {
+    for (let from = start; from < end; from += runLength) {
+      const to = Math.min(end, from + runLength);
+      yield { from, entries: await read(from, to), covered: { size: to, rootHash: emptyRoot } };
+    }
+  }
+
+  async function catchUp(): Promise<void> {
+    for await (const { from, entries, covered } of scan(size, (await store.readHead())?.size ?? 0)) {
+      for (const [at, entry] of entries.entries()) {
+        const bytes = Buffer.from(entry.buffer, entry.byteOffset, entry.length);
+        if (marks.some((mark) => bytes.includes(mark))) addEntry(map, from + at, entry);
+      }
+      size = covered.size;
+      if (file.isFull) await file.save(covered);
+    }
+  }
+
+  const log: EventLog = {
+    mismatches: createMismatches(() => 0, { error: () => {} }), // the audit reports its own findings
+    refresh: () => lock.run(catchUp),
+    read: (use) => lock.run(async () => use(map)),
+    scan,
+    async entry(index) {
+      if (!(index >= 0 && index < size)) throw new AttestryError("MALFORMED_REQUEST", `The log has no entry ${index}.`);
+      const [entry] = (await read(index, index + 1)) as [Uint8Array];
+      try {
+        return { index, leafHash: leafHash(entry), statement: parseStatement(entry) };
+      } catch (cause) {
+        throw new AttestryError("FATAL_CORRUPT", `Entry ${index} is damaged.`, { cause });
+      }
+    },
+  };
+  await log.refresh().catch((error: unknown) => {
+    file.close();
+    throw error;
+  });
+  return { ...createOwnState(log, keys, undefined), [Symbol.dispose]: () => file.close() };
+}
+
+function unlessDamaged(error: unknown): undefined {
+  if (isAttestryError(error) && !error.facts.retry) return undefined;
+  throw error;
+}

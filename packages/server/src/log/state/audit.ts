@@ -1,0 +1,74 @@
+/** The audit of declared collections: each difference that `compare` finds, in words. */
+import { encodeHex, sha256 } from "@attestry/core";
+import type { Finding } from "../audit/finding.ts";
+import type { Collection, Declared, Sources } from "./collection.ts";
+import { type Comparison, compare, fits } from "./compare.ts";
+import { differingColumns, keyOf, withoutSecrets } from "./rows.ts";
+
+/**
+ * Changes nothing, and may run beside the notary.
+ * @param onTolerated is given the differences that are no findings
+ * @throws as `compare`
+ */
+export async function* auditCollections<Given extends Sources>(
+  collections: readonly Collection<object, Given>[],
+  sources: Given,
+  onTolerated?: (collection: Declared<object>, difference: Comparison) => void,
+): AsyncGenerator<Finding> {
+  for (const collection of collections) {
+    const isFile = (await sources.tables(collection.schema))?.dialect.name === "sqlite";
+    const place = (isFile && collection.schema.file?.name) || "the database";
+    for await (const difference of compare(collection, sources)) {
+      if (fits(difference)) continue;
+      if (difference.expected.isTolerated) onTolerated?.(collection, difference);
+      else yield* describe(collection, difference, place);
+    }
+  }
+}
+
+/** The row's name. The log's values are preferred to the stored ones. */
+export function nameOf(collection: Declared<object>, { wanted, expected }: Comparison): string {
+  return expected.name ?? collection.name({ ...wanted, ...expected.row });
+}
+
+function describe(collection: Declared<object>, difference: Comparison, place: string): Finding[] {
+  const { record, table, fields = {}, secondary = [] } = collection;
+  const { wanted, stored, expected } = difference;
+  const row = { ...wanted, ...expected.row };
+  const key = Object.entries(keyOf(collection, row)).map(([column, value]) => [column, textOf(column, value)]);
+  const at = { ...(collection.at?.(row) ?? { table, ...Object.fromEntries(key) }), ...expected.at };
+  const name = nameOf(collection, difference).replace(/^./, (first) => first.toUpperCase());
+  const see = expected.at?.["entry"] === undefined ? "" : ` See entry ${expected.at["entry"]} of the log.`;
+  const cure = `Run attestry repair${expected.is === "lost" ? " --from BACKUP" : ""}.`;
+  const report = (problem: Finding["problem"], says: string, more: Partial<Finding> = {}): Finding => {
+    return { record, problem, at, ...more, message: `${name} ${says}.${see} ${cure}` };
+  };
+  if (expected.finding !== undefined) return [report(expected.finding.problem, expected.finding.says)];
+  if (stored === undefined) return [report("missing", `is missing from ${place}`)];
+  if (expected.is === "absent") return [report("extra", `was inserted into ${place}, or changed there`)];
+  if (expected.row === undefined) return [report("changed", `differs from the one in ${place}`)];
+
+  const [shown, right] = [withoutSecrets(collection, stored), withoutSecrets(collection, expected.row)];
+  const columns = [...differingColumns(stored, expected.row), ...(expected.unfit ?? [])];
+  const primary = columns.filter((column) => !secondary.includes(column));
+  return (primary.length > 0 ? primary : columns.slice(0, 1)).map((column) => {
+    const field = fields[column] ?? column.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase());
+    const isKnown = column in right && column !== "seal";
+    const texts = {
+      found: textOf(column, shown[column]),
+      expected: isKnown ? textOf(column, right[column]) : "the one that the notary wrote",
+    };
+    const says = `in ${place} was edited: ${field} is ${texts.found}, not ${texts.expected}`;
+    return report("changed", says, { ...texts, at: { ...at, field } });
+  });
+}
+
+/** The most bytes that a finding shows. Of more, it shows the hash. */
+const mostBytes = 64;
+
+function textOf(column: string, value: unknown): string {
+  if (value instanceof Uint8Array)
+    return value.length > mostBytes ? `of SHA-256 ${encodeHex(sha256(value))}` : encodeHex(value) || "empty";
+  if (typeof value === "number" && column.endsWith("_at")) return new Date(value * 1000).toJSON() ?? String(value);
+  return value === null || value === undefined ? "none" : JSON.stringify(value);
+}

@@ -1,0 +1,97 @@
+/**
+ * How a feature declares stored state. A collection is a table and the answer to one question: what must be stored under
+ * this key? Checked reading, the audit and the repair all follow from that answer (`compare.ts`).
+ */
+import type { Schema, Tables } from "../../db/sql/schema.ts";
+import type { IsSealed, SealedContent } from "../../keys/seal.ts";
+import type { Finding } from "../audit/finding.ts";
+import type { OwnState } from "../map/own-state.ts";
+
+export interface Collection<Row extends object = object, Given extends Sources = Sources> extends Declared<Row> {
+  /**
+   * - `logged`: the log has each row's hash. Only a backup brings a lost row back.
+   * - `derived`: the rows follow from logged ones, so the repair rebuilds them.
+   * - `sealed`: a row shows that the notary wrote it, but not that it is the newest. Nobody misses a deleted one.
+   */
+  readonly trust: "logged" | "derived" | "sealed";
+  /**
+   * What must be stored. The copies are not trusted: they only supply what the log or a seal then vouches for.
+   * @param wanted the stored row or, if there is none, what `required` gave
+   */
+  expect(wanted: Partial<Row>, copies: Copies<Row>, sources: Given): Promise<Expected<Row>>;
+  /** The rows that may have to exist, each by its key. If the key is lost with the row, by other columns. */
+  required?(sources: Given): AsyncIterable<Partial<Row>>;
+}
+
+/** Where a collection is stored, and how its rows are named. */
+export interface Declared<Row extends object> {
+  readonly schema: Schema;
+  readonly table: string;
+  readonly key: readonly [string, ...string[]];
+  /** The kind of row in the audit's findings. */
+  readonly record: Finding["record"];
+  /** A row's name within a sentence, such as `the token "clerk"`. */
+  name(row: Partial<Row>): string;
+  /** A row's location in findings. Default: the table and the key. */
+  at?(row: Partial<Row>): Finding["at"];
+  /** The names of columns in findings. Default: the column's own, in camel case. */
+  readonly fields?: Readonly<Record<string, string>>;
+  /** Columns that most edits of others change too. The first that differs is named only if no other column does. */
+  readonly secondary?: readonly string[];
+  /** Columns that findings and evidence have only as a hash, so that no copy outlasts an erasure. */
+  readonly secrets?: readonly string[];
+}
+
+export interface Copies<Row> {
+  readonly stored: Row | undefined;
+  /** The backup's row under the same key. Only the repair has one. */
+  readonly older: Row | undefined;
+}
+
+export interface Expected<Row> {
+  /**
+   * - `present`: the row must have the values in `row`. Other columns are not compared.
+   * - `absent`: there must be no row.
+   * - `lost`: there must be a row, but no copy of it fits. The repair changes nothing, and asks for a backup.
+   * - `any`: whatever is stored is right, or cannot be judged here.
+   */
+  readonly is: "present" | "absent" | "lost" | "any";
+  /** For `lost`: the values that are known nevertheless. */
+  readonly row?: Partial<Row>;
+  /** For `lost`: the columns for which no copy has a fitting value. */
+  readonly unfit?: readonly string[];
+  /** A running, interrupted or earlier notary can leave this difference: the audit is silent, and the repair acts. */
+  readonly isTolerated?: boolean;
+  /** For `absent`: the row may be the only copy of something, so the repair keeps it while anything is lost. */
+  readonly mayBeNeeded?: boolean;
+  /** What the repair lists as needing a backup. Default: the name of a `lost` row. */
+  readonly lacks?: string | undefined;
+  /** The difference as a whole, in place of a finding for each column. `says` continues the row's name. */
+  readonly finding?: { readonly problem: Finding["problem"]; readonly says: string } | undefined;
+  /** What the log adds to the row's name and location. */
+  readonly name?: string;
+  readonly at?: Finding["at"];
+}
+
+/** Opens a schema's tables; undefined if they do not exist. */
+export type TablesOf = <DB>(schema: Schema<DB>) => Promise<Tables<DB> | undefined>;
+
+/** What an expectation may rest on. A feature may ask for more, such as its keys. */
+export interface Sources {
+  readonly own: OwnState;
+  readonly isSealed: IsSealed;
+  /** Missing in the audit, which has no private key. */
+  readonly seal?: ((content: SealedContent) => Promise<string>) | undefined;
+  readonly tables: TablesOf;
+  /** A backup's tables. */
+  readonly older?: TablesOf | undefined;
+}
+
+/** Runs `derive` once for each audit or repair, however many rows and collections ask. */
+export function once<Given extends object, T>(derive: (sources: Given) => T): (sources: Given) => T {
+  const known = new WeakMap<Given, T>();
+  return (sources) => {
+    if (!known.has(sources)) known.set(sources, derive(sources));
+    return known.get(sources) as T;
+  };
+}

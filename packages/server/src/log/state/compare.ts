@@ -1,0 +1,75 @@
+/**
+ * The one comparison of stored rows with expected ones. The audit prints its differences, and the repair applies them.
+ * It reads a page of rows at a time, and the notary may be running.
+ */
+import { readInOrder } from "../../db/sql/compare.ts";
+import type { Collection, Expected, Sources } from "./collection.ts";
+import { differingColumns, findRows, keyOf, withTable } from "./rows.ts";
+
+export interface Comparison<Row extends object = object> {
+  /** What identifies the row, also if none is stored. */
+  readonly wanted: Partial<Row>;
+  readonly stored: Row | undefined;
+  readonly expected: Expected<Row>;
+}
+
+/** Whether the stored row, or the lack of one, is what is expected. */
+export function fits({ stored, expected: { is, row = {} } }: Comparison): boolean {
+  if (is === "present") return stored !== undefined && differingColumns(stored, row).length === 0;
+  return is === "any" || (is === "absent" && stored === undefined);
+}
+
+/**
+ * Yields the rows that do not fit or that lack something: first the stored ones, then those that are missing. Nothing
+ * if the collection's schema does not exist.
+ * @throws as `LogState.read`
+ */
+export async function* compare<Given extends Sources>(
+  collection: Collection<object, Given>,
+  sources: Given,
+): AsyncGenerator<Comparison> {
+  if ((await sources.tables(collection.schema)) === undefined) return;
+  const tables = await withTable(sources.tables, collection);
+  const isSettled = (one: Comparison): boolean => fits(one) && one.expected.lacks === undefined;
+  async function* check(wanted: object, stored?: object): AsyncGenerator<Comparison> {
+    if (isSettled(await compareRow(collection, sources, wanted, stored))) return;
+    const again = await examine(collection, sources, stored === undefined ? wanted : keyOf(collection, stored));
+    if (!isSettled(again)) yield again;
+  }
+  for await (const row of tables === undefined ? [] : readInOrder(tables, collection)) yield* check(row, row);
+  for await (const wanted of collection.required?.(sources) ?? [])
+    if ((await findRows(tables, collection, wanted)).length === 0) yield* check(wanted);
+}
+
+/**
+ * Compares what is stored under one key now. A row is written after its entry, so the row is read first and then the
+ * log, and a difference counts only if the row has not changed meanwhile.
+ */
+async function examine<Row extends object, Given extends Sources>(
+  collection: Collection<Row, Given>,
+  sources: Given,
+  wanted: Partial<Row>,
+): Promise<Comparison<Row>> {
+  const tables = await withTable(sources.tables, collection);
+  for (let rows = await findRows(tables, collection, wanted); ; ) {
+    await sources.own.log.refresh();
+    const [first, ...twins] = rows as Row[];
+    let found = await compareRow(collection, sources, first ?? wanted, first);
+    for (const twin of twins) if (fits(found)) found = await compareRow(collection, sources, twin, twin);
+    if (fits(found)) return found;
+    const before = rows;
+    rows = await findRows(tables, collection, wanted);
+    const isSame = before.every((row) => rows.some((one) => differingColumns(one, row).length === 0));
+    if (isSame && rows.length === before.length) return found;
+  }
+}
+
+async function compareRow<Row extends object, Given extends Sources>(
+  collection: Collection<Row, Given>,
+  sources: Given,
+  wanted: Partial<Row>,
+  stored: Row | undefined,
+): Promise<Comparison<Row>> {
+  const [older] = (await findRows(await withTable(sources.older, collection), collection, wanted)) as Row[];
+  return { wanted, stored, expected: await collection.expect(wanted, { stored, older }, sources) };
+}

@@ -1,0 +1,64 @@
+/** The repair of declared collections: applies each difference that `compare` finds. */
+import type { Repaired, SaveEvidence } from "../../db/mending.ts";
+import type { AnyTables, Sql } from "../../db/sql/schema.ts";
+import { nameOf } from "./audit.ts";
+import type { Collection, Declared, Sources } from "./collection.ts";
+import { type Comparison, compare, fits } from "./compare.ts";
+import { differingColumns, findRows, hasKey, withoutSecrets } from "./rows.ts";
+
+/**
+ * Repairs the collections of a stopped notary in the given order, each in one transaction. Safe to repeat.
+ * @throws as `compare`
+ */
+export async function repairCollections<Given extends Sources>(
+  collections: readonly Collection<object, Given>[],
+  sources: Given,
+  saveEvidence: SaveEvidence,
+): Promise<Repaired> {
+  const [mended, needsBackup] = [new Set<string>(), new Set<string>()];
+  for (const collection of collections) {
+    // Nothing is written until all is compared: a wrong row may hold the only copy of what another one needs.
+    const differences = await Array.fromAsync(compare(collection, sources));
+    for (const difference of differences) {
+      const { is, lacks } = difference.expected;
+      if (is === "lost" || lacks !== undefined) needsBackup.add(lacks ?? nameOf(collection, difference));
+    }
+    const isKept = ({ expected }: Comparison): boolean =>
+      expected.is === "lost" || (expected.mayBeNeeded === true && needsBackup.size > 0);
+    const changes = differences.filter((one) => !fits(one) && !isKept(one));
+    const tables = await sources.tables(collection.schema);
+    if (tables === undefined || changes.length === 0) continue;
+    const replaced = changes.flatMap(({ stored }) => (stored === undefined ? [] : [withoutSecrets(collection, stored)]));
+    await Promise.all(replaced.map((row) => saveEvidence(collection.table, row)));
+    await tables.durably(() =>
+      tables.transaction(async (on) => {
+        for (const change of changes) await apply(on, collection, change);
+      }),
+    );
+    await tables.purge();
+    for (const change of changes)
+      mended.add(nameOf(collection, change) + (change.expected.is === "absent" ? ", which is removed" : ""));
+  }
+  return { mended: [...mended], needsBackup: [...needsBackup] };
+}
+
+/** Makes the stored row the expected one. */
+async function apply(
+  on: Sql<AnyTables>,
+  of: Declared<object>,
+  { wanted, stored, expected }: Comparison,
+): Promise<void> {
+  const { db } = on;
+  const row: Record<string, unknown> = { ...expected.row };
+  if (expected.is === "absent") await db.deleteFrom(of.table).where(hasKey(of, wanted)).execute();
+  else if (stored !== undefined) {
+    const changed = Object.fromEntries(differingColumns(stored, row).map((column) => [column, row[column]]));
+    await db.updateTable(of.table).set(changed).where(hasKey(of, stored)).execute();
+  } else {
+    // A restored row keeps its number only if no other row has taken it, and the database lets it be chosen.
+    const [number] = of.key;
+    if (of.schema.tables[of.table]?.isNumbered && typeof row[number] === "number")
+      if (on.dialect.name !== "sqlite" || (await findRows(on, of, row)).length > 0) delete row[number];
+    await db.insertInto(of.table).values(row).execute();
+  }
+}

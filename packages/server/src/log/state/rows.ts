@@ -1,0 +1,82 @@
+/** The rows of a collection as they are stored. Nothing that is read here is checked yet. */
+import { equalBytes, isAttestryError, sha256 } from "@attestry/core";
+import type { ExpressionBuilder, ExpressionWrapper, SqlBool } from "kysely";
+import type { AnyRow } from "../../db/sql/compare.ts";
+import { type AnyTables, type Schema, type Sql, storedName, type Tables } from "../../db/sql/schema.ts";
+import type { Storage } from "../../db/storage.ts";
+import { openTables } from "../../db/tables.ts";
+import type { Declared, TablesOf } from "./collection.ts";
+
+type Table = Pick<Declared<object>, "schema" | "table" | "key">;
+
+/**
+ * Opens each schema's tables at their first use, until `opened` is disposed.
+ * @param storageOf where that schema's tables are
+ */
+export function tablesIn(
+  opened: AsyncDisposableStack,
+  storageOf: (schema: Schema) => Storage,
+  { readOnly }: { readonly readOnly: boolean },
+): TablesOf {
+  const known = new Map<Schema, Promise<unknown>>();
+  async function open(schema: Schema): Promise<unknown> {
+    const storage = storageOf(schema);
+    if (!storage.isShared && schema.file === undefined) return undefined;
+    try {
+      return opened.adopt(await openTables(storage, schema, { readOnly }), (tables) => tables.close());
+    } catch (error) {
+      if (isAttestryError(error) && error.code === "NOT_FOUND") return undefined;
+      throw error;
+    }
+  }
+  return <DB>(schema: Schema<DB>) => {
+    if (!known.has(schema)) known.set(schema, open(schema));
+    return known.get(schema) as Promise<Tables<DB> | undefined>;
+  };
+}
+
+/** The tables, if they have this one. */
+export async function withTable(
+  tablesOf: TablesOf | undefined,
+  { schema, table }: Table,
+): Promise<Tables<AnyTables> | undefined> {
+  const tables = await tablesOf?.(schema);
+  if (tables === undefined || !schema.tables[table]?.isOptional) return tables;
+  const { rows } = await tables.dialect.findTable(storedName(schema, tables.dialect, table)).execute(tables.db);
+  return rows.length > 0 ? tables : undefined;
+}
+
+/** The row's key or, if it lacks a part of that, all its columns. */
+export function keyOf({ key }: Table, row: object): AnyRow {
+  const pairs = key.map((column) => [column, Reflect.get(row, column)]);
+  return pairs.every(([, value]) => value !== undefined) ? Object.fromEntries(pairs) : { ...row };
+}
+
+export function hasKey(
+  of: Table,
+  row: object,
+): (is: ExpressionBuilder<AnyTables, string>) => ExpressionWrapper<AnyTables, string, SqlBool> {
+  return (is) => is.and(Object.entries(keyOf(of, row)).map(([column, value]) => is(column, "=", value)));
+}
+
+/** The rows with that row's key: several if a unique index was dropped. */
+export async function findRows(on: Sql<AnyTables> | undefined, of: Table, row: object): Promise<AnyRow[]> {
+  return (await on?.db.selectFrom(of.table).selectAll().where(hasKey(of, row)).execute()) ?? [];
+}
+
+/** The columns of `values` in which the row has something else. A column that an earlier version lacks is null. */
+export function differingColumns(row: object, values: object): string[] {
+  return Object.entries(values).flatMap(([column, value]) => {
+    const stored: unknown = Reflect.get(row, column) ?? null;
+    const areBytes = stored instanceof Uint8Array && value instanceof Uint8Array;
+    return (areBytes ? equalBytes(stored, value) : stored === (value ?? null)) ? [] : [column];
+  });
+}
+
+export function withoutSecrets({ secrets = [] }: Pick<Declared<object>, "secrets">, row: object): AnyRow {
+  const shown = Object.entries(row).map(([column, value]) => {
+    const isSecret = secrets.includes(column) && value instanceof Uint8Array;
+    return [column, isSecret ? sha256(value) : value];
+  });
+  return Object.fromEntries(shown);
+}

@@ -1,0 +1,28 @@
+/** The notaries' own tables. Their rows have the seal of the log's key, not of the notary's own. */
+import type { Storage } from "../db/storage.ts";
+import { createSealCheck } from "../keys/seal.ts";
+import { readLogPublicKeys } from "../log/heads.ts";
+import { type Collection, once, type Sources } from "../log/state/collection.ts";
+import { peersSchema, peerTables, type SealedRow } from "./schema.ts";
+import { isRowSealed } from "./sealed-rows.ts";
+
+type PeerSources = Sources & { readonly storage: Storage };
+
+const readSealCheck = once(async ({ storage }: PeerSources) => {
+  const { es256, changes = [] } = await readLogPublicKeys(storage.folder.keys);
+  return createSealCheck([...changes.map(({ from }) => from.es256), es256]);
+});
+
+export const peerCollections: readonly Collection<SealedRow, PeerSources>[] = peerTables.map((table) => ({
+  trust: "sealed",
+  schema: peersSchema,
+  table,
+  key: ["name"],
+  record: "storage",
+  name: ({ name }) => `the row ${JSON.stringify(name)} of the table ${table}`,
+  at: ({ name = "" }) => ({ table, name }),
+  async expect(_wanted, { stored }, sources) {
+    if (stored !== undefined && (await isRowSealed(await readSealCheck(sources), table, stored))) return { is: "any" };
+    return { is: "absent", finding: { problem: "changed", says: "was inserted or edited" } };
+  },
+}));
