@@ -12,32 +12,14 @@ import {
   temporaryFolder,
 } from "../../test-kit/vault/sample-vault.ts";
 import { playScenario, type Reach, tellSteps } from "../../test-kit/vault/steps.ts";
-import { auditedLog } from "../log/audit/read-log.ts";
-import { openSqliteStore } from "../log/store/sqlite/log-store.ts";
 import { auditVault } from "./audit/audit.ts";
 import { createVault } from "./create-vault.ts";
 import { type KeyWrapper, wrapperIdOf } from "./keys/key-wrapper.ts";
 import type { ObjectStore } from "./objects/object-store.ts";
 
 /** All findings of the audit and the clean-up. */
-async function problems(vault: TestVault): Promise<string[]> {
-  const store = openSqliteStore({ folder: vault.folder, readOnly: true });
-  const { catalogue, objects, keys, issuer } = vault;
-  const found: string[] = [];
-  try {
-    for await (const { message } of auditVault({
-      catalogue,
-      objects,
-      keys,
-      log: auditedLog(store),
-      issuers: [issuer.name],
-    })) {
-      found.push(message);
-    }
-  } finally {
-    await store.close();
-  }
-  return found;
+function problems({ catalogue, objects, keys, issuer }: TestVault): Promise<string[]> {
+  return Array.fromAsync(auditVault({ catalogue, objects, keys, own: issuer.state }), ({ message }) => message);
 }
 
 /** Test keys that can be rotated. */

@@ -14,8 +14,6 @@ import {
   temporaryFolder,
 } from "../../test-kit/vault/sample-vault.ts";
 import { playScenario } from "../../test-kit/vault/steps.ts";
-import { auditedLog } from "../log/audit/read-log.ts";
-import { openSqliteStore } from "../log/store/sqlite/log-store.ts";
 import { auditVault } from "./audit/audit.ts";
 
 const child = await bundled("vault/vault-child.ts");
@@ -37,17 +35,8 @@ async function run(folder: string, step: string): Promise<string[]> {
   return output.split("\n").slice(0, -1);
 }
 
-async function problems({ folder, catalogue, objects, keys, issuer }: TestVault): Promise<string[]> {
-  const store = openSqliteStore({ folder, readOnly: true });
-  const found: string[] = [];
-  try {
-    const log = auditedLog(store);
-    for await (const { message } of auditVault({ catalogue, objects, keys, log, issuers: [issuer.name] }))
-      found.push(message);
-  } finally {
-    await store.close();
-  }
-  return found;
+function problems({ catalogue, objects, keys, issuer }: TestVault): Promise<string[]> {
+  return Array.fromAsync(auditVault({ catalogue, objects, keys, own: issuer.state }), ({ message }) => message);
 }
 
 /** Checks that acknowledged data survived, nothing is inconsistent, and the interrupted client can finish. */

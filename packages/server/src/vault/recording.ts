@@ -87,7 +87,7 @@ export function createRecorder({ catalogue, reader, issuer, now, logger }: Recor
   async function add(event: CustodyEvent, ciphertext?: Ciphertext): Promise<ProvedObject | undefined> {
     const { objectId, sequence, subject } = event;
     const bytes = encodeCustodyEvent(event);
-    const facts = stateEvent(issuer.state, objectId, sequence, ciphertext);
+    const facts = stateEvent(objectId, sequence, ciphertext);
     if (sequence === 0 && (await catalogue.readLabel(objectId, "file")).length > 0) facts.push(stateLabel(objectId));
     const statement = await issuer.sign(bytes, { contentType: custodyContentType, subject, facts });
     const row = { objectId, sequence, event: bytes, statement };

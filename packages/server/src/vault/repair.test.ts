@@ -24,7 +24,7 @@ test("repair saves edited rows as evidence, rebuilds them, and takes a lost even
     `UPDATE vault_object SET holds = 'none'; DELETE FROM vault_custody WHERE object_id = '${other.id}' AND sequence = 1`,
   );
   const needsBackup = ['the custody events of "record B"'];
-  assert.deepEqual(await repairVault(parts), { mended: [`the stored record ${held.id}`], needsBackup });
+  assert.deepEqual(await repairVault(parts), { mended: [`the stored record ${held.id} (record A)`], needsBackup });
   assert.deepEqual((await repairVault({ ...parts, older: storageOf(dataFolder(backup)) })).needsBackup, []);
   assert.deepEqual(evidence, ["vault_object", "vault_object"]);
   const again = await vault.reopen();

@@ -166,7 +166,7 @@ async function catalogueStatements(made: Map<string, NamedStatement>): Promise<v
   const hasTable = (text: string) => (text.startsWith("select 1 as found") ? [{ found: 1 }] : []);
   const tables = sharedTables(await recordingDatabase("catalogue", made, hasTable), catalogueSchema);
   await addListingIndexes(tables);
-  const { check: _, close, ...catalogue } = sqlCatalogue(tables);
+  const { check: _, tables: _same, close, ...catalogue } = sqlCatalogue(tables);
   const upload = sampleUpload({ content: undefined });
   const { id } = upload;
   const facts = sampleFacts(id);
@@ -212,7 +212,6 @@ async function catalogueStatements(made: Map<string, NamedStatement>): Promise<v
     scanEvents: () => catalogue.scanEvents(-1, 5),
     addLabel: () => catalogue.addLabel(id, "file", key.wrappedKey),
     readLabel: () => catalogue.readLabel(id),
-    listLabelled: () => catalogue.listLabelled(id, 10),
     removeLabel: () => catalogue.removeLabel(id),
     listKeys: () => catalogue.listKeys("a", undefined, 5),
     countKeys: () => catalogue.countKeys("a"),

@@ -8,8 +8,6 @@ import { test } from "node:test";
 import { sha256 } from "@attestry/core";
 import type { Kysely } from "kysely";
 import type { Finding } from "../../src/log/audit/finding.ts";
-import { auditedLog } from "../../src/log/audit/read-log.ts";
-import { openSqliteStore } from "../../src/log/store/sqlite/log-store.ts";
 import { auditVault } from "../../src/vault/audit/audit.ts";
 import type { CatalogueTables, CustodyTable, ObjectTable } from "../../src/vault/catalogue/schema.ts";
 import { segmentStart, segmentsOfRange } from "../../src/vault/format/geometry.ts";
@@ -93,24 +91,10 @@ async function setScene(t: TestContext, fixture: TamperFixture, size: number): P
 
 /** All findings, one line each: the kind of data, the problem, the object's subject, and the location. */
 async function findings({ vault, deed, film, gone }: Scene): Promise<string[]> {
-  const store = openSqliteStore({ folder: vault.folder, readOnly: true });
   const { catalogue, objects, keys, issuer } = vault;
   const names = new Map([deed, film, gone].map(({ id, subject }) => [id, subject]));
-  const lines: string[] = [];
-  try {
-    for await (const finding of auditVault({
-      catalogue,
-      objects,
-      keys,
-      log: auditedLog(store),
-      issuers: [issuer.name],
-    })) {
-      lines.push(lineOf(finding, names));
-    }
-  } finally {
-    await store.close();
-  }
-  return lines.sort();
+  const found = await Array.fromAsync(auditVault({ catalogue, objects, keys, own: issuer.state }));
+  return found.map((finding) => lineOf(finding, names)).sort();
 }
 
 function lineOf({ record, problem, at, found = "" }: Finding, names: ReadonlyMap<string, string>): string {
@@ -296,7 +280,7 @@ const ofSegments: Tamperings = {
   ],
   "a row's place becomes another object's": [
     row("deed", ({ film }) => ({ place: film.id })),
-    () => [0, 1, 2, 3].map((at) => `segment moved record A ${at} is record B ${at}`),
+    () => ["row changed record A place", ...[0, 1, 2, 3].map((at) => `segment moved record A ${at} is record B ${at}`)],
   ],
 };
 
@@ -341,7 +325,10 @@ const ofRecords: Tamperings = {
     editedRow("wrapper_id", "wrapperId", "sample:2"),
     editedRow("header", "header", Buffer.concat([Buffer.of(40), Buffer.alloc(39)])),
   ]),
-  "a row's place is edited": [row("film", () => ({ place: "a".repeat(26) })), () => ["object missing record B"]],
+  "a row's place is edited": [
+    row("film", () => ({ place: "a".repeat(26) })),
+    () => ["object missing record B", "row changed record B place"],
+  ],
   "a row's subject is edited": [row("deed", () => ({ subject: "record Z" })), () => ["row changed record A subject"]],
   "a row's state is edited": [
     row("film", () => ({ state: "erased", erased_at: 1_700_000_000 })),
@@ -349,7 +336,7 @@ const ofRecords: Tamperings = {
   ],
   "a row has a value that the vault never writes": [
     row("film", () => ({ holds: "nothing" })),
-    () => ["row unreadable record B"],
+    () => ["row changed record B holds"],
   ],
   "two wrapped keys are exchanged": [
     all(
@@ -370,14 +357,14 @@ const ofRecords: Tamperings = {
         return () => vault.objects.remove(gone.id);
       },
     ),
-    () => ["object older record C", "row older record C", "row older record C wrappedKey"],
+    () => ["object older record C", "row older record C"],
   ],
   "older versions of a row and its events are restored": [
     all(
       row("deed", () => ({ holds: `["case 7"]`, events: 2 })),
       events("deed", (rows) => rows.slice(0, 2)),
     ),
-    () => ["event missing record A"],
+    () => ["event missing record A 2"],
   ],
   "a row without any custody event is added": [
     async ({ db, deed }) => {
@@ -392,15 +379,15 @@ const ofRecords: Tamperings = {
   ],
   "a custody event in the middle is removed": [
     events("deed", (rows) => rows.toSpliced(1, 1)),
-    () => ["event missing record A", "event missing record A 1"],
+    () => ["event missing record A 1"],
   ],
   "the last custody event is removed": [
     events("film", (rows) => rows.slice(0, -1)),
-    () => ["event missing record B", "event missing record B 1"],
+    () => ["event missing record B 1"],
   ],
   "all custody events are removed": [
     events("film", () => []),
-    () => ["event missing record B", "event missing record B", "event missing record B 0", "event missing record B 1"],
+    () => ["event missing record B 0", "event missing record B 1"],
   ],
   "a custody event is edited": [
     events("film", ([first, second]) => {
@@ -424,7 +411,7 @@ const ofRecords: Tamperings = {
   ],
   "a custody event's log index is edited": [
     events("film", ([first, second]) => [first as CustodyTable, { ...(second as CustodyTable), entry_index: 0 }]),
-    () => ["event extra record B 1", "event missing record B"],
+    () => ["event changed record B entryIndex 1"],
   ],
   "a custody event is made up": [
     events("film", (rows) => [...rows, { ...(rows[1] as CustodyTable), sequence: 2 }]),

@@ -3,7 +3,7 @@
  * vault against the log. It may run beside the notary, and needs the passphrase only to open the vault's content.
  */
 
-import { encodeHex, keyThumbprint, parseStatement, parseVerifierKey } from "@attestry/core";
+import { custodyContentType, encodeHex, keyThumbprint, parseStatement, parseVerifierKey } from "@attestry/core";
 import { actionContentType } from "../../access/action-event.ts";
 import { type AnchorCounts, auditAnchors } from "../../anchoring/audit.ts";
 import { createAnchorSealCheck } from "../../anchoring/seals.ts";
@@ -26,8 +26,8 @@ import { isCorrection } from "../../log/clock-correction.ts";
 import { createHeadVerifier, readLogPublicKeys } from "../../log/heads.ts";
 import { needsChain } from "../../log/issuers/chains.ts";
 import { lookUpKeys } from "../../log/look-up-keys.ts";
-import { receiptKeysOf } from "../../log/operator.ts";
 import type { OwnState } from "../../log/map/own-state.ts";
+import { receiptKeysOf } from "../../log/operator.ts";
 import type { LogStore } from "../../log/store/log-store.ts";
 import { openLogStore } from "../../log/store/open.ts";
 import { inheritedSize } from "../../log/succession.ts";
@@ -140,11 +140,11 @@ async function* auditAll(
   const inherited = yield* auditPredecessors({ data: folder.folder, log: store, own: issuers, isShared });
   const damage = await checkFiles(storage, schemas);
   yield* damage;
-  using own = await openOwnEvents(store, await readOwnKeys(folder), [actionContentType]);
+  using own = await openOwnEvents(store, await readOwnKeys(folder), [actionContentType, custodyContentType]);
   const besideSteps = auditBeside(storage, store, own, { certificates, isLogWhole: summary.findings === 0 });
   const beside = (yield* auditPart(parts.beside, damage, besideSteps)) ?? { unknown: [], limits: [] };
   const { auditVaultData } = await import("../../vault/audit/open.ts");
-  const vaultSteps = auditVaultData({ folder, storage, passphrase, log: store, onProgress: onObjects });
+  const vaultSteps = auditVaultData({ folder, storage, passphrase, own, onProgress: onObjects });
   const vault = yield* auditPart(parts.vault, damage, vaultSteps);
   const { auditRegisters } = await import("../../registers/audit/audit.ts");
   const registerSteps = auditRegisters({

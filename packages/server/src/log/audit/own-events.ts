@@ -2,15 +2,9 @@
  * The notary's own events for an audit, in a temporary map. The entries are not proved here: the log's own audit does
  * that. So one damaged entry hides no finding about the others.
  */
-import {
-  AttestryError,
-  emptyRoot,
-  handOverKind,
-  isAttestryError,
-  leafHash,
-  type PublicKey,
-  parseStatement,
-} from "@attestry/core";
+
+import { AttestryError, emptyRoot, handOverKind, leafHash, type PublicKey, parseStatement } from "@attestry/core";
+import { fallbackIf, isRefusal } from "@attestry/core/fallback";
 import { createLock } from "@attestry/core/lock";
 import { addEntry, createStateMap } from "@attestry/core/map";
 import type { EventLog } from "../map/log-state.ts";
@@ -39,7 +33,7 @@ export async function openOwnEvents(
 
   /** An entry that cannot be read is empty. */
   async function read(from: number, to: number): Promise<Uint8Array[]> {
-    const entries = await store.readEntries(from, to).catch(unlessDamaged);
+    const entries = await store.readEntries(from, to).catch(fallbackIf(isRefusal, undefined));
     if (entries?.length === to - from) return entries;
     if (to - from === 1) return [new Uint8Array()];
     const middle = Math.floor((from + to) / 2);
@@ -84,9 +78,4 @@ export async function openOwnEvents(
     throw error;
   });
   return { ...createOwnState(log, keys, undefined), [Symbol.dispose]: () => file.close() };
-}
-
-function unlessDamaged(error: unknown): undefined {
-  if (isAttestryError(error) && !error.facts.retry) return undefined;
-  throw error;
 }

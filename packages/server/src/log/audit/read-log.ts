@@ -1,12 +1,5 @@
 /** Reads the log for the audits of data stored beside it. */
-import {
-  custodyContentType,
-  handOverKind,
-  isAttestryError,
-  parseStatement,
-  type Statement,
-  thumbprintUri,
-} from "@attestry/core";
+import { handOverKind, isAttestryError, parseStatement, type Statement, thumbprintUri } from "@attestry/core";
 import { erasureContentType, rulesContentType, stepContentType } from "@attestry/core/register";
 import { issuerKey, subjectKey } from "../look-up-keys.ts";
 import type { LogStore } from "../store/log-store.ts";
@@ -17,8 +10,6 @@ export interface AuditedLog {
   size(): Promise<number>;
   /** An entry's statement; undefined beyond the log's end, and when it cannot be read. */
   entry(index: number): Promise<Statement | undefined>;
-  /** The custody statements of the given issuers, in order. */
-  custody(issuers: readonly string[]): AsyncIterable<LoggedStatement>;
   /** The given issuers' statements about registers (steps, rule files and erasures), in order. */
   registered(issuers: readonly string[]): AsyncIterable<LoggedStatement>;
   /**
@@ -68,11 +59,6 @@ export function auditedLog(store: LogStore): AuditedLog {
   return {
     size: async () => (await store.readHead())?.size ?? 0,
     entry,
-    async *custody(issuers) {
-      for await (const one of statements(issuers.map(issuerKey), issuers)) {
-        if (one.statement.contentType === custodyContentType) yield one;
-      }
-    },
     async replaced(issuers) {
       const ends = new Map<string, number>();
       for await (const { index, statement } of statements([subjectKey(handOverKind.subject)], issuers)) {

@@ -6,8 +6,10 @@
  * name and a masked value. Name and mask come from a hash with a secret, so readers of the log cannot link two
  * versions, or guess a row.
  */
+
 import { hash, randomBytes } from "node:crypto";
 import { encodeHex, equalBytes, handOverKind, keyThumbprint, type PublicKey, type Statement } from "@attestry/core";
+import { fallbackIf, isRefusal } from "@attestry/core/fallback";
 import {
   eventsKey,
   factKey,
@@ -55,6 +57,8 @@ export interface OwnState {
   /** The notary's own events of one kind about a subject, all of them, oldest first. @param kind as for `eventsKey` */
   indexesOf(kind: string, subject: string): Promise<number[]>;
   eventsOf(kind: string, subject: string): Promise<ProvedEntry[]>;
+  /** The entries of the notary's own events of one content type, about any subject. It reads the whole log. */
+  scanEvents(contentType: string): AsyncIterable<number>;
   /** The entry in which the statement is a valid event of the notary, if there is one. */
   findEvent(statement: Statement): Promise<number | undefined>;
   /** Whether that entry is a valid event of the notary. */
@@ -135,6 +139,8 @@ export function createOwnState(log: EventLog, keys: readonly PublicKey[], curren
     return undefined;
   }
 
+  const counts: OwnState["counts"] = async ({ index, statement }) => (await candidatesOf(statement)).includes(index);
+
   return {
     log,
     keys,
@@ -144,10 +150,19 @@ export function createOwnState(log: EventLog, keys: readonly PublicKey[], curren
       for (const index of await indexesOf(kind, subject)) events.push(await log.entry(index));
       return events;
     },
+    async *scanEvents(contentType) {
+      for await (const { from, entries } of log.scan(0))
+        for (const [at, entry] of entries.entries()) {
+          if (!Buffer.from(entry.buffer, entry.byteOffset, entry.length).includes(contentType)) continue;
+          const { index, statement } = (await log.entry(from + at).catch(fallbackIf(isRefusal, undefined))) ?? {};
+          if (index !== undefined && statement?.contentType === contentType && (await counts({ index, statement })))
+            yield index;
+        }
+    },
     findEvent,
-    counts: async ({ index, statement }) => (await candidatesOf(statement)).includes(index),
     isInForce: async (key, index = Number.MAX_SAFE_INTEGER) =>
       (await readKeys()).some(({ thumbprint, until }) => index < until && equalBytes(thumbprint, key)),
+    counts,
     isOwnKey: (thumbprint) => thumbprints.some((own) => equalBytes(own, thumbprint)),
     hasStated: (facts) =>
       read((map, own) => {

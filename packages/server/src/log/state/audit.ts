@@ -38,7 +38,8 @@ function describe(collection: Declared<object>, difference: Comparison, place: s
   const key = Object.entries(keyOf(collection, row)).map(([column, value]) => [column, textOf(column, value)]);
   const at = { ...(collection.at?.(row) ?? { table, ...Object.fromEntries(key) }), ...expected.at };
   const name = nameOf(collection, difference).replace(/^./, (first) => first.toUpperCase());
-  const see = expected.at?.["entry"] === undefined ? "" : ` See entry ${expected.at["entry"]} of the log.`;
+  const entry = expected.name === undefined ? expected.at?.["entry"] : undefined;
+  const see = entry === undefined ? "" : ` See entry ${entry} of the log.`;
   const cure = `Run attestry repair${expected.is === "lost" ? " --from BACKUP" : ""}.`;
   const report = (problem: Finding["problem"], says: string, more: Partial<Finding> = {}): Finding => {
     return { record, problem, at, ...more, message: `${name} ${says}.${see} ${cure}` };

@@ -28,7 +28,9 @@ export async function repairCollections<Given extends Sources>(
     const changes = differences.filter((one) => !fits(one) && !isKept(one));
     const tables = await sources.tables(collection.schema);
     if (tables === undefined || changes.length === 0) continue;
-    const replaced = changes.flatMap(({ stored }) => (stored === undefined ? [] : [withoutSecrets(collection, stored)]));
+    const replaced = changes.flatMap(({ stored }) =>
+      stored === undefined ? [] : [withoutSecrets(collection, stored)],
+    );
     await Promise.all(replaced.map((row) => saveEvidence(collection.table, row)));
     await tables.durably(() =>
       tables.transaction(async (on) => {

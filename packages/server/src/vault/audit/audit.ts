@@ -1,16 +1,18 @@
 /**
  * Audits a vault. From the log's custody statements and their events it derives every object again, compares it with
  * its row, decrypts every stored segment, hashes the content, and reports each difference. Memory use does not depend
- * on the vault's size.
+ * on the vault's size, unless events are damaged.
  */
 
+import type { Tables } from "../../db/sql/schema.ts";
+import { createSealCheck } from "../../keys/seal.ts";
 import type { Finding } from "../../log/audit/finding.ts";
-import type { Catalogue } from "../catalogue/catalogue.ts";
+import { auditCollections } from "../../log/state/audit.ts";
+import { derive, type VaultSources } from "../collections/derived.ts";
+import { vaultCollections } from "../collections/index.ts";
+import { unlessDamaged } from "../state/history.ts";
 import { checkContent, createDamageList, nameDamage } from "./content.ts";
 import { reasonOf, type VaultAudit, type VaultAuditOptions } from "./context.ts";
-import { findMissingEvents } from "./events.ts";
-import { checkRow } from "./rows.ts";
-import { checkFileName, checkUnlogged } from "./unlogged.ts";
 
 export interface VaultAuditSummary {
   readonly objects: number;
@@ -35,7 +37,7 @@ export async function* auditVault(options: VaultAuditOptions): AsyncGenerator<Fi
     found: [],
     done: { objects: 0, events: 0, bytes: 0 },
     retained: 0,
-    missing: new Map(),
+    headers: new Set(),
   };
   let findings = 0;
   for await (const _step of steps(audit)) {
@@ -54,18 +56,28 @@ export async function* auditVault(options: VaultAuditOptions): AsyncGenerator<Fi
 async function* steps(audit: VaultAudit): AsyncGenerator<void> {
   await checkStorage(audit);
   yield;
-  yield* findMissingEvents(audit);
+  const { catalogue, keys, own, found, done } = audit;
+  const tables = async <DB>() => catalogue.tables as unknown as Tables<DB>;
+  const sources: VaultSources = { own, isSealed: createSealCheck(own.keys), tables, keys };
+  for await (const finding of auditCollections(vaultCollections, sources)) {
+    if (finding.at["field"] === "header") audit.headers.add(String(finding.at["object"]));
+    yield void found.push(finding);
+  }
+  const { ids, ofObject, isPending } = await derive(sources);
   const damage = createDamageList();
-  for await (const id of objectIds(audit.catalogue)) {
-    const object = await checkRow(audit, id);
-    if (object !== undefined) await checkContent(audit, object, damage);
-    if (object?.row !== undefined) await checkFileName(audit, object.row);
-    audit.done.objects += 1;
-    audit.onProgress?.(audit.done.objects);
+  for await (const id of ids()) {
+    const row = await catalogue.readObject(id).catch(unlessDamaged);
+    const { history, lacking } = await ofObject(id, row?.subject);
+    // A pending event has not changed the content yet. After a lost one, only the row tells of an erasure.
+    const isUncertain = lacking !== undefined && row?.state !== "whole";
+    const facts = history && (await isPending(history)) ? row : (history?.facts ?? (lacking ? row : undefined));
+    if (facts !== undefined && !isUncertain) await checkContent(audit, { facts, row }, damage);
+    done.events += history?.entries.length ?? 0;
+    done.objects += 1;
+    audit.onProgress?.(done.objects);
     yield;
   }
   yield* nameDamage(audit, damage);
-  yield* checkUnlogged(audit);
 }
 
 async function checkStorage({ catalogue, objects, found }: VaultAudit): Promise<void> {
@@ -76,14 +88,5 @@ async function checkStorage({ catalogue, objects, found }: VaultAudit): Promise<
     } catch (error) {
       found.push({ record: "storage", problem: "unreadable", at: {}, message: reasonOf(error) });
     }
-  }
-}
-
-async function* objectIds(catalogue: Catalogue): AsyncGenerator<string> {
-  for (let after: string | undefined; ; ) {
-    const ids = await catalogue.listIds(after, 500);
-    yield* ids;
-    if (ids.length === 0) return;
-    after = ids.at(-1);
   }
 }

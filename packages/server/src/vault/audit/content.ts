@@ -1,11 +1,18 @@
 /** Audits content: every stored segment decrypts at its position, and together they have the hash in the log. */
+
 import { createHash } from "node:crypto";
 import { encodeHex, equalBytes, isAttestryError } from "@attestry/core";
+import { fallbackIf, isRefusal } from "@attestry/core/fallback";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { ObjectFacts, StoredObject } from "../catalogue/catalogue.ts";
 import { createStream, parseHeader, type SegmentStream } from "../format/stream.ts";
 import { nameOf, reasonOf, type VaultAudit } from "./context.ts";
-import { type DerivedObject, nameField } from "./rows.ts";
+
+/** An object according to its events, with its row, if that is readable. */
+interface DerivedObject {
+  readonly facts: ObjectFacts;
+  readonly row: StoredObject | undefined;
+}
 
 /**
  * A stored segment that does not decrypt at its position. Where it came from is determined after all objects are
@@ -73,8 +80,8 @@ export async function checkContent(audit: VaultAudit, object: DerivedObject, dam
 const storageIdOf = ({ facts, row }: DerivedObject): string => row?.storageId ?? facts.id;
 
 /** Checks that the content's statement is in the log, at the entry that the first event names. */
-async function checkStatement({ log, found }: VaultAudit, facts: ObjectFacts): Promise<void> {
-  const statement = await log.entry(facts.entryIndex);
+async function checkStatement({ own, found }: VaultAudit, facts: ObjectFacts): Promise<void> {
+  const { statement } = (await own.log.entry(facts.entryIndex).catch(fallbackIf(isRefusal, undefined))) ?? {};
   const isMeant = statement?.subject === facts.subject && equalBytes(statement.digest, facts.contentHash);
   if (isMeant) return;
   const at = { ...nameOf(facts), entry: facts.entryIndex };
@@ -87,8 +94,7 @@ async function wasErased({ catalogue }: VaultAudit, id: string): Promise<boolean
 }
 
 /**
- * Returns undefined and reports a finding if the data key cannot be unwrapped. Returns undefined without a finding if
- * the audit has no key-encryption keys.
+ * Undefined if the data key cannot be unwrapped, or the audit has no key-encryption keys.
  */
 async function openStream(
   audit: VaultAudit,
@@ -100,9 +106,8 @@ async function openStream(
   try {
     dataKey = await keys.unwrap(row.wrappedKey, facts.id);
   } catch (error) {
-    if (isAttestryError(error) && error.code === "FATAL_CORRUPT") {
-      nameField(audit, facts, "wrappedKey", "its data key, wrapped", encodeHex(row.wrappedKey));
-    } else {
+    // A damaged key is a finding about the object's row.
+    if (!isAttestryError(error) || error.code !== "FATAL_CORRUPT") {
       const message = `Object ${facts.id} (${facts.subject}) cannot be decrypted: ${reasonOf(error)}`;
       found.push({ record: "object", problem: "unreadable", at: nameOf(facts), message });
     }
@@ -115,8 +120,11 @@ async function openStream(
   });
   dataKey.fill(0);
   const good = first && streams.find((stream) => opens(stream, 0, first, facts.segments === 1));
-  if (good !== undefined && !equalBytes(good.header, row.header)) {
-    nameField(audit, facts, "header", encodeHex(good.header), encodeHex(row.header));
+  // The first releases did not put the header's hash into the log, so only the content shows that it was edited.
+  if (good !== undefined && !equalBytes(good.header, row.header) && !audit.headers.has(facts.id)) {
+    const headers = { expected: encodeHex(good.header), found: encodeHex(row.header) };
+    const message = `The stored record ${facts.id} (${facts.subject}) was edited: its header is not that of its content.`;
+    found.push({ record: "row", problem: "changed", at: { ...nameOf(facts), field: "header" }, ...headers, message });
   }
   return good ?? streams[0];
 }

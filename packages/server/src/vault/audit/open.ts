@@ -1,12 +1,10 @@
 /** Audits a data folder's vault, over the log that was already audited. It may run beside the notary. */
+
 import { existsSync } from "node:fs";
-import { isAttestryError } from "@attestry/core";
+import { custodyContentType, isAttestryError } from "@attestry/core";
 import type { Storage } from "../../db/storage.ts";
-import { namesOf, readOwnKeys } from "../../keys/own-keys.ts";
-import { createSealCheck } from "../../keys/seal.ts";
 import type { Finding } from "../../log/audit/finding.ts";
-import { type AuditedLog, auditedLog } from "../../log/audit/read-log.ts";
-import type { LogStore } from "../../log/store/log-store.ts";
+import type { OwnState } from "../../log/map/own-state.ts";
 import type { Catalogue } from "../catalogue/catalogue.ts";
 import type { KeyWrapper } from "../keys/key-wrapper.ts";
 import { openVaultStorage, type VaultLocation, type VaultStorage } from "../open.ts";
@@ -15,8 +13,8 @@ import { auditVault, type VaultAuditSummary } from "./audit.ts";
 
 export interface AuditVaultOptions extends VaultLocation {
   readonly storage: Storage;
-  /** The log, which was already audited. */
-  readonly log: LogStore;
+  /** The notary's own events, from a log that was already audited. */
+  readonly own: OwnState;
   /** Called now and then with the number of objects done. */
   readonly onProgress?: ((done: number) => void) | undefined;
 }
@@ -28,7 +26,7 @@ export interface AuditVaultOptions extends VaultLocation {
  */
 export async function* auditVaultData({
   storage,
-  log,
+  own,
   onProgress,
   ...location
 }: AuditVaultOptions): AsyncGenerator<Finding, VaultAuditSummary | undefined> {
@@ -36,27 +34,15 @@ export async function* auditVaultData({
   const vault = await openExisting(() => openVaultStorage(storage, location.folder, true));
   open.defer(() => vault?.catalogue.close());
   open.defer(() => vault?.objects.close());
-  const issuers = namesOf(await readOwnKeys(location.folder));
-  if (vault === undefined) return yield* auditWithout(auditedLog(log), issuers);
+  if (vault === undefined) return yield* auditWithout(own);
   const keys = yield* keysOf(vault.catalogue, location);
-  return yield* auditVault({
-    ...vault,
-    keys,
-    log: auditedLog(log),
-    issuers,
-    isSealed: createSealCheck(await readOwnKeys(location.folder)),
-    replaced: await auditedLog(log).replaced(issuers),
-    ...(onProgress === undefined ? {} : { onProgress }),
-  });
+  return yield* auditVault({ ...vault, keys, own, ...(onProgress === undefined ? {} : { onProgress }) });
 }
 
 /** Audits a vault without a catalogue. If the log has custody events, the missing catalogue is a finding. */
-async function* auditWithout(
-  log: AuditedLog,
-  issuers: readonly string[],
-): AsyncGenerator<Finding, VaultAuditSummary | undefined> {
+async function* auditWithout(own: OwnState): AsyncGenerator<Finding, VaultAuditSummary | undefined> {
   let [events, first] = [0, -1];
-  for await (const { index } of log.custody(issuers)) {
+  for await (const index of own.scanEvents(custodyContentType)) {
     if (events === 0) first = index;
     events += 1;
   }

@@ -2,6 +2,8 @@
  * The `Catalogue` port: the metadata of the vault's objects. An object's state (`ObjectFacts`) follows from its custody
  * events only, so the audit can derive it again and report edits. Every driver passes `catalogue.contract.ts`.
  */
+import type { Tables } from "../../db/sql/schema.ts";
+import type { CatalogueTables } from "./schema.ts";
 
 /** The state of a stored object. All of it follows from the object's custody events. */
 export interface ObjectFacts {
@@ -146,6 +148,9 @@ export interface ObjectQuery {
  * refuses temporarily, FATAL_CORRUPT when a row is invalid.
  */
 export interface Catalogue {
+  /** The rows as they are, for the audit and the repair. */
+  readonly tables: Tables<CatalogueTables>;
+
   /** @throws CONFLICT_EXISTS when the id exists */
   addUpload(upload: UploadRow): Promise<void>;
   readUpload(id: string): Promise<UploadRow | undefined>;
@@ -205,8 +210,6 @@ export interface Catalogue {
   addLabel(id: string, part: string, sealed: Uint8Array): Promise<void>;
   /** Reads the encrypted parts of a label, ordered by their names. */
   readLabel(id: string, part?: string): Promise<Uint8Array[]>;
-  /** Ids that have a label, in order, after the given one. */
-  listLabelled(after: string | undefined, limit: number): Promise<string[]>;
   /** @param part only the part of that name */
   removeLabel(id: string, part?: string): Promise<void>;
 

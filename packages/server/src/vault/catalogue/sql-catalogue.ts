@@ -38,6 +38,7 @@ export async function openCatalogue(storage: Storage, options: CatalogueOptions 
 /** Builds the catalogue on open tables. Closing the catalogue closes them. */
 export function sqlCatalogue(tables: Tables<CatalogueTables>): Catalogue {
   return {
+    tables,
     ...sqlUploads(tables),
     ...sqlObjects(tables),
     ...sqlCustody(tables),

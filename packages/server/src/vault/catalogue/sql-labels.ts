@@ -2,7 +2,6 @@
  * The encrypted labels of objects in SQL. Their table is not part of the schema's version: a catalogue is valid without
  * the table, and an earlier release can use a catalogue that has it.
  */
-import { take } from "../../db/sql/dialect.ts";
 import { createMigrator } from "../../db/sql/migrator.ts";
 import type { AnyTables, Sql } from "../../db/sql/schema.ts";
 import type { Catalogue } from "./catalogue.ts";
@@ -26,9 +25,7 @@ export async function createLabelTable(database: CatalogueDatabase): Promise<voi
   }
 }
 
-export function sqlLabels(
-  database: CatalogueDatabase,
-): Pick<Catalogue, "addLabel" | "readLabel" | "listLabelled" | "removeLabel"> {
+export function sqlLabels(database: CatalogueDatabase): Pick<Catalogue, "addLabel" | "readLabel" | "removeLabel"> {
   const { db } = database;
   let isCreated = false;
   const hasTable = async (): Promise<boolean> => isCreated || hasLabelTable(database);
@@ -51,11 +48,6 @@ export function sqlLabels(
         .orderBy("part")
         .execute();
       return rows.map(({ sealed }) => toBytes(sealed));
-    },
-    async listLabelled(after = "", limit) {
-      if (!(await hasTable())) return [];
-      const query = db.selectFrom("vault_label").select("object_id").distinct().where("object_id", ">", after);
-      return (await take(database.dialect, query.orderBy("object_id"), limit).execute()).map((row) => row.object_id);
     },
     async removeLabel(id, part) {
       if (!(await hasTable())) return;

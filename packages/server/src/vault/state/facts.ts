@@ -2,7 +2,7 @@
  * Derives an object's state from its custody events. The vault derives each new state here before storing it, and the
  * audit derives all of them again.
  */
-import { AttestryError, type CustodyEvent, encodeHex, equalBytes } from "@attestry/core";
+import { AttestryError, type CustodyEvent, equalBytes } from "@attestry/core";
 import type { ObjectFacts } from "../catalogue/catalogue.ts";
 
 /**
@@ -65,14 +65,4 @@ function changesBy(event: CustodyEvent, { holds }: ObjectFacts): Partial<ObjectF
 function misplaced({ objectId, sequence }: CustodyEvent): AttestryError {
   const message = "A custody event does not follow from the events before it. Run attestry audit.";
   return new AttestryError("FATAL_CORRUPT", message, { data: { objectId, sequence } });
-}
-
-/** The fields in which a row differs from what the object's events say. */
-export function differences(row: ObjectFacts, facts: ObjectFacts): (keyof ObjectFacts)[] {
-  const fields = Object.keys(facts) as (keyof ObjectFacts)[];
-  return fields.filter((field) => fieldText(row[field]) !== fieldText(facts[field]));
-}
-
-export function fieldText(value: ObjectFacts[keyof ObjectFacts]): string {
-  return value instanceof Uint8Array ? encodeHex(value) : (JSON.stringify(value) ?? "none");
 }

@@ -10,7 +10,7 @@ import type { StatedFact } from "@attestry/core/map";
 import type { OwnState, Proved } from "../../log/map/own-state.ts";
 import type { Catalogue, ObjectFacts } from "../catalogue/catalogue.ts";
 import { factsAfter } from "./facts.ts";
-import { stateEvent } from "./stated.ts";
+import { isPlaceStated } from "./stated.ts";
 
 export interface ObjectHistory {
   readonly facts: Proved<ObjectFacts>;
@@ -20,7 +20,16 @@ export interface ObjectHistory {
   readonly stated: readonly StatedFact[] | undefined;
 }
 
+export interface SubjectHistory {
+  /** By the objects' ids, each up to its first lost event. */
+  readonly objects: ReadonlyMap<string, ObjectHistory>;
+  /** The events that are missing or do not follow from those before them, each with the facts of its statement. */
+  readonly lost: readonly { readonly stated: readonly StatedFact[] | undefined; readonly isMissing: boolean }[];
+}
+
 export interface Histories {
+  /** For the audit and the repair, which report lost events themselves. @throws as `LogState.read` */
+  asFarAsKnown(subject: string): Promise<SubjectHistory>;
   /**
    * By the objects' ids.
    * @throws UNAVAILABLE_MISMATCH when an event is missing or changed; as `LogState.read`
@@ -34,10 +43,8 @@ export interface Histories {
   ofObject(subject: string, id: string, known?: Uint8Array): Promise<ObjectHistory | undefined>;
 }
 
-export interface HistoryParts {
-  readonly catalogue: Pick<Catalogue, "scanEvents" | "listPending">;
-  readonly issuer: { readonly state: OwnState };
-}
+/** The bytes of the event that has this hash in this entry; undefined if they are lost. */
+export type FindEvent = (index: number, digest: Uint8Array) => Promise<Uint8Array | undefined>;
 
 interface Folded {
   /** How many of the subject's statements have been applied, and the entry of the last one. */
@@ -51,7 +58,20 @@ const cacheSize = 20_000;
 /** The most pending events that are read; far more than are ever recorded at once. */
 const maxPending = 10_000;
 
-export function createHistories({ catalogue, issuer }: HistoryParts): Histories {
+export function findEventIn(catalogue: Pick<Catalogue, "scanEvents" | "listPending">): FindEvent {
+  return async (index, digest) => {
+    const settled = () => catalogue.scanEvents(index - 1, 1);
+    // Settled events are queried before and after the pending ones, since an event may stop being pending between the
+    // two queries.
+    for (const list of [settled, () => catalogue.listPending(maxPending), settled]) {
+      const row = (await list().catch(unlessDamaged))?.find(({ event }) => equalBytes(sha256(event), digest));
+      if (row !== undefined) return row.event;
+    }
+    return undefined;
+  };
+}
+
+export function createHistories(issuer: { readonly state: OwnState }, findEvent: FindEvent): Histories {
   const cache = new Map<string, Folded>(); // in the order of their last use
   let cachedObjects = 0;
   const lock = createKeyedLock();
@@ -71,22 +91,8 @@ export function createHistories({ catalogue, issuer }: HistoryParts): Histories 
     cachedObjects += folded.objects.size + 1;
   }
 
-  async function findEvent(index: number, digest: Uint8Array): Promise<Uint8Array | undefined> {
-    const settled = () => catalogue.scanEvents(index - 1, 1);
-    // Settled events are queried before and after the pending ones, since an event may stop being pending between the
-    // two queries.
-    for (const list of [settled, () => catalogue.listPending(maxPending), settled]) {
-      const row = (await list().catch(unlessDamaged))?.find(({ event }) => equalBytes(sha256(event), digest));
-      if (row !== undefined) return row.event;
-    }
-    return undefined;
-  }
-
-  /** Applies the event at that index. False if its bytes are lost, or it is inconsistent with the earlier events. */
-  async function add({ objects }: Folded, index: number, known: Uint8Array | undefined): Promise<boolean> {
-    const { digest, facts: stated } = (await issuer.state.log.entry(index)).statement;
-    const bytes = known !== undefined && equalBytes(sha256(known), digest) ? known : await findEvent(index, digest);
-    if (bytes === undefined) return false;
+  /** Applies an event. False if it is inconsistent with the earlier events. */
+  function add({ objects }: Folded, index: number, bytes: Uint8Array, stated: ObjectHistory["stated"]): boolean {
     const event = parseCustodyEvent(bytes);
     const before = objects.get(event.objectId);
     try {
@@ -101,40 +107,45 @@ export function createHistories({ catalogue, issuer }: HistoryParts): Histories 
   }
 
   /** Applies all events of a subject. A result with lost events is not cached, since they may be restored. */
-  async function fold(subject: string, known?: Uint8Array) {
-    const { mismatches, entry } = issuer.state.log;
-    const item = { part: "vault", kind: "custody", id: subject };
+  async function fold(subject: string, known?: Uint8Array): Promise<SubjectHistory> {
     const indexes = await issuer.state.indexesOf(custodyContentType, subject);
     let folded = take(subject);
     if (folded === undefined || indexes[folded.count - 1] !== folded.last)
       folded = { count: 0, last: undefined, objects: new Map() };
-    const lost: (readonly StatedFact[] | undefined)[] = [];
+    const lost: SubjectHistory["lost"][number][] = [];
     for (const index of indexes.slice(folded.count)) {
-      if (!(await add(folded, index, known))) lost.push((await entry(index)).statement.facts);
+      const { digest, facts: stated } = (await issuer.state.log.entry(index)).statement;
+      const bytes = known !== undefined && equalBytes(sha256(known), digest) ? known : await findEvent(index, digest);
+      if (bytes === undefined || !add(folded, index, bytes, stated)) lost.push({ stated, isMissing: !bytes });
       folded.count += 1;
       folded.last = index;
     }
-    if (lost.length > 0) return { objects: folded.objects, lost, refusal: mismatches.report(item) };
-    cacheHistory(subject, folded);
-    mismatches.clear(item);
-    return { objects: folded.objects, lost, refusal: undefined };
+    if (lost.length === 0) cacheHistory(subject, folded);
+    return { objects: folded.objects, lost };
+  }
+
+  /** Reports the subject if an event is lost, and refuses if that matters to the caller. */
+  function checked(subject: string, matters: (history: SubjectHistory) => boolean, known?: Uint8Array) {
+    return lock.run([subject], async () => {
+      const [history, { mismatches }] = [await fold(subject, known), issuer.state.log];
+      const item = { part: "vault", kind: "custody", id: subject };
+      const refusal = history.lost.length > 0 ? mismatches.report(item) : mismatches.clear(item);
+      if (refusal && matters(history)) throw refusal;
+      return history.objects;
+    });
   }
 
   return {
-    async of(subject) {
-      const { objects, refusal } = await lock.run([subject], () => fold(subject));
-      if (refusal !== undefined) throw refusal;
-      return objects;
-    },
-    async ofObject(subject, id, known) {
-      const { objects, lost, refusal } = await lock.run([subject], () => fold(subject, known));
-      const history = objects.get(id);
-      if (refusal === undefined) return history;
-      const [next] = stateEvent(issuer.state, id, history?.facts.events ?? 0) as [StatedFact];
-      if (lost.some((facts) => facts?.some(({ name }) => equalBytes(name, next.name)) ?? true)) throw refusal;
-      return history;
-    },
+    asFarAsKnown: (subject) => lock.run([subject], () => fold(subject)),
+    of: (subject) => checked(subject, () => true),
+    ofObject: async (subject, id, known) => (await checked(subject, (history) => mayLack(history, id), known)).get(id),
   };
+}
+
+/** Whether one of the subject's lost events may be the next event of that object. */
+export function mayLack({ objects, lost }: SubjectHistory, id: string): boolean {
+  const next = objects.get(id)?.facts.events ?? 0;
+  return lost.some(({ stated }) => stated === undefined || isPlaceStated(id, next, stated));
 }
 
 /** Undefined for stored data that cannot be read; other errors are thrown again. */

@@ -4,18 +4,19 @@
  */
 import { type AttestryError, equalBytes, isAttestryError, parseCustodyEvent, sha256 } from "@attestry/core";
 import type { OwnState, Proved } from "../../log/map/own-state.ts";
+import { differingColumns } from "../../log/state/rows.ts";
 import type { Catalogue, CustodyRow, ObjectQuery, StoredObject } from "../catalogue/catalogue.ts";
+import { fromFacts } from "../catalogue/rows.ts";
 import type { CustodyRecord } from "../custody-record.ts";
-import { differences } from "./facts.ts";
-import { createHistories, type Histories, type ObjectHistory, unlessDamaged } from "./history.ts";
-import { findStated, stateEvent } from "./stated.ts";
+import { createHistories, findEventIn, type Histories, type ObjectHistory, unlessDamaged } from "./history.ts";
+import { findStated, isCiphertextStated } from "./stated.ts";
 
 export type ProvedObject = Proved<StoredObject>;
 
 /** The catalogue as the rest of the vault sees it: without the methods that return unchecked objects. */
 export type CatalogueWriter = Omit<
   Catalogue,
-  "readObject" | "findObjects" | "listObjects" | "scanEvents" | "readUpload"
+  "tables" | "readObject" | "findObjects" | "listObjects" | "scanEvents" | "readUpload"
 >;
 
 export interface FoundPage {
@@ -45,9 +46,8 @@ export interface ReaderParts {
   readonly issuer: { readonly state: OwnState };
 }
 
-export function createReader(parts: ReaderParts): Reader {
-  const { catalogue, issuer } = parts;
-  const histories = createHistories(parts);
+export function createReader({ catalogue, issuer }: ReaderParts): Reader {
+  const histories = createHistories(issuer, findEventIn(catalogue));
   const mismatch: Reader["mismatch"] = (id, part) =>
     issuer.state.log.mismatches.report({ part: "vault", kind: part ?? "object", id });
   const subjectAt = async (index: number): Promise<string> => (await issuer.state.log.entry(index)).statement.subject;
@@ -55,7 +55,7 @@ export function createReader(parts: ReaderParts): Reader {
   /** Checks the row against the log. Undefined if it does not match the object's current state. */
   async function prove(row: StoredObject): Promise<ProvedObject | undefined> {
     const history = await histories.ofObject(row.subject, row.id);
-    if (history === undefined || !isCurrent(issuer.state, row, history)) return undefined;
+    if (history === undefined || !isCurrent(row, history)) return undefined;
     issuer.state.log.mismatches.clear({ part: "vault", kind: "object", id: row.id });
     return row as ProvedObject;
   }
@@ -145,12 +145,9 @@ export function createReader(parts: ReaderParts): Reader {
 }
 
 /** Whether a row matches the object's events, and names the ciphertext that the object was stored with. */
-export function isCurrent(own: OwnState, row: StoredObject, { facts, stated }: ObjectHistory): boolean {
-  if (differences(row, facts).length > 0 || (facts.state === "erased" && row.wrappedKey.length > 0)) return false;
-  const expected = stated === undefined ? [] : stateEvent(own, row.id, 0, row);
-  return expected.every(({ name, value }) =>
-    stated?.some((fact) => equalBytes(fact.name, name) && equalBytes(fact.value, value)),
-  );
+function isCurrent(row: StoredObject, { facts, stated }: ObjectHistory): boolean {
+  if (facts.state === "erased" && row.wrappedKey.length > 0) return false;
+  return differingColumns(fromFacts(row), fromFacts(facts)).length === 0 && isCiphertextStated(row.id, row, stated);
 }
 
 /** The subject that the first readable event names. */

@@ -12,7 +12,7 @@ import type { StoredObject } from "../catalogue/catalogue.ts";
 export type Ciphertext = Pick<StoredObject, "storageId" | "header">;
 
 /** These facts are not blinded with a secret, because object ids are random and cannot be guessed. */
-const factsOf = (own: OwnState) => own.facts(new Uint8Array());
+const noSecret = new Uint8Array();
 const objectName = (id: string): string => `vault object ${id}`;
 const storageName = (storageId: string): string => `vault storage ${storageId}`;
 
@@ -20,16 +20,34 @@ const storageName = (storageId: string): string => `vault storage ${storageId}`;
  * The facts that a custody event states.
  * @param ciphertext given only for an object's first event
  */
-export function stateEvent(own: OwnState, id: string, sequence: number, ciphertext?: Ciphertext): StatedFact[] {
-  const { next } = factsOf(own);
-  const position = next({ name: objectName(id), version: sequence }, new Uint8Array(32));
+export function stateEvent(id: string, sequence: number, ciphertext?: Ciphertext): StatedFact[] {
+  const position = nextFact(noSecret, { name: objectName(id), version: sequence }, new Uint8Array(32));
   if (ciphertext === undefined) return [position];
-  return [position, next({ name: storageName(ciphertext.storageId), version: 0 }, sha256(ciphertext.header))];
+  return [
+    position,
+    nextFact(noSecret, { name: storageName(ciphertext.storageId), version: 0 }, sha256(ciphertext.header)),
+  ];
+}
+
+/** @param stated the facts of the object's first event. The first releases stated none, so any ciphertext fits theirs. */
+export function isCiphertextStated(
+  id: string,
+  ciphertext: Ciphertext,
+  stated: readonly StatedFact[] | undefined,
+): boolean {
+  const isStated = ({ name, value }: StatedFact): boolean =>
+    stated?.some((fact) => equalBytes(fact.name, name) && equalBytes(fact.value, value)) ?? true;
+  return stateEvent(id, 0, ciphertext).every(isStated);
+}
+
+/** Whether these are the facts of that event of that object. */
+export function isPlaceStated(id: string, sequence: number, stated: readonly StatedFact[]): boolean {
+  return stateEvent(id, sequence).every(({ name }) => stated.some((fact) => equalBytes(fact.name, name)));
 }
 
 /** The fact by which an object's first event says that the object has a file name in its label. It has no value. */
 export function stateLabel(id: string): StatedFact {
-  return nextFact(new Uint8Array(), { name: `vault label ${id}`, version: 0 }, new Uint8Array(32));
+  return nextFact(noSecret, { name: `vault label ${id}`, version: 0 }, new Uint8Array(32));
 }
 
 /** @param stated the facts of the object's first event */
@@ -43,6 +61,6 @@ export function isLabelStated(id: string, stated: readonly StatedFact[] = []): b
  * stored under that id.
  */
 export async function findStated(own: OwnState, id: string): Promise<Record<"object" | "storage", Fact["index"]>> {
-  const [object, storage] = await factsOf(own).read([objectName(id), storageName(id)]);
+  const [object, storage] = await own.facts(noSecret).read([objectName(id), storageName(id)]);
   return { object: object?.index, storage: storage?.index };
 }

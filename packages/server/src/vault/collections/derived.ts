@@ -1,0 +1,157 @@
+/** The vault's objects as the log describes them, for an audit or a repair. Events count wherever they are stored. */
+import { type CustodyEvent, encodeHex, isAttestryError, parseCustodyEvent, sha256 } from "@attestry/core";
+import type { Tables } from "../../db/sql/schema.ts";
+import { once, type Sources } from "../../log/state/collection.ts";
+import type { Catalogue, ObjectFacts } from "../catalogue/catalogue.ts";
+import { type CatalogueTables, catalogueSchema } from "../catalogue/schema.ts";
+import { sqlCatalogue } from "../catalogue/sql-catalogue.ts";
+import type { KeyWrapper } from "../keys/key-wrapper.ts";
+import { factsAfter } from "../state/facts.ts";
+import {
+  createHistories,
+  type FindEvent,
+  findEventIn,
+  mayLack,
+  type ObjectHistory,
+  type SubjectHistory,
+} from "../state/history.ts";
+import { findStated } from "../state/stated.ts";
+
+export interface VaultSources extends Sources {
+  /** Without these keys, data keys and labels are not checked. */
+  readonly keys?: Pick<KeyWrapper, "unwrap"> | undefined;
+}
+
+export interface Derived {
+  readonly catalogue: Catalogue;
+  /** The catalogue's tables, then the backup's. */
+  readonly copies: readonly Tables<CatalogueTables>[];
+  /** The bytes of the event in that entry; undefined if no copy has them. */
+  eventAt(index: number): Promise<Uint8Array | undefined>;
+  ofSubject(subject: string): Promise<SubjectHistory>;
+  /** @param claimed the subject in the object's row */
+  ofObject(id: string, claimed?: string): Promise<Found>;
+  /** The entry of an object's event; undefined if the log has none, or an earlier event is lost. */
+  entryOf(id: string, sequence: number): Promise<number | undefined>;
+  /** The object after its first `count` events. */
+  factsAt(history: ObjectHistory, count: number): Promise<ObjectFacts | undefined>;
+  /** Whether the object's newest event is in the log, but has not reached its row yet. */
+  isPending(history: ObjectHistory): Promise<boolean>;
+  /** The ids that have a row or an event. */
+  ids(): AsyncIterable<string>;
+}
+
+interface Found {
+  readonly history: ObjectHistory | undefined;
+  /** The object's subject, if a lost event of that subject may be this object's. */
+  readonly lacking?: string;
+}
+
+/** What a repair needs a backup for when an event of that subject is lost. */
+export const eventsOf = (subject: string): string => `the custody events of ${JSON.stringify(subject)}`;
+
+/** How many objects' entries are cached. */
+const cacheSize = 1000;
+
+export const derive: (sources: VaultSources) => Promise<Derived> = once(
+  async ({ own, tables, older }): Promise<Derived> => {
+    const copies = [await tables(catalogueSchema), await older?.(catalogueSchema)].filter((one) => one !== undefined);
+    const catalogue = sqlCatalogue(copies[0] as Tables<CatalogueTables>);
+    const findInPlace = findEventIn(catalogue);
+    // All events are read into memory only if one is not where it belongs.
+    const readAll = once(indexEvents);
+    const findEvent: FindEvent = async (index, digest) =>
+      (await findInPlace(index, digest)) ?? (await readAll(copies)).events.get(encodeHex(digest));
+    const eventAt: Derived["eventAt"] = async (index) =>
+      findEvent(index, (await own.log.entry(index)).statement.digest);
+    const histories = createHistories({ state: own }, findEvent);
+    const damaged = new Map<string, SubjectHistory>();
+    const entries = new Map<string, readonly number[]>();
+
+    async function ofSubject(subject: string): Promise<SubjectHistory> {
+      const history = damaged.get(subject) ?? (await histories.asFarAsKnown(subject));
+      if (history.lost.length > 0) damaged.set(subject, history);
+      return history;
+    }
+
+    /** The first releases stated no facts, so only the stored events tell the subject of their objects. */
+    async function* subjectsOf(id: string, claimed: string | undefined): AsyncGenerator<string> {
+      const { object: index } = await findStated(own, id);
+      if (index !== undefined) return yield (await own.log.entry(index)).statement.subject;
+      for (const event of await storedEvents(id)) yield* [parseIfEvent(event)?.subject ?? []].flat();
+      yield* (await readAll(copies)).subjects.get(id) ?? [];
+      if (claimed !== undefined) yield claimed;
+    }
+
+    const rowsOf = (id: string) => catalogue.tables.db.selectFrom("vault_custody").where("object_id", "=", id);
+    const storedEvents = async (id: string): Promise<Uint8Array[]> =>
+      (await rowsOf(id).where("sequence", "=", 0).select("event").execute()).map(({ event }) => event);
+
+    async function ofObject(id: string, claimed?: string): Promise<Found> {
+      let found: Found = { history: undefined };
+      for await (const subject of subjectsOf(id, claimed)) {
+        const known = await ofSubject(subject);
+        const history = known.objects.get(id);
+        if (mayLack(known, id)) found = { history, lacking: subject };
+        else if (history !== undefined) found = { history };
+        if (history !== undefined) break;
+      }
+      return found;
+    }
+
+    return {
+      catalogue,
+      copies,
+      eventAt,
+      ofSubject,
+      ofObject,
+      async entryOf(id, sequence) {
+        if (entries.size > cacheSize) entries.clear();
+        if (entries.get(id)?.[sequence] === undefined) entries.set(id, (await ofObject(id)).history?.entries ?? []);
+        return entries.get(id)?.[sequence];
+      },
+      async factsAt(history, count) {
+        let facts: ObjectFacts | undefined;
+        for (const index of history.entries.slice(0, Math.max(0, count))) {
+          const event = await eventAt(index);
+          if (event === undefined) return undefined;
+          facts = factsAfter(facts, parseCustodyEvent(event), index);
+        }
+        return facts;
+      },
+      async isPending({ facts: { id, events } }) {
+        const newest = rowsOf(id).where("sequence", "=", events - 1);
+        return (await newest.select("entry_index").executeTakeFirst())?.entry_index === null;
+      },
+      async *ids() {
+        for (let ids = await catalogue.listIds(undefined, 500); ids.length > 0; ) {
+          await own.log.refresh();
+          yield* ids;
+          ids = await catalogue.listIds(ids.at(-1), 500);
+        }
+      },
+    };
+  },
+);
+
+/** Every stored event by its hash in hexadecimal, and the subjects that the events name for each object. */
+async function indexEvents(copies: Derived["copies"]) {
+  const [events, subjects] = [new Map<string, Uint8Array>(), new Map<string, Set<string>>()];
+  for (const { db } of copies)
+    for (const { event } of await db.selectFrom("vault_custody").select("event").execute()) {
+      const { objectId, subject } = parseIfEvent(event) ?? {};
+      if (objectId === undefined || subject === undefined) continue;
+      events.set(encodeHex(sha256(event)), event);
+      subjects.set(objectId, (subjects.get(objectId) ?? new Set<string>()).add(subject));
+    }
+  return { events, subjects };
+}
+
+export function parseIfEvent(bytes: Uint8Array): CustodyEvent | undefined {
+  try {
+    return parseCustodyEvent(bytes);
+  } catch (error) {
+    if (isAttestryError(error)) return undefined;
+    throw error;
+  }
+}

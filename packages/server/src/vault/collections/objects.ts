@@ -1,0 +1,130 @@
+/**
+ * The objects' rows follow from their custody events. Only the data key and the place of the ciphertext do not: they are
+ * taken from any copy in which they fit.
+ */
+import { isAttestryError } from "@attestry/core";
+import { type Collection, once } from "../../log/state/collection.ts";
+import { differingColumns } from "../../log/state/rows.ts";
+import { fromBytes, fromFacts } from "../catalogue/rows.ts";
+import { catalogueSchema, type ObjectTable } from "../catalogue/schema.ts";
+import { wrapperIdOf } from "../keys/key-wrapper.ts";
+import type { ObjectHistory } from "../state/history.ts";
+import { isCiphertextStated } from "../state/stated.ts";
+import { derive, eventsOf, type VaultSources } from "./derived.ts";
+
+const keyColumns = ["header", "wrapped_key", "wrapper_id", "place"] as const;
+type Holder = Pick<ObjectTable, (typeof keyColumns)[number]>;
+
+export const objects: Collection<ObjectTable, VaultSources> = {
+  trust: "derived",
+  schema: catalogueSchema,
+  table: "vault_object",
+  key: ["id"],
+  record: "row",
+  name: ({ id, subject }) => `the stored record ${id} (${subject})`,
+  at: ({ id = "", subject }) => ({ object: id, ...(subject !== undefined && { subject }) }),
+  secrets: ["wrapped_key"],
+
+  async *required(sources) {
+    for await (const id of (await derive(sources)).ids()) yield { id };
+  },
+
+  async expect({ id = "" }, { stored }, sources) {
+    const derived = await derive(sources);
+    const { history, lacking } = await derived.ofObject(id, stored?.subject);
+    if (lacking !== undefined) return { is: "lost", isTolerated: true, lacks: eventsOf(lacking) }; // the event is named
+    if (history === undefined)
+      return {
+        is: "absent",
+        mayBeNeeded: true,
+        finding: { problem: "extra", says: "has a row, but no custody event" },
+      };
+    const { row, unfit, isWhole } = await rebuild(history, stored, sources);
+    const count = stored?.events ?? 0;
+    const earlier = count < history.facts.events ? await derived.factsAt(history, count) : undefined;
+    const isOlder = stored && earlier && differingColumns(stored, fromFacts(earlier)).length === 0;
+    const isOneBehind = count === history.facts.events - 1 && (isOlder || stored === undefined);
+    const erased =
+      history.facts.state === "erased" && stored?.wrapped_key.length ? ", and has its erased key again" : "";
+    const says = `is an older version, from before custody event ${count} of ${row.events}${erased}`;
+    return {
+      ...(isWhole ? { is: "present" } : { is: "lost", unfit, lacks: `the data key of the stored record ${id}` }),
+      row,
+      isTolerated: isOneBehind && (await derived.isPending(history)),
+      finding: isOlder ? { problem: "older", says } : undefined,
+    };
+  },
+};
+
+interface Rebuilt {
+  readonly row: Partial<ObjectTable>;
+  /** The columns that are wrong in every copy. */
+  readonly unfit: readonly string[];
+  /** False also if the key that wrapped the data key is out of reach, which the audit of the content reports. */
+  readonly isWhole: boolean;
+}
+
+/** Tries the stored row alone, then the object's upload and the backup, and last the rows that are damaged. */
+async function rebuild(history: ObjectHistory, stored: Holder | undefined, sources: VaultSources): Promise<Rebuilt> {
+  const holders = stored === undefined ? [] : [stored];
+  const own = await fill(history, holders, sources);
+  if (own.isWhole) return own;
+  for (const { db } of (await derive(sources)).copies)
+    for (const table of ["vault_object", "vault_upload"] as const)
+      holders.push(...(await db.selectFrom(table).select(keyColumns).where("id", "=", history.facts.id).execute()));
+  const copied = await fill(history, holders, sources);
+  // A key unwraps only for its own object, so without keys another row's cannot be told from the right one.
+  if (copied.isWhole || sources.keys === undefined) return copied;
+  const moved = await fill(history, [...holders, ...(await listDamaged(sources))], sources);
+  return moved.isWhole ? moved : copied;
+}
+
+/** The rows with a key or ciphertext that may be another object's. */
+const listDamaged = once(async (sources: VaultSources) => {
+  const { catalogue, ofObject } = await derive(sources);
+  const damaged: Holder[] = [];
+  for (const row of await catalogue.tables.db.selectFrom("vault_object").selectAll().execute()) {
+    const { history } = await ofObject(row.id);
+    const own = history && (await fill(history, [row], sources));
+    const isOwn = own !== undefined && own.unfit.length === 0 && differingColumns(row, own.row).length === 0;
+    if (!isOwn) damaged.push(row);
+  }
+  return damaged;
+});
+
+async function fill(history: ObjectHistory, holders: readonly Holder[], sources: VaultSources): Promise<Rebuilt> {
+  const { facts, stated } = history;
+  const ciphertext = holders
+    .flatMap(({ header, place }) => [place, null].map((at) => ({ header, place: at })))
+    .find(({ header, place }) => isCiphertextStated(facts.id, { header, storageId: place ?? facts.id }, stated));
+  const key =
+    facts.state === "erased"
+      ? { wrapped_key: fromBytes(new Uint8Array()), wrapper_id: holders[0]?.wrapper_id ?? "" }
+      : await findKey(facts.id, holders, sources);
+  const hasKey = typeof key === "object";
+  const unfit = [ciphertext === undefined && "header", key === "wrong" && "wrapped_key"];
+  return {
+    row: { ...fromFacts(facts), ...ciphertext, ...(hasKey && key) },
+    unfit: unfit.filter((column) => column !== false),
+    isWhole: hasKey && ciphertext !== undefined,
+  };
+}
+
+async function findKey(
+  id: string,
+  holders: readonly Holder[],
+  { keys }: VaultSources,
+): Promise<Pick<Holder, "wrapped_key" | "wrapper_id"> | "wrong" | "out of reach"> {
+  let failure: "wrong" | "out of reach" = "wrong";
+  for (const { wrapped_key } of holders) {
+    try {
+      const wrapper_id = wrapperIdOf(wrapped_key);
+      (await keys?.unwrap(wrapped_key, id))?.fill(0);
+      return { wrapped_key, wrapper_id };
+    } catch (error) {
+      if (!isAttestryError(error)) throw error;
+      if (error.code !== "FATAL_CORRUPT") failure = "out of reach";
+    }
+  }
+  return failure;
+}

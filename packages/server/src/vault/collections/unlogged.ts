@@ -1,0 +1,101 @@
+/** Uploads and labels have no entry in the log. A seal vouches for an upload, and its object's data key for a label. */
+import type { Collection, Expected } from "../../log/state/collection.ts";
+import type { WrappedKey } from "../catalogue/catalogue.ts";
+import { fromBytes, toUpload } from "../catalogue/rows.ts";
+import { type CatalogueTables, catalogueSchema, type UploadTable } from "../catalogue/schema.ts";
+import { examineLabel, sealLostFileName } from "../labels.ts";
+import { unlessDamaged } from "../state/history.ts";
+import { isLabelStated } from "../state/stated.ts";
+import { isUploadWhole } from "../state/uploads.ts";
+import { derive, type VaultSources } from "./derived.ts";
+
+export const uploads: Collection<UploadTable, VaultSources> = {
+  trust: "sealed",
+  schema: catalogueSchema,
+  table: "vault_upload",
+  key: ["id"],
+  record: "upload",
+  name: ({ id }) => `the upload ${id}`,
+  at: ({ id = "" }) => ({ object: id }),
+  secrets: ["wrapped_key"],
+
+  async expect({ id = "" }, { stored }, sources) {
+    // An upload without a seal is from the first releases, and counts as removed.
+    if (!stored?.seal) return { is: "absent", isTolerated: true };
+    const isWhole = async (): Promise<boolean> => isUploadWhole(toUpload(stored), sources.isSealed, sources.keys);
+    if (!(await isWhole().catch(unlessDamaged)))
+      return { is: "absent", finding: { problem: "changed", says: "was inserted or edited" } };
+    if ((await readKey(sources, "vault_object", id)) === undefined) return { is: "any" };
+    return { is: "absent", finding: { problem: "older", says: "was stored, but is there again" } };
+  },
+};
+
+type Label = CatalogueTables["vault_label"];
+
+/** The most seconds between an erasure and the removal of the object's label. */
+const labelDelay = 30;
+
+export const labels: Collection<Label, VaultSources> = {
+  trust: "sealed",
+  schema: catalogueSchema,
+  table: "vault_label",
+  key: ["object_id", "part"],
+  record: "label",
+  name: ({ object_id }) => `the label ${object_id}`,
+  at: ({ object_id = "" }) => ({ object: object_id }),
+
+  async *required(sources) {
+    for await (const id of (await derive(sources)).ids()) yield { object_id: id, part: "file" };
+  },
+
+  async expect({ object_id: id = "", part = "" }, { stored, older }, sources) {
+    const { keys } = sources;
+    const upload = await readKey(sources, "vault_upload", id);
+    const key = upload ?? (await readKey(sources, "vault_object", id));
+    const { facts, stated } = (upload ? undefined : await (await derive(sources)).ofObject(id))?.history ?? {};
+    if (facts?.erasedAt !== undefined) {
+      const finding = { problem: "extra", says: "is there, although its object was erased" } as const;
+      return { is: "absent", finding, isTolerated: Date.now() / 1000 - facts.erasedAt <= labelDelay };
+    }
+    if (key === undefined)
+      return { is: "absent", mayBeNeeded: true, finding: { problem: "extra", says: "belongs to no object" } };
+    const isRequired = part === "file" && isLabelStated(id, stated);
+    const [own, copy] = [await open(sources, key, part, stored), await open(sources, key, part, older)];
+    const finding = stored && ({ problem: "changed", says: "was changed, or is another object's" } as const);
+    if (own === "unknown" || own === "whole") return { is: "any" };
+    if (!isRequired) return own === "marked lost" ? { is: "any" } : { is: "absent", finding };
+    const row = (sealed: Uint8Array): Expected<Label> => {
+      return { is: "present", row: { object_id: id, part, sealed: fromBytes(sealed) }, finding };
+    };
+    if (older !== undefined && copy === "whole") return row(older.sealed);
+    if (own === "marked lost") return { is: "any" };
+    // The mark ends the alarm. A later repair can still restore the name.
+    const mark = keys && (await sealLostFileName(keys, key));
+    if (mark === undefined) return { is: "lost", finding };
+    return { ...row(mark), name: `the label ${id} (its file name needs a backup)` };
+  },
+};
+
+/** `unknown`: the data key is out of reach or damaged, so nothing can be checked. */
+async function open(
+  { keys }: VaultSources,
+  key: WrappedKey,
+  part: string,
+  row: Label | undefined,
+): Promise<"whole" | "marked lost" | "damaged" | "missing" | "unknown"> {
+  if (row === undefined) return "missing";
+  const label = keys && (await examineLabel(keys, key, [row.sealed]));
+  if (label === undefined) return "unknown";
+  if (label === "damaged" || !Object.hasOwn(label, part)) return "damaged";
+  return label.file === null ? "marked lost" : "whole";
+}
+
+async function readKey(
+  sources: VaultSources,
+  table: "vault_object" | "vault_upload",
+  id: string,
+): Promise<WrappedKey | undefined> {
+  const { db } = (await derive(sources)).catalogue.tables;
+  const row = await db.selectFrom(table).select(["wrapped_key", "wrapper_id"]).where("id", "=", id).executeTakeFirst();
+  return row && { id, wrappedKey: row.wrapped_key, wrapperId: row.wrapper_id };
+}
