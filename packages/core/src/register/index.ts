@@ -26,6 +26,7 @@ export {
   signApproval,
 } from "./approval.ts";
 export { type AskedFor, isAsAsked } from "./asked.ts";
+export { askedParties, outcomeOn } from "./asked-parties.ts";
 export { isCertifyStep } from "./certify.ts";
 export { type LedgerReason, NotTaken } from "./contract/not-taken.ts";
 export { type LedgerStep, ledgerStep } from "./contract/sending.ts";

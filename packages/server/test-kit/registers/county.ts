@@ -16,6 +16,10 @@ const names = [
   "senior",
   "clerk",
   "hospital",
+  "otherHospital",
+  "conveyancer",
+  "otherConveyancer",
+  "lender",
   "judge",
   "mother",
   "neighbour",
@@ -78,9 +82,14 @@ export function countyAt({ url, token }: TestServer): County {
 /** Fills the offices, and imports the births B1 (the mother's child), B2 (the neighbour's) and the owner's title 1. */
 export async function populate({ admin }: County, people: People): Promise<void> {
   const { officer, senior, clerk, hospital, judge, mother, neighbour, owner } = people;
+  const { otherHospital, conveyancer, otherConveyancer } = people;
   const offices = { officer: [officer.party], senior: [senior.party], court: [judge.party] };
-  await admin.proposeOfficials("land", offices);
-  await admin.proposeOfficials("births", { ...offices, clerk: [clerk.party], hospital: [hospital.party] });
+  await admin.proposeOfficials("land", { ...offices, conveyancer: [conveyancer.party, otherConveyancer.party] });
+  await admin.proposeOfficials("births", {
+    ...offices,
+    clerk: [clerk.party],
+    hospital: [hospital.party, otherHospital.party],
+  });
   await admin.proposeOfficials("court-orders", { judge: [judge.party], clerk: [clerk.party] });
   const births = [mother, neighbour].map(({ party }, at) => ({
     number: `B${at + 1}`,

@@ -18,7 +18,7 @@ import { answer, hashOf } from "../register.ts";
 import { adoption, countyAt, createPeople, opening, type People } from "./county.ts";
 
 export const people: People = createPeople();
-const { officer, senior, clerk, judge, mother, owner, buyer } = people;
+const { officer, senior, clerk, judge, mother, owner, buyer, otherHospital, otherConveyancer, lender } = people;
 
 /** The secrets in which the two notaries differ. */
 export interface Secret {
@@ -173,6 +173,17 @@ export async function diverge(
   await anybody.withdraw("land", withdrawn.application, await answer(owner, "withdrawal", hashOf(withdrawn), reason));
   const opposed = await sell();
   await anybody.object("land", opposed.application, await answer(owner, "objection", hashOf(opposed), reason));
+  // Cases of those who share an office with an audience, and a right that begins after the sales above.
+  await admin.refuse("land", opposed.application, reason);
+  const notice: Change[] = [{ verb: "add", kind: "notice", party: lender.party }];
+  expect("registered", await apply({ about: ["land", "1", "notify"], change: notice }, lender, officer));
+  const from = { party: (await admin.record("land", "2")).holders[0]?.party ?? "" };
+  const change: Change[] = [{ verb: "move", from, to: { party: buyer.party }, share: [1, 1] }];
+  const dealing = { about: ["land", "2", "dealing-by-attorney"], change, set: { price: name } } as const;
+  const dealt = expect("waiting", await apply(dealing, otherConveyancer, officer));
+  await anybody.object("land", dealt.application, await answer(buyer, "objection", hashOf(dealt), reason));
+  const report = { about: ["births", "B7", "notify"], change: [opening], set: { name } } as const;
+  expect("registered", await apply(report, otherHospital));
   await createRegisterDataClient({ url: server.url, token: server.token }).erase("births", born, {
     order: "5".repeat(64),
     reason,
@@ -195,5 +206,5 @@ export async function diverge(
     await assert.rejects(admin.record(register, number), { code: "UNAVAILABLE_MISMATCH" });
     mails.push((await smtp.mail(mails.length + 1)).body);
   }
-  return { server, hashes, sent: async () => [...(await follower.all(5)), ...mails] };
+  return { server, hashes, sent: async () => [...(await follower.all(9)), ...mails] };
 }

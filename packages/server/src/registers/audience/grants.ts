@@ -67,15 +67,6 @@ export function isBackedBy(
   return isOfficial(rules, { parties }) || holdsAll({ parties }, step, records);
 }
 
-/**
- * Whether the viewer is a party to the application: its applicant, somebody whom the change names, or somebody who must
- * approve it. A signature alone makes nobody a party, since anybody can sign.
- * @param records the records that the step touches
- */
-export function isApplicationParty(rules: Rules, viewer: Viewer, step: Step, records: readonly RecordState[]): boolean {
-  return namesAny(step, viewer.parties) || isAsked(rules, viewer, step, records);
-}
-
 /** Whether one of these parties is the step's applicant, or is named in its change. */
 export function namesAny({ applicant, change }: Step, parties: readonly Party[]): boolean {
   const named = [applicant, ...partiesIn(change)];
@@ -83,9 +74,9 @@ export function namesAny({ applicant, change }: Step, parties: readonly Party[])
 }
 
 /**
- * Whether the step needs the approval of an office that the viewer holds, or of a right that they have in its records.
+ * Whether the step may need the approval of an office that the viewer holds, or of a right that they have in its records.
  */
-function isAsked(rules: Rules, viewer: Viewer, step: Step, records: readonly RecordState[]): boolean {
+function mayBeAsked(rules: Rules, viewer: Viewer, step: Step, records: readonly RecordState[]): boolean {
   const isOwn = ({ party }: { readonly party?: Party | undefined }): boolean => viewer.parties.includes(party ?? "");
   const rule = rules.steps[step.name];
   if (rule !== undefined && isRepresented(rule) && rules.held.length > 0 && isRecordParty(viewer, records)) return true;
@@ -98,17 +89,24 @@ function isAsked(rules: Rules, viewer: Viewer, step: Step, records: readonly Rec
   });
 }
 
+/** Whether the viewer holds an office that decides the step, whoever has lodged it. */
+export function isExaminer(rules: Rules, viewer: Pick<Viewer, "parties">, step: Step): boolean {
+  const needs = rules.steps[step.name]?.needs.flat().map((word) => (word === "order" ? "court" : word)) ?? [];
+  return needs.some((office) => holdsOffice(rules, viewer, office) && !isOutside(rules, office, step, needs));
+}
+
 /**
- * Whether the viewer holds an office that decides the step. If somebody represents the parties in the step, and it
- * needs offices that are listed in `rules.apart`, only those offices count. Otherwise conveyancers could read each
- * other's files.
+ * Whether the office only brings such steps to the register, as a hospital or a conveyancer does. Its members are
+ * strangers to each other's cases. Either it acts for the parties before offices that decide, or the step needs nobody's
+ * approval but that of offices and the rule file does not show it the applications.
  */
-export function isExaminer(rules: Rules, viewer: Pick<Viewer, "parties">, { name }: Step): boolean {
-  const rule = rules.steps[name];
-  const offices = rule?.needs.flat().map((word) => (word === "order" ? "court" : word)) ?? [];
-  const apart = offices.filter((office) => rules.apart.includes(office));
-  const examiningOffices = rule !== undefined && isRepresented(rule) && apart.length > 0 ? apart : offices;
-  return examiningOffices.some((office) => holdsOffice(rules, viewer, office));
+function isOutside(rules: Rules, office: string, { name }: Step, needs: readonly string[]): boolean {
+  const { apart, amend, officials, steps, visibility } = rules;
+  const rule = steps[name];
+  if (apart.includes(office)) return false;
+  if (rule !== undefined && isRepresented(rule) && needs.some((word) => apart.includes(word))) return true;
+  if (office === "court" || amend.flat().includes(office) || !needs.every((word) => word in officials)) return false;
+  return !isGranted([...visibility.public, ...(visibility.offices[office] ?? [])], "application", name);
 }
 
 /**
@@ -118,7 +116,7 @@ export function isExaminer(rules: Rules, viewer: Pick<Viewer, "parties">, { name
 export function mayExamine(rules: Rules, viewer: Viewer, step: Step, records: readonly RecordState[]): boolean {
   if (isPublicRegister(rules) || holdsOffice(rules, viewer, "keeper")) return true;
   const held = holdsAll(viewer, step, records) ? records : [];
-  return coversDecisions(ownGrants(rules, viewer, held)) || isAsked(rules, viewer, step, held);
+  return coversDecisions(ownGrants(rules, viewer, held)) || mayBeAsked(rules, viewer, step, held);
 }
 
 /**

@@ -2,6 +2,7 @@
 import { encodeBase64Url } from "@attestry/core";
 import type { ApplicationState, ApplicationWarning, RegisterValue } from "@attestry/core/client";
 import {
+  askedParties,
   coversDecisions,
   type Grants,
   hashesIn,
@@ -9,13 +10,23 @@ import {
   isNameField,
   isPublicRegister,
   type Party,
+  type RecordState,
   type Rules,
   valuesIn,
 } from "@attestry/core/register";
 import { signersOf } from "../applications/approvals.ts";
 import { isBacked } from "../applications/strangers.ts";
+import { recordsAsFound } from "../audience/as-found.ts";
 import { readRights } from "../audience/damage.ts";
-import { holdsAll, isApplicationParty, isBackedBy, isOfficial, isRecordParty, ownGrants } from "../audience/grants.ts";
+import {
+  holdsAll,
+  isBackedBy,
+  isExaminer,
+  isOfficial,
+  isRecordParty,
+  namesAny,
+  ownGrants,
+} from "../audience/grants.ts";
 import { hasOwnWords, knownPartiesOf } from "../audience/own-words.ts";
 import { encodeStandIn, unnamedParty } from "../audience/stand-in.ts";
 import type { Viewer } from "../audience/viewer.ts";
@@ -59,8 +70,8 @@ export async function relationTo(
   // If records can be made confidential, no application is public: any one may be a request for confidentiality.
   const open = rules.visibility.confidentialBy === undefined ? rules.visibility.public : [];
   const grants = [...open, ...ownGrants(rules, viewer, holdsAll(viewer, step, records) ? records : [])];
-  const isParty = isApplicationParty(rules, viewer, step, records);
-  const readsFreeText = isParty || isRecordParty(viewer, records) || viewer.roles.includes("officers");
+  const { isParty, hadRight } = await findPart(context, rules, viewer, application, records);
+  const readsFreeText = isParty || hadRight || viewer.roles.includes("officers");
   const isVisible = isParty || isGranted([...open, ...ownGrants(rules, viewer, records)], "application", step.name);
   if (!isVisible && sent === undefined) return undefined;
   if (readsFreeText) return { viewer, grants, isParty, readsFreeText };
@@ -74,6 +85,29 @@ export async function relationTo(
   const isAuditor = viewer.roles.length > 0;
   const isHidden = hasOwnWords(rules, step, touched) || !(isAuditor || isPublicRegister(rules));
   return isHidden && sent === undefined ? undefined : { ...relation, isWithheld: isHidden || !isAuditor };
+}
+
+/**
+ * A party to an application is its applicant, somebody whom the change names, or somebody who must approve it by the
+ * records as the step found them. A signature alone makes nobody a party, since anybody can sign.
+ * @param records the step's records as they are now
+ * @returns also whether the viewer had a right in those records
+ */
+async function findPart(
+  context: ReadContext,
+  rules: Rules,
+  viewer: Viewer,
+  application: Application,
+  records: readonly RecordState[],
+): Promise<{ readonly isParty: boolean; readonly hadRight: boolean }> {
+  const { step, approvals } = application;
+  if (namesAny(step, viewer.parties) || isExaminer(rules, viewer, step)) return { isParty: true, hadRight: false };
+  const isOwn = (party: Party): boolean => viewer.parties.includes(party);
+  // Anybody can make a key, so a key alone does not have a history replayed.
+  const isKnown = isRecordParty(viewer, records) || (records.length > 0 && signersOf(approvals).some(isOwn));
+  const found = isKnown ? await recordsAsFound(context, application, records) : [];
+  const hadRight = isRecordParty(viewer, found);
+  return { isParty: hadRight && askedParties(rules, step, found).values().some(isOwn), hadRight };
 }
 
 /** The texts that are shown in place of free text. */

@@ -25,7 +25,7 @@ import { diverge, drawSecrets, people, type World } from "../../../test-kit/regi
 import { can, roles } from "../../access/roles.ts";
 import { leastAge } from "../../log/status/roots.ts";
 
-const { senior, hospital, neighbour, stranger } = people;
+const { senior, hospital, neighbour, stranger, conveyancer, lender } = people;
 const seed = process.env["ATTESTRY_TEST_SEED"] || "1";
 const secrets = drawSecrets(seed);
 
@@ -84,7 +84,7 @@ test("adoptions, confidential orders, names and reasons affect no response to a 
       register: Object.keys(records),
       number: [...new Set([...(records[register] ?? []), "JV-17"])],
       record: records[register],
-      application: register === "births" ? upTo(7, 3) : upTo(register === "land" ? 5 : 4),
+      application: register === "births" ? upTo(9, 3) : upTo(register === "land" ? 7 : 4),
       version: upTo(2),
       q: ["B", "JV", "C", secrets[0].name],
       holder: [secrets[0].name],
@@ -113,6 +113,7 @@ test("adoptions, confidential orders, names and reasons affect no response to a 
       keys: [neighbour, hospital],
       token,
     },
+    { name: "a rival conveyancer, and the holder of a later notice", who: stranger, keys: [conveyancer, lender] },
   ];
   const words = secrets.flatMap(({ name, reason, field }) => [name, reason, `"${field}"`]);
   const differences: string[] = [];
@@ -174,7 +175,7 @@ test("adoptions, confidential orders, names and reasons affect no response to a 
       for (const [at, said] of (one ?? []).entries()) {
         if (said.startsWith("200")) reached.add(route);
         const [a = "", b = ""] = [said, other?.[at] ?? ""].map((text) =>
-          measures.test(route) ? withoutNumbers(text) : text,
+          measures.test(route) ? withoutNumbers(text) : withoutPdfLength(text),
         );
         if (a !== b) differences.push(`${name}, ${method} ${path}, body ${at}: ${firstDifference(a, b)}`);
       }
@@ -193,6 +194,8 @@ test("adoptions, confidential orders, names and reasons affect no response to a 
 /** Routes that report durations, memory and disk space, or whose length depends on random hashes. */
 const measures = /^GET \/(metrics|v1\/history)|status$|\.pdf$/;
 const withoutNumbers = (text: string): string => text.replace(/[\d.]+(e-?\d+)?/g, "0");
+/** The length of a newly issued document depends on random hashes too. */
+const withoutPdfLength = (text: string): string => text.replace(/content-length: \d+(?=.*\{"pdf":)/s, "");
 
 function firstDifference(a: string, b: string): string {
   const at = Math.max(0, [...a].findIndex((letter, index) => letter !== b[index]) - 60);

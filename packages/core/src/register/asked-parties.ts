@@ -1,0 +1,43 @@
+/** Finds who must approve a step because of a right in its records, whether or not anybody has signed. */
+import { carryOut } from "./change.ts";
+import { findLosers } from "./losers.ts";
+import type { Outcome } from "./outcome.ts";
+import { Refused } from "./reasons.ts";
+import type { Entry, Party, RecordState } from "./record.ts";
+import { isRepresented } from "./representation.ts";
+import type { Rules } from "./rules.ts";
+import type { Step } from "./step.ts";
+
+/**
+ * The step's effect on these records. It checks no approval, so it says nothing about whether the step is allowed.
+ * @param now seconds of Unix time
+ * @returns undefined if the change does not fit the records
+ */
+export function outcomeOn(rules: Rules, step: Step, records: readonly RecordState[], now: number): Outcome | undefined {
+  const rule = rules.steps[step.name];
+  const record = records.find(({ number }) => number === step.record);
+  try {
+    return rule && carryOut({ rules, rule, record, others: records.filter((one) => one !== record), step, now });
+  } catch (error) {
+    if (error instanceof Refused) return undefined;
+    throw error;
+  }
+}
+
+/** The parties of these records whose approval the step's rule asks for, or whose entry blocks it until they approve. */
+export function askedParties(rules: Rules, step: Step, records: readonly RecordState[]): Set<Party> {
+  const [rule, outcome] = [rules.steps[step.name], outcomeOn(rules, step, records, step.at.time)];
+  if (rule === undefined || outcome === undefined) return new Set();
+  const needs = new Set([...rule.needs.flat(), ...(isRepresented(rule) ? ["losers"] : [])]);
+  const isAsked = ({ kind }: Entry): boolean => {
+    const { stops = [], unless } = rules.entries[kind] ?? {};
+    return needs.has(kind) || (unless === "holder" && (stops === "all" || stops.includes(step.name)));
+  };
+  const rights = [
+    ...(needs.has("owner") ? outcome.before.flatMap(({ holders }) => holders) : []),
+    ...(needs.has("holder") ? outcome.ended : []),
+    ...outcome.before.flatMap(({ entries }) => entries.filter(isAsked)),
+  ];
+  const losers = needs.has("losers") ? findLosers(outcome, rules) : [];
+  return new Set([...losers, ...rights.flatMap(({ party }) => party ?? [])]);
+}
