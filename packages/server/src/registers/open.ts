@@ -25,6 +25,7 @@ import { createSecretsKey, type RegistersLocation } from "./secrets/key.ts";
 import { createAllowance, type StrangerLimits } from "./state/allowance.ts";
 import { isDecided, isPending } from "./state/application.ts";
 import type { ReadContext, RegisterContext, Transaction } from "./state/context.ts";
+import { createLikenessIndex } from "./state/likeness-index.ts";
 import { openRegisterState } from "./state/open.ts";
 import { createWordIndex } from "./state/word-index.ts";
 import { openRegisterStore } from "./store.ts";
@@ -122,10 +123,13 @@ export async function openRegisters({
   const allowance = createAllowance(now, strangerLimits);
   const words = createWordIndex(store, () => key.secrets());
   opening.defer(words.close);
+  const likenesses = createLikenessIndex(store, reader, secrets);
+  opening.defer(likenesses.close);
   const reads: ReadContext = {
     allowance,
     reader,
     words,
+    likenesses,
     ledgers,
     rules,
     issuer,

@@ -9,6 +9,7 @@ import { approve, lodge, refuse } from "./applications/applications.ts";
 import { signersOf } from "./applications/approvals.ts";
 import { findKnown } from "./applications/strangers.ts";
 import { confidentialityOf } from "./audience/confidential.ts";
+import { mayHideDamage } from "./audience/damage.ts";
 import { anybody, type Viewer, withParties } from "./audience/viewer.ts";
 import { createCasework } from "./casework.ts";
 import { issueRecordCredential } from "./extracts/credentials.ts";
@@ -85,6 +86,7 @@ export function createRegisters(
     title: (register) => book.current(register).rules.title,
     isPublic: (register) => book.registers.includes(register) && isPublicRegister(book.current(register).rules),
     ledgerDoubt: (register) => doubtOfRegister(context, register),
+    mayHideDamage: (register, viewer) => book.registers.includes(register) && mayHideDamage(context, register, viewer),
     async record(register, number, viewer) {
       const own = view(register, viewer);
       const record = await own.readRecord(number);
@@ -102,7 +104,7 @@ export function createRegisters(
     find: async (register, by, viewer) =>
       view(register, viewer).everything(() =>
         "parcel" in by
-          ? reader.findRecords(register, [`parcel:${by.parcel}`], mostFound)
+          ? reader.findRecords(register, [`parcel:${by.parcel}`], mostFound).then(({ atLeast }) => [...atLeast])
           : findByHolder(context, register, by.holder, mostFound).then((found) => found.map(({ number }) => number)),
       ),
 

@@ -60,6 +60,8 @@ export interface Registers extends OwnRecords {
   isPublic(register: string): boolean;
   /** The reason, if any, why the register's ledger may have steps that its lists and searches lack. Never throws. */
   ledgerDoubt(register: string): string | undefined;
+  /** Whether "not found" could be false for this viewer, because the register has damage that is hidden from them. */
+  mayHideDamage(register: string, viewer: Pick<Viewer, "roles"> & { readonly hasKey: boolean }): boolean;
   record(register: string, number: string, viewer: Viewer): Promise<Shown<RegisterRecord>>;
   /** The records around this one, nearest first. */
   neighbours(register: string, number: string, viewer: Viewer): Promise<Shown<MappedRecord>[]>;

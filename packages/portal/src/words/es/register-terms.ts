@@ -407,6 +407,8 @@ export const terms: typeof en = {
     REPRESENTED:
       "Quienes no tienen llave de acceso no lo aprueban en persona. Compruebe el documento firmado o el poder de cada uno.",
     REMAINDER: "Parte de la cuota sigue a nombre de la persona fallecida. Compruebe que no falta ningún heredero.",
+    UNCOMPARED:
+      "No se pudo comparar con todas las inscripciones, así que puede haber un duplicado. Vuelva a mirar más tarde.",
     RUNS_OUT: "Vence pronto. Faltan aprobaciones, que se pueden dar hasta el",
   },
 };

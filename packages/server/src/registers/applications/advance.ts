@@ -41,7 +41,11 @@ export interface Outcome {
  */
 export async function reconsider(tx: Transaction, register: string, records?: readonly string[]): Promise<void> {
   checkLocksAll(tx);
-  for (const { number } of await tx.reader.listWaiting(register, records).catch(skipMismatch([]))) {
+  const waiting =
+    records === undefined
+      ? tx.reader.findWaiting(register).then(({ atLeast }) => atLeast)
+      : tx.reader.listWaiting(register, records);
+  for (const { number } of await waiting.catch(skipMismatch([]))) {
     const reconsiderOne = async (): Promise<void> => {
       // Deciding an earlier application may have changed this one.
       const application = await tx.reader.readApplication(register, number);
@@ -150,7 +154,7 @@ async function registerStep(tx: Transaction, rules: Rules, application: Applicat
 export async function concludeSubmitted(tx: Transaction, register: string): Promise<void> {
   const { rules } = tx.rules.current(register);
   const message = "The rules of the register have changed.";
-  for (const { number } of await tx.reader.listWaiting(register)) {
+  for (const { number } of (await tx.reader.findWaiting(register, true)).atLeast) {
     const application = await tx.reader.readApplication(register, number);
     if (application?.state !== "submitted") continue;
     const taken = await tx.ledgers.conclude(askLedger(tx, rules, application));

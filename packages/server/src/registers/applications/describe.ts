@@ -75,6 +75,7 @@ export function createDescriber(context: ReadContext, rules: Rules): Describe {
           read: evaluator.read,
           reader: context.reader,
           secrets: context.secrets,
+          likenesses: context.likenesses,
         },
         warnings,
       ),
@@ -87,14 +88,14 @@ export function createDescriber(context: ReadContext, rules: Rules): Describe {
  * register a declaration, before anybody could see a warning. So the warning stays until the record's next step.
  */
 async function warnOfDeclared(
-  { reader, rules, secrets }: ReadContext,
+  { reader, rules, secrets, likenesses }: ReadContext,
   { register, number, state, step }: Application,
 ): Promise<Pick<ApplicationSummary, "warnings">> {
   const rule = rules.current(register).rules.steps[step.name];
   if (state !== "registered" || !isDeclared({ register, state: rule?.to ?? "" })) return {};
   const [record] = await reader.readIntact(register, [step.record]);
   if (record?.version !== step.version + 1) return {};
-  const warnings = await findDuplicates({ application: number, step, reader, secrets }, record);
+  const warnings = await findDuplicates({ application: number, step, reader, secrets, likenesses }, record);
   return warnings.length === 0 ? {} : { warnings };
 }
 

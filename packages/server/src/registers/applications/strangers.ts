@@ -39,7 +39,7 @@ export async function findKnown(
 ): Promise<Party | undefined> {
   for (const party of parties) {
     if (isOfficial(rules.current(register).rules, { parties: [party] })) return party;
-    if ((await reader.findRecords(register, [`party:${party}`], 1)).length > 0) return party;
+    if ((await reader.findRecords(register, [`party:${party}`], 1)).atLeast.length > 0) return party;
   }
   return undefined;
 }

@@ -1,5 +1,4 @@
 /** Warnings to check before approving an application. They are advisory: people decide. */
-import { encodeHex } from "@attestry/core";
 import type { ApplicationWarning } from "@attestry/core/client";
 import {
   charges,
@@ -11,10 +10,12 @@ import {
   sharesKept,
   valuesIn,
 } from "@attestry/core/register";
-import { isPersonalField } from "../fields/likeness.ts";
+import { isLikenessField, isPersonalField, likenessOf, toLikenesses } from "../fields/likeness.ts";
 import type { ReadContext } from "../state/context.ts";
+import { takeOver } from "../state/imported.ts";
+import { skipMismatch } from "../state/mismatch.ts";
 
-export type WarningCode = ApplicationWarning["code"];
+export type WarningCode = Exclude<ApplicationWarning["code"], "UNCOMPARED">; // that one comes with DUPLICATE
 
 export interface Warned {
   /** The application's own number. */
@@ -27,10 +28,14 @@ export interface Warned {
   readonly read: (record: string) => Promise<RecordState | undefined>;
   readonly reader: ReadContext["reader"];
   readonly secrets: ReadContext["secrets"];
+  readonly likenesses: ReadContext["likenesses"];
 }
 
 /** Seconds before an application's deadline at which the warning starts. */
 const soon = 5 * 24 * 3600;
+
+/** The most records that a warning names. */
+const mostDuplicates = 3;
 
 type Find = (asked: Warned) => ApplicationWarning[] | Promise<ApplicationWarning[]>;
 
@@ -89,6 +94,7 @@ async function lateWarnings({
     of,
   );
   const [first] = record === undefined ? [] : await reader.readSteps(step.register, step.record);
+  if (first?.parsed.name === takeOver) return []; // an import does not say when something was reported
   const reported = (first?.parsed ?? step).at.time;
   return [...new Map(dates.map(({ name, digest }) => [name, digest]))].flatMap(([name, digest]) => {
     const late = rules.fields[name]?.late ?? 0;
@@ -126,23 +132,35 @@ async function likenessWarnings(asked: Warned): Promise<ApplicationWarning[]> {
  * @param record the step's record, if it exists
  */
 export async function findDuplicates(
-  { application, step, reader, secrets }: Pick<Warned, "application" | "step" | "reader" | "secrets">,
+  { application, step, ...context }: Pick<Warned, "application" | "step" | "reader" | "secrets" | "likenesses">,
   record: RecordState | undefined,
 ): Promise<ApplicationWarning[]> {
-  const { register } = step;
-  const numbers = await reader.findAlike(register, step.record, application);
-  if (numbers.length === 0) return [];
-  const [alike, opener] = await Promise.all([reader.readIntact(register, numbers), secrets()]);
-  const keysOf = async (fields: RecordState["fields"]): Promise<Set<string>> => {
-    const digests = fields.flatMap(({ name, digest }) => (isPersonalField(name) ? digest : []));
-    const opened = await opener.open(digests, { register, number: application });
-    const values = digests.flatMap((digest) => opened(digest)?.value ?? []);
-    return new Set(values.map((value) => encodeHex(opener.lookUpOf(value))));
-  };
-  const own = await keysOf([...(record?.fields ?? []), ...valuesIn(step.change)]);
+  const [{ register }, { reader, likenesses }] = [step, context];
+  const fields = [...(record?.fields ?? []), ...valuesIn(step.change)].filter(({ name }) => isLikenessField(name));
+  if (fields.length < 2) return [];
+  const secrets = await context.secrets();
+  const open = (some: RecordState["fields"]) =>
+    secrets.open(
+      some.map(({ digest }) => digest),
+      { register, number: application },
+    );
+  const own = toLikenesses(fields, await open(fields));
+  const found = await likenesses.find(register, own);
+  const isComplete = !("atLeast" in found);
+  const numbers = isComplete
+    ? found
+    : [...found.atLeast, ...(await reader.findAlike(register, step.record, application)).atLeast];
   const records: string[] = [];
-  for (const { number, fields } of alike) if (!own.isDisjointFrom(await keysOf(fields))) records.push(number);
-  return records.length === 0 ? [] : [{ code: "DUPLICATE", message: `It looks like ${records.join(", ")}.`, records }];
+  for (const other of await reader.readIntact(register, [...new Set(numbers)].sort())) {
+    if (other.number === step.record || records.length === mostDuplicates) continue;
+    const opened = await open(likenessOf(other)).catch(skipMismatch(() => undefined));
+    const same = toLikenesses(likenessOf(other), opened).filter(({ text }) => own.some((one) => one.text === text));
+    if (same.length >= 2 && same.some(({ name }) => isPersonalField(name))) records.push(other.number);
+  }
+  if (records.length > 0) return [{ code: "DUPLICATE", message: `It looks like ${records.join(", ")}.`, records }];
+  const message =
+    "It could not be compared with every record. Look again later, or ask the operator whether the register is damaged.";
+  return isComplete ? [] : [{ code: "UNCOMPARED", message }];
 }
 
 /** Warns of a share that stays with somebody who has died, as when an heir was left out. */

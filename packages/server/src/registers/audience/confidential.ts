@@ -7,12 +7,12 @@ import type { ReadContext } from "../state/context.ts";
 /** What is hidden from the public: nothing more than usual, the record's content, or its existence. */
 export type Confidentiality = "no" | "content" | "existence";
 
-/** A value that is misspelt or erased counts as "existence", the strictest level. */
+/** A value that is misspelt or erased counts as "existence", the strictest level. @throws UNAVAILABLE_MISMATCH */
 export async function confidentialityOf(context: ReadContext, record: RecordState): Promise<Confidentiality> {
   const { confidentialBy } = context.rules.current(record.register).rules.visibility;
   const field = record.fields.find(({ name }) => name === confidentialBy);
   if (field === undefined) return "no";
-  const opened = await (await context.secrets()).open([field.digest]);
+  const opened = await (await context.secrets()).open([field.digest], undefined, [record]);
   const value = opened(field.digest)?.value.trim().toLowerCase();
   return value === "no" || value === "content" ? value : "existence";
 }

@@ -35,7 +35,8 @@ test("in a closed register, a damaged record takes away no right in a step's oth
   using database = new DatabaseSync(join(server.data, "registers.db"), { timeout: 10_000 });
   database.exec(`UPDATE records SET state = replace(state, '"state":"open"', '"state":"closed"') WHERE record = '2'`);
   assert.equal((await clientOf(server, ofSound).application(register, application)).state, "waiting");
-  await assert.rejects(clientOf(server, ofDamaged).application(register, application), { code: "NOT_FOUND" });
+  for (const number of [application, 99])
+    await assert.rejects(clientOf(server, ofDamaged).application(register, number), { code: "UNAVAILABLE_MISMATCH" });
 
   // Naming the damaged record in a step on one's own does not reveal it.
   const change: Change[] = [{ verb: "close" }, { verb: "open", record: "2", holders, parcels: [{ number: "P1" }] }];

@@ -1,10 +1,18 @@
 /**
- * An error about damaged data would reveal that the data exists, so a reader who may not see the data is told that it
- * does not exist.
+ * An error about damaged data would reveal that the data exists, so it reads like absence to those who may not see it.
+ * While a register is damaged, they are then told of no absence in it.
  */
-import { isPublicRegister, type RecordState, type Rules, recordsOf, type Step } from "@attestry/core/register";
+import {
+  isGranted,
+  isPublicRegister,
+  type RecordState,
+  type Rules,
+  recordsOf,
+  type Step,
+} from "@attestry/core/register";
 import type { ReadContext } from "../state/context.ts";
 import { skipMismatch } from "../state/mismatch.ts";
+import type { Viewer } from "./viewer.ts";
 
 type Reads = Pick<ReadContext, "reader">;
 
@@ -25,4 +33,20 @@ export function readRights({ reader }: Reads, rules: Rules, step: Step): Promise
  */
 export async function readRightsToExamine({ reader }: Reads, rules: Rules, step: Step): Promise<RecordState[]> {
   return isPublicRegister(rules) ? [] : reader.readRecords(rules.register, recordsOf(step)).catch(skipMismatch([]));
+}
+
+/**
+ * Whether a damaged item may be one that this viewer could otherwise see. It does not depend on the item that they ask
+ * for, so a hidden record and an unused number still get the same answer.
+ */
+export function mayHideDamage(
+  { issuer, rules: book }: ReadContext,
+  register: string,
+  { roles, hasKey }: Pick<Viewer, "roles"> & { readonly hasKey: boolean },
+): boolean {
+  if (!issuer.state.log.mismatches.has({ part: "registers", register })) return false;
+  const { rules } = book.current(register);
+  const own = roles.flatMap((role) => rules.visibility[role]);
+  if (isPublicRegister(rules) || (isGranted(own, "record") && isGranted(own, "application"))) return false;
+  return hasKey || own.length > 0 || rules.visibility.public.length > 0;
 }

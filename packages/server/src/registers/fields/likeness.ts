@@ -3,6 +3,7 @@
  * twins look like one child registered twice.
  */
 import type { RecordState } from "@attestry/core/register";
+import { plainName } from "./plain-name.ts";
 
 const alike = new Set(["name", "mother", "father", "parent", "date-of-birth"]);
 
@@ -19,4 +20,23 @@ export function isPersonalField(name: string): boolean {
 /** The record's compared fields. A record with holders or parcels has none, since one person may hold many titles. */
 export function likenessOf({ holders, parcels, fields }: RecordState): RecordState["fields"] {
   return holders.length + parcels.length > 0 ? [] : fields.filter(({ name }) => isLikenessField(name));
+}
+
+/** A compared value. */
+export interface Likeness {
+  /** The field's name. */
+  readonly name: string;
+  /** Equal for the same field with the same value, whatever its case, accents and punctuation. */
+  readonly text: string;
+}
+
+/** The compared values of these fields, without erased ones. */
+export function toLikenesses(
+  fields: RecordState["fields"],
+  opened: (digest: string) => { readonly value: string } | undefined,
+): Likeness[] {
+  return fields.flatMap(({ name, digest }) => {
+    const value = isLikenessField(name) ? opened(digest)?.value : undefined;
+    return value === undefined ? [] : { name, text: plainName(`${name} ${value}`) };
+  });
 }

@@ -5,7 +5,17 @@
 
 import { AttestryError, encodeHex } from "@attestry/core";
 import type { ErasureAnswer, ErasureRequest } from "@attestry/core/client";
-import { encodeErasure, type Hash, hashesIn, isNameField, isPublicRegister, valuesIn } from "@attestry/core/register";
+import {
+  encodeErasure,
+  type Hash,
+  hashesIn,
+  isNameField,
+  isPublicRegister,
+  type Party,
+  partiesOf,
+  valuesIn,
+} from "@attestry/core/register";
+import { requireComplete } from "../../log/map/incomplete.ts";
 import type { ReadContext, RegisterContext } from "../state/context.ts";
 import { importedBy, takeOver } from "../state/imported.ts";
 import type { CheckedSecrets } from "../state/values.ts";
@@ -54,7 +64,7 @@ function isDamaged({ issuer }: ReadContext, register: string): boolean {
  * values that were erased after the backup.
  */
 async function findDigests(
-  { reader }: ReadContext,
+  context: ReadContext,
   secrets: CheckedSecrets,
   [register, number]: readonly [string, string],
   { fields, holders }: ErasureRequest,
@@ -62,8 +72,7 @@ async function findDigests(
   const isAll = fields === undefined && holders === undefined;
   const plain = (name: string): string => encodeHex(secrets.lookUpOf(name));
   const wanted = new Set(holders?.map(plain));
-  const isElsewhere = async (party: Hash): Promise<boolean> =>
-    (await reader.findRecords(register, [`party:${party}`], 2)).some((record) => record !== number);
+  const { reader } = context;
   const steps = await reader.readSteps(register, number);
   const changes = steps.flatMap(({ parsed }) => parsed.change);
   const all = [...hashesIn(changes)];
@@ -76,6 +85,7 @@ async function findDigests(
     const field = valuesIn(changes).find(({ digest }) => digest === hash)?.name;
     return isAll || (field === undefined || isNameField(field) ? wanted.size > 0 : fields?.includes(field));
   });
+  const shared: Hash[] = [];
   for (const hash of hashes) {
     const opening = opened(hash);
     if (opening === undefined) continue;
@@ -85,7 +95,41 @@ async function findDigests(
       isShared || isNameField(opening.field)
         ? wanted.has(plain(opening.value))
         : fields?.includes(opening.field) === true;
-    if (isAll ? !isShared || !(await isElsewhere(hash)) : isNamed) found.push(hash);
+    if (isAll && isShared) shared.push(hash);
+    else if (isAll || isNamed) found.push(hash);
   }
-  return found;
+  return [...found, ...(await findOnlyHere(context, [register, number], shared))];
+}
+
+/**
+ * Those of these parties that have no right in another record, of any register. The index can show that a party has one,
+ * but only the records themselves that it has none.
+ * @throws UNAVAILABLE_MISMATCH if a record cannot be checked
+ */
+async function findOnlyHere(
+  { reader, rules }: ReadContext,
+  [register, number]: readonly [string, string],
+  parties: readonly Party[],
+): Promise<Party[]> {
+  const onlyHere = new Set<Party>();
+  for (const party of parties) {
+    const { atLeast } = await reader.findRecords(register, [`party:${party}`], 2);
+    if (atLeast.every((record) => record === number)) onlyHere.add(party);
+  }
+  for (const other of rules.registers) {
+    if (onlyHere.size === 0) break;
+    const sharing = await reader.filterRecords(
+      other,
+      (record) => (other !== register || record.number !== number) && !onlyHere.isDisjointFrom(partiesOf(record)),
+    );
+    for (const record of requireComplete(sharing, cannotTell))
+      for (const party of partiesOf(record)) onlyHere.delete(party);
+  }
+  return [...onlyHere];
+}
+
+function cannotTell(): AttestryError {
+  const message =
+    "Nothing was erased: a record is damaged, so the notary cannot tell whether it needs one of these names. Run attestry repair, or name the fields and holders to erase.";
+  return new AttestryError("UNAVAILABLE_MISMATCH", message);
 }

@@ -85,7 +85,7 @@ export async function findRecordsOf(
   limit: number,
 ): Promise<{ readonly records: RecordState[]; readonly isComplete: boolean }> {
   const isComplete = await words.catchUp(register);
-  const held = await reader.findRecords(
+  const { atLeast: held } = await reader.findRecords(
     register,
     parties.map((party) => `party:${party}`),
     limit,

@@ -16,7 +16,9 @@ export async function searchRecords(
   const spellings = [...new Set([wanted, wanted.toUpperCase()])];
   const begun = await Promise.all(spellings.map((begins) => context.reader.searchRecords(register, begins, limit)));
   const isNumber = (number: string): boolean => spellings.some((begins) => number.startsWith(begins));
-  const found: RecordState[] = begun.flat().filter(({ number }) => isGranted(grants, "parcels") || isNumber(number));
+  const found: RecordState[] = begun
+    .flatMap(({ atLeast }) => atLeast)
+    .filter(({ number }) => isGranted(grants, "parcels") || isNumber(number));
   const places = (record: RecordState): Hash[] =>
     placesOf(record).flatMap(({ name, digest }) => (isGranted(grants, "field", name) ? digest : []));
   // A town's name, or its largest owner's, may be in many thousands of records, so the look-up is limited. The limit
@@ -73,7 +75,8 @@ async function findByValue(
 ): Promise<RecordState[]> {
   const secrets = await context.secrets();
   const lookUps = texts.flatMap((text) => secrets.lookUpsOf(text));
-  const { hashes, numbers } = await context.reader.suggest(register, lookUps, mostValues, withHolders ? limit : 0);
+  const suggestion = await context.reader.suggest(register, lookUps, mostValues, withHolders ? limit : 0);
+  const [{ hashes }, numbers] = [suggestion, [...suggestion.numbers.atLeast]];
   const suggested = (record: RecordState): Hash[] => hashesOf(record).filter((hash) => hashes.has(hash));
   const isWanted = (value: string): boolean =>
     secrets.lookUpsOf(value).some((own) => lookUps.some((one) => equalBytes(one, own)));

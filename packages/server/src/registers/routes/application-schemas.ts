@@ -146,9 +146,19 @@ const summary = {
     Type.Array(
       resource("ApplicationWarning", "Something to check before approval", {
         code: Type.String({
-          enum: ["DUPLICATE", "REPEATED", "CHARGE", "RUNS_OUT", "LATE", "IDENTITY", "REPRESENTED", "REMAINDER"],
+          enum: [
+            "DUPLICATE",
+            "REPEATED",
+            "CHARGE",
+            "RUNS_OUT",
+            "LATE",
+            "IDENTITY",
+            "REPRESENTED",
+            "REMAINDER",
+            "UNCOMPARED",
+          ],
           description:
-            "DUPLICATE: the record may exist already. REPEATED: an earlier application asks for the same. CHARGE: one stays on the record. RUNS_OUT: the time for the missing approvals is nearly over. LATE: a date was reported late. IDENTITY: a key takes over somebody's rights. REPRESENTED: somebody acts for parties without a key. REMAINDER: a share stays with somebody who has died",
+            "DUPLICATE: the record may exist already. REPEATED: an earlier application asks for the same. CHARGE: one stays on the record. RUNS_OUT: the time for the missing approvals is nearly over. LATE: a date was reported late. IDENTITY: a key takes over somebody's rights. REPRESENTED: somebody acts for parties without a key. REMAINDER: a share stays with somebody who has died. UNCOMPARED: the search for duplicates could not cover every record",
         }),
         message: Type.String(),
         records: Type.Optional(Type.Array(Type.String(), { description: "Possible duplicates" })),

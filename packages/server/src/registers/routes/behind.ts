@@ -7,10 +7,11 @@ import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { Notary } from "../../notary/notary.ts";
 import { sayBehind } from "../../notary/routes/behind.ts";
 import type { Registers } from "../registers.ts";
+import { accountOf } from "./access.ts";
 
 export interface BehindParts {
   readonly notary: Pick<Notary, "checkBehind">;
-  readonly registers: Pick<Registers, "ledgerDoubt">;
+  readonly registers: Pick<Registers, "ledgerDoubt" | "mayHideDamage">;
 }
 
 interface Params {
@@ -37,12 +38,14 @@ export function markWhenBehind(app: FastifyInstance, parts: BehindParts): void {
   });
 }
 
-/** The error to send instead of "not found" when the notary may be behind, and so cannot be sure. */
-export async function doubtAbsence(
-  parts: BehindParts,
-  { method, params }: FastifyRequest,
-): Promise<AttestryError | undefined> {
+/** The error to send instead of "not found" when the notary may be behind or the register damaged, and so cannot be sure. */
+export async function doubtAbsence(parts: BehindParts, request: FastifyRequest): Promise<AttestryError | undefined> {
+  const { method, headers } = request;
+  const { register } = request.params as Params;
+  const hasKey = method === "POST" || headers["x-attestry-pass"] !== undefined; // such a body may have a signature
+  if (register !== undefined && parts.registers.mayHideDamage(register, { ...accountOf(request), hasKey }))
+    return new AttestryError("UNAVAILABLE_MISMATCH");
   if (method !== "GET") return undefined;
-  const behind = await doubtList(parts, (params as Params).register);
+  const behind = await doubtList(parts, register);
   return behind ? new AttestryError("UNAVAILABLE_LOG", `${behind} It cannot tell whether that exists.`) : undefined;
 }

@@ -63,7 +63,9 @@ export async function deferPageChanges(context: ReadContext, page: string): Prom
 
 /** Undefined if nothing is pending. */
 async function describePending(context: ReadContext, register: string): Promise<string | undefined> {
-  const applications = await context.reader.listWaiting(register);
+  const { atLeast: suggested } = await context.reader.findWaiting(register);
+  // An application that the index hides would lose its signatures. A damaged one cannot be registered anyway.
+  const applications = suggested.length > 0 ? suggested : (await context.reader.findWaiting(register, true)).atLeast;
   const proposals = (await listProposals(context, register)).filter(
     ({ approvedBy, missing }) => approvedBy.length > 0 && missing.every(({ as }) => as !== "ledger"),
   );

@@ -13,6 +13,7 @@ import { type Hash, hashOfValue, isNameField } from "@attestry/core/register";
 import { isLikenessField } from "../fields/likeness.ts";
 import { cellOf } from "../fields/map-cells.ts";
 import { isOutlineField, isPlaceField } from "../fields/places.ts";
+import { plainName } from "../fields/plain-name.ts";
 import { withPlainLetters } from "../fields/words.ts";
 import type { Secret } from "../store.ts";
 
@@ -144,13 +145,4 @@ function openSealed(key: KeyObject, digest: Uint8Array, sealed: Uint8Array, loca
 function lettersOf(name: string): string {
   if (/^[ -~]*$/.test(name)) return name.toLowerCase().replace(/[^a-z0-9]+/g, "");
   return withPlainLetters(plainName(name).replace(/[^\p{L}\p{N}]+/gu, ""));
-}
-
-function plainName(name: string): string {
-  return name
-    .normalize("NFKD")
-    .replace(/\p{M}/gu, "")
-    .replace(/[\p{P}\s]+/gu, " ")
-    .trim()
-    .toLowerCase();
 }

@@ -5,6 +5,7 @@ import type { EarlierIssuer } from "../../access/hand-over.ts";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { RegisterLedgers } from "../ledger/ledgers.ts";
 import type { Allowance } from "./allowance.ts";
+import type { LikenessIndex } from "./likeness-index.ts";
 import type { RegisterReader } from "./reader.ts";
 import type { RuleBook } from "./rule-book.ts";
 import type { CheckedSecrets } from "./values.ts";
@@ -15,6 +16,7 @@ import type { RegisterWriter } from "./writer.ts";
 export interface ReadContext {
   readonly reader: RegisterReader;
   readonly words: WordIndex;
+  readonly likenesses: LikenessIndex;
   readonly rules: RuleBook;
   readonly ledgers: RegisterLedgers;
   /** The remaining storage quota of strangers (people with no office and no right in the record). */

@@ -1,10 +1,11 @@
 /**
  * The one way to read the state of registers. Everything that decides or shows something reads through it, and gets
  * only data that the log vouches for. Indexes only suggest candidates, so a search may miss a record, but shows no
- * false one.
+ * false one: its result is `Incomplete`.
  */
 import { encodeHex } from "@attestry/core";
 import { type Hash, type RecordState, recordsOf } from "@attestry/core/register";
+import type { Incomplete, Listing } from "../../log/map/incomplete.ts";
 import type { Fact, Proved } from "../../log/map/own-state.ts";
 import type { Secrets } from "../secrets/secrets.ts";
 import {
@@ -31,14 +32,25 @@ import { type SubscriptionReader, subscriptionReader } from "./subscriptions.ts"
  * If an item does not match the log, methods that ask for it by id throw UNAVAILABLE_MISMATCH; searches and lists of a
  * whole register leave it out.
  */
-export interface RegisterReader extends Pick<RegisterStore, Searches>, SubscriptionReader {
+export interface RegisterReader extends SubscriptionReader {
+  /** The numbers of records with one of these holders (`party:ID`) or parcels (`parcel:NUMBER`), sorted. */
+  findRecords(...query: Parameters<RegisterStore["findRecords"]>): Promise<Incomplete<string>>;
+  /** The numbers of records that the stored index suggests as duplicates. */
+  findAlike(...query: Parameters<RegisterStore["findAlike"]>): Promise<Incomplete<string>>;
+  /** Newest first. */
+  listNews(...query: Parameters<RegisterStore["listNews"]>): Promise<Incomplete<NewsItem>>;
+  /**
+   * The register's records that satisfy `isMeant`. It reads them all and compares their number with the log's, so call
+   * it only where a search is not enough, and while no step is registered.
+   */
+  filterRecords(register: string, isMeant: (record: RecordState) => boolean): Promise<Listing<Proved<RecordState>>>;
   readRecord(register: string, record: string): Promise<Proved<RecordState> | undefined>;
   /** Reads the records with these numbers, and leaves out those that do not exist. */
   readRecords(register: string, records: readonly string[]): Promise<Proved<RecordState>[]>;
   /** Reads candidates from an index, and leaves out the records that do not exist or are damaged. */
   readIntact(register: string, records: readonly string[]): Promise<Proved<RecordState>[]>;
   /** Records whose number has this prefix, followed by records with a parcel whose number has it. */
-  searchRecords(register: string, begins: string, limit: number): Promise<Proved<RecordState>[]>;
+  searchRecords(register: string, begins: string, limit: number): Promise<Incomplete<Proved<RecordState>>>;
   /**
    * What the indexes list under these search keys. It is not checked: the caller must read the records and the values.
    * @param mostValues the most matching hashes whose records are looked up; default: all
@@ -49,9 +61,9 @@ export interface RegisterReader extends Pick<RegisterStore, Searches>, Subscript
     lookUps: readonly Uint8Array[],
     mostValues: number | undefined,
     mostHeld: number,
-  ): Promise<{ readonly hashes: ReadonlySet<Hash>; readonly numbers: string[] }>;
+  ): Promise<{ readonly hashes: ReadonlySet<Hash>; readonly numbers: Incomplete<string> }>;
   /** Records that the index has in these geographic grid cells. The caller must check their real location. */
-  findOutlines(register: string, cells: readonly string[]): Promise<Proved<RecordState>[]>;
+  findOutlines(register: string, cells: readonly string[]): Promise<Incomplete<Proved<RecordState>>>;
   /** The next records by number. None is left out unless it is deleted while the pages are read. */
   scanRecords(register: string, after: string, limit: number): Promise<RecordPage>;
   /** How many records exist according to the log but have no row, so that `scanRecords` misses them. */
@@ -69,9 +81,14 @@ export interface RegisterReader extends Pick<RegisterStore, Searches>, Subscript
   /** Whether an unsigned application has that number, even one that has expired. */
   isReceived(register: string, number: number): Promise<boolean>;
   /** Newest first, without those that no party has signed. `waiting` includes those submitted to a ledger. */
-  listApplications(...query: Parameters<RegisterStore["listApplications"]>): Promise<Proved<Application>[]>;
-  /** Pending applications, oldest first: those that touch any of these records, or those of the whole register. */
-  listWaiting(register: string, records?: readonly string[]): Promise<Proved<Application>[]>;
+  listApplications(...query: Parameters<RegisterStore["listApplications"]>): Promise<Incomplete<Proved<Application>>>;
+  /** The pending applications that touch any of these records, oldest first. */
+  listWaiting(register: string, records: readonly string[]): Promise<Proved<Application>[]>;
+  /**
+   * The register's pending applications that match the log, oldest first. It reads the applications that the index
+   * suggests, or with `isThorough` every one that the log has, so that a deleted row is reported.
+   */
+  findWaiting(register: string, isThorough?: boolean): Promise<Incomplete<Proved<Application>>>;
   /** The numbers of applications on their way to the ledger that open a title for one of these parcels. */
   listClaims(register: string, parcels: readonly string[]): Promise<number[]>;
   /** Oldest first. */
@@ -90,8 +107,6 @@ export interface RecordPage {
   /** The value to pass as `after` to get the next page; undefined if this page is the last. */
   readonly next: string | undefined;
 }
-
-type Searches = "findRecords" | "findAlike" | "listNews";
 
 export interface ReaderParts {
   readonly store: RegisterStore;
@@ -141,9 +156,18 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
     register: string,
     candidates: Promise<string[]>,
     isMeant: (record: RecordState) => boolean = () => true,
-  ): Promise<string[]> {
+  ): Promise<Incomplete<string>> {
     const records = await prover.fitting("record", register, await candidates);
-    return records.filter(isMeant).map(({ number }) => number);
+    return { atLeast: records.filter(isMeant).map(({ number }) => number) };
+  }
+
+  async function scanRecords(register: string, after: string, limit: number): Promise<RecordPage> {
+    const numbers = (await store.scanRecords(register, after, limit)).map(({ record }) => record);
+    const records = await prover.fitting("record", register, numbers);
+    const whole = new Set(records.map(({ number }) => number));
+    const damaged = numbers.filter((number) => !whole.has(number));
+    for (const id of damaged) prover.refusal({ kind: "record", register, id });
+    return { records, damaged, next: numbers.length < limit ? undefined : numbers.at(-1) };
   }
 
   async function countMissing(register: string): Promise<number> {
@@ -163,15 +187,20 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
     readRecord: (register, record) => one("record", register, record),
     readRecords: (register, records) => all("record", register, records),
     readIntact: (register, records) => prover.fitting("record", register, records),
-    async scanRecords(register, after, limit) {
-      const numbers = (await store.scanRecords(register, after, limit)).map(({ record }) => record);
-      const records = await prover.fitting("record", register, numbers);
-      const whole = new Set(records.map(({ number }) => number));
-      const damaged = numbers.filter((number) => !whole.has(number));
-      for (const id of damaged) prover.refusal({ kind: "record", register, id });
-      return { records, damaged, next: numbers.length < limit ? undefined : numbers.at(-1) };
-    },
+    scanRecords,
     countMissing,
+    async filterRecords(register, isMeant) {
+      const [found, checked] = [[] as Proved<RecordState>[], new Set<string>()];
+      for (let after: string | undefined = ""; after !== undefined; ) {
+        const { records, next }: RecordPage = await scanRecords(register, after, pageLength);
+        for (const { number } of records) checked.add(number);
+        found.push(...records.filter(isMeant));
+        after = next;
+      }
+      if (checked.size === (await tally(register)).records) return found;
+      await countMissing(register); // reports deleted rows
+      return { atLeast: found };
+    },
     listTitles: async (register, parcels) => [...new Set((await all("titles", register, parcels)).flat())],
     countRecords: async (register) => (await tally(register)).records,
     lastNumber: async (register) => (await tally(register)).lastNumber,
@@ -199,14 +228,18 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
         if (numbers.length < limit) break;
         before = numbers.at(-1);
       }
-      return found.slice(0, limit);
+      return { atLeast: found.slice(0, limit) };
     },
-    async listWaiting(register, records) {
-      const applications =
-        records === undefined
-          ? await fitting(register, (await store.listWaiting(register)).map(({ number }) => number)) // biome-ignore format: one line
-          : parsed(await all("application", register, (await all("line", register, records)).flat()));
-      return applications.filter((one) => listedAs(one) === "waiting").sort((a, b) => a.number - b.number);
+    listWaiting: async (register, records) =>
+      waitingOf(parsed(await all("application", register, (await all("line", register, records)).flat()))),
+    async findWaiting(register, isThorough = false) {
+      const numbers = isThorough
+        ? Array.from({ length: (await tally(register)).lastNumber }, (_, at) => at + 1)
+        : (await store.listWaiting(register)).map(({ number }) => number);
+      const found: Proved<Application>[] = [];
+      for (let at = 0; at < numbers.length; at += pageLength)
+        found.push(...waitingOf(await fitting(register, numbers.slice(at, at + pageLength))));
+      return { atLeast: waitingOf(found) };
     },
     listClaims: async (register, parcels) => (await all("claims", register, parcels)).flat(),
     listObjections: async (register, application) => (await one("objections", register, application)) ?? [],
@@ -221,7 +254,8 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
       ),
     async searchRecords(register, begins, limit) {
       const records = await prover.fitting("record", register, await store.searchRecords(register, begins, limit));
-      return records.filter((record) => [record, ...record.parcels].some(({ number }) => number.startsWith(begins)));
+      const isMeant = ({ number }: { readonly number: string }): boolean => number.startsWith(begins);
+      return { atLeast: records.filter((record) => [record, ...record.parcels].some(isMeant)) };
     },
     async suggest(register, lookUps, mostValues, mostHeld) {
       const digests = await store.findSecrets(lookUps, mostValues);
@@ -230,17 +264,21 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
         store.findPlaces(register, digests),
         mostHeld === 0 ? [] : store.findRecords(register, hashes.map((party) => `party:${party}`), mostHeld),
       ]); // biome-ignore format: one line for each
-      return { hashes: new Set(hashes), numbers: [...new Set([...filed.slice(0, maxPlaces), ...held])].sort() };
+      return {
+        hashes: new Set(hashes),
+        numbers: { atLeast: [...new Set([...filed.slice(0, maxPlaces), ...held])].sort() },
+      };
     },
     async findOutlines(register, cells) {
       const digests = await store.findSecrets(cells.map((await secrets()).lookUpOfCell));
-      return prover.fitting("record", register, (await store.findPlaces(register, digests)).slice(0, maxPlaces));
+      const numbers = (await store.findPlaces(register, digests)).slice(0, maxPlaces);
+      return { atLeast: await prover.fitting("record", register, numbers) };
     },
     findAlike: (register, ...query) => matching(register, store.findAlike(register, ...query)),
     async listNews(register, which, limit) {
       const rows = await store.listNews(register, which, limit);
       const applications = await fitting(register, rows.map(({ application }) => application)); // biome-ignore format: one line
-      return rows.flatMap(
+      const atLeast = rows.flatMap(
         (row) =>
           newsOf(
             row,
@@ -248,12 +286,19 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
             which.record,
           ) ?? [],
       );
+      return { atLeast };
     },
   };
 }
 
 /** The most candidates that a search by place checks. */
 const maxPlaces = 2000;
+
+/** How many items a pass over a whole register checks at once. */
+const pageLength = 1000;
+
+const waitingOf = <A extends Application>(applications: readonly A[]): A[] =>
+  applications.filter((one) => listedAs(one) === "waiting").sort((a, b) => a.number - b.number);
 
 function listedAs({ state }: Application): Application["state"] {
   return state === "submitted" ? "waiting" : state;

@@ -21,7 +21,7 @@ export async function findNeighbours(
   const box = boxOf(own?.outline as object | undefined);
   if (box === undefined) return own && [];
   const around = surroundingsOf(box);
-  const candidates = await reader.findOutlines(record.register, cellsIn(around));
+  const { atLeast: candidates } = await reader.findOutlines(record.register, cellsIn(around));
   const others = candidates.filter(({ number }) => number !== record.number);
   const mapped = await Promise.all(others.map((other) => view.mapped(other).catch(skipMismatch(undefined))));
   const { held } = view.rules;

@@ -71,7 +71,7 @@ export async function listApplications(
   };
   for (let last = before; ; ) {
     const which = { record, state: isPendingOnly ? "waiting" : state, before: last } as const;
-    const page = await reader.listApplications(rules.register, which, pageLength);
+    const { atLeast: page } = await reader.listApplications(rules.register, which, pageLength);
     const summaries = await showEach(page, summarize, record);
     for (const [at, { approvals }] of page.entries()) {
       const summary = summaries[at];
@@ -166,7 +166,7 @@ export async function listNews(
   if (view.viewer.parties.length === 0 || which.record === undefined) checkSeesAllNews(view);
   const found: Shown<RegisterNews>[] = [];
   for (let { before } = which; ; ) {
-    const page = await reader.listNews(view.rules.register, { ...which, before }, mostNews);
+    const { atLeast: page } = await reader.listNews(view.rules.register, { ...which, before }, mostNews);
     const news = await showEach(page, (item) => view.news(item, base), which.record);
     found.push(...news.filter((one) => one !== undefined));
     if (page.length < mostNews || found.length >= mostNews) return found.slice(0, mostNews);

@@ -1,0 +1,9 @@
+/** The name in lower case, without accents and punctuation. */
+export function plainName(name: string): string {
+  return name
+    .normalize("NFKD")
+    .replace(/\p{M}/gu, "")
+    .replace(/[\p{P}\s]+/gu, " ")
+    .trim()
+    .toLowerCase();
+}
