@@ -57,6 +57,13 @@ test("a title is sold in a register on the local ledger", async (t) => {
   assert.equal(sale.state, "registered");
   const shown = await runJson(["register", "show", "land", "4711", "--server", url, "--data", data], { home });
   assert.deepEqual([shown.code, shown.values[0].version], [0, 3], shown.stdout);
+
+  // The admin.token of another notary does not keep its owner from reading what is public; a named token must be valid.
+  writeFileSync(join(home, "admin.token"), "of-another-notary", { mode: 0o600 });
+  const show = (...more: string[]) => run(["register", "show", "land", "4711", "--server", url, ...more], { home });
+  const asStranger = await show("--data", home);
+  assert.deepEqual([asStranger.code, /does not accept .*admin\.token/.test(asStranger.stderr)], [0, true]);
+  assert.notEqual((await show("--token-file", "admin.token")).code, 0);
 });
 
 test("the ledger's contract is deployed, and shows its member", async (t) => {

@@ -14,7 +14,8 @@ import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { guardLines } from "../guard/state-lines.ts";
 import { examples } from "../help.ts";
-import { type AdministratorOptions, addAdministratorOptions, administratorToken } from "../settings/administrator.ts";
+import { type AdministratorOptions, addAdministratorOptions } from "../settings/administrator.ts";
+import { optionalToken } from "../settings/optional-token.ts";
 import { isLoopback, serverUrl } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { count } from "../terminal/progress.ts";
@@ -43,11 +44,12 @@ async function showStatus({ output }: Context, options: Options): Promise<ExitCo
   const notary = createNotaryClient({ url });
   const open = await notary.status();
   if (open.mirror !== undefined) return showMirror(url, options, output);
-  const token = open.repairNeeded || open.guardAlarm ? tokenFor(url, options) : undefined;
-  const status = token === undefined ? open : await createNotaryClient({ url, token }).status();
+  const account = open.repairNeeded || open.guardAlarm ? tokenFor(url, options) : {};
+  const { token } = account;
+  const status = token === undefined ? open : await createNotaryClient({ url, ...account }).status();
   const problem = await notary.checkReady().then(() => undefined, messageOf);
   const guards = status.guardAlarm && token !== undefined ? await alarmedGuards(url, token) : undefined;
-  output.value({ ...status, guards, problem });
+  output.value({ ...status, guards: guards === "unknown" ? undefined : guards, problem });
   for (const [name, text] of linesOf(status, output)) output.line(`${name.padEnd(10)}${text}`);
   if (problem !== undefined)
     output.line(`${output.style(["red", "bold"], "Registration is unavailable.")} ${plain(problem)}`);
@@ -70,16 +72,21 @@ async function showMirror(url: string, { check }: Options, output: Output): Prom
 }
 
 /** The guards that have open alarms; undefined if the token is not allowed to list guards. */
-async function alarmedGuards(url: string, token: string): Promise<GuardState[] | undefined> {
+async function alarmedGuards(url: string, token: string): Promise<GuardState[] | "unknown" | undefined> {
   try {
     return (await createGuardClient({ url, token }).list()).filter(({ openAlarms }) => openAlarms > 0);
   } catch (error) {
     if (isAttestryError(error) && ["POLICY_UNAUTHORISED", "POLICY_FORBIDDEN"].includes(error.code)) return undefined;
+    if (isAttestryError(error) && error.code === "UNAVAILABLE_MISMATCH") return "unknown";
     throw error;
   }
 }
 
-function showGuards(guards: readonly GuardState[] | undefined, output: Output): void {
+function showGuards(guards: readonly GuardState[] | "unknown" | undefined, output: Output): void {
+  if (guards === "unknown") {
+    output.line(output.style(["red", "bold"], "A guard may have raised an alarm. The repair will show it."));
+    return;
+  }
   const heading = output.style(["red", "bold"], "A guard has raised an alarm.");
   output.line(`${heading} An officer looks into it, and runs attestry guard acknowledge.`);
   if (guards === undefined)
@@ -91,14 +98,8 @@ function showGuards(guards: readonly GuardState[] | undefined, output: Output): 
  * The token to send, if any. The address may be somebody else's notary, so a token is sent to another machine only if
  * --token-file or --data is given.
  */
-function tokenFor(url: string, options: Options): string | undefined {
-  if (options.tokenFile !== undefined) return administratorToken(options);
-  try {
-    return options.data !== undefined || isLoopback(url) ? administratorToken(options) : undefined;
-  } catch (error) {
-    if (!isAttestryError(error)) throw error;
-    return undefined;
-  }
+function tokenFor(url: string, options: Options): ReturnType<typeof optionalToken> {
+  return options.tokenFile !== undefined || options.data !== undefined || isLoopback(url) ? optionalToken(options) : {};
 }
 
 const alarmsShown = 20;

@@ -3,10 +3,10 @@ import { AttestryError, decodeBase64Url } from "@attestry/core";
 import { createRegisterClient, type RegisterClient, type RegisterRecord } from "@attestry/core/client";
 import { parseStep, partyOf } from "@attestry/core/register";
 import { checkShown, describeApplication, sign, submitApplication } from "../register/apply.ts";
-import { tokenIfAny } from "../register/notary.ts";
 import { signPass } from "../register/pass.ts";
 import { wordsFor } from "../register/words.ts";
 import { contactNotary } from "../settings/contact.ts";
+import { optionalToken } from "../settings/optional-token.ts";
 import { dataFolder, serverUrl, wholeNumber } from "../settings/settings.ts";
 import { checkOptions, checkString, defined, keyOf, notaryOptions } from "./arguments.ts";
 import type { Application, ApproveOptions, PartyKey, ReadOptions, StepOptions } from "./types.ts";
@@ -90,8 +90,9 @@ async function connect(register: string, options: ReadOptions): Promise<Register
   const key = options.key === undefined ? undefined : keyOf(options);
   const [url, data] = [serverUrl(options.server), dataFolder(options.data)];
   const { origin } = (await contactNotary(url, data)).status;
-  const token = options.token ?? tokenIfAny({ data });
-  return createRegisterClient({ url, ...defined({ token }), pass: key && (() => signPass(key, origin)) });
+  const { token } = options;
+  const account = token === undefined ? optionalToken({ data }, (warning) => process.emitWarning(warning)) : { token };
+  return createRegisterClient({ url, ...account, pass: key && (() => signPass(key, origin)) });
 }
 
 /** Converts a party to the text that the command line accepts for it. */

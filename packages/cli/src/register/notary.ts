@@ -5,6 +5,7 @@ import type { Command } from "commander";
 import { type AdministratorOptions, addAdministratorOptions, bearerToken } from "../settings/administrator.ts";
 import { notaryAt } from "../settings/behind.ts";
 import { addIdentityOptions } from "../settings/identity.ts";
+import { optionalToken } from "../settings/optional-token.ts";
 
 export interface RegisterOptions extends AdministratorOptions {
   readonly server?: string;
@@ -31,20 +32,9 @@ export function addSigner(command: Command): Command {
   );
 }
 
-/** Without a token or a pass, the client reads public data. @throws as `tokenIfAny` */
+/** Without a token or a pass, the client reads public data. @throws as `optionalToken` */
 export function reader(options: RegisterOptions, pass?: RegisterClientOptions["pass"]): RegisterClient {
-  const token = tokenIfAny(options);
-  return createRegisterClient({ ...notaryAt(options.server), ...(token !== undefined && { token }), pass });
-}
-
-/** The user's token; undefined if there is none. @throws as `bearerToken`, but only if the user named a token file */
-export function tokenIfAny(options: AdministratorOptions): string | undefined {
-  try {
-    return bearerToken(options, "a token");
-  } catch (error) {
-    if (options.tokenFile !== undefined) throw error;
-    return undefined;
-  }
+  return createRegisterClient({ ...notaryAt(options.server), ...optionalToken(options), pass });
 }
 
 /**

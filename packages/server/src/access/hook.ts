@@ -13,19 +13,22 @@ declare module "fastify" {
   interface FastifyContextConfig {
     /**
      * The required permission: 401 without a principal, 403 without the permission. Routes without this setting are
-     * open.
+     * open, but still refuse an invalid bearer token.
      */
     permission?: Permission;
   }
   interface FastifyRequest {
     /** Who makes the request; undefined on open routes for anonymous requests. */
     principal: Principal | undefined;
+    /** Why the request's session or certificate does not count on an open route; see `principalIfAny`. */
+    unidentified: unknown;
   }
 }
 
 /** Register it after the rate limit and before the routes. */
 export function addAccessHook(app: FastifyInstance, identify: Identify): void {
   app.decorateRequest("principal", undefined);
+  app.decorateRequest("unidentified", undefined);
   app.addHook("onRequest", (request, _reply, done) => {
     const { permission } = request.routeOptions.config;
     // Most requests take this path, which stays synchronous.
@@ -36,7 +39,12 @@ export function addAccessHook(app: FastifyInstance, identify: Identify): void {
         if (permission !== undefined) checkPermission(request, permission);
       })
       .catch((error: unknown) => {
-        if (permission === undefined) return logRefusals(request, [error]); // on an open route, invalid credentials count as none
+        // A browser sends its cookie and certificate unasked, and must still get the pages and the way to sign in. A proxy
+        // may add an authorization of another scheme.
+        if (permission === undefined && !hasToken(request)) {
+          if (request.headers.authorization === undefined) request.unidentified = error;
+          return logRefusals(request, [error]);
+        }
         logRefusal(request, permission, error);
         throw error;
       })
@@ -53,6 +61,20 @@ export function principalOf(request: FastifyRequest): Principal {
   return request.principal;
 }
 
+/**
+ * The principal on an open route whose answer depends on who asks. Credentials that are refused or could not be checked
+ * do not count as none, since "there is no such record" would then be a false answer.
+ * @throws POLICY_UNAUTHORISED, UNAVAILABLE_*
+ */
+export function principalIfAny(request: Pick<FastifyRequest, "principal" | "unidentified">): Principal | undefined {
+  const { principal, unidentified: error } = request;
+  // Another site's page is a stranger, whoever uses the browser.
+  if (error === undefined || (isAttestryError(error) && error.code === "POLICY_CROSS_SITE")) return principal;
+  throw error;
+}
+
+const hasToken = ({ headers }: FastifyRequest): boolean => /^Bearer(\s|$)/i.test(headers.authorization ?? "");
+
 function checkPermission(request: FastifyRequest, permission: Permission): void {
   if (!can(principalOf(request), permission)) throw new AttestryError("POLICY_FORBIDDEN");
 }
@@ -63,7 +85,7 @@ function showsSomething({ headers, raw }: FastifyRequest): boolean {
 }
 
 /** Logs who was refused what, and why. No secrets: `why` contains only principals and reasons. */
-function logRefusal(request: FastifyRequest, permission: Permission, error: unknown): void {
+function logRefusal(request: FastifyRequest, permission: Permission | undefined, error: unknown): void {
   const { method, ip, principal } = request;
   const code: ErrorCode = isAttestryError(error) ? error.code : "FATAL_INTERNAL";
   const why = isAttestryError(error) ? error.data["why"] : undefined;

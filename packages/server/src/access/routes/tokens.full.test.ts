@@ -13,6 +13,7 @@ import {
   equalBytes,
   sha256,
 } from "@attestry/core";
+import { createAccessClient } from "@attestry/core/client";
 import { pino } from "pino";
 import { createIssuer, postJson, startTestServer, type TestServer } from "../../../test-kit/notary.ts";
 import { auditData } from "../../app/audit/data-folder.ts";
@@ -131,13 +132,22 @@ test("unknown, malformed, expired and revoked tokens are refused, and the log sa
   for (const { token } of [expiring, revoked, reader, { token: server.token }]) assert.ok(!text.includes(token));
 });
 
-test("open routes ignore invalid credentials", async (t) => {
+test("every route refuses a revoked token, so that it is never told that a record does not exist", async (t) => {
+  const server = await startTestServer(t);
+  const { id, token } = await makeToken(server, { name: "former", roles: ["registrar"] });
+  await createAccessClient({ url: server.url, token: server.token }).revokeToken(id);
+  const { paths } = (await (await server.fetch("/openapi.json")).json()) as { paths: Record<string, object> };
+  assert.ok("/v1/registers/{register}/records/{number}" in paths);
+  for (const [path, methods] of Object.entries(paths))
+    for (const method of Object.keys(methods).filter((one) => one !== "options")) {
+      const init = { method: method.toUpperCase(), headers: { authorization: `Bearer ${token}` } };
+      assert.equal((await server.fetch(path.replace(/\{.*?\}/g, "1"), init)).status, 401, `${method} ${path}`);
+    }
+});
+
+test("open routes ignore an ended session, and other schemes of authorization", async (t) => {
   const { server, log } = await startLogged(t);
-  for (const headers of [
-    { authorization: "Bearer wrong" },
-    { cookie: "attestry-session=wrong" },
-    { authorization: "x" },
-  ]) {
+  for (const headers of [{ cookie: "attestry-session=wrong" }, { authorization: "x" }]) {
     assert.equal((await server.fetch("/v1/status", { headers })).status, 200);
     assert.equal((await server.fetch("/v1/issuers", { headers })).status, 200);
   }

@@ -5,7 +5,7 @@ import type { Party } from "@attestry/core/register";
 import type { FastifyRequest } from "fastify";
 import type { Access } from "../../access/access.ts";
 import type { ActionName, Facts } from "../../access/action-event.ts";
-import { principalOf } from "../../access/hook.ts";
+import { principalIfAny, principalOf } from "../../access/hook.ts";
 import { can } from "../../access/roles.ts";
 import { anybody, type Viewer, withParties } from "../audience/viewer.ts";
 import type { Registers } from "../registers.ts";
@@ -15,7 +15,8 @@ export const tags: string[] = ["registers"];
 export const security: { administrator: string[] }[] = [{ administrator: [] }];
 
 /** The caller as a viewer, by the roles of their account alone. */
-export function accountOf({ principal }: Pick<FastifyRequest, "principal">): Viewer {
+export function accountOf(request: FastifyRequest): Viewer {
+  const principal = principalIfAny(request);
   if (principal === undefined || !can(principal, "register:read")) return anybody;
   const isOfficer = can(principal, "register:decide");
   const isAuditor = !isOfficer || principal.roles.has("auditor");

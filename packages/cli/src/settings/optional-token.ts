@@ -1,0 +1,48 @@
+/** The token of a request that anybody may make, and whose answer says more to some. */
+import { join } from "node:path";
+import { isAttestryError } from "@attestry/core";
+import type { HttpOptions } from "@attestry/core/client";
+import { type AdministratorOptions, bearerToken } from "./administrator.ts";
+import { dataFolder } from "./settings.ts";
+
+/**
+ * A token that the user names must be valid. The data folder's admin.token may belong to another notary than the one that
+ * is asked: if it is refused, the request is made again without it, after a warning.
+ * @throws as `bearerToken`
+ */
+export function optionalToken(
+  options: AdministratorOptions,
+  warn: (warning: string) => void = (warning) => void process.stderr.write(`attestry: ${warning}\n`),
+): Pick<HttpOptions, "token" | "fetch"> {
+  if (options.tokenFile !== undefined || process.env["ATTESTRY_TOKEN"])
+    return { token: bearerToken(options, "a token") };
+  const own = join(dataFolder(options.data), "admin.token");
+  const token = readOwn(options);
+  if (token === undefined) return {};
+  let isRefused = false;
+  return {
+    token,
+    async fetch(url, init) {
+      const first = isRefused ? undefined : await fetch(url, init);
+      if (first !== undefined && first.status !== 401) return first;
+      await first?.body?.cancel();
+      const headers = new Headers(init?.headers);
+      headers.delete("authorization");
+      const response = await fetch(url, { ...init, headers });
+      if (response.status === 401 || isRefused) return response;
+      isRefused = true;
+      warn(`This notary does not accept ${own}. It shows only what anybody may see.`);
+      return response;
+    },
+  };
+}
+
+/** Undefined if the data folder has no token that this user can read. */
+function readOwn(options: AdministratorOptions): string | undefined {
+  try {
+    return bearerToken(options, "a token");
+  } catch (error) {
+    if (isAttestryError(error)) return undefined;
+    throw error;
+  }
+}
