@@ -4,6 +4,7 @@
  */
 import { AttestryError } from "@attestry/core";
 import type { StatedFact } from "@attestry/core/map";
+import type { Listing } from "../log/map/incomplete.ts";
 import { padFacts } from "../log/map/own-state.ts";
 import {
   type ActionName,
@@ -49,6 +50,8 @@ export interface ActionLog {
   perform<T>(who: Principal, wanted: WantedAction, apply: () => Promise<T>): Promise<T>;
   /** How many actions there are. */
   count(): Promise<number>;
+  /** Oldest first. Incomplete while the store lacks an action that the log has. */
+  all(): Promise<Listing<RecordedAction>>;
   /** Newest first, before the given sequence number. */
   list(before: number | undefined, limit: number): Promise<RecordedAction[]>;
 }
@@ -92,6 +95,10 @@ export function createActionLog({ store, issuer, history, isShared, now, kept }:
     perform,
     record: (who, action, facts, details = {}) => perform(who, { action, facts, details }, async () => {}),
     count: async () => (await history()).actions.length,
+    async all() {
+      const { actions, lost } = await history();
+      return lost.length === 0 ? actions : { atLeast: actions };
+    },
     list: async (before = Number.POSITIVE_INFINITY, limit) =>
       (await history()).actions
         .filter(({ sequence }) => sequence < before)

@@ -157,3 +157,19 @@ test("a guard's alarms reach the people on duty, and are checked against the log
     assert.equal((await stranger().status()).repairNeeded, true);
   });
 });
+
+test("while an action is missing, nothing says that a guard has no alarm", async (t) => {
+  const first = await startTestServer(t);
+  const scan = inventGuard("county", first.issuer);
+  const reports = [await scan(first), await scan(first, { changed: 3, alarms: [changedOwner] })];
+  await createNotaryClient({ url: first.url }).reportScans(reports);
+  await first.close();
+  {
+    using db = new DatabaseSync(dataFolder(first.data).access);
+    db.exec("DELETE FROM actions WHERE entry_index = (SELECT max(entry_index) FROM actions)");
+  }
+  const { url, token, fetch } = await startTestServer(t, { data: first.data });
+  await assert.rejects(createGuardClient({ url, token }).list(), refusal("UNAVAILABLE_MISMATCH"));
+  assert.equal((await createNotaryClient({ url }).status()).guardAlarm, true);
+  assert.match(await (await fetch("/metrics")).text(), /^attestry_guard_alarm 1$/m);
+});

@@ -11,8 +11,9 @@ import type { Finding } from "@attestry/core/row";
 import type { Logger } from "pino";
 import { Gauge } from "prom-client";
 import type { Access } from "../access/access.ts";
-import type { ActionName, Facts } from "../access/action-event.ts";
+import type { ActionName, Facts, RecordedAction } from "../access/action-event.ts";
 import type { Principal } from "../access/roles.ts";
+import { type Listing, requireComplete } from "../log/map/incomplete.ts";
 import type { Notary } from "../notary/notary.ts";
 import type { Notices } from "../notices/notices.ts";
 import { leading } from "../peers/peers.ts";
@@ -29,6 +30,7 @@ export interface Guards {
    * @throws as `checkReport` and `ActionLog.record`
    */
   receive(reports: readonly GuardReport[]): Promise<number | undefined>;
+  /** @throws UNAVAILABLE_MISMATCH while an administrative action is missing, since it may be an alarm */
   list(): Promise<GuardState[]>;
   /**
    * Records that somebody has acknowledged alarms.
@@ -36,6 +38,7 @@ export interface Guards {
    * @throws NOT_FOUND, CONFLICT_EXISTS, MALFORMED_REQUEST; then none is acknowledged
    */
   acknowledge(who: Principal, ids: readonly number[], reason: string): Promise<GuardAlarm[]>;
+  /** Also true if a guard is known, and a missing action may be its alarm. */
   hasOpenAlarm(): boolean;
   close(): Promise<void>;
 }
@@ -76,16 +79,21 @@ export async function openGuards(parts: GuardParts): Promise<Guards> {
   const startedAt = now();
   let known: Map<string, KnownGuard> | undefined;
   let knownCount: number | undefined; // on a shared database, where other notaries record actions too
-  let hasOpenAlarm = false;
+  let actions: Listing<RecordedAction> = { atLeast: [] };
+  let alarm: "open" | "none" | "unknown" = "unknown";
+  let hasGuards = false;
 
   async function read(): Promise<Map<string, KnownGuard>> {
     const count = peers && (await access.actions.count());
-    if (known !== undefined && count === knownCount) return known;
+    if (known !== undefined && count === knownCount && alarm !== "unknown") return known;
     knownCount = count;
     known = undefined;
-    const actions = await access.actions.list(undefined, Number.POSITIVE_INFINITY);
-    known = deriveGuards(actions.sort((one, other) => one.entryIndex - other.entryIndex));
-    hasOpenAlarm = [...known.values()].some((guard) => openAlarmsOf(guard).length > 0);
+    actions = await access.actions.all();
+    // Reports are still received while an action is missing: at worst an alarm is raised again.
+    known = deriveGuards("atLeast" in actions ? actions.atLeast : actions);
+    const isOpen = [...known.values()].some((guard) => openAlarmsOf(guard).length > 0);
+    alarm = isOpen ? "open" : "atLeast" in actions ? "unknown" : "none";
+    hasGuards = known.size > 0 || summaries.all.size > 0;
     return known;
   }
 
@@ -195,10 +203,10 @@ export async function openGuards(parts: GuardParts): Promise<Guards> {
   const looking = schedule("checking the guards", lookEvery, look);
   new Gauge({
     name: "attestry_guard_alarm",
-    help: "Whether a guard has an alarm that nobody has acknowledged.",
+    help: "Whether a guard has an alarm that nobody has acknowledged, or may have one that is missing.",
     registers: [notary.metrics.registry],
     collect(): void {
-      this.set(Number(hasOpenAlarm));
+      this.set(Number(alarm !== "none"));
     },
   });
   return {
@@ -216,10 +224,13 @@ export async function openGuards(parts: GuardParts): Promise<Guards> {
     },
     async list() {
       await look();
-      return lock.run(async () => Promise.all([...(await read()).values()].map(describe)));
+      return lock.run(async () => {
+        await read();
+        return Promise.all([...deriveGuards(requireComplete(actions, missingAction)).values()].map(describe));
+      });
     },
     acknowledge: (who, ids, reason) => lock.run(() => acknowledge(who, ids, reason)),
-    hasOpenAlarm: () => hasOpenAlarm,
+    hasOpenAlarm: () => alarm === "open" || (alarm === "unknown" && hasGuards),
     close() {
       void looking.stop();
       return lock.idle();
@@ -233,6 +244,12 @@ export async function openGuards(parts: GuardParts): Promise<Guards> {
  */
 function deadlineOf({ every, scannedAt }: Summary): number | undefined {
   return every === null ? undefined : scannedAt + 1.5 * every + grace;
+}
+
+function missingAction(): AttestryError {
+  const message =
+    "An administrative action is missing from the database, and may be a guard's alarm. Run attestry repair.";
+  return new AttestryError("UNAVAILABLE_MISMATCH", message);
 }
 
 function aboutGuard(reason: "silent" | "unreported"): Finding[] {
