@@ -1,9 +1,10 @@
-/** Repairs data other than rows: code that was put into a SQLite file, renewals, and the content of vault objects. */
+/** Repairs data other than rows: code that was put into a database, renewals, and the content of vault objects. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { equalBytes } from "@attestry/core";
 import { writeAtomically } from "@attestry/files";
+import { describePlanted, findPlanted, removePlanted, replacesTable } from "../../db/postgres/planted.ts";
 import type { Storage } from "../../db/storage.ts";
 import { openTables } from "../../db/tables.ts";
 import { checkFiles } from "../../log/audit/files.ts";
@@ -20,7 +21,7 @@ import type { Evidence } from "./evidence.ts";
 import type { Older } from "./older.ts";
 
 /**
- * Drops the triggers and views that the audit names, which could undo a repair. Damaged files are skipped.
+ * Drops the triggers, views and other code that the audit names, which could undo a repair. Damaged files are skipped.
  * @returns descriptions of what was dropped, and the names of the damaged files
  */
 export async function dropPlantedCode(
@@ -30,9 +31,16 @@ export async function dropPlantedCode(
   const found = await checkFiles(storage, schemas);
   const damaged = new Set(found.filter(({ problem }) => problem !== "extra").map(({ at }) => String(at["file"])));
   const mended: string[] = [];
+  if (storage.database?.kind === "postgres")
+    for (const planted of await findPlanted(storage.database)) {
+      if (replacesTable(planted, schemas)) continue;
+      await saveRow("pg_catalog", planted);
+      await removePlanted(storage.database, planted);
+      mended.push(`${describePlanted(planted)}, which is removed`);
+    }
   for (const { at } of found) {
     const file = String(at["file"]);
-    if (damaged.has(file)) continue;
+    if (at["file"] === undefined || damaged.has(file)) continue;
     using database = new DatabaseSync(join(storage.folder.folder, file));
     const query = "SELECT lower(type) AS type, name, sql FROM sqlite_schema WHERE lower(type) = ? AND name = ?";
     for (const row of database.prepare(query).all(at["type"] ?? "", at["name"] ?? "")) {

@@ -1,9 +1,10 @@
-/** Audits the SQLite files of a data folder as files: their pages, their tables, and unexpected triggers or views. */
+/** Audits databases apart from their rows: SQLite's pages and tables, and code that the notary did not put there. */
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { isAttestryError } from "@attestry/core";
+import { describePlanted, findPlanted, replacesTable } from "../../db/postgres/planted.ts";
 import { migrate, readVersion } from "../../db/sql/migrate.ts";
 import type { Schema } from "../../db/sql/schema.ts";
 import { toStorageError } from "../../db/sqlite/database.ts";
@@ -19,14 +20,20 @@ export interface DatabaseFile {
 }
 
 /**
- * Checks each SQLite file that exists. A missing file is reported by the part of the audit that needs it.
+ * Checks PostgreSQL, and each SQLite file that exists. A missing file is reported by the part of the audit that needs it.
  * @throws UNAVAILABLE_STORAGE
  */
 export async function checkFiles(
-  { folder: { folder }, isShared }: Storage,
+  { folder: { folder }, isShared, database }: Storage,
   schemas: readonly Schema[],
 ): Promise<Finding[]> {
-  const found: Finding[] = [];
+  const planted = database?.kind === "postgres" ? await findPlanted(database) : [];
+  const found = planted.map((one): Finding => {
+    const { type, name, table } = one;
+    const cure = replacesTable(one, schemas) ? "Put the table back, or restore a backup." : "Run attestry repair.";
+    const message = `The database has ${describePlanted(one)}, which the notary did not create. ${cure}`;
+    return { record: "storage", problem: "extra", at: { type, name, table }, message };
+  });
   for (const schema of schemas) {
     const file = schema.file?.name;
     if (file === undefined || (isShared && !schema.isLocal) || !existsSync(join(folder, file))) continue;
