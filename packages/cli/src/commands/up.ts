@@ -81,7 +81,7 @@ export function configure(command: Command): void {
     .option("--audit-every <hours>", "audit everything that is stored at this interval; off: only on request", "24")
     .option(
       "--clock-is-right",
-      "trust this machine's clock although the last checkpoint is from the future; the log records it",
+      "confirm this machine's clock: after a long stop, or although the last checkpoint is from the future",
     )
     .option("--serve-only", "serve an older copy of the log, and register nothing (docs/restore.md)")
     .option("--public-url <url>", "the notary's public address, behind a proxy")

@@ -39,6 +39,7 @@ import { openAuditing } from "./audit/schedule.ts";
 import { addOperationMetrics } from "./operation-metrics.ts";
 import { openPdfSigning, type PdfSigning } from "./pdf-signing.ts";
 import { routeLimits } from "./routes/limits.ts";
+import { unconfirmedWarnings } from "./unconfirmed.ts";
 
 export interface ServerOptions
   extends Omit<NotaryOptions, "agency" | "signPdf">,
@@ -242,6 +243,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const warnings = [
     ...moved,
     ...access.warnings,
+    ...unconfirmedWarnings(notary, folder),
     ...(pdfSigning?.warnings ?? []),
     ...(unprinted === undefined ? [] : [unprinted]),
   ];

@@ -39,6 +39,12 @@ export interface DataFolder {
   readonly missingCheckpoint: string;
   /** When this machine was booted, by its own clock. */
   readonly clock: string;
+  /** Exists while nothing confirms that some time has passed. */
+  readonly unconfirmedTime: string;
+  /** The vault's content, unless that is in a database or a bucket. It may be a volume of its own. */
+  readonly objects: string;
+  /** The name of the marker that this volume must have. */
+  readonly volumeNote: string;
   /** Latencies of registrations, for plots. */
   readonly latency: string;
   /** Signed counts of what the notary has stored, which the audit compares with the databases. */
@@ -89,6 +95,9 @@ export function dataFolder(folder: string): DataFolder {
     witness: join(folder, "witness.db"),
     missingCheckpoint: join(folder, "missing.checkpoint"),
     clock: join(folder, "clock.json"),
+    unconfirmedTime: join(folder, "clock.unconfirmed"),
+    objects: join(folder, "objects"),
+    volumeNote: join(folder, "objects.volume"),
     latency: join(folder, "latency.json"),
     mark: join(folder, "notary.mark"),
     lastAudit: join(folder, "audit.json"),

@@ -1,17 +1,20 @@
 /**
  * Checks that the clock is plausible before its time goes into a head. One head from the future would stop every notary
  * of the log until that time. So the clock is compared with how long this machine has run (including sleep) and with
- * other clocks; after a reboot, only with other clocks.
+ * other clocks; after a reboot, only with other clocks. A long gap that none of them confirms is counted as unconfirmed.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { uptime } from "node:os";
 import { AttestryError } from "@attestry/core";
 import type { Logger } from "pino";
+import type { UnconfirmedTime } from "./unconfirmed-time.ts";
 
 /** Another server's clock. */
 export interface OtherClock {
   /** The clock's name, worded as the subject of a sentence: "The witness at X". */
   readonly name: string;
+  /** Whether it is this machine's own clock again. It can then contradict the notary's, but confirms no long gap. */
+  readonly isLocal?: boolean;
   /** Milliseconds of Unix time. @throws when the clock cannot be read */
   read(signal: AbortSignal): Promise<number>;
 }
@@ -32,6 +35,9 @@ export interface ClockCheckOptions {
   readonly path: string;
   /** The operator confirms the clock: a jump is accepted unless another clock contradicts it. */
   readonly isRight: boolean;
+  readonly unconfirmed: UnconfirmedTime;
+  /** The time of the log's newest head at the start, in seconds; undefined for a new log. */
+  readonly lastHead: number | undefined;
   readonly logger: Pick<Logger, "warn">;
 }
 
@@ -45,11 +51,22 @@ const tolerance = 300;
  */
 const patience = 2000;
 const pause = 10_000;
+/** Milliseconds between attempts to get unconfirmed time confirmed. */
+const askEvery = 600_000;
 
-export function createClockCheck({ others, path, isRight, logger }: ClockCheckOptions): ClockCheck {
+interface Comparison {
+  readonly name: string;
+  readonly ahead: number;
+  readonly isConfirmed: boolean;
+}
+
+export function createClockCheck(options: ClockCheckOptions): ClockCheck {
+  const { others, path, isRight, unconfirmed, lastHead, logger } = options;
   const boot = readBoot();
   let started = boot === undefined ? undefined : readStart(path, boot);
   let refused: { readonly error: AttestryError; readonly at: number } | undefined;
+  let askedAt = Number.NEGATIVE_INFINITY;
+  if (isRight) unconfirmed.clear();
 
   function accept(time: number): void {
     refused = undefined;
@@ -66,19 +83,25 @@ export function createClockCheck({ others, path, isRight, logger }: ClockCheckOp
 
   /**
    * How many seconds the clock is ahead of the other clock that agrees with it best; undefined when none can be read.
+   * If the clock of another machine agrees, all time so far is confirmed.
    */
-  async function compare(): Promise<{ readonly name: string; readonly ahead: number } | undefined> {
+  async function compare(): Promise<Comparison | undefined> {
+    askedAt = performance.now();
     const signal = AbortSignal.timeout(patience);
-    const read = others.map(async ({ name, read }) => {
+    const read = others.map(async ({ name, isLocal, read }) => {
       const time = await read(signal);
-      return { name, ahead: Math.round((Date.now() - time) / 1000) };
+      return { name, isLocal, ahead: Math.round((Date.now() - time) / 1000) };
     });
     const answers = (await Promise.allSettled(read)).flatMap((one) => (one.status === "fulfilled" ? [one.value] : []));
-    return answers.sort((a, b) => Math.abs(a.ahead) - Math.abs(b.ahead))[0];
+    const isConfirmed = answers.some(({ isLocal, ahead }) => isLocal !== true && Math.abs(ahead) <= tolerance);
+    if (isConfirmed) unconfirmed.clear();
+    const [nearest] = answers.sort((a, b) => Math.abs(a.ahead) - Math.abs(b.ahead));
+    return nearest && { ...nearest, isConfirmed };
   }
 
   return {
     async check(): Promise<void> {
+      if (unconfirmed.seconds > 0 && performance.now() - askedAt > askEvery) await compare();
       const time = startOfMachine();
       if (started !== undefined && time <= started + tolerance) return accept(Math.max(time, started));
       if (refused !== undefined && performance.now() - refused.at < pause) throw refused.error;
@@ -91,6 +114,8 @@ export function createClockCheck({ others, path, isRight, logger }: ClockCheckOp
           correctOrConfirm,
         );
       if (started !== undefined) logger.warn({ seconds: Math.round(time - started) }, "the clock jumped ahead");
+      const gap = started !== undefined ? time - started : lastHead === undefined ? 0 : unconfirmed.since(lastHead);
+      if (!isRight && nearest?.isConfirmed !== true) await unconfirmed.add(gap);
       accept(time);
     },
 

@@ -1,7 +1,7 @@
 /** Builds the notary over one data folder: admission, sequencer, store, proofs and witnesses. */
 
 import { emptyTrust, type Trust, thumbprintUri } from "@attestry/core";
-import { type Logger, pino } from "pino";
+import { pino } from "pino";
 import { createAnchoring } from "../anchoring/anchoring.ts";
 import { writeAheadFiles } from "../db/sqlite/write-ahead.ts";
 import { createPrinter } from "../documents/printer.ts";
@@ -10,7 +10,6 @@ import { whyRetired } from "../folder/folder-state.ts";
 import { warnOfNetworkShare } from "../folder/network-share.ts";
 import { readOwnKeys } from "../keys/own-keys.ts";
 import { createAdmission, withOthersIssuers } from "../log/admission.ts";
-import { type ClockCheck, createClockCheck, httpClock } from "../log/clock.ts";
 import { makeCorrection } from "../log/clock-correction.ts";
 import { createContinuity, hasSignedHead } from "../log/continuity.ts";
 import { createCurrency } from "../log/currency.ts";
@@ -34,13 +33,14 @@ import { createSequencer } from "../log/sequencer.ts";
 import { createCheckPool } from "../log/signatures/pool.ts";
 import { createRoots, type RootsOptions } from "../log/status/roots.ts";
 import { createStatusProofs } from "../log/status/status-proofs.ts";
-import type { CurrentHead, LogStore } from "../log/store/log-store.ts";
+import type { CurrentHead } from "../log/store/log-store.ts";
 import { createHistory } from "../metrics/history.ts";
 import { openLatency } from "../metrics/latency.ts";
 import { createMetrics, type Gauges } from "../metrics/metrics.ts";
 import { openPeers } from "../peers/open.ts";
 import { leading } from "../peers/peers.ts";
 import { createRenewer } from "../renewal/folder.ts";
+import { openClockCheck } from "./clock-check.ts";
 import type { Notary, NotaryOptions, NotaryStatus } from "./notary.ts";
 import { createRegistration, type Registered } from "./registration.ts";
 import { createWitnesses, quorumOf, witnessKeysOf } from "./witnesses.ts";
@@ -108,7 +108,7 @@ async function compose(
   let signedHeads: HeadRun | undefined;
   let state: OpenLogState | undefined; // opened with the first head
   let digests: OpenDigestIndex | undefined;
-  const clockCheck = options.clock === undefined ? checkOfClock(folder, store, options, logger) : undefined;
+  const clockCheck = options.clock === undefined ? await openClockCheck(folder, store, options, logger) : undefined;
   const sequencer = await createSequencer({
     store,
     signHead: (head) => signer.sign(head),
@@ -243,6 +243,7 @@ async function compose(
     get status(): NotaryStatus {
       return status();
     },
+    unconfirmedSeconds: () => clockCheck?.unconfirmed.seconds ?? 0,
     checkReady: createReadiness(sequencer),
     get checkpoint(): Uint8Array {
       const cosigned = witnesses?.client.cosigned;
@@ -291,20 +292,6 @@ async function compose(
 const afterServing =
   "The notary serves what it has, and registers nothing. To resume, restore the newest copy and start without --serve-only; if that " +
   "copy is lost for good, create a new log (docs/restore.md).";
-
-/**
- * The clocks to compare with: those of servers that the notary uses anyway, i.e. its witnesses, its ledgers' nodes and
- * the shared database.
- */
-function checkOfClock(folder: DataFolder, { shared }: LogStore, options: NotaryOptions, logger: Logger): ClockCheck {
-  const { witnesses = [], anchoring = [], clockIsRight = false } = options;
-  const others = [
-    ...witnesses.map(({ url }) => httpClock(`the witness at ${new URL(url).host}`, url)),
-    ...anchoring.flatMap(({ name, url }) => (url === undefined ? [] : [httpClock(name, url)])),
-    ...(shared?.readTime === undefined ? [] : [{ name: "the database", read: shared.readTime }]),
-  ];
-  return createClockCheck({ others, path: folder.clock, isRight: clockIsRight, logger });
-}
 
 /** The trust that the notary verifies with: its own keys and its witnesses' keys. */
 function ownTrust({ origin, verifierKeys, receiptKeyThumbprint }: HeadSigner, options: NotaryOptions): Trust {

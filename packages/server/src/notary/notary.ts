@@ -145,6 +145,8 @@ export interface Notary
    * @throws the reason when it would not
    */
   checkReady(): Promise<void>;
+  /** How much of the clock's time nothing confirms. Whatever cannot be undone must not count it. */
+  unconfirmedSeconds(): number;
   /** The newest checkpoint, with the cosignatures so far. */
   readonly checkpoint: Uint8Array;
 

@@ -136,6 +136,7 @@ export async function openRegisters({
     earlierIssuers,
     notaryParty,
     now,
+    unconfirmedSeconds: notary.unconfirmedSeconds,
     secrets,
   };
   const context: RegisterContext = {

@@ -4,6 +4,7 @@
  */
 import { AttestryError, type CustodyAct, checkCustodyText } from "@attestry/core";
 import type { Logger } from "pino";
+import { confirmClock } from "../log/unconfirmed-time.ts";
 import type { Catalogue } from "./catalogue/catalogue.ts";
 import { type LookUp, toVaultObject } from "./lookup.ts";
 import { discard, type ObjectStore } from "./objects/object-store.ts";
@@ -21,6 +22,7 @@ export interface ActParts {
   readonly recordClasses: () => RecordClasses;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
+  readonly unconfirmedSeconds: () => number;
 }
 
 export function createActs(parts: ActParts): Pick<Vault, "hold" | "release" | "erase" | "reclassify"> {
@@ -73,7 +75,7 @@ export function createActs(parts: ActParts): Pick<Vault, "hold" | "release" | "e
       checkCustodyText(order, "order");
       const object = await act(ref, actor, (before) => {
         if (before.state === "erased") return undefined;
-        checkErasable(before, now());
+        checkErasable(before, now(), parts.unconfirmedSeconds());
         return { action: "erased", order };
       });
       // The storage may retain the ciphertext, but nobody can read it, since its key is destroyed.
@@ -93,7 +95,8 @@ function checkWhole({ state }: ProvedObject): void {
 }
 
 /** @throws POLICY_RETAINED; `data` names the orders, or the class and the end of its retention */
-function checkErasable({ holds, recordClass, retainUntil: until }: ProvedObject, now: number): void {
+function checkErasable(object: ProvedObject, now: number, unconfirmed: number): void {
+  const { holds, recordClass, retainUntil: until, storedAt } = object;
   if (holds.length > 0) {
     const data = { holds: [...holds] };
     throw new AttestryError(
@@ -102,8 +105,12 @@ function checkErasable({ holds, recordClass, retainUntil: until }: ProvedObject,
       { data },
     );
   }
-  if (now >= until) return;
+  if (Math.max(now - unconfirmed, Math.min(storedAt, now)) >= until) return;
   const data = { recordClass, retainUntil: until };
-  const message = `The retention period is not over: the class ${recordClass} keeps this ${describeRetention(until)}.`;
+  const kept = `the class ${recordClass} keeps this ${describeRetention(until)}`;
+  const message =
+    now < until
+      ? `The retention period is not over: ${kept}.`
+      : `Nothing confirms today's date, and ${kept}. ${confirmClock}`;
   throw new AttestryError("POLICY_RETAINED", message, { data });
 }

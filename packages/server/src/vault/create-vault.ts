@@ -44,6 +44,7 @@ export async function createVault(options: VaultOptions): Promise<Vault> {
     recordClasses,
     clock,
     now,
+    unconfirmedSeconds: options.unconfirmedSeconds ?? (() => 0),
     uploadLife,
     logger,
   };

@@ -15,6 +15,7 @@ export interface HousekeepingParts extends Pick<VaultOptions, "objects" | "keys"
   readonly recorder: Recorder;
   readonly abandon: Uploads["abandon"];
   readonly clock: () => number;
+  readonly unconfirmedSeconds: () => number;
   /** Milliseconds without activity after which an upload is removed. */
   readonly uploadLife: number;
   readonly logger: Logger;
@@ -34,7 +35,8 @@ export function createHousekeeping(parts: HousekeepingParts): Pick<Vault, "recov
   async function sweepUploads(): Promise<number> {
     let count = 0;
     for await (const upload of pages((after) => catalogue.listUploads(after, pageSize))) {
-      if (await abandon(upload, clock() - uploadLife).catch(unlessInUse)) count += 1;
+      const before = clock() - parts.unconfirmedSeconds() * 1000 - uploadLife;
+      if (await abandon(upload, before).catch(unlessInUse)) count += 1;
     }
     return count;
   }

@@ -1,5 +1,6 @@
 /** Opens a notary's vault over its data folder or its database. */
 
+import { rm } from "node:fs/promises";
 import { every } from "@attestry/core/internal/every";
 import type { Logger } from "pino";
 import { adoptFirstSigner, handOver } from "../access/hand-over.ts";
@@ -16,6 +17,7 @@ import { createVault } from "./create-vault.ts";
 import { openNamedStore } from "./named-store.ts";
 import type { ObjectStore } from "./objects/object-store.ts";
 import { openObjectStore } from "./objects/open.ts";
+import { openVolume } from "./objects/volume.ts";
 import { openKeys } from "./open-keys.ts";
 import type { RecordClasses, Retention } from "./retention.ts";
 import type { Vault } from "./vault.ts";
@@ -29,7 +31,8 @@ export interface VaultLocation {
 export interface OpenVaultOptions extends VaultLocation {
   /** Address of a database for catalogue and objects; default: the data folder. */
   readonly database?: string | undefined;
-  readonly notary: Pick<Notary, "register" | "entry" | "find" | "issuers" | "state"> & Partial<Pick<Notary, "peers">>;
+  readonly notary: Pick<Notary, "register" | "entry" | "find" | "issuers" | "state" | "origin"> &
+    Partial<Pick<Notary, "peers" | "unconfirmedSeconds">>;
   readonly issuer: NotaryIssuer;
   /** The record classes that administrators have set so far. */
   readonly loggedClasses?: () => RecordClasses;
@@ -59,7 +62,12 @@ export async function openVault({
   const { catalogue, objects } = await openVaultStorage(storage, location.folder).finally(() => storage.close());
   opening.defer(() => catalogue.close());
   opening.defer(() => objects.close());
-  const wrapper = await openKeys(location, await catalogue.listWrappers(), logger);
+  const wrappers = await catalogue.listWrappers();
+  const wrapper = await openKeys(location, wrappers, logger);
+  const isOnVolume = !storage.isShared && readVaultConfig(vaultConfig).objects === undefined;
+  const onVolume = { objects, hasRecords: wrappers.length > 0, isKnown: (id: string) => catalogue.usesStorageId(id) };
+  if (!isOnVolume) await rm(location.folder.volumeNote, { force: true });
+  const checkVolume = isOnVolume ? await openVolume({ ...onVolume, ...location, origin: notary.origin }) : undefined;
   const parts = {
     catalogue,
     objects,
@@ -76,12 +84,14 @@ export async function openVault({
     const [first] = await catalogue.scanEvents(-1, 1);
     return first?.entryIndex;
   });
-  const vault = await createVault({
+  const unchecked = await createVault({
     ...parts,
     saveRecordClass,
     ...(clock && { clock }),
     ...(peers && { loggedClasses }),
+    ...(notary.unconfirmedSeconds && { unconfirmedSeconds: notary.unconfirmedSeconds }),
   });
+  const vault = checkVolume === undefined ? unchecked : checkingFirst(unchecked, checkVolume);
   // `vault.json` is kept in step with the log, since a backup of this folder may be restored without a database.
   const saved = new Map(stored);
   peers?.onBeat(async () => {
@@ -104,6 +114,17 @@ export async function openVault({
       return vault.close();
     },
   };
+}
+
+/** Runs the check before each act that stores or removes content. */
+function checkingFirst(vault: Vault, check: () => Promise<void>): Vault {
+  const checked =
+    <A extends unknown[], T>(act: (...args: A) => Promise<T>) =>
+    (...args: A): Promise<T> =>
+      check().then(() => act(...args));
+  const { begin, append, complete, commit, erase, sweep } = vault;
+  const storing = { begin: checked(begin), append: checked(append), complete: checked(complete) };
+  return { ...vault, ...storing, commit: checked(commit), erase: checked(erase), sweep: checked(sweep) };
 }
 
 /** A retention that an administrator's logged action has set overrides `vault.json`; a difference is reported. */

@@ -228,6 +228,8 @@ export interface VaultOptions {
   readonly keys: KeyWrapper;
   /** Whether other notaries use the catalogue too, and may rotate the key. */
   readonly isShared?: boolean;
+  /** As `Notary.unconfirmedSeconds`. Default: none. */
+  readonly unconfirmedSeconds?: () => number;
   readonly notary: Pick<Notary, "register" | "entry" | "find" | "state">;
   /** Signs the custody events. */
   readonly issuer: NotaryIssuer;

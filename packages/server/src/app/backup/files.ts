@@ -18,6 +18,7 @@ import { together } from "./together.ts";
  */
 const leftOut = new Set([
   "objects",
+  "objects.volume",
   "lock",
   "reserve",
   "clock.json",

@@ -1,12 +1,16 @@
-/** Checks the bucket that `vault.json` names. It writes nothing: under Object Lock a trial file could not be removed. */
+/** Checks the records' volume, or the bucket that `vault.json` names. It writes nothing: under Object Lock a trial file could not be removed. */
 import type { DataFolder } from "../../folder/data-folder.ts";
 import { readVaultConfig } from "../../vault/config.ts";
 import { type ObjectsConfig, openNamedBucket } from "../../vault/named-store.ts";
+import { findVolumeProblem } from "../../vault/objects/volume.ts";
 import { type Checks, fail, pass } from "./diagnosis.ts";
 
 export const objectChecks: Checks<DataFolder> = {
-  async objects({ folder, vaultConfig }) {
+  async objects(data) {
+    const { folder, vaultConfig } = data;
     const config = namedStore(vaultConfig);
+    const problem = config === undefined ? findVolumeProblem(data) : undefined;
+    if (problem !== undefined) return fail(problem, "No record can be stored until this is fixed (docs/storage.md).");
     if (config?.kind !== "s3") return [];
     try {
       const bucket = await openNamedBucket(config, folder);

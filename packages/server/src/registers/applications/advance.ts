@@ -21,6 +21,7 @@ import { lockKeysOf, type ReadContext, type RegisterContext, type Transaction } 
 import { skipMismatch } from "../state/mismatch.ts";
 import type { Secret } from "../store.ts";
 import { signedBy } from "./approvals.ts";
+import { awaitingClock, withoutUnconfirmedTime } from "./confirmed-time.ts";
 import { followCourt } from "./court-steps.ts";
 import { createEvaluator, isUnsigned } from "./evaluator.ts";
 import { ordersBehind } from "./orders-in-force.ts";
@@ -103,7 +104,10 @@ export async function advanceAlone(tx: Transaction, application: Application): P
     if (status === "underway") return { application };
     if (status !== "void") return registerStep(tx, rules, application, status);
   }
-  const { approvals, decision, entered } = await decide(tx, rules, application);
+  const { approvals, decision: byClock, entered } = await decide(tx, rules, application, tx.now());
+  const decideAt = async (time: number): Promise<Decision> => (await decide(tx, rules, application, time)).decision;
+  const decision = await withoutUnconfirmedTime(tx, step, byClock, decideAt);
+  if (decision === undefined) return { application: await tx.putApplication(application, awaitingClock) };
   if (decision.decision !== "register") {
     // A damaged record hides its parties, which could cause a wrong refusal. So the records are read before refusing:
     // if one is damaged this throws, and the application keeps its priority.
@@ -170,9 +174,8 @@ interface Decided {
 }
 
 /** Evaluates the application. The notary adds its own approval if that is the only one missing. */
-async function decide(context: ReadContext, rules: Rules, application: Application): Promise<Decided> {
+async function decide(context: ReadContext, rules: Rules, application: Application, entered: number): Promise<Decided> {
   const { step, approvals } = application;
-  const entered = context.now();
   const signed = signedBy(approvals);
   const evaluator = createEvaluator({ ...context, now: () => entered }, rules);
   const decision = await evaluator.ask(step, signed);

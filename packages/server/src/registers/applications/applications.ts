@@ -119,7 +119,7 @@ async function receive(
       return { application: transition(application, { state: "refused", code, message }), decision };
     }
     // Expired applications are deleted only after the number was assigned, so that their numbers are not reused.
-    await tx.dropUnsigned(tx.now() - longestUnsigned);
+    await tx.dropUnsigned(tx.now() - tx.unconfirmedSeconds() - longestUnsigned);
     tx.allowance.store(application, application.bytes.length + Buffer.byteLength(JSON.stringify(values)), address);
     return { application: await tx.putApplication(application, application, secrets), ...told };
   });
@@ -204,10 +204,11 @@ export function refuse(
  * An application cannot be ended while the ledger may have its step, or may still accept it.
  * @throws CONFLICT_EXISTS
  */
-function checkNotSubmitted({ ledgers, now }: ReadContext, { register, number, state }: Application): void {
+function checkNotSubmitted(context: ReadContext, { register, number, state }: Application): void {
+  const { ledgers, now, unconfirmedSeconds } = context;
   if (state !== "submitted") return;
   const end = ledgers.endsFrom(register, number);
-  if (end !== undefined && now() >= end) return;
+  if (end !== undefined && now() - unconfirmedSeconds() >= end) return;
   const message =
     end === undefined
       ? `Application ${number} is being sent to the register's ledger, and cannot be withdrawn. Apply for a step that undoes it.`

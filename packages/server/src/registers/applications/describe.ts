@@ -10,6 +10,7 @@ import { type Application, isDecided, isPending } from "../state/application.ts"
 import type { ReadContext } from "../state/context.ts";
 import type { Outcome } from "./advance.ts";
 import { signedBy, signersOf } from "./approvals.ts";
+import { awaitingClock, withoutUnconfirmedTime } from "./confirmed-time.ts";
 import { createEvaluator } from "./evaluator.ts";
 import { findDuplicates, findWarnings, type WarningCode } from "./warnings.ts";
 
@@ -51,7 +52,11 @@ export function createDescriber(context: ReadContext, rules: Rules): Describe {
     if (isDecided(application))
       return warnings.includes("DUPLICATE") ? { ...state, ...(await warnOfDeclared(context, application)) } : state;
     const { step } = application;
-    const decision = await evaluator.ask(step, signedBy(application.approvals));
+    const signed = signedBy(application.approvals);
+    const byClock = await evaluator.ask(step, signed);
+    const askAt = (time: number) => createEvaluator({ ...context, now: () => time }, rules).ask(step, signed);
+    const decision = await withoutUnconfirmedTime(context, step, byClock, askAt);
+    if (decision === undefined) return { ...state, reason: awaitingClock.code, message: awaitingClock.message };
     const isHeldBack = application.state === "received" && decision.decision === "wait";
     const problem = isHeldBack ? application.message : context.ledgers.problemOf(rules.register, application.number);
     const outlook = problem === undefined ? outlookOf(decision) : { ...outlookOf(decision), message: problem };

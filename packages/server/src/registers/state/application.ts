@@ -35,6 +35,8 @@ type OwnReason =
   | "ALLOWED"
   /** The ledger got new rules before it accepted the step. */
   | "RULES_CHANGED"
+  /** The decision depends on time that nothing confirms. */
+  | "CLOCK_UNCONFIRMED"
   /** The court's order that asked for the step has ended. */
   | "ORDER_ENDED"
   | "REFUSED_BY_OFFICER"

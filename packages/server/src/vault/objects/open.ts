@@ -1,5 +1,4 @@
 /** Opens a storage's ciphertext store: files in the data folder, or rows of the shared database. */
-import { join } from "node:path";
 import { openSharedTables } from "../../db/shared/tables.ts";
 import type { OpenOptions } from "../../db/sql/schema.ts";
 import type { Storage } from "../../db/storage.ts";
@@ -10,6 +9,6 @@ import { sharedObjects } from "./sql-store.ts";
 
 /** @throws as `openTables` */
 export async function openObjectStore({ folder, database }: Storage, options?: OpenOptions): Promise<ObjectStore> {
-  if (database === undefined) return openFsStore({ folder: join(folder.folder, "objects") });
+  if (database === undefined) return openFsStore({ folder: folder.objects });
   return sharedObjects(await openSharedTables(database, objectsSchema, options));
 }

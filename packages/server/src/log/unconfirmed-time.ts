@@ -1,0 +1,50 @@
+/**
+ * The time that passed while a notary was stopped, if nothing but its own clock says so. What cannot be undone, such as
+ * the lapse of an application or an erasure, counts only the rest. A wrong date then destroys nothing, and a right one
+ * that nobody confirms only delays such acts.
+ */
+import { existsSync, readFileSync, rmSync } from "node:fs";
+import { writeAtomically } from "@attestry/files";
+
+export interface UnconfirmedTime {
+  readonly seconds: number;
+  /** Adds a gap, if it is a long one. It is on the disk when this resolves, so that no restart confirms it. */
+  add(seconds: number): Promise<void>;
+  /** Another clock, or the operator, has confirmed the date. */
+  clear(): void;
+  /** The seconds since the later of that time and the last `add`. */
+  since(time: number): number;
+}
+
+/** Seconds. A shorter gap, such as a night, needs no confirmation. */
+const longGap = 86_400;
+
+export const confirmClock =
+  "If the date is right, start the notary once with --clock-is-right (docs/operate.md, Clock).";
+
+const now = (): number => Math.floor(Date.now() / 1000);
+
+/** @param path a file that exists while there is such time: its seconds, and the clock's reading when they were counted */
+export function openUnconfirmedTime(path: string): UnconfirmedTime {
+  const stored = existsSync(path) ? readFileSync(path, "utf8") : "0 0";
+  // A file that cannot be understood confirms nothing.
+  const [counted = now(), reading = 0] = /^(\d+) (\d+)\s*$/.exec(stored)?.slice(1).map(Number) ?? [];
+  let at = Math.min(reading, now());
+  let seconds = counted - (reading - at); // a clock that was set back has given that time back
+  if (seconds <= longGap) seconds = 0;
+  return {
+    get seconds() {
+      return seconds;
+    },
+    async add(gap) {
+      if (gap <= longGap) return;
+      [seconds, at] = [seconds + Math.round(gap), now()];
+      await writeAtomically(path, `${seconds} ${at}\n`, { mode: 0o600, folderMode: 0o700, sync: "content-and-name" });
+    },
+    clear() {
+      seconds = 0;
+      rmSync(path, { force: true });
+    },
+    since: (time) => now() - Math.max(time, seconds > 0 ? at : 0),
+  };
+}

@@ -1,0 +1,38 @@
+/** Keeps time that nothing confirms (`log/unconfirmed-time.ts`) from deciding an application. */
+import { type Decision, recordsOf, type Step } from "@attestry/core/register";
+import { confirmClock } from "../../log/unconfirmed-time.ts";
+import type { Status } from "../state/application.ts";
+import type { ReadContext } from "../state/context.ts";
+import { isUnsigned } from "./evaluator.ts";
+
+export const awaitingClock: Status = {
+  state: "waiting",
+  code: "CLOCK_UNCONFIRMED",
+  message: `The decision depends on today's date, which nothing confirms. The notary's operator must act. ${confirmClock}`,
+};
+
+const isFinal = (decision: Decision): boolean => decision.decision !== "wait" && !isUnsigned(decision);
+
+/**
+ * The decision, if it does not rest on unconfirmed time. Otherwise the one that holds without that time, if it leaves the
+ * application open; or else undefined.
+ * @param decideAt evaluates the application as of a time, in seconds
+ */
+export async function withoutUnconfirmedTime(
+  context: ReadContext,
+  step: Step,
+  decision: Decision,
+  decideAt: (time: number) => Promise<Decision>,
+): Promise<Decision | undefined> {
+  const now = context.now();
+  const confirmed = now - context.unconfirmedSeconds();
+  if (confirmed === now || !isFinal(decision)) return decision;
+  const earlier = await decideAt(Math.max(confirmed, step.at.time));
+  if (!isFinal(earlier)) return earlier;
+  if (earlier.decision !== decision.decision) return undefined;
+  if (decision.decision === "refuse") return decision;
+  // A step passes over the entries that have expired, and removes them from its records.
+  const records = await context.reader.readRecords(step.register, recordsOf(step));
+  const ends = records.flatMap(({ entries }) => entries.flatMap(({ until }) => until ?? []));
+  return ends.some((end) => end > confirmed && end <= now) ? undefined : decision;
+}
