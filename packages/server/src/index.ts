@@ -33,6 +33,7 @@ export { type AppOptions, createApp } from "./app/app.ts";
 export { type AuditDataOptions, auditData, type DataAuditSummary } from "./app/audit/data-folder.ts";
 export type { NetworkAdvice, NetworkNode, NetworkRequest, Networks } from "./app/networks.ts";
 export { defaultRateLimits, type RunningServer, type ServerOptions, startServer } from "./app/server.ts";
+export { openNotary as createNotary } from "./app/upgrade/notary.ts";
 export { createDataFolder, type DataFolder, dataFolder } from "./folder/data-folder.ts";
 export { passphraseWanted } from "./http/listen.ts";
 export type { RateLimit } from "./http/rate-limit.ts";
@@ -48,7 +49,6 @@ export {
 export { publicKeyOf } from "./keys/pkcs8.ts";
 export type { AuditSummary } from "./log/audit/audit.ts";
 export type { Finding, Finding as VaultFinding } from "./log/audit/finding.ts";
-export { createNotary } from "./notary/create-notary.ts";
 export type { Notary, NotaryOptions, NotaryStatus, WitnessOption } from "./notary/notary.ts";
 export type { Outcome, Registered } from "./notary/registration.ts";
 export { version } from "./system/version.ts";

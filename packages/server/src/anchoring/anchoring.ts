@@ -20,12 +20,13 @@ import {
   type LedgerStatus,
   type LedgerWorker,
 } from "./ledger-worker.ts";
-import { type AnchorStoreOptions, openAnchorStore, removeMovedAnchors } from "./open-store.ts";
+import { type AnchorStoreOptions, type AnchorUpgrade, openAnchorStore } from "./open-store.ts";
 import { createAnchorSealCheck, sealedStore } from "./seals.ts";
 import { anchorItem, type StoredAnchors, storedAnchors } from "./stored-anchors.ts";
 
 export interface AnchoringOptions extends AnchorStoreOptions {
   readonly ledgers: readonly LedgerConfig[];
+  readonly upgrade: AnchorUpgrade | undefined;
   /** The other notaries of a shared database. Only one at a time anchors on each ledger. */
   readonly peers?: Peers | undefined;
   /** The newest durable head. */
@@ -77,7 +78,8 @@ export async function createAnchoring(options: AnchoringOptions): Promise<Anchor
     const isSealed = createAnchorSealCheck(signer.publicKey, options.keyChanges);
     const sealed = (rows: AnchorStore): AnchorStore =>
       sealedStore(rows, signer, isSealed, (record) => options.mismatches?.report(anchorItem(record)));
-    const store = sealed(await openAnchorStore(options, isSealed, (file) => checkSent(sealed(file), options)));
+    await options.upgrade?.begin({ ...options, isSealed, compare: (file) => checkSent(sealed(file), options) });
+    const store = sealed(await openAnchorStore(options));
     opening.defer(store.close);
     const names = await store.ledgers(origin);
     await checkSent(store, options);
@@ -144,9 +146,9 @@ function anchorWith(store: AnchorStore, earlier: readonly string[], options: Anc
   /** The folder keeps its `anchors.db` until the ledgers' answers show that the database is not an older copy. */
   async function finishMove(): Promise<void> {
     if (signal.aborted || options.isBehind()) return;
-    await removeMovedAnchors(options.storage, options.readHead().size).catch((err: unknown) =>
-      logger.error({ err }, "anchors.db stays in the data folder until the next start"),
-    );
+    await options.upgrade
+      ?.finish(options.storage, options.readHead().size)
+      .catch((err: unknown) => logger.error({ err }, "anchors.db stays in the data folder until the next start"));
   }
 
   return {

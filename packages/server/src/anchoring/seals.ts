@@ -4,7 +4,6 @@
  * for a ledger.
  */
 import { join } from "node:path";
-import { DatabaseSync } from "node:sqlite";
 import type { KeyChange, PublicKey, Signer } from "@attestry/core";
 import type { AnchorRecord, AnchorStore } from "@attestry/ledger";
 import { openReadOnly } from "../db/sqlite/read-only.ts";
@@ -88,32 +87,4 @@ export function readOrigins(folder: string): string[] {
   using db = openReadOnly(join(folder, "anchors.db"));
   const rows = db.prepare("SELECT DISTINCT origin FROM anchor").all();
   return rows.map(({ origin }) => String(origin));
-}
-
-export interface AnchorAdoption {
-  /** Folder of `anchors.db`. */
-  readonly folder: string;
-  readonly origin: string;
-  /** The log's ES256 key. */
-  readonly signer: Signer;
-  /** Whether the log's keys signed a head of that size and root hash. */
-  hasHead(head: Pick<AnchorRecord, "size" | "rootHash">): Promise<boolean>;
-}
-
-/**
- * A one-time upgrade: seals an earlier version's anchors, in one transaction. An unfinished anchor is sealed only if
- * this log signed its head.
- */
-export async function adoptAnchors(store: AnchorStore, parts: AnchorAdoption): Promise<void> {
-  const { folder, origin, signer } = parts;
-  if ((await store.ledgers(origin)).length === 0 || hasSeals(folder, origin)) return;
-  const rows: [seal: string, ledger: string, size: number][] = [];
-  for await (const record of listAnchors(store, origin))
-    if (record.state === "final" || record.state === "lost" || (await parts.hasHead(record)))
-      rows.push([await createSeal(signer, contentOf(record)), record.ledger, record.size]);
-  using db = new DatabaseSync(join(folder, "anchors.db"), { timeout: 5000 });
-  const update = db.prepare("UPDATE anchor SET seal = ? WHERE ledger = ? AND size = ? AND origin = ?");
-  db.exec("BEGIN IMMEDIATE");
-  for (const row of rows) update.run(...row, origin);
-  db.exec("COMMIT");
 }

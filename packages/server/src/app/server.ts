@@ -18,7 +18,6 @@ import { replaceTls, type Tls } from "../http/tls.ts";
 import { openOrCreatePublicKey } from "../keys/file-signer.ts";
 import { checkFipsProvider } from "../keys/fips.ts";
 import { localUserName } from "../log/issuers/issuers.ts";
-import { createNotary } from "../notary/create-notary.ts";
 import type { Notary, NotaryOptions } from "../notary/notary.ts";
 import { openNotices } from "../notices/notices.ts";
 import type { OutboxTimes } from "../notices/outbox.ts";
@@ -40,6 +39,8 @@ import { addOperationMetrics } from "./operation-metrics.ts";
 import { openPdfSigning, type PdfSigning } from "./pdf-signing.ts";
 import { routeLimits } from "./routes/limits.ts";
 import { unconfirmedWarnings } from "./unconfirmed.ts";
+import { openNotary } from "./upgrade/notary.ts";
+import { upgradeAuthorityRoot } from "./upgrade/tsa-root.ts";
 
 export interface ServerOptions
   extends Omit<NotaryOptions, "agency" | "signPdf">,
@@ -131,7 +132,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   await adjustReserve(folder.folder);
   let pdfSigning: PdfSigning | undefined; // set later: PDF signing needs the time stamp authority, named after the log
   const signPdf = async (pdf: Uint8Array): Promise<Uint8Array> => pdfSigning?.sign(pdf) ?? pdf;
-  const notary = opening.adopt(await createNotary({ ...options, agency, signPdf }), (one) => one.close());
+  const notary = opening.adopt(await openNotary({ ...options, agency, signPdf }), (one) => one.close());
   const { peers } = notary;
   const notices = await openNotices({ folder, origin: notary.origin, peers, logger, times: options.noticeTimes });
   opening.defer(notices.close);
@@ -155,6 +156,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const now = (): number => Math.floor((options.clock ?? Date.now)() / 1000);
   const { passphrase, publicUrl, pdfCertificate } = options;
   const { origin } = notary;
+  await upgradeAuthorityRoot({ folder: folder.keys, passphrase, logger });
   const authority = openTimeStampAuthority({ folder: folder.keys, origin, publicUrl, passphrase, now, logger });
   pdfSigning = pdfCertificate && (await openPdfSigning(pdfCertificate, { authority, now, logger }));
   // Notaries that join later must get the same authority, so its keys are made now, not with the first stamp.

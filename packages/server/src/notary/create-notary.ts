@@ -3,6 +3,7 @@
 import { emptyTrust, type Trust, thumbprintUri } from "@attestry/core";
 import { pino } from "pino";
 import { createAnchoring } from "../anchoring/anchoring.ts";
+import type { AnchorUpgrade } from "../anchoring/open-store.ts";
 import { writeAheadFiles } from "../db/sqlite/write-ahead.ts";
 import { createPrinter } from "../documents/printer.ts";
 import { createDataFolder, type DataFolder } from "../folder/data-folder.ts";
@@ -47,16 +48,17 @@ import { createWitnesses, quorumOf, witnessKeysOf } from "./witnesses.ts";
 
 /**
  * Opens the log of a data folder, or creates one.
+ * @param upgrade needed for a folder that an earlier version may have written; `app/upgrade/notary.ts` supplies it
  * @throws CONFLICT_LOCKED, CONFLICT_EXISTS (other origin), FATAL_CORRUPT, FATAL_VERSION, FATAL_CLOCK, VERIFY_SIGNATURE
  *   (other keys), USAGE (origin), USAGE_PASSPHRASE, USAGE_FILE, UNAVAILABLE_STORAGE
  */
-export async function createNotary(options: NotaryOptions): Promise<Notary> {
+export async function createNotary(options: NotaryOptions, upgrade?: AnchorUpgrade): Promise<Notary> {
   if (options.origin !== undefined) checkOrigin(options.origin); // checked before a log with this origin is created
   const folder = createDataFolder(options.data);
   warnOfNetworkShare(folder.folder, options.logger);
   await using opening = new AsyncDisposableStack();
   const log = opening.adopt(await openLog(folder, options), (one) => one.close());
-  return await compose(folder, log, options, opening);
+  return await compose(folder, log, options, upgrade, opening);
 }
 
 /**
@@ -67,6 +69,7 @@ async function compose(
   folder: DataFolder,
   { storage, store, signer, issuers: issuerStore }: OpenedLog,
   options: NotaryOptions,
+  upgrade: AnchorUpgrade | undefined,
   opening: AsyncDisposableStack,
 ): Promise<Notary> {
   const { clock = Date.now, logger = pino({ level: "silent" }), witnessWait = 1000, agency } = options;
@@ -85,7 +88,7 @@ async function compose(
   const isFit = (): boolean => continuity.refusal === undefined;
   const peers = await openPeers(storage, { ...sealing, isFit, serveOnly, times }, opening);
   const anchoring = await createAnchoring({
-    ...{ ...sealing, storage, peers },
+    ...{ ...sealing, storage, peers, upgrade },
     origin: signer.origin,
     ledgers: options.anchoring ?? [],
     folder: options.anchorsFolder ?? folder.folder,

@@ -17,6 +17,7 @@ import { temporaryFolder } from "../../../files/test-kit/folder.ts";
 import { type AgencyCertificate, startCertificateAuthority } from "../../test-kit/certificate-authority.ts";
 import { checkedSigner, signaturesOf } from "../../test-kit/pdf-signatures.ts";
 import { day, now, testSigner } from "../../test-kit/tsa.ts";
+import { upgradeAuthorityRoot } from "../app/upgrade/tsa-root.ts";
 import { createFileSigner } from "../keys/file-signer.ts";
 import { openTimeStampAuthority } from "../tsa/open.ts";
 import { encodeEcdsaSignature } from "../tsa/signed-data.ts";
@@ -256,6 +257,7 @@ test("a 0.1.0 root is reissued to sign revocation lists, and time stamps verify 
   const file = join(keys, "tsa-certificates.pem");
   writeFileSync(file, encodePem("CERTIFICATE", leaf) + encodePem("CERTIFICATE", old));
 
+  await upgradeAuthorityRoot({ folder: keys, logger: pino({ level: "silent" }) });
   const upgraded = openAuthority(keys);
   const [same, root = leaf] = parsePemCertificates(await upgraded.certificates());
   assert.deepEqual([same, readFileSync(file, "utf8")], [leaf, await openAuthority(keys).certificates()]);

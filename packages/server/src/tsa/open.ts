@@ -6,9 +6,9 @@ import { encodePem } from "@attestry/core/certificates";
 import { type Certificate, parseCertificate } from "@attestry/core/timestamp";
 import type { Logger } from "pino";
 import { createFileSigner, openOrCreateSigner, type Passphrase } from "../keys/file-signer.ts";
-import { readPrivateFile, replacePrivateFile, writePrivateFile } from "../system/private-file.ts";
+import { readPrivateFile, writePrivateFile } from "../system/private-file.ts";
 import { createTimeStampAuthority, type TimeStampAuthority } from "./authority.ts";
-import { createAuthorityCertificates, createRevocationList, reissueRoot } from "./certificates.ts";
+import { createAuthorityCertificates, createRevocationList } from "./certificates.ts";
 
 export interface OpenAuthorityOptions extends Passphrase {
   /** Folder of the keys. */
@@ -28,7 +28,7 @@ export interface OpenedAuthority extends TimeStampAuthority {
   revocationList(): Promise<Uint8Array>;
 }
 
-interface Root {
+export interface Root {
   readonly certificate: Certificate;
   readonly key: Signer;
 }
@@ -70,27 +70,25 @@ async function open(options: OpenAuthorityOptions): Promise<Parts> {
   const { folder, now, logger, passphrase } = options;
   const signer = await openOrCreateSigner(join(folder, "tsa.pem"), { algorithm: "ES256", passphrase });
   const path = join(folder, "tsa-certificates.pem");
-  let pem = (await unlessMissing(readPrivateFile(path))) ?? (await makeCertificates(signer, path, options));
+  const pem = (await unlessMissing(readPrivateFile(path))) ?? (await makeCertificates(signer, path, options));
   const chain = parsePemCertificates(pem);
   const root = await openRoot(chain, options);
-  if (root?.certificate.keyUsage?.includes("cRLSign") === false) {
-    // Version 0.1.0 made roots that may not sign revocation lists.
-    pem = encodeChain(chain.with(-1, await reissueRoot(root.certificate, root.key)));
-    await replacePrivateFile(path, pem);
-  }
-  const authority = createTimeStampAuthority({ signer, chain: parsePemCertificates(pem), policy, now, logger });
+  const authority = createTimeStampAuthority({ signer, chain, policy, now, logger });
   return { authority, pem, root };
 }
 
 /** Undefined when the operator has removed the root's key, or got the certificate from another issuer. */
-async function openRoot(chain: readonly Uint8Array[], options: OpenAuthorityOptions): Promise<Root | undefined> {
+export async function openRoot(
+  chain: readonly Uint8Array[],
+  options: Pick<OpenAuthorityOptions, "folder" | "passphrase">,
+): Promise<Root | undefined> {
   const key = await unlessMissing(createFileSigner(join(options.folder, "tsa-root.pem"), options));
   const certificate = chain.map(parseCertificate).at(-1);
   if (key === undefined || certificate?.publicKey === undefined) return undefined;
   return equalBytes(certificate.publicKey.bytes, key.publicKey.bytes) ? { certificate, key } : undefined;
 }
 
-function encodeChain(chain: readonly Uint8Array[]): string {
+export function encodeChain(chain: readonly Uint8Array[]): string {
   return chain.map((der) => encodePem("CERTIFICATE", der)).join("");
 }
 

@@ -21,7 +21,6 @@ import { issuersSchema } from "../../log/issuers/schema.ts";
 import { ledgerPart } from "../../log/map/mismatches.ts";
 import { repairLog } from "../../log/repair/repair.ts";
 import { openLogStore } from "../../log/store/open.ts";
-import { createNotary } from "../../notary/create-notary.ts";
 import { openNotes } from "../../peers/open.ts";
 import { peersSchema } from "../../peers/schema.ts";
 import { type RegistersRepair, repairRegisters } from "../../registers/repair/repair.ts";
@@ -34,6 +33,7 @@ import { describeAlarm, noteAuditResult, readAlarms, readSavedAlarms } from "../
 import { auditData } from "../audit/data-folder.ts";
 import { maxNamed, mendedNote } from "../audit/report.ts";
 import { lock } from "../backup/lock.ts";
+import { openNotary } from "../upgrade/notary.ts";
 import { announceWriteOff } from "./announce.ts";
 import { createEvidence, type Evidence } from "./evidence.ts";
 import { dropPlantedCode, restoreContent, restoreRenewals } from "./files.ts";
@@ -189,7 +189,7 @@ async function repairFeatures(job: Job): Promise<Pick<KeyWrapper, "unwrap"> | un
   const notary = await attempt(job, "the notary", ["issuers.db"], async () => {
     await (await openTables(storage, issuersSchema)).close(); // creates the issuers' tables if they are missing
     const given = { ...(database !== undefined && { database }), ...(passphrase !== undefined && { passphrase }) };
-    return opened.adopt(await createNotary({ data, ...given, logger }), (one) => one.close());
+    return opened.adopt(await openNotary({ data, ...given, logger }), (one) => one.close());
   });
   if (notary === undefined) return undefined;
   const now = (): number => Math.floor(Date.now() / 1000);

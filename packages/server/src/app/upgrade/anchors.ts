@@ -1,0 +1,71 @@
+/**
+ * The anchors of earlier versions: they had no seals, and stayed in the folder's `anchors.db` even with a shared database.
+ */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import type { AnchorRecord, AnchorStore } from "@attestry/ledger";
+import { type AnchorUpgrade, type AnchorUpgradeParts, openAnchorFile } from "../../anchoring/open-store.ts";
+import { type AnchorTables, anchorsSchema } from "../../anchoring/schema.ts";
+import { hasSeals, type IsAnchorSealed, listAnchors, readOrigins, sealAnchor } from "../../anchoring/seals.ts";
+import { overwriteAnchor, sharedAnchors } from "../../anchoring/sql-store.ts";
+import { hasFile, removeFile } from "../../db/left-file.ts";
+import type { Tables } from "../../db/sql/schema.ts";
+import { openTables } from "../../db/tables.ts";
+import { syncHighWaterMark } from "../../log/store/high-water.ts";
+
+export const anchorUpgrade: AnchorUpgrade = {
+  async begin(parts) {
+    const { storage, folder, isSealed } = parts;
+    if (storage.isShared ? !hasFile(storage, anchorsSchema) : !existsSync(join(folder, "anchors.db"))) return;
+    await using opened = new AsyncDisposableStack();
+    const tables = storage.isShared && opened.adopt(await openTables(storage, anchorsSchema), (one) => one.close());
+    const file = opened.adopt(await openAnchorFile(folder), (one) => one.close());
+    await sealEarlier(file, parts);
+    if (tables === false) return;
+    await parts.compare(file); // the file is read, since the database could hide the copied rows
+    for (const origin of readOrigins(folder)) await copyAnchors(file, origin, tables, isSealed);
+  },
+
+  async finish(storage, size) {
+    if (!storage.isShared || !hasFile(storage, anchorsSchema)) return;
+    await syncHighWaterMark(storage.folder.folder, size);
+    removeFile(storage, anchorsSchema);
+  },
+};
+
+/** Seals the anchors if none has a seal, in one transaction. An unfinished one is sealed only if this log signed its head. */
+async function sealEarlier(file: AnchorStore, { folder, origin, signer, hasHead }: AnchorUpgradeParts): Promise<void> {
+  if ((await file.ledgers(origin)).length === 0 || hasSeals(folder, origin)) return;
+  const sealed: AnchorRecord[] = [];
+  for await (const record of listAnchors(file, origin))
+    if (record.state === "final" || record.state === "lost" || (await hasHead(record)))
+      sealed.push(await sealAnchor(signer, record));
+  using db = new DatabaseSync(join(folder, "anchors.db"), { timeout: 5000 });
+  const update = db.prepare("UPDATE anchor SET seal = ? WHERE ledger = ? AND size = ? AND origin = ?");
+  db.exec("BEGIN IMMEDIATE");
+  for (const { seal = null, ledger, size } of sealed) update.run(seal, ledger, size, origin);
+  db.exec("COMMIT");
+}
+
+/**
+ * Copies the file's anchors into the database. Safe to repeat after a crash. Edited anchors are copied as they are, so
+ * that the audit still finds them. Of two anchors of one size on one ledger, the sealed one is kept, and if both are
+ * sealed, the first final one.
+ */
+async function copyAnchors(
+  file: AnchorStore,
+  origin: string,
+  tables: Tables<AnchorTables>,
+  isSealed: IsAnchorSealed,
+): Promise<void> {
+  const store = sharedAnchors(tables);
+  for await (const record of listAnchors(file, origin)) {
+    const { ledger, size, state } = record;
+    const [known] = await store.list(ledger, origin, { covering: size - 1, limit: 1, order: "ascending" });
+    if (known?.size !== size) await store.put(record);
+    else if (!(await isSealed(record))) continue;
+    else if (!(await isSealed(known))) await overwriteAnchor(tables, record);
+    else if (state === "final") await store.put(record);
+  }
+}

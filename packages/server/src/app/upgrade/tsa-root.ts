@@ -1,0 +1,26 @@
+/** Version 0.1.0 gave its time stamp authority a root that may not sign revocation lists. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { isAttestryError, parsePemCertificates } from "@attestry/core";
+import { parseCertificate } from "@attestry/core/timestamp";
+import { readPrivateFile, replacePrivateFile } from "../../system/private-file.ts";
+import { reissueRoot } from "../../tsa/certificates.ts";
+import { encodeChain, type OpenAuthorityOptions, openRoot } from "../../tsa/open.ts";
+
+/** Issues such a root again, with the same name and key. A damaged authority does not keep the notary from starting. */
+export async function upgradeAuthorityRoot(
+  options: Pick<OpenAuthorityOptions, "folder" | "passphrase" | "logger">,
+): Promise<void> {
+  const path = join(options.folder, "tsa-certificates.pem");
+  if (!existsSync(path)) return;
+  try {
+    const chain = parsePemCertificates(await readPrivateFile(path));
+    if (chain.map(parseCertificate).at(-1)?.keyUsage?.includes("cRLSign") !== false) return;
+    const root = await openRoot(chain, options);
+    if (root === undefined) return;
+    await replacePrivateFile(path, encodeChain(chain.with(-1, await reissueRoot(root.certificate, root.key))));
+  } catch (err) {
+    if (!isAttestryError(err)) throw err;
+    options.logger.error({ err }, "the root of the time stamp authority could not be checked or issued again");
+  }
+}
