@@ -982,7 +982,7 @@ export interface StatusAnswer {
     readonly name: string;
     readonly isThisNotary: boolean;
   };
-  /** Present while a guard has an alarm that nobody has acknowledged */
+  /** Present while a guard has an alarm that nobody has acknowledged, or may have one */
   readonly guardAlarm?: boolean;
   /** Present while stored data differs from the log, or the last audit has failed */
   readonly repairNeeded?: boolean;

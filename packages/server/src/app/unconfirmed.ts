@@ -2,7 +2,7 @@
 import type { DataFolder } from "../folder/data-folder.ts";
 import { confirmClock } from "../log/unconfirmed-time.ts";
 import type { Notary } from "../notary/notary.ts";
-import { findVolumeProblem } from "../vault/objects/volume.ts";
+import { findVolumeProblem } from "../vault/volume.ts";
 
 export function unconfirmedWarnings(notary: Notary, folder: DataFolder): string[] {
   const days = Math.round(notary.unconfirmedSeconds() / 86_400);

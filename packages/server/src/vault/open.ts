@@ -17,10 +17,10 @@ import { createVault } from "./create-vault.ts";
 import { openNamedStore } from "./named-store.ts";
 import type { ObjectStore } from "./objects/object-store.ts";
 import { openObjectStore } from "./objects/open.ts";
-import { openVolume } from "./objects/volume.ts";
 import { openKeys } from "./open-keys.ts";
 import type { RecordClasses, Retention } from "./retention.ts";
 import type { Vault } from "./vault.ts";
+import { openVolume } from "./volume.ts";
 
 export interface VaultLocation {
   readonly folder: DataFolder;
@@ -62,12 +62,10 @@ export async function openVault({
   const { catalogue, objects } = await openVaultStorage(storage, location.folder).finally(() => storage.close());
   opening.defer(() => catalogue.close());
   opening.defer(() => objects.close());
-  const wrappers = await catalogue.listWrappers();
-  const wrapper = await openKeys(location, wrappers, logger);
+  const wrapper = await openKeys(location, await catalogue.listWrappers(), logger);
   const isOnVolume = !storage.isShared && readVaultConfig(vaultConfig).objects === undefined;
-  const onVolume = { objects, hasRecords: wrappers.length > 0, isKnown: (id: string) => catalogue.usesStorageId(id) };
   if (!isOnVolume) await rm(location.folder.volumeNote, { force: true });
-  const checkVolume = isOnVolume ? await openVolume({ ...onVolume, ...location, origin: notary.origin }) : undefined;
+  const checkVolume = isOnVolume ? await openVolume(location.folder, notary.origin, { catalogue, objects }) : undefined;
   const parts = {
     catalogue,
     objects,

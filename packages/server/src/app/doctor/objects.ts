@@ -2,7 +2,7 @@
 import type { DataFolder } from "../../folder/data-folder.ts";
 import { readVaultConfig } from "../../vault/config.ts";
 import { type ObjectsConfig, openNamedBucket } from "../../vault/named-store.ts";
-import { findVolumeProblem } from "../../vault/objects/volume.ts";
+import { findVolumeProblem } from "../../vault/volume.ts";
 import { type Checks, fail, pass } from "./diagnosis.ts";
 
 export const objectChecks: Checks<DataFolder> = {

@@ -8,30 +8,26 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { makeFolder, syncFolder } from "@attestry/files";
-import type { DataFolder } from "../../folder/data-folder.ts";
-import { replacePrivateFile } from "../../system/private-file.ts";
-import type { ObjectStore } from "./object-store.ts";
+import type { DataFolder } from "../folder/data-folder.ts";
+import { replacePrivateFile } from "../system/private-file.ts";
+import type { Catalogue } from "./catalogue/catalogue.ts";
+import type { ObjectStore } from "./objects/object-store.ts";
 
 export interface VolumeParts {
-  readonly folder: DataFolder;
-  /** The log's name, from which the marker's is derived. */
-  readonly origin: string;
   readonly objects: Pick<ObjectStore, "list">;
-  /** Whether the catalogue has any record or upload. */
-  readonly hasRecords: boolean;
-  /** Whether the catalogue knows the content with this id. */
-  isKnown(id: string): Promise<boolean>;
+  readonly catalogue: Pick<Catalogue, "findObjects" | "usesStorageId">;
 }
 
 const prefix = "volume-";
 
 /**
  * Marks the volume if the vault is new, or if the volume has this notary's records, as after an upgrade or a restore.
+ * @param origin the log's name, from which the marker's is derived
  * @returns a check to run before anything is stored or removed. It throws UNAVAILABLE_STORAGE.
  */
-export async function openVolume(parts: VolumeParts): Promise<() => Promise<void>> {
-  const { folder, objects } = parts;
-  const name = prefix + hash("sha256", parts.origin).slice(0, 16);
+export async function openVolume(folder: DataFolder, origin: string, parts: VolumeParts): Promise<() => Promise<void>> {
+  const { catalogue, objects } = parts;
+  const name = prefix + hash("sha256", origin).slice(0, 16);
   const marker = join(folder.objects, name);
 
   async function mark(): Promise<void> {
@@ -41,13 +37,14 @@ export async function openVolume(parts: VolumeParts): Promise<() => Promise<void
 
   async function hasOwnRecords(): Promise<boolean> {
     if (!existsSync(folder.objects)) return false;
-    for (const id of await objects.list(undefined, 100)) if (await parts.isKnown(id)) return true;
+    for (const id of await objects.list(undefined, 100)) if (await catalogue.usesStorageId(id)) return true;
     return false;
   }
 
   if (notedMarker(folder) !== name) {
     const isForeign = readdirSync(folder.objects).some((one) => one.startsWith(prefix));
-    if (!parts.hasRecords && !isForeign && notedMarker(folder) === undefined) await mark();
+    const hasRecords = (await catalogue.findObjects({ state: "whole", limit: 1 })).length > 0;
+    if (!hasRecords && !isForeign && notedMarker(folder) === undefined) await mark();
     await replacePrivateFile(folder.volumeNote, `${name}\n`);
   }
   async function confirm(): Promise<boolean> {
