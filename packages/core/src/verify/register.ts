@@ -55,8 +55,11 @@ export async function examineRegister(
     if (verification.origin !== origin)
       throw new AttestryError("VERIFY_REGISTER", "A step is in another log than the extract.");
     if (verification.status === "open") throw new Open(verification.detail);
-    if (verification.status !== "proven")
-      throw new AttestryError("VERIFY_REGISTER", `A step is not proven: ${verification.detail}`);
+    if (verification.status !== "proven") {
+      // A step that merely nobody trusted vouches for is no forgery.
+      const code = verification.broken === undefined ? "VERIFY_UNTRUSTED" : "VERIFY_REGISTER";
+      throw new AttestryError(code, `A step is not proven: ${verification.detail}`);
+    }
     return { index: verification.index, issuer: entry.statement.issuer, subject, contentType };
   };
   const check = async (): Promise<Finding> => {
