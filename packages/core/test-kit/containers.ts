@@ -10,11 +10,12 @@ const longs = (...values: number[]): Buffer => Buffer.from(Uint32Array.from(valu
 /**
  * A ZIP archive of deflated files.
  * @param stated maps a file's true unpacked length to the length that the headers state
+ * @param level zlib's; only 0 gives the same bytes on every machine
  */
-export function testZip(files: TestFiles, stated = (length: number): number => length): Buffer {
+export function testZip(files: TestFiles, stated = (length: number): number => length, level?: number): Buffer {
   let [body, directory] = [Buffer.alloc(0), Buffer.alloc(0)];
   for (const [text, content] of files) {
-    const [name, packed] = [Buffer.from(text), deflateRawSync(content)];
+    const [name, packed] = [Buffer.from(text), deflateRawSync(content, { level })];
     const sizes = longs(crc32(content), packed.length, stated(Buffer.byteLength(content)));
     const header = Buffer.concat([shorts(20, 0x800, 8, 0, 33), sizes, shorts(name.length, 0)]);
     directory = Buffer.concat([

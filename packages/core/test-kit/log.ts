@@ -76,11 +76,14 @@ export function testLog(
   origin: string,
   time: number,
   signerOf: (algorithm: FixedAlgorithm) => Signer = testSigner,
+  { isPostQuantum = true }: { readonly isPostQuantum?: boolean } = {},
 ): TestLog {
   const receiptSigner = signerOf("ES256");
   const noteSigners = [
     createNoteSigner(origin, signerOf("EdDSA"), signatureType.ed25519),
-    createNoteSigner(origin, signerOf("ML-DSA-44"), signatureType.mlDsaCosignature, () => time),
+    ...(isPostQuantum
+      ? [createNoteSigner(origin, signerOf("ML-DSA-44"), signatureType.mlDsaCosignature, () => time)]
+      : []),
   ];
   const verifierKeys = noteSigners.map((signer) => signer.verifierKey);
   const statements: Uint8Array[] = [];

@@ -48,7 +48,8 @@ export const sha1Imprint: Uint8Array = derSequence(sha1, derOctets(new Uint8Arra
 
 /** Overrides for the parts of a valid token. Byte arrays are DER. */
 export interface Parts {
-  readonly authority: Issued;
+  /** With its keys, or with a function that gives a signature in DER. */
+  readonly authority: Issued | (Pick<Issued, "der" | "kind"> & { sign(data: Uint8Array): Promise<Uint8Array> });
   /** The certificates in the token. Default: only the authority's. */
   readonly certificates?: readonly Uint8Array[];
   readonly infoVersion?: number;
@@ -146,7 +147,7 @@ async function makeSigner(parts: Parts, info: Uint8Array, infoType: string): Pro
     parts.digestAlgorithm ?? encodeDigestAlgorithm(digest),
     Uint8Array.of(0xa0, ...set.subarray(1)),
     parts.signatureAlgorithm ?? signatureAlgorithm(authority, digest),
-    derOctets(await sign(authority, digest, set)),
+    derOctets(await ("sign" in authority ? authority.sign(set) : sign(authority, digest, set))),
     parts.unsigned ?? new Uint8Array(),
   );
 }
@@ -157,7 +158,7 @@ const ecdsa: Readonly<Record<DigestName, string>> = {
   "SHA-512": "1.2.840.10045.4.3.4",
 };
 
-function signatureAlgorithm({ kind }: Issued, digest: DigestName): Uint8Array {
+function signatureAlgorithm({ kind }: Pick<Issued, "kind">, digest: DigestName): Uint8Array {
   if (kind === "Ed25519") return derSequence(derOid("1.3.101.112"));
   if (kind.startsWith("P-")) return derSequence(derOid(ecdsa[digest]));
   return rsaPkcs1[digest];

@@ -1,11 +1,8 @@
 /**
- * The test vectors in `vectors/`: statements, proof files and the map, each with the result that an implementation must
- * get. Keys are derived from fixed words and signatures are deterministic, so the same vectors come out each time.
+ * The test vectors in `vectors/`: statements, proofs, the map and content, each with the result that an implementation
+ * must get. Keys are derived from fixed words and signatures are deterministic, so the same vectors come out each time.
  */
-import { ed25519 } from "@noble/curves/ed25519.js";
-import { p256, p384 } from "@noble/curves/nist.js";
-import { ml_dsa44 } from "@noble/post-quantum/ml-dsa.js";
-import type { FixedAlgorithm } from "../src/crypto/port.ts";
+import { knownSchemas } from "../src/anchor/corda/schemas.ts";
 import {
   createNoteSigner,
   encodeBase64,
@@ -18,7 +15,6 @@ import {
   parseNote,
   parseStatement,
   parseTrustFile,
-  publicKey,
   type Relation,
   type Signer,
   sha256,
@@ -27,43 +23,14 @@ import {
   thumbprintUri,
   verify,
 } from "../src/index.ts";
+import { makeContentVectors } from "./content-vectors/index.ts";
 import { testLog } from "./log.ts";
 import { makeMapVectors } from "./map-vectors.ts";
+import { signerOf } from "./word-signer.ts";
 
 const time = 1_790_000_000;
 const origin = "log.example.gov/vectors";
 const content = "A deed of land, lot 4711.\n";
-
-/** A signer whose private key is the SHA-256 of a word. */
-function signerOf(algorithm: FixedAlgorithm, word: string): Signer {
-  const seed = sha256(encodeUtf8(`attestry vectors: ${word}`));
-  switch (algorithm) {
-    case "ES256":
-      return {
-        publicKey: publicKey("ES256", p256.getPublicKey(seed, false)),
-        sign: async (data) => p256.sign(data, seed),
-      };
-    case "ES384": {
-      const key = Uint8Array.from([...seed, ...seed.subarray(0, 16)]);
-      return {
-        publicKey: publicKey("ES384", p384.getPublicKey(key, false)),
-        sign: async (data) => p384.sign(data, key),
-      };
-    }
-    case "EdDSA":
-      return {
-        publicKey: publicKey("EdDSA", ed25519.getPublicKey(seed)),
-        sign: async (data) => ed25519.sign(data, seed),
-      };
-    case "ML-DSA-44": {
-      const keys = ml_dsa44.keygen(seed);
-      return {
-        publicKey: publicKey("ML-DSA-44", keys.publicKey),
-        sign: async (data) => ml_dsa44.sign(data, keys.secretKey, { extraEntropy: false }),
-      };
-    }
-  }
-}
 
 export interface StatementVector {
   readonly name: string;
@@ -262,5 +229,7 @@ export async function makeVectorFiles(): Promise<ReadonlyMap<string, string>> {
     ["statements.json", text(await makeStatementVectors())],
     ["proofs.json", text(await makeProofVectors())],
     ["map.json", text(await makeMapVectors(origin, time, signerOf))],
+    ["content.json", text(await makeContentVectors())],
+    ["corda-schemas.json", text(knownSchemas.map((schema) => encodeBase64(schema)))],
   ]);
 }

@@ -1,0 +1,20 @@
+/** `vectors/content.json`: good and bad cases of every kind of content (docs/format/verification.md). */
+import { authorityVectors } from "./authority.ts";
+import type { ContentVector } from "./case.ts";
+import { credentialVectors } from "./credentials.ts";
+import { containerVectors, pdfVectors } from "./documents.ts";
+import { extractVectors, factsVectors } from "./extracts.ts";
+import { laterVectors, plainVectors, quotingVectors, statusVectors, witnessVectors } from "./files.ts";
+import { certificateVectors, keyChangeVectors, renewalVectors, rsaVectors } from "./keys.ts";
+import { recordingVectors } from "./recordings.ts";
+import { rowVectors } from "./rows.ts";
+import { anchorVectors, timeStampVectors } from "./times.ts";
+
+export async function makeContentVectors(): Promise<ContentVector[]> {
+  const groups = [
+    ...[plainVectors, witnessVectors, laterVectors, statusVectors, authorityVectors, quotingVectors],
+    ...[anchorVectors, timeStampVectors, rsaVectors, certificateVectors, keyChangeVectors, renewalVectors],
+    ...[pdfVectors, extractVectors, credentialVectors, rowVectors, recordingVectors, containerVectors, factsVectors],
+  ];
+  return (await Promise.all(groups.map((make) => make()))).flat();
+}
