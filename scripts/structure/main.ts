@@ -1,12 +1,13 @@
 /**
- * `npm run structure [-- PACKAGE_FOLDER…]`: fails on an import cycle among the folders of a package (circles.ts), and
- * on an import from a higher layer of the server (layers.ts).
+ * `npm run structure [-- PACKAGE_FOLDER…]`: fails on an import cycle among the folders of a package (circles.ts), on
+ * an import from a higher layer of the server (layers.ts), and on an error that is dropped unseen (swallowed.ts).
  */
 import { globSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { findCircles, type Link } from "./circles.ts";
 import { readImports } from "./imports.ts";
 import { findUpwardImports } from "./layers.ts";
+import { harmlessKinds, readSwallowed } from "./swallowed.ts";
 
 const importsShown = 4;
 
@@ -26,11 +27,25 @@ function faultsOf(folder: string): string[] {
   return faults.map((fault) => `${name}: ${fault}`);
 }
 
+function unexplainedIn(folder: string): string[] {
+  return readSwallowed(join(folder, "src"))
+    .filter(({ kind }) => kind === undefined)
+    .map(({ file, line }) => `${basename(folder)}: ${file}:${line} drops an error without looking at it`);
+}
+
 const named = process.argv.slice(2);
 const folders = named.length > 0 ? named : globSync(join(import.meta.dirname, "../../packages/*/src")).map(dirname);
 const faults = folders.sort().flatMap(faultsOf);
 for (const fault of faults) console.error(fault);
 if (faults.length > 0) {
   console.error("\nMove what both sides need into the lower folder, or what needs both into a higher one.");
+  process.exitCode = 1;
+}
+const unexplained = folders.flatMap(unexplainedIn);
+for (const place of unexplained) console.error(place);
+if (unexplained.length > 0) {
+  console.error("\nLet the error through, or name the expected one: .catch(fallbackIf(isMissing, []))");
+  console.error('If any error is harmless there, say why in a comment "// harmless: KIND":');
+  for (const [kind, meaning] of Object.entries(harmlessKinds)) console.error(`  ${kind}: ${meaning}`);
   process.exitCode = 1;
 }

@@ -86,7 +86,7 @@ export function createFollower<Index>(
       const done = (): void => {
         own.building = undefined; // after an error, the next call retries and reports the error
       };
-      own.building = update(register, own, Number.POSITIVE_INFINITY).then(done, done);
+      own.building = update(register, own, Number.POSITIVE_INFINITY).then(done, done); // harmless: tried again
       return false;
     });
   }
@@ -112,6 +112,6 @@ export function orNone<T>(read: () => T[]): T[] {
   try {
     return read();
   } catch {
-    return [];
+    return []; // harmless: reported
   }
 }

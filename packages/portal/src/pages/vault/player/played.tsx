@@ -40,7 +40,7 @@ export function Played(props: PlayedProps): VNode {
     const recording = list.value?.isSame ? list.value.recording : undefined;
     findFeeder(object, addressOf(object, purpose), recording, leaving.current.signal).then(
       (found) => setSource(found ?? "address"),
-      () => setSource("address"),
+      () => setSource("address"), // harmless: optional
     );
   }, [list.isKnown]);
   if (source === undefined) return <p role="status">{context.words.loading}</p>;
