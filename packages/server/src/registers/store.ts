@@ -60,6 +60,8 @@ type BoundFunctions = {
  * within `withWriteLock`. All methods throw UNAVAILABLE_STORAGE, FATAL_CORRUPT.
  */
 export interface RegisterStore extends StoreMethods, Pick<Tables<RegisterTables>, "durably" | "purge" | "close"> {
+  /** For the comparison with the log (`examine/collections.ts`). */
+  readonly tables: Tables<RegisterTables>;
   /** The store's location, for messages: "registers.db". */
   readonly location: string;
   /** Whether other notaries may use the store too. */
@@ -90,7 +92,7 @@ function embeddedStore(tables: Tables<RegisterTables>): RegisterStore {
   const writeAnytime: StoreContext["write"] = (change) => durably(() => transaction(change));
   return {
     ...storeMethods({ db, dialect, durably, write: transaction, writeBulk, writeAnytime, droppedUntil: 0 }),
-    ...{ location: "registers.db", isShared: false, durably, purge, close },
+    ...{ tables, location: "registers.db", isShared: false, durably, purge, close },
     withWriteLock: (change) => change(),
   };
 }
@@ -103,7 +105,7 @@ function sharedStore(tables: Tables<RegisterTables>, database: Database): Regist
   const writeAnytime = createWriteGroup(tables);
   return {
     ...storeMethods({ db, dialect, durably, write, writeBulk: write, writeAnytime, droppedUntil: 0 }),
-    ...{ location: "the database", isShared: true, durably, purge },
+    ...{ tables, location: "the database", isShared: true, durably, purge },
     withWriteLock: writeLock.withWriteLock,
     close: () => tables.close().finally(database.close),
   };

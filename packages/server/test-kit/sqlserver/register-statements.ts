@@ -160,7 +160,8 @@ export async function callAll(store: StoreMethods, isFound: boolean): Promise<vo
         },
       ]),
     async rows() {
-      const [found] = await store.rows.scan("places", { register, digest: bytes, record }, 5);
+      await store.rows.hasAny("secrets");
+      const [found] = await store.rows.find("places", { register, digest: bytes, record });
       await store.rows.find("steps", { register, number: [1, 2] });
       if (found !== undefined) await store.rows.remove("places", found);
     },

@@ -15,23 +15,29 @@ export interface Keyed {
 const pageSize = 1024;
 
 /** All rows, in the order of their keys. */
-export async function* readInOrder({ db, dialect }: Sql<AnyTables>, { table, key }: Keyed): AsyncGenerator<AnyRow> {
+export async function* readInOrder(on: Sql<AnyTables>, keyed: Keyed): AsyncGenerator<AnyRow> {
+  for await (const page of readPages(on, keyed)) yield* page;
+}
+
+/** As `readInOrder`, a page at a time. */
+export async function* readPages({ db, dialect }: Sql<AnyTables>, { table, key }: Keyed): AsyncGenerator<AnyRow[]> {
   const all = key.reduce((query, column) => query.orderBy(column), db.selectFrom(table).selectAll());
-  const after = (row: AnyRow): typeof all =>
-    all
-      .where(key[0], ">=", row[key[0]])
-      .where((is) =>
-        is.or(
-          key.map((column, at) =>
-            is.and([...key.slice(0, at).map((same) => is(same, "=", row[same])), is(column, ">", row[column])]),
-          ),
-        ),
-      );
-  for (let query = all; ; ) {
-    const page: AnyRow[] = await take(dialect, query, pageSize).execute();
-    yield* page;
+  // One query for each length of the common prefix, the longest first: each is a range of the index.
+  const after = (row: AnyRow): (typeof all)[] =>
+    key
+      .map((column, at) =>
+        key
+          .slice(0, at)
+          .reduce((query, same) => query.where(same, "=", row[same]), all.where(column, ">", row[column])),
+      )
+      .reverse();
+  for (let queries = [all]; ; ) {
+    const page: AnyRow[] = [];
+    for (const query of queries)
+      if (page.length < pageSize) page.push(...(await take(dialect, query, pageSize - page.length).execute()));
+    if (page.length > 0) yield page;
     if (page.length < pageSize) return;
-    query = after(page.at(-1) as AnyRow);
+    queries = after(page.at(-1) as AnyRow);
   }
 }
 

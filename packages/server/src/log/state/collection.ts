@@ -19,6 +19,8 @@ export interface Collection<Row extends object = object, Given extends Sources =
    * @param wanted the stored row or, if there is none, what `required` gave
    */
   expect(wanted: Partial<Row>, copies: Copies<Row>, sources: Given): Promise<Expected<Row>>;
+  /** For a large table: which rows of a page surely fit. `expect` is asked only about the others. */
+  screen?(stored: readonly Row[], sources: Given): Promise<readonly boolean[]>;
   /** The rows that may have to exist, each by its key. If the key is lost with the row, by other columns. */
   required?(sources: Given): AsyncIterable<Partial<Row>>;
 }

@@ -2,7 +2,7 @@
  * The one comparison of stored rows with expected ones. The audit prints its differences, and the repair applies them.
  * It reads a page of rows at a time, and the notary may be running.
  */
-import { readInOrder } from "../../db/sql/compare.ts";
+import { readPages } from "../../db/sql/compare.ts";
 import type { Collection, Expected, Sources } from "./collection.ts";
 import { differingColumns, findRows, keyOf, withTable } from "./rows.ts";
 
@@ -36,7 +36,10 @@ export async function* compare<Given extends Sources>(
     const again = await examine(collection, sources, stored === undefined ? wanted : keyOf(collection, stored));
     if (!isSettled(again)) yield again;
   }
-  for await (const row of tables === undefined ? [] : readInOrder(tables, collection)) yield* check(row, row);
+  for await (const page of tables === undefined ? [] : readPages(tables, collection)) {
+    const fitting = await collection.screen?.(page, sources);
+    for (const [at, row] of page.entries()) if (fitting?.[at] !== true) yield* check(row, row);
+  }
   for await (const wanted of collection.required?.(sources) ?? [])
     if ((await findRows(tables, collection, wanted)).length === 0) yield* check(wanted);
 }

@@ -85,13 +85,7 @@ const maxRemembered = 10_000;
 const unchecked = "Applications, orders and names in registers were not checked, since the log is damaged.";
 
 async function isEmpty({ rows }: RegisterStore): Promise<boolean> {
-  return (
-    (
-      await Promise.all(
-        (["applications", "orders", "proposals"] as const).map((table) => rows.scan(table, undefined, 1)),
-      )
-    ).flat().length === 0
-  );
+  return !(await Promise.all((["applications", "orders", "proposals"] as const).map(rows.hasAny))).includes(true);
 }
 
 async function* auditReplay(

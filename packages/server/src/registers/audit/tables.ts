@@ -3,15 +3,15 @@ import { isAttestryError } from "@attestry/core";
 import type { DataFolder } from "../../folder/data-folder.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { OwnState } from "../../log/map/own-state.ts";
+import { auditCollections } from "../../log/state/audit.ts";
 import { needsAdoption } from "../derive/adopt.ts";
+import { registerCollections, sourcesOf } from "../examine/collections.ts";
 import { createExaminer } from "../examine/examiner.ts";
 import { findLacking, type Lack } from "../examine/lacking.ts";
-import { findStrayRows, type StrayRow } from "../examine/stray-rows.ts";
 import { openExistingSecrets } from "../secrets/key.ts";
 import { createBlinding } from "../state/blinding.ts";
 import { describeItem } from "../state/facts.ts";
 import { createRuleFiles } from "../state/rule-files.ts";
-import { keyOfRow } from "../store/raw-rows.ts";
 import type { RegisterStore } from "../store.ts";
 import { cure } from "./records.ts";
 
@@ -50,8 +50,7 @@ export async function* auditTables({
     if (!isAttestryError(error)) throw error;
     return error;
   });
-  const isKeyLost =
-    secrets === undefined ? (await store.rows.scan("secrets", undefined, 1)).length > 0 : isDamage(secrets);
+  const isKeyLost = secrets === undefined ? await store.rows.hasAny("secrets") : isDamage(secrets);
   if (isKeyLost && !found.some(({ at }) => at["file"] === "keys/registers.keyring")) {
     const message = `The key of the registers' names is missing or damaged in ${store.location}. ${cure}`;
     yield { record: "storage", problem: "changed", at: { table: "secrets_key" }, message };
@@ -62,11 +61,12 @@ export async function* auditTables({
   for (const register of rules.keys())
     for await (const lack of findLacking(on, register, listRecords(store, register)))
       if (!named.has(`${register}/${lack.item.id}`) || lack.item.kind !== "record") yield describeLack(lack);
-  for await (const stray of findStrayRows(on)) {
-    const { register, record, entry } = stray.row as { register?: string; record?: string; entry?: number };
-    if (!(record !== undefined && named.has(`${register}/${record}`)) && !(entry !== undefined && entries.has(entry)))
-      yield describeStray(stray, store.location);
-  }
+  const sources = sourcesOf(
+    on,
+    ({ register, record, entry }) =>
+      (record !== undefined && named.has(`${register}/${record}`)) || (entry !== undefined && entries.has(entry)),
+  );
+  yield* auditCollections(registerCollections, sources);
   return limits;
 }
 
@@ -95,13 +95,4 @@ function describeLack({ item, of }: Lack): Finding {
   const record = item.kind === "record" ? "record" : "casework";
   const at = { register: item.register, [item.kind]: item.id };
   return { record, problem: of === "rows" ? "changed" : "missing", at, message: `${messages[of]} ${cure}` };
-}
-
-function describeStray({ table, row }: StrayRow, location: string): Finding {
-  const key = Object.entries(keyOfRow(table, row as never)).map(([column, value]): [string, string] => [
-    column,
-    value instanceof Uint8Array ? Buffer.from(value).toString("hex") : String(value),
-  ]);
-  const message = `A row of the table ${table} in ${location} (${key.map((pair) => pair.join(" ")).join(", ")}) was added or changed: the log does not account for it. ${cure}`;
-  return { record: "casework", problem: "extra", at: { table, ...Object.fromEntries(key) }, message };
 }

@@ -3,14 +3,11 @@ import { hash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { isAttestryError } from "@attestry/core";
 import type { RecordState } from "@attestry/core/register";
-import type { Examiner } from "../examine/examiner.ts";
-import type { StrayRow } from "../examine/stray-rows.ts";
+import type { SaveEvidence } from "../../db/mending.ts";
 import type { KeyedSecrets } from "../secrets/secrets.ts";
 import { keyOfRow, type RawRows, type TableName } from "../store/raw-rows.ts";
 import type { RegisterTables } from "../store/schema.ts";
 import type { LoggedStep, RegisterStore } from "../store.ts";
-
-export type SaveEvidence = (table: string, row: object) => void | Promise<void>;
 
 export interface Mender {
   readonly store: RegisterStore;
@@ -23,7 +20,6 @@ export interface Mender {
   restoreBlinding(secret: Uint8Array): Promise<void>;
   /** Opens the stored key that encrypts names, or else replaces it with the backup's. Undefined if neither opens. */
   restoreKey(open: (store: RegisterStore) => Promise<KeyedSecrets | undefined>): Promise<KeyedSecrets | undefined>;
-  removeStray(on: Examiner, stray: StrayRow): Promise<void>;
   mended(what: string): void;
   lacks(what: string): void;
   result(): { readonly mended: string[]; readonly needsBackup: string[] };
@@ -83,43 +79,17 @@ export function createMender(
       // Store the key under id 1: a row whose id was changed is later removed as stray, and may be the only copy.
       const opening = own && (await store.readKey());
       if (opening !== undefined) await put("secrets_key", { id: 1, wrapped: opening });
-      const hasValues = (await store.rows.scan("secrets", undefined, 1)).length > 0;
+      const hasValues = await store.rows.hasAny("secrets");
       if (own !== undefined || (!hasValues && (await store.readKey()) === undefined)) return own;
       const wrapped = older && (await tryOpen(older)) && (await older.readKey());
       if (wrapped === undefined) return void needsBackup.add("the key of the registers' names");
       await put("secrets_key", { id: 1, wrapped });
       return tryOpen(store);
     },
-    async removeStray({ secrets, prover }, { table, row }) {
-      await remove(table, row as never);
-      if (table === "applications") {
-        // If the application is in the log, the only damage is that its row gained a seal.
-        const [logged] = await prover.check("application", row.register, [String(row.number)]);
-        if (logged instanceof Error) await store.rows.add(table, { ...row, seal: "" });
-      }
-      if (table !== "secrets" && table !== "applied_secrets") return;
-      // A value that still decrypts had only its search key changed, so its row is put back with the right key. The
-      // repair's next round checks again whether the row is stray.
-      const resealed = reseal(secrets, row);
-      if (resealed === undefined || isEqual(resealed.lookUp ?? new Uint8Array(), row.look_up ?? new Uint8Array()))
-        return;
-      await store.rows.add(table, {
-        ...row,
-        look_up: resealed.lookUp ?? (store.isShared ? new Uint8Array() : null),
-      } as never);
-    },
     mended: (what) => void mended.add(what),
     lacks: (what) => void needsBackup.add(what),
     result: () => ({ mended: [...mended], needsBackup: [...needsBackup] }),
   };
-}
-
-function reseal(secrets: KeyedSecrets | undefined, { digest, sealed }: RegisterTables["secrets"]) {
-  try {
-    return secrets?.sealAs(digest, secrets.unseal(digest, sealed));
-  } catch {
-    return undefined; // harmless: probe
-  }
 }
 
 function isEqual(a: unknown, b: unknown): boolean {

@@ -8,19 +8,21 @@ import { isAttestryError } from "@attestry/core";
 import { fallbackIf, isRefusal } from "@attestry/core/fallback";
 import type { Logger } from "pino";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
+import type { SaveEvidence } from "../../db/mending.ts";
 import type { Storage } from "../../db/storage.ts";
+import { repairCollections } from "../../log/state/repair.ts";
 import { deriveRegisters } from "../derive/replay.ts";
 import { startRegisters } from "../derive/start.ts";
+import { registerCollections, sourcesOf } from "../examine/collections.ts";
 import { createExaminer } from "../examine/examiner.ts";
 import { findLacking, type Lack } from "../examine/lacking.ts";
-import { findStrayRows } from "../examine/stray-rows.ts";
 import { createSecretsKey, openExistingSecrets } from "../secrets/key.ts";
 import { createBlinding } from "../state/blinding.ts";
 import { describeItem } from "../state/facts.ts";
 import { openRegisterState } from "../state/open.ts";
 import { createRuleFiles, type LoggedRules } from "../state/rule-files.ts";
 import { openRegisterStore, type RegisterStore } from "../store.ts";
-import { createMender, type Mender, type SaveEvidence } from "./mender.ts";
+import { createMender, type Mender } from "./mender.ts";
 import { type Restoring, restoreItem, restoreValues } from "./restore.ts";
 import { restoreAlerts, restoreFollowers } from "./subscriptions.ts";
 import { listLosses, type WriteOff, writeOff } from "./write-off.ts";
@@ -110,11 +112,15 @@ export async function repairRegisters(parts: RepairRegistersParts): Promise<Regi
       }
     };
     const restoring = { mender, on, derived, issuer, blinding, logWriter: state.logWriter };
+    const removeStray = async (): Promise<void> => {
+      const { mended } = await repairCollections(registerCollections, sourcesOf(on), parts.saveEvidence);
+      for (const what of mended) mender.mended(what);
+    };
     // Items are restored first, since they determine which other rows are stray. The second round restores the rows
     // that could not be inserted while a stray row had their key.
     for (const round of ["items", "indexes"]) {
       for await (const lack of lacking()) await restore(restoring, lack);
-      if (round === "items") for await (const stray of findStrayRows(on)) await mender.removeStray(on, stray);
+      if (round === "items") await removeStray();
     }
     const findLeft = async () => Map.groupBy(await Array.fromAsync(lacking()), ({ item }) => item.register);
     let left = await findLeft();
@@ -122,7 +128,7 @@ export async function repairRegisters(parts: RepairRegistersParts): Promise<Regi
       if (parts.writeOff !== undefined)
         writtenOff.push(...(await writeOff(restoring, parts.writeOff, register, lacks)));
     if (writtenOff.length > 0) {
-      for await (const stray of findStrayRows(on)) await mender.removeStray(on, stray);
+      await removeStray();
       left = await findLeft();
     }
     for (const [register, lacks] of left) {

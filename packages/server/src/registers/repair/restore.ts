@@ -6,7 +6,7 @@ import type { Fact } from "../../log/map/own-state.ts";
 import type { Derived } from "../derive/replay.ts";
 import { doubtful, type Examiner } from "../examine/examiner.ts";
 import type { Lack } from "../examine/lacking.ts";
-import { areCurrent } from "../examine/stray-rows.ts";
+import { areCurrent } from "../examine/row-rules.ts";
 import { likenessOf } from "../fields/likeness.ts";
 import type { Blinding } from "../state/blinding.ts";
 import { stateEntry } from "../state/entries.ts";

@@ -107,9 +107,7 @@ async function open({ folder, passphrase }: RegistersLocation, store: RegisterSt
 }
 
 async function hasSecrets({ rows }: RegisterStore): Promise<boolean> {
-  for (const table of ["secrets", "applied_secrets"] as const)
-    if ((await rows.scan(table, undefined, 1)).length > 0) return true;
-  return false;
+  return (await rows.hasAny("secrets")) || rows.hasAny("applied_secrets");
 }
 
 /**

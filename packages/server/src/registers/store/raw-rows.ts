@@ -9,9 +9,9 @@ import { type RegisterTables, registersSchema } from "./schema.ts";
 /** The table `turn` holds the write lock, and exists only in shared databases. */
 export type TableName = Exclude<keyof RegisterTables, "turn">;
 
-type Row = Record<string, unknown>;
+type Column<T extends TableName> = keyof RegisterTables[T] & string;
 
-const primaryKeys: { readonly [T in TableName]: readonly (keyof RegisterTables[T] & string)[] } = {
+export const primaryKeys: { readonly [T in TableName]: readonly [Column<T>, ...Column<T>[]] } = {
   rules: ["entry"],
   steps: ["register", "number"],
   touched: ["register", "record", "number"],
@@ -43,13 +43,16 @@ export function keyOfRow<T extends TableName>(table: T, row: RegisterTables[T]):
   return Object.fromEntries(primaryKeys[table].map((column) => [column, row[column]])) as Partial<RegisterTables[T]>;
 }
 
+/** Gives columns that a shared database names differently their usual names too. */
+export function withOwnNames<T extends TableName>(table: T, rows: readonly object[]): RegisterTables[T][] {
+  const renamed = Object.entries(registersSchema.tables[table].sharedColumns ?? {});
+  for (const row of rows as Record<string, unknown>[])
+    for (const [column, shared] of renamed) row[column] ??= row[shared];
+  return rows as RegisterTables[T][];
+}
+
 export interface RawRows {
-  /** The next rows in the order of the primary key. */
-  scan<T extends TableName>(
-    table: T,
-    after: RegisterTables[T] | undefined,
-    limit: number,
-  ): Promise<RegisterTables[T][]>;
+  hasAny(table: TableName): Promise<boolean>;
   /** The rows with these values; an array stands for any of its members, 500 at most. */
   find<T extends TableName>(
     table: T,
@@ -65,40 +68,16 @@ export function createRawRows(store: StoreContext): RawRows {
   const matching = (values: object) => (is: ExpressionBuilder<AnyTables, string>) =>
     is.and(Object.entries(values).map(([column, value]) => is(column, Array.isArray(value) ? "in" : "=", value)));
 
-  function named<T extends TableName>(table: T, rows: readonly Row[]): RegisterTables[T][] {
-    const renamed = Object.entries(registersSchema.tables[table].sharedColumns ?? {});
-    for (const row of rows) for (const [column, shared] of renamed) row[column] ??= row[shared];
-    return rows as RegisterTables[T][];
-  }
-
   return {
-    async scan(table, after, limit) {
-      const key: readonly string[] = primaryKeys[table];
-      const all = key.reduce(
-        (query, column) => query.orderBy(column),
-        loose(store)
-          .selectFrom(table as string)
-          .selectAll(),
-      );
-      if (after === undefined) return named(table, await take(store.dialect, all, limit).execute());
-      // One query for each length of the common prefix, the longest first: each is a range of the index.
-      const rows: Row[] = [];
-      for (let same = key.length - 1; same >= 0 && rows.length < limit; same--) {
-        const prefix = Object.fromEntries(key.slice(0, same).map((column) => [column, (after as Row)[column]]));
-        const later = all.where(key[same] as string, ">", (after as Row)[key[same] as string]);
-        rows.push(
-          ...(await take(
-            store.dialect,
-            same === 0 ? later : later.where(matching(prefix)),
-            limit - rows.length,
-          ).execute()),
-        );
-      }
-      return named(table, rows);
+    async hasAny(table) {
+      const all = loose(store)
+        .selectFrom(table as string)
+        .selectAll();
+      return (await take(store.dialect, all.orderBy(primaryKeys[table][0]), 1).execute()).length > 0;
     },
     async find(table, values) {
       if (Object.values(values).some((value) => Array.isArray(value) && value.length === 0)) return [];
-      return named(
+      return withOwnNames(
         table,
         await loose(store)
           .selectFrom(table as string)

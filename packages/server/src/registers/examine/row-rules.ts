@@ -1,6 +1,6 @@
 /**
- * Finds the rows that nothing in the log accounts for. Every table has its rule here, so the type checker reports a new
- * table without one. If an item does not match the log, its rows are left alone: the item itself is reported
+ * Whether the log accounts for a stored row. Every table has its rule here, so the type checker reports a new table
+ * without one. If an item does not match the log, its rows are left alone: the item itself is reported
  * (`lacking.ts`).
  */
 import { encodeHex, encodeUtf8, equalBytes, isAttestryError, parseStatement, sha256 } from "@attestry/core";
@@ -25,17 +25,15 @@ import { followedRecordsOf, isQueuedOrSent } from "../state/due-alerts.ts";
 import { fitsTag, parseValueMark, valueName } from "../state/facts.ts";
 import { isLogged, parseHistoryStep } from "../state/history.ts";
 import { newsOf } from "../state/reader.ts";
-import { keyOfRow, type TableName } from "../store/raw-rows.ts";
+import type { TableName } from "../store/raw-rows.ts";
 import type { RegisterTables } from "../store/schema.ts";
 import { type ItemKind, keysOf, type NewsItem } from "../store.ts";
 import { doubtful, type Examined, type Examiner } from "./examiner.ts";
 
-export type StrayRow = { [T in TableName]: { readonly table: T; readonly row: RegisterTables[T] } }[TableName];
-
 /** For each row, whether it is accounted for. */
 type Rule<Row> = (on: Examiner, rows: readonly Row[]) => Promise<boolean[]>;
 
-const rules: { readonly [T in TableName]: Rule<RegisterTables[T]> } = {
+export const rules: { readonly [T in TableName]: Rule<RegisterTables[T]> } = {
   rules: each(
     async ({ state }, { entry, register, text }) =>
       (await isLogged(state, entry, rulesContentType, encodeUtf8(text))) && parseRules(text).register === register,
@@ -80,12 +78,14 @@ const rules: { readonly [T in TableName]: Rule<RegisterTables[T]> } = {
     const application = await on.application(row.register, row.application);
     if (application === doubtful) return true;
     const told = newsOf(row as NewsItem, application);
-    const [first] = await on.store.rows.find("news", {
+    const alike = await on.store.rows.find("news", {
       register: row.register,
       application: row.application,
       state: row.state,
     });
-    return told?.record === row.record && told.reason === row.reason && told.time === row.time && first?.id === row.id;
+    const isTrue = (one: typeof row): boolean =>
+      told?.record === one.record && told.reason === one.reason && told.time === one.time;
+    return isTrue(row) && alike.find(isTrue)?.id === row.id;
   }),
   extracts: each(async (on, { entry, leaf_hash, register, record, version, is_outdated }) => {
     const { leafHash, statement } = await on.state.log.entry(entry);
@@ -130,27 +130,6 @@ const rules: { readonly [T in TableName]: Rule<RegisterTables[T]> } = {
     return isFollowed(await recordsFollowed(on, item.register, row.follow), followedRecordsOf(application));
   }),
 };
-
-const pageLength = 400;
-
-/** Yields a row only if it is still there, and still unaccounted for, once the writes in progress have finished. */
-export async function* findStrayRows(on: Examiner, without: readonly TableName[] = []): AsyncGenerator<StrayRow> {
-  for (const table of Object.keys(rules) as TableName[]) if (!without.includes(table)) yield* findIn(on, table);
-}
-
-async function* findIn<T extends TableName>(on: Examiner, table: T): AsyncGenerator<StrayRow> {
-  for (let after: RegisterTables[T] | undefined; ; ) {
-    const rows: RegisterTables[T][] = await on.store.rows.scan(table, after, pageLength);
-    const accounted = await rules[table](on, rows);
-    for (const suspect of rows.filter((_, at) => !accounted[at])) {
-      await on.prover.settled();
-      const [row] = await on.store.rows.find(table, keyOfRow(table, suspect));
-      if (row !== undefined && !(await rules[table](on, [row]))[0]) yield { table, row } as StrayRow;
-    }
-    if (rows.length < pageLength) return;
-    after = rows.at(-1);
-  }
-}
 
 /** Makes a rule from a check of one row. A row with a wrong type or unparsable bytes counts as stray. */
 function each<Row>(check: (on: Examiner, row: Row) => Promise<boolean>): Rule<Row> {
