@@ -1,10 +1,10 @@
 /** Reads a finished video file for signing: computes the file's hash and indexes its frames. */
-import { once } from "node:events";
+
 import { type FileHandle, open } from "node:fs/promises";
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { Worker } from "node:worker_threads";
 import { AttestryError, fingerprintOf, type SegmentMark } from "@attestry/core";
 import { type IndexedVideo, indexVideo, type Read } from "@attestry/core/frames";
+import { createPool } from "@attestry/core/internal/threads";
 import type { HashRequest } from "./hash-thread.ts";
 import { type HashedPrefixes, hashPrefixes } from "./prefixes.ts";
 import { createRing, release, take } from "./ring.ts";
@@ -67,10 +67,9 @@ function inMemory(bytes: Uint8Array): Reading {
 
 function inThread(file: FileHandle, size: number, stop: AbortSignal | undefined): Reading {
   const ring = createRing();
-  const workerData: HashRequest = { ring, descriptor: file.fd, size };
-  const options = { execArgv: [], workerData, resourceLimits: { maxYoungGenerationSizeMb: 2 } };
-  const thread = new Worker(new URL("./hash-thread.ts", import.meta.url), options);
-  const hashed = once(thread, "message") as Promise<[HashedPrefixes]>;
+  const module = new URL("./hash-thread.ts", import.meta.url);
+  const thread = createPool<HashRequest, HashedPrefixes>(module, { limits: { maxYoungGenerationSizeMb: 2 } });
+  const hashed = thread.ask({ ring, descriptor: file.fd, size });
   hashed.catch(() => {}); // harmless: awaited elsewhere; unless the file is not a video
   const spare = new Uint8Array(1024 * 1024);
   return {
@@ -86,9 +85,9 @@ function inThread(file: FileHandle, size: number, stop: AbortSignal | undefined)
     },
     async prefixes() {
       release(ring);
-      return (await hashed)[0];
+      return await hashed;
     },
-    [Symbol.asyncDispose]: () => thread[Symbol.asyncDispose](),
+    [Symbol.asyncDispose]: thread.stop,
   };
 }
 

@@ -1,5 +1,5 @@
 /** Reads and hashes a large file while the main thread hashes its frames. */
-import { parentPort, workerData } from "node:worker_threads";
+import { serve } from "@attestry/core/internal/serve";
 import { hashPrefixes } from "./prefixes.ts";
 import { fill, type Ring } from "./ring.ts";
 
@@ -9,5 +9,4 @@ export interface HashRequest {
   readonly size: number;
 }
 
-const { ring, descriptor, size } = workerData as HashRequest;
-parentPort?.postMessage(hashPrefixes(fill(ring, descriptor, size), size));
+serve(({ ring, descriptor, size }: HashRequest) => hashPrefixes(fill(ring, descriptor, size), size));

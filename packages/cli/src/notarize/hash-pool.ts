@@ -4,11 +4,11 @@
  * 4 KB takes less time than one round trip to Node's thread pool. Signing on the threads saves more than half of the
  * signing time for the same reason.
  */
-import { once } from "node:events";
+
 import { statSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import type { Worker } from "node:worker_threads";
 import type { AttestryError } from "@attestry/core";
+import { createPool } from "@attestry/core/internal/threads";
 import { asAttestryError, fileError } from "../errors.ts";
 import { hashFile } from "../files/hash-file.ts";
 import type { FoundFile } from "../files/walk.ts";
@@ -54,7 +54,7 @@ export async function* hashFiles(
     for (const file of first) yield [await hashOne(file, onBytes)]; // starting threads would take longer
     return;
   }
-  const pool = createPool(onBytes, signing);
+  const pool = createHashers(onBytes, signing);
   const wait = createWait(pool.widen);
   const pending: Promise<readonly HashOutcome[]>[] = [];
   try {
@@ -122,7 +122,7 @@ async function hashOne(file: FoundFile, onBytes: (count: number) => void): Promi
   }
 }
 
-interface Pool {
+interface Hashers {
   /** How many groups to prepare, so that no thread is idle. */
   readonly appetite: number;
   /** How many files the next group should have: small files go in large groups, large ones alone. */
@@ -136,88 +136,47 @@ interface Pool {
   close(): Promise<unknown>;
 }
 
-interface Job {
-  readonly files: readonly FoundFile[];
-  readonly done: (result: GroupResult) => void;
-  readonly failed: (error: Error) => void;
-}
-
-function createPool(onBytes: (count: number) => void, signing?: Promise<SigningContext | undefined>): Pool {
+function createHashers(onBytes: (count: number) => void, signing?: Promise<SigningContext | undefined>): Hashers {
   const most = availableParallelism();
-  let threads = 1;
-  const idle: Worker[] = [];
-  const all: Worker[] = [];
-  const queue: Job[] = [];
-  let groupSize = fewFiles;
+  let [threads, groupSize] = [1, fewFiles];
+  const pool = createPool<WorkerMessage, GroupResult>(new URL("./hash-worker.ts", import.meta.url), {
+    depth: 1,
+    data: { states: signing !== undefined } satisfies WorkerData,
+    // harmless: awaited elsewhere; `hashFiles` throws the error of `signing`
+    onStart: (tell) =>
+      void signing?.then(
+        (opened) => tell({ signing: opened }),
+        () => {},
+      ),
+  });
 
-  const startNext = (): void => {
-    if (queue.length === 0) return;
-    if (idle.length === 0 && all.length < threads) idle.push(startThread(all, signing));
-    const worker = idle.pop();
-    if (worker === undefined) return;
-    const job = queue.shift() as Job;
+  async function hash(files: readonly FoundFile[]): Promise<readonly HashOutcome[]> {
     let told = 0;
-    const tell = (count: number): void => {
+    const onProgress = (count: number): void => {
       told += count;
       onBytes(count);
     };
-    worker.removeAllListeners();
-    worker.on("message", (message: number | GroupResult) => {
-      if (typeof message === "number") return tell(message);
-      tell(message.sizes.reduce((sum, size) => sum + size, -told)); // reports the bytes of small files too
-      if (message.took < 5) groupSize = Math.min(groupSize * 2, 256);
-      else if (message.took > 40) groupSize = Math.max(Math.floor(groupSize / 2), 1);
-      job.done(message);
-      idle.push(worker);
-      startNext();
-    });
-    worker.on("error", job.failed);
-    send(worker, { files: job.files });
-  };
+    const result = await pool.ask({ files }, { onProgress });
+    onBytes(result.sizes.reduce((sum, size) => sum + size, -told)); // reports the bytes of small files too
+    if (result.took < 5) groupSize = Math.min(groupSize * 2, 256);
+    else if (result.took > 40) groupSize = Math.max(Math.floor(groupSize / 2), 1);
+    return outcomesOf(files, result);
+  }
 
   return {
     appetite: most * 2,
     groupSize: () => groupSize,
     hash(files) {
-      const { promise, resolve, reject } = Promise.withResolvers<GroupResult>();
-      queue.push({ files, done: resolve, failed: reject });
-      startNext();
-      const outcomes = promise.then((result) => outcomesOf(files, result));
+      const outcomes = hash(files);
       outcomes.catch(() => {}); // harmless: awaited elsewhere; a group that nobody waits for any more may fail silently
       return outcomes;
     },
     widen() {
-      const more = Math.min(threads * 2, most) - threads;
-      threads += more;
-      for (let i = 0; i < more; i++) startNext();
+      threads = Math.min(threads * 2, most);
+      pool.grow(threads);
     },
-    close() {
-      queue.length = 0; // otherwise a thread that finishes now would take the next job
-      return Promise.all(all.map((worker) => (idle.includes(worker) ? endThread(worker) : worker.terminate())));
-    },
+    close: pool.stop,
   };
-}
-
-async function endThread(worker: Worker): Promise<void> {
-  const ended = once(worker, "exit");
-  send(worker, { end: true });
-  await ended;
-}
-
-function startThread(all: Worker[], signing?: Promise<SigningContext | undefined>): Worker {
-  const { Worker } = process.getBuiltinModule("node:worker_threads"); // loaded late: a few files need no thread
-  const workerData: WorkerData = { states: signing !== undefined };
-  const worker = new Worker(new URL("./hash-worker.ts", import.meta.url), { workerData });
-  all.push(worker);
-  signing?.then(
-    (opened) => send(worker, { signing: opened }),
-    () => {}, // harmless: awaited elsewhere; `hashFiles` awaits `signing` and throws this error
-  );
-  return worker;
-}
-
-function send(worker: Worker, message: WorkerMessage): void {
-  worker.postMessage(message);
 }
 
 function outcomesOf(files: readonly FoundFile[], result: GroupResult): HashOutcome[] {

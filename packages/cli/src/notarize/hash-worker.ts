@@ -2,9 +2,11 @@
  * The thread that `hash-pool.ts` starts: hashes groups of files one by one, signs statements if it has a key, and posts
  * the results.
  */
+
 import type { KeyObject } from "node:crypto";
-import { parentPort, workerData } from "node:worker_threads";
+import { workerData } from "node:worker_threads";
 import type { QuotedCheckpoint } from "@attestry/core";
+import { type Reply, serve } from "@attestry/core/internal/serve";
 import { readAndHash } from "../files/read-and-hash.ts";
 import type { FoundFile } from "../files/walk.ts";
 import type { ProofStatus } from "./proof-status.ts";
@@ -19,7 +21,7 @@ export interface SigningContext {
   readonly options: StatementOptions;
 }
 
-/** A thread's result for a group. While it reads a large file, it also posts numbers: the bytes newly read. */
+/** A thread's result for a group. While it reads a large file, its progress is the bytes newly read. */
 export interface GroupResult {
   /** 32 bytes per file. */
   readonly digests: Uint8Array;
@@ -43,11 +45,7 @@ export interface WorkerData {
 }
 
 /** A message to the thread. `signing: undefined` tells it to sign no statements after all. */
-export type WorkerMessage =
-  | { readonly files: readonly FoundFile[] }
-  | { readonly signing: SigningContext | undefined }
-  /** Tells the thread to exit. Unlike a terminated thread, it then saves its compile cache for the next run. */
-  | { readonly end: true };
+export type WorkerMessage = { readonly files: readonly FoundFile[] } | { readonly signing: SigningContext | undefined };
 
 type State = (file: FoundFile, digest: Uint8Array) => ReturnType<typeof stateFile>;
 
@@ -58,15 +56,11 @@ const modules = states ? Promise.all([import("@attestry/server/keys"), import(".
 const stating = Promise.withResolvers<State | undefined>();
 if (!states) stating.resolve(undefined);
 
-parentPort?.on("message", async (message: WorkerMessage) => {
-  if ("end" in message) parentPort?.close();
-  else if ("signing" in message) stating.resolve(message.signing && openSigningContext(message.signing));
-  else post(await handleGroup(message.files));
-});
-
-function post(result: GroupResult): void {
-  parentPort?.postMessage(result, result.statements === undefined ? [] : [result.statements.buffer as ArrayBuffer]);
-}
+serve(async (message: WorkerMessage, reply) =>
+  "signing" in message
+    ? stating.resolve(message.signing && openSigningContext(message.signing))
+    : handleGroup(message.files, reply),
+);
 
 async function openSigningContext({ key, issuer, chain, after, options }: SigningContext): Promise<State | undefined> {
   if (modules === undefined) return undefined;
@@ -75,26 +69,27 @@ async function openSigningContext({ key, issuer, chain, after, options }: Signin
   return (file, digest) => stateFile(file, digest, { identity, ...(after && { after }) }, options);
 }
 
-async function handleGroup(files: readonly FoundFile[]): Promise<GroupResult> {
+async function handleGroup(files: readonly FoundFile[], { move, progress }: Reply): Promise<GroupResult> {
   const started = performance.now();
-  const hashed = await hashGroup(files);
+  const hashed = await hashGroup(files, progress);
   const hashing = performance.now() - started;
   const state = await stating.promise;
   const resumed = performance.now();
   const stated = state === undefined ? {} : await stateGroup(files, hashed, state);
+  if (stated.statements !== undefined) move(stated.statements.buffer as ArrayBuffer);
   return { ...hashed, ...stated, took: hashing + performance.now() - resumed };
 }
 
 type Hashed = Pick<GroupResult, "digests" | "sizes" | "starts" | "failures">;
 
-async function hashGroup(files: readonly FoundFile[]): Promise<Hashed> {
+async function hashGroup(files: readonly FoundFile[], onBytes: (count: number) => void): Promise<Hashed> {
   const digests = new Uint8Array(files.length * 32);
   const sizes = new Float64Array(files.length);
   const starts = files.map((): string | undefined => undefined);
   const failures: GroupResult["failures"][number][] = [];
   for (const [slot, { path }] of files.entries()) {
     try {
-      const { digest, size, start } = await readAndHash(path, (count) => parentPort?.postMessage(count));
+      const { digest, size, start } = await readAndHash(path, onBytes);
       digests.set(digest, slot * 32);
       sizes[slot] = size;
       starts[slot] = start;

@@ -1,8 +1,9 @@
 /** The thread that `buckets.ts` starts. It answers each bucket with its hashes. */
-import { parentPort } from "node:worker_threads";
+import { serve } from "@attestry/core/internal/serve";
 import { type Bucket, hashBucket } from "./bucket.ts";
 
-parentPort?.on("message", (bucket: Bucket) => {
+serve((bucket: Bucket, { move }) => {
   const hashed = hashBucket(bucket);
-  parentPort?.postMessage(hashed, "rows" in hashed ? [hashed.rows.bytes.buffer] : []);
+  if ("rows" in hashed) move(hashed.rows.bytes.buffer);
+  return hashed;
 });

@@ -3,8 +3,9 @@
  * thread, which also reads and writes the state, hashes the rest. This balances the work, however costly the rows are
  * and however slow the disk is.
  */
+
 import { setImmediate } from "node:timers/promises";
-import { Worker } from "node:worker_threads";
+import { createPool } from "@attestry/core/internal/threads";
 import { type Bucket, type Hashed, hashBucket } from "./bucket.ts";
 
 /** The most buckets that the helper thread has at a time, and the most that are queued for both threads together. */
@@ -14,43 +15,27 @@ const [mostGiven, mostAhead] = [3, 4];
 export async function* hashOnTwoThreads<T extends { readonly bucket: Bucket }>(
   tasks: Iterable<T>,
 ): AsyncGenerator<readonly [T, Hashed]> {
-  const worker = new Worker(new URL("./bucket-thread.ts", import.meta.url), {
-    execArgv: [], // a thread does not accept the options of `node --eval`
-    resourceLimits: { maxYoungGenerationSizeMb: 16 },
-  });
-  const given: ((hashed: Hashed) => void)[] = [];
-  let failure: Error | undefined;
-  let interrupt: ((error: Error) => void) | undefined;
-  worker.on("message", (hashed: Hashed) => given.shift()?.(hashed));
-  worker.on("error", (error: Error) => {
-    failure = error;
-    interrupt?.(error);
-  });
+  const module = new URL("./bucket-thread.ts", import.meta.url);
+  const thread = createPool<Bucket, Hashed>(module, { limits: { maxYoungGenerationSizeMb: 16 } });
 
-  function give(bucket: Bucket): Promise<Hashed> {
-    worker.postMessage(bucket, [bucket.lines.buffer, ...(bucket.stored ? [bucket.stored.bytes.buffer] : [])]);
-    return new Promise((resolve) => given.push(resolve));
+  async function hash(task: T): Promise<readonly [T, Hashed]> {
+    const { bucket } = task;
+    if (thread.threads().some(({ orders }) => orders >= mostGiven)) return [task, hashBucket(bucket)];
+    const moved = [bucket.lines.buffer, ...(bucket.stored ? [bucket.stored.bytes.buffer] : [])];
+    return [task, await thread.ask(bucket, { moved })];
   }
 
-  const ahead: (readonly [T, Promise<Hashed>])[] = [];
-  function first(): Promise<readonly [T, Hashed]> {
-    const [task, answer] = ahead.shift() as (typeof ahead)[number];
-    return new Promise((resolve, reject) => {
-      interrupt = reject;
-      if (failure === undefined) answer.then((hashed) => resolve([task, hashed]));
-      else reject(failure);
-    });
-  }
-
+  const ahead: Promise<readonly [T, Hashed]>[] = [];
   try {
     for (const task of tasks) {
       await setImmediate(); // lets the event loop deliver the thread's answers
-      ahead.push([task, given.length < mostGiven ? give(task.bucket) : Promise.resolve(hashBucket(task.bucket))]);
-      if (ahead.length > mostAhead) yield await first();
+      const hashed = hash(task);
+      hashed.catch(() => {}); // harmless: awaited elsewhere; in its turn
+      if (ahead.push(hashed) > mostAhead) yield* ahead.splice(0, 1);
     }
-    while (ahead.length > 0) yield await first();
+    while (ahead.length > 0) yield* ahead.splice(0, 1);
   } finally {
-    await worker.terminate();
+    await thread.stop();
   }
 }
 

@@ -2,8 +2,8 @@
  * Makes many signatures with one message to a thread. Handing a single signature to Node's thread pool takes the main
  * thread almost as long as making it.
  */
+import { createPool } from "@attestry/core/internal/threads";
 import type { Signer } from "@attestry/core/signing";
-import { createHelperThread } from "../system/helper-thread.ts";
 import { type Packed, pack, unpack } from "../system/packed.ts";
 import { digestOf, threadKey } from "./file-signer.ts";
 import type { SigningKey } from "./signing-thread.ts";
@@ -26,12 +26,15 @@ export function withSigningThread(signer: Signer): Signer {
   const { publicKey } = signer;
   const signingKey: SigningKey = { key, digest: digestOf[publicKey.algorithm] };
   const module = new URL("./signing-thread.ts", import.meta.url);
-  const thread = createHelperThread<Packed<Uint8Array>, Packed<Uint8Array>>(module, signingKey);
+  const thread = createPool<Packed<Uint8Array>, Packed<Uint8Array>>(module, {
+    data: signingKey,
+    limits: { maxYoungGenerationSizeMb: 8 },
+  });
   const wanted: Wanted[] = [];
 
   async function signOnThread(batch: readonly Wanted[]): Promise<void> {
     const packed = pack(batch.map(({ data }) => data));
-    const signatures = unpack(await thread.ask(packed, [packed.bytes.buffer]));
+    const signatures = unpack(await thread.ask(packed, { moved: [packed.bytes.buffer] }));
     for (const [at, { resolve }] of batch.entries()) resolve((signatures[at] as Uint8Array).slice());
   }
 

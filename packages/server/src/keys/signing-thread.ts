@@ -1,6 +1,8 @@
 /** The thread of `withSigningThread`. Its data is the key, and the name of its hash function. */
+
 import { type KeyObject, sign } from "node:crypto";
-import { parentPort, workerData } from "node:worker_threads";
+import { workerData } from "node:worker_threads";
+import { serve } from "@attestry/core/internal/serve";
 import { type Packed, pack, unpack } from "../system/packed.ts";
 
 export interface SigningKey {
@@ -10,7 +12,8 @@ export interface SigningKey {
 
 const { key, digest }: SigningKey = workerData;
 
-parentPort?.on("message", (all: Packed<Uint8Array>) => {
+serve((all: Packed<Uint8Array>, { move }) => {
   const packed = pack(unpack(all).map((data) => sign(digest, data, { key, dsaEncoding: "ieee-p1363" })));
-  parentPort?.postMessage(packed, [packed.bytes.buffer]);
+  move(packed.bytes.buffer);
+  return packed;
 });

@@ -1,5 +1,7 @@
+// Needs a process of its own: it must see the start of the one thread that hashes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Worker } from "node:worker_threads";
 import { sha256 } from "@attestry/core";
 import fc from "fast-check";
 import { runs } from "../../../core/test-kit/runs.ts";
@@ -10,6 +12,15 @@ async function update(hash: ContentHash, piece: Uint8Array): Promise<void> {
   hash.memory.set(piece);
   await hash.update(piece.length);
 }
+
+test("a hash whose thread ended gives no digest of the rest", async () => {
+  const started = new Promise<Worker>((resolve) => process.once("worker", resolve));
+  const hash = createContentHash();
+  for (let i = 0; i < 3; i++) await update(hash, sampleContent(1000, i));
+  await (await started).terminate();
+  for (let i = 0; i < 9; i++) await update(hash, sampleContent(1000, i));
+  await assert.rejects(hash.digest(), { code: "FATAL_INTERNAL" });
+});
 
 test("content is hashed correctly in any chunks, in parallel on one thread", async () => {
   const pieces = fc.array(fc.integer({ min: 0, max: 300_000 }), { maxLength: 8 });

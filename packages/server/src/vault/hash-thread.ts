@@ -1,31 +1,28 @@
 /**
  * The thread that `content-hash.ts` starts: hashes several contents, each identified by a number, and answers in order.
  */
-import { createHash, type Hash } from "node:crypto";
-import { parentPort } from "node:worker_threads";
 
-/** `update` transfers a buffer to the thread, and its answer transfers it back; `drop` has no answer. */
+import { createHash, type Hash } from "node:crypto";
+import { AttestryError } from "@attestry/core/errors";
+import { serve } from "@attestry/core/internal/serve";
+
+/** `update` transfers a chunk's memory to the thread, and its answer transfers all of it back; `drop` has no answer. */
 export type HashRequest =
-  | { readonly kind: "update"; readonly content: number; readonly buffer: ArrayBuffer; readonly length: number }
-  | { readonly kind: "digest"; readonly content: number }
+  | { readonly kind: "update"; readonly content: number; readonly piece: Uint8Array<ArrayBuffer> }
+  | { readonly kind: "digest"; readonly content: number; readonly pieces: number }
   | { readonly kind: "drop"; readonly content: number };
 
-export type HashAnswer =
-  | { readonly kind: "updated"; readonly buffer: ArrayBuffer }
-  | { readonly kind: "digest"; readonly content: number; readonly digest: Uint8Array };
+const contents = new Map<number, { readonly hash: Hash; readonly pieces: number }>();
 
-const hashes = new Map<number, Hash>();
-const answer = (message: HashAnswer, moved: ArrayBuffer[] = []): void => parentPort?.postMessage(message, moved);
-
-parentPort?.on("message", (request: HashRequest) => {
-  const { content } = request;
-  const hash = hashes.get(content) ?? createHash("sha256");
-  hashes.set(content, hash);
+serve((request: HashRequest, { move }) => {
+  const { hash, pieces } = contents.get(request.content) ?? { hash: createHash("sha256"), pieces: 0 };
+  contents.delete(request.content);
+  if (request.kind === "drop") return undefined;
   if (request.kind === "update") {
-    hash.update(new Uint8Array(request.buffer, 0, request.length));
-    answer({ kind: "updated", buffer: request.buffer }, [request.buffer]);
-    return;
+    contents.set(request.content, { hash: hash.update(request.piece), pieces: pieces + 1 });
+    move(request.piece.buffer);
+    return new Uint8Array(request.piece.buffer);
   }
-  hashes.delete(content);
-  if (request.kind === "digest") answer({ kind: "digest", content, digest: new Uint8Array(hash.digest()) });
+  if (pieces === request.pieces) return new Uint8Array(hash.digest());
+  throw new AttestryError("FATAL_INTERNAL", "The thread that hashes content ended unexpectedly. Try again.");
 });

@@ -1,9 +1,11 @@
 /** The thread of `bulk.ts`. It imports very little, since a thread loads its own copy of everything. */
+
 import { DatabaseSync } from "node:sqlite";
 import { pathToFileURL } from "node:url";
-import { parentPort, workerData } from "node:worker_threads";
+import { workerData } from "node:worker_threads";
+import { serve } from "@attestry/core/internal/serve";
 import { unpack } from "../../system/packed.ts";
-import type { BulkAnswer, BulkFile, BulkOrder } from "./bulk.ts";
+import type { BulkFile, BulkOrder } from "./bulk.ts";
 
 let database: DatabaseSync | undefined;
 
@@ -38,14 +40,4 @@ function write({ statements, values }: BulkOrder): void {
   }
 }
 
-function answerTo(order: BulkOrder): BulkAnswer {
-  try {
-    write(order);
-    return "done";
-  } catch (error) {
-    const { message, code, errcode } = error as Error & { code?: unknown; errcode?: unknown };
-    return { message, code, errcode };
-  }
-}
-
-parentPort?.on("message", (order: BulkOrder) => parentPort?.postMessage(answerTo(order)));
+serve(write);

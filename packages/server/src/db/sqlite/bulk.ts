@@ -2,9 +2,10 @@
  * Large transactions on a second connection, which has its own thread. The main thread only collects their statements,
  * and neither updates the indexes nor waits for the disk.
  */
+
 import type { SQLInputValue } from "node:sqlite";
+import { createPool } from "@attestry/core/internal/threads";
 import type { CompiledQuery, DatabaseConnection, Driver, QueryResult } from "kysely";
-import { createHelperThread } from "../../system/helper-thread.ts";
 import { type Packed, pack } from "../../system/packed.ts";
 import { sqlite } from "../sql/dialect.ts";
 import { createKysely } from "../sql/kysely.ts";
@@ -23,9 +24,6 @@ export interface BulkOrder {
   readonly values: Packed<SQLInputValue>;
 }
 
-/** "done", or SQLite's error as a plain object: an Error that is sent between threads loses its codes. */
-export type BulkAnswer = "done" | { readonly message: string; readonly code: unknown; readonly errcode: unknown };
-
 export interface BulkWriter<DB> {
   /**
    * Runs `change` as in `Tables.bulkTransaction`. Nothing else may write to the file until it resolves.
@@ -37,7 +35,8 @@ export interface BulkWriter<DB> {
 }
 
 export function createBulkWriter<DB>(schema: Schema<DB>, file: BulkFile): BulkWriter<DB> {
-  const thread = createHelperThread<BulkOrder, BulkAnswer>(new URL("./bulk-thread.ts", import.meta.url), file);
+  const module = new URL("./bulk-thread.ts", import.meta.url);
+  const thread = createPool<BulkOrder, void>(module, { data: file, limits: { maxYoungGenerationSizeMb: 8 } });
   return {
     async write(reading, change) {
       const statements: BulkOrder["statements"][number][] = [];
@@ -56,8 +55,7 @@ export function createBulkWriter<DB>(schema: Schema<DB>, file: BulkFile): BulkWr
       const collecting = createKysely<DB>(schema, sqlite, driver).transaction();
       const result = await collecting.execute((db) => change({ db, dialect: sqlite }));
       const packed = pack(values.splice(0));
-      const answer = await thread.ask({ statements, values: packed }, [packed.bytes.buffer]);
-      if (answer !== "done") throw Object.assign(new Error(answer.message), answer);
+      await thread.ask({ statements, values: packed }, { moved: [packed.bytes.buffer] });
       return result;
     },
     close: thread.stop,

@@ -3,9 +3,10 @@
  * threads, which are started when first needed. Until a thread is ready, the calling thread still checks small amounts
  * itself.
  */
+
 import { availableParallelism } from "node:os";
-import { Worker } from "node:worker_threads";
 import type { PublicKey } from "@attestry/core";
+import { createPool } from "@attestry/core/internal/threads";
 import { type CheckedStatement, checkStatement, createKnownKeys } from "./check.ts";
 import { type LearntKey, packWork, unpackChecked } from "./pack.ts";
 
@@ -54,19 +55,16 @@ function settle(request: Request, at: number, outcome: CheckOutcome): void {
   if (request.missing === 0) request.resolve(request.outcomes);
 }
 
-interface Thread {
-  readonly worker: Worker;
-  /** Whether the thread has loaded its code, which takes as long as thousands of checks. */
-  isReady: boolean;
-  /** Keys to send with the thread's next statements. */
-  keys: LearntKey[];
-  /** Messages that the thread has not answered. */
-  readonly chunks: (readonly Part[])[];
-}
-
 export function createCheckPool(count: number = availableParallelism()): CheckPool {
   const known = createKnownKeys();
-  const threads = new Set<Thread>();
+  /** The keys that the running threads do not know yet. */
+  const learnt: LearntKey[] = [];
+  const pool = createPool<Uint8Array, Uint8Array>(new URL("./worker.ts", import.meta.url), {
+    size: count,
+    idle: Number.POSITIVE_INFINITY,
+    limits: { maxYoungGenerationSizeMb: 16, maxOldGenerationSizeMb: 64 },
+    onStart: (tell) => tell(packWork({ keys: [...known.list()], statements: [] })),
+  });
   let closed = false;
   const queue: Request[] = [];
   let waiting = 0; // the number of statements in the queue
@@ -87,64 +85,38 @@ export function createCheckPool(count: number = availableParallelism()): CheckPo
     return parts;
   }
 
-  function start(): void {
-    const worker = new Worker(new URL("./worker.ts", import.meta.url), {
-      execArgv: [], // a thread does not accept the options of `node --eval`
-      resourceLimits: { maxYoungGenerationSizeMb: 16, maxOldGenerationSizeMb: 64 },
-    });
-    const thread: Thread = { worker, isReady: false, keys: [...known.list()], chunks: [] };
-    threads.add(thread);
-    worker.unref();
-    worker.on("message", (message: Uint8Array | "ready") => {
-      if (message === "ready") {
-        thread.isReady = true;
-        return dispatch();
-      }
-      const chunk = thread.chunks.shift() ?? [];
-      const outcomes = unpackChecked(message);
-      let next = 0;
-      for (const { request, from, to } of chunk)
-        for (let at = from; at < to; at++) settle(request, at, outcomes[next++] as CheckOutcome);
-      if (thread.chunks.length === 0) worker.unref(); // an idle thread does not keep the process alive
-      dispatch();
-    });
-    worker.once("error", () => {}); // "exit" follows
-    worker.once("exit", () => {
-      // The statements of a thread that ended are checked elsewhere; a new thread starts when needed.
-      threads.delete(thread);
-      checkHere(thread.chunks.splice(0).flat());
-      if (threads.size === 0) checkHere(take(waiting));
-    });
-  }
-
   /** Gives each thread its share of the queue. */
   function dispatch(): void {
-    for (;;) {
-      const [thread] = [...threads].sort((a, b) => a.chunks.length - b.chunks.length);
-      // A message costs as much as several checks. So while the queue is short, a thread that already has work gets no
-      // more, and the queue grows into a larger message.
-      const most = waiting < chunkLength ? 1 : chunksEach;
-      if (waiting === 0 || thread === undefined || thread.chunks.length >= most) return;
-      const chunk = take(Math.min(chunkLength, Math.ceil(waiting / threads.size)));
-      const statements = chunk.flatMap(({ request, from, to }) => request.statements.slice(from, to));
-      const work = packWork({ keys: thread.keys, statements });
-      thread.keys = [];
-      thread.chunks.push(chunk);
-      thread.worker.ref();
-      thread.worker.postMessage(work, [work.buffer]);
-    }
+    if (closed) checkHere(take(waiting));
+    if (learnt.length > 0) pool.tell(packWork({ keys: learnt.splice(0), statements: [] }));
+    // A message costs as much as several checks. So while the queue is short, a thread that already has work gets no
+    // more, and the queue grows into a larger message.
+    const isFull = ({ orders }: { orders: number }): boolean => orders >= (waiting < chunkLength ? 1 : chunksEach);
+    while (waiting > 0 && pool.threads().filter(isFull).length < count)
+      void checkOnThread(take(Math.min(chunkLength, Math.ceil(waiting / count)))).then(dispatch);
+  }
+
+  async function checkOnThread(parts: readonly Part[]): Promise<void> {
+    const statements = parts.flatMap(({ request, from, to }) => request.statements.slice(from, to));
+    const work = packWork({ keys: [], statements });
+    // harmless: tried again; on this thread
+    const answer = await pool.ask(work, { moved: [work.buffer] }).catch(() => undefined);
+    if (answer === undefined) return checkHere(parts); // the thread has ended
+    const outcomes = unpackChecked(answer);
+    let next = 0;
+    for (const { request, from, to } of parts)
+      for (let at = from; at < to; at++) settle(request, at, outcomes[next++] as CheckOutcome);
   }
 
   /** Statements that arrive in one iteration of the event loop are checked together. */
   function proceed(): void {
     gathering = false;
-    const isBusy = [...threads].some(({ chunks }) => chunks.length > 0);
-    const isRush = isBusy || waiting >= rush;
-    while (isRush && !closed && threads.size < count) start();
+    const threads = pool.threads();
+    const isRush = count > 0 && !closed && (waiting >= rush || threads.some(({ orders }) => orders > 0));
+    if (isRush) pool.start();
     // Only large amounts of work wait for threads that are still starting, because on this thread they would block
     // everything else.
-    const canWait = waiting >= chunkLength || [...threads].some(({ isReady }) => isReady);
-    if (isRush && threads.size > 0 && canWait) dispatch();
+    if (isRush && (waiting >= chunkLength || threads.some(({ isReady }) => isReady))) dispatch();
     else checkHere(take(waiting));
   }
 
@@ -173,12 +145,12 @@ export function createCheckPool(count: number = availableParallelism()): CheckPo
 
     learn(thumbprint: Uint8Array, key: PublicKey): void {
       known.add(thumbprint, key);
-      for (const { keys } of threads) keys.push([thumbprint, key]);
+      if (pool.threads().length > 0) learnt.push([thumbprint, key]);
     },
 
     async close(): Promise<void> {
       closed = true;
-      await Promise.all([...threads].map(({ worker }) => worker.terminate()));
+      await pool.stop();
     },
   };
 }

@@ -1,15 +1,14 @@
-/** A thread that checks statements: says that it is ready, then answers each message with the results, in order. */
-import { parentPort } from "node:worker_threads";
+/** A thread that checks statements: answers each message with the results, in order. */
+import { serve } from "@attestry/core/internal/serve";
 import { checkStatements, createKnownKeys } from "./check.ts";
 import { packChecked, unpackWork } from "./pack.ts";
 
 const known = createKnownKeys();
 
-parentPort?.on("message", async (message: Uint8Array) => {
+serve(async (message: Uint8Array, { move }) => {
   const { keys, statements } = unpackWork(message);
   for (const [thumbprint, key] of keys) known.add(thumbprint, key);
   const answer = packChecked(await checkStatements(statements, known));
-  parentPort?.postMessage(answer, [answer.buffer]);
+  move(answer.buffer);
+  return answer;
 });
-
-parentPort?.postMessage("ready");

@@ -1,21 +1,10 @@
 /** Replays the records of a register on all cores: most of the work is checking signatures. */
+
 import { availableParallelism } from "node:os";
-import { Worker } from "node:worker_threads";
+import { createPool } from "@attestry/core/internal/threads";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { RegisterStore } from "../store.ts";
 import { type CheckedRange, type CheckRange, createRangeCheck, type RecordRange, rangeLength } from "./records.ts";
-
-/** A request to a thread. */
-export interface Asked {
-  readonly id: number;
-  readonly range: RecordRange;
-}
-
-/** A thread's answer to the request with this `id`. */
-export interface Answered {
-  readonly id: number;
-  readonly checked: CheckedRange;
-}
 
 /** The storage that a thread opens for itself: the data folder, and the database if there is one. */
 export interface StorageLocation {
@@ -43,15 +32,14 @@ export async function* checkRecords(
     if (next.done === true) return yield* collect([createRangeCheck(store)], joined(first, ranges));
     first.push(next.value);
   }
-  const workers = Array.from({ length: threads }, () => startWorker(location));
+  const module = new URL("./worker.ts", import.meta.url);
+  const pool = createPool<RecordRange, CheckedRange>(module, { size: threads, data: location });
   try {
-    return yield* collect(
-      // Each worker gets its next range before it finishes the current one, so it never waits for this thread.
-      workers.flatMap(({ check }): CheckRange[] => [check, (range) => check(range)]),
-      joined(first, ranges),
-    );
+    // Each thread gets its next range before it finishes the current one, so it never waits for this thread.
+    const checks = Array.from({ length: 2 * threads }, (): CheckRange => (range) => pool.ask(range));
+    return yield* collect(checks, joined(first, ranges));
   } finally {
-    await Promise.all(workers.map(({ worker }) => worker.terminate()));
+    await pool.stop();
   }
 }
 
@@ -90,32 +78,11 @@ async function* collect(
     const [check, checked] = await Promise.race(running.values());
     running.delete(check);
     if (checked === undefined) continue;
-    running.set(check, runNext(check));
+    const next = runNext(check);
+    next.catch(() => {}); // harmless: awaited elsewhere; with the others, unless the caller stops first
+    running.set(check, next);
     records += checked.records;
     yield* checked.findings;
   }
   return records;
-}
-
-function startWorker(location: StorageLocation): { readonly worker: Worker; readonly check: CheckRange } {
-  const worker = new Worker(new URL("./worker.ts", import.meta.url), { execArgv: [], workerData: location });
-  const asked = new Map<number, PromiseWithResolvers<CheckedRange>>();
-  let last = 0;
-  worker.on("message", ({ id, checked }: Answered) => {
-    asked.get(id)?.resolve(checked);
-    asked.delete(id);
-  });
-  worker.on("error", (error) => {
-    for (const { reject } of asked.values()) reject(error);
-  });
-  return {
-    worker,
-    check(range) {
-      const answer = Promise.withResolvers<CheckedRange>();
-      last += 1;
-      asked.set(last, answer);
-      worker.postMessage({ id: last, range } satisfies Asked);
-      return answer.promise;
-    },
-  };
 }

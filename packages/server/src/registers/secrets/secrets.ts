@@ -2,10 +2,11 @@
  * Names and other personal data of a register: encrypted, each under the salted hash that stands for it in the log.
  * Erasing a value removes the personal data and leaves the history provable.
  */
+
 import { randomBytes } from "node:crypto";
 import { decodeHex, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
+import { createPool } from "@attestry/core/internal/threads";
 import type { Hash, RecordState } from "@attestry/core/register";
-import { createHelperThread } from "../../system/helper-thread.ts";
 import { type Packed, unpack } from "../../system/packed.ts";
 import type { Application, RegisterStore, Secret } from "../store.ts";
 import { createSealer, deriveKey, type NewValue, type Opening, type Sealed, type Sealer } from "./sealer.ts";
@@ -60,7 +61,10 @@ export function createSecrets(store: RegisterStore, dataKey: Uint8Array): KeyedS
   const sealer = createSealer(dataKey);
   const { sealAs } = sealer;
   const module = new URL("./sealing-thread.ts", import.meta.url);
-  const thread = createHelperThread<readonly NewValue[], Packed<unknown>>(module, dataKey);
+  const thread = createPool<readonly NewValue[], Packed<unknown>>(module, {
+    data: dataKey,
+    limits: { maxYoungGenerationSizeMb: 8 },
+  });
   const unseal: KeyedSecrets["unseal"] = (digest, sealed) => sealer.unseal(digest, sealed, store.location);
 
   const open: Secrets["open"] = async (digests, of) => {

@@ -1,0 +1,195 @@
+/**
+ * Worker threads, for all packages that run on Node. Threads start with the orders that need them, and end when the
+ * pool has been idle for a while, so that they take no memory in between. Their module calls `serve` (`serve.ts`).
+ */
+import type { ResourceLimits, Worker } from "node:worker_threads";
+import { AttestryError, type ErrorCode } from "../errors.ts";
+import type { Failure, FromThread, ToThread } from "./serve.ts";
+
+export interface PoolOptions<Order> {
+  /** The most threads. Default 1. */
+  readonly size?: number;
+  /** The most orders that a thread has at a time. Others wait for the first thread with room. Default: no limit. */
+  readonly depth?: number;
+  /** Milliseconds without an order after which the threads end. Default 10,000. */
+  readonly idle?: number;
+  /** Each thread's `workerData`. */
+  readonly data?: unknown;
+  readonly limits?: ResourceLimits;
+  /** Called for each new thread, with a function that is like `Pool.tell` for that thread alone. */
+  onStart?(tell: (order: Order) => void): void;
+}
+
+export interface AskOptions {
+  /** Buffers in the order that are transferred instead of copied. */
+  readonly moved?: readonly ArrayBuffer[];
+  onProgress?(count: number): void;
+}
+
+/** An idle pool does not keep the process running. */
+export interface Pool<Order, Answer> {
+  /**
+   * Gives the order to the thread that has the fewest. A thread begins its orders in the order of the calls.
+   * @throws what the thread's handler throws; FATAL_INTERNAL if the thread ends first; UNAVAILABLE_STOPPING after `stop`
+   */
+  ask(order: Order, options?: AskOptions): Promise<Answer>;
+  /** Gives every running thread an order that has no answer. */
+  tell(order: Order): void;
+  /** The running threads: how many orders each has, and whether it has loaded its code. */
+  threads(): { readonly orders: number; readonly isReady: boolean }[];
+  /** Starts all threads before there are orders for them. */
+  start(): void;
+  /** Allows that many threads from now on. */
+  grow(size: number): void;
+  /** Ends the threads, and rejects the unanswered orders. A later order starts a new thread. */
+  stop(): Promise<void>;
+}
+
+type Job<Order, Answer> = PromiseWithResolvers<Answer> & AskOptions & { readonly order: Order };
+
+interface Thread<Order, Answer> {
+  readonly worker: Worker;
+  readonly jobs: Map<number, Job<Order, Answer>>;
+  readonly exited: Promise<unknown>;
+  isReady: boolean;
+}
+
+export function createPool<Order, Answer>(module: URL, options: PoolOptions<Order> = {}): Pool<Order, Answer> {
+  const { depth = Number.POSITIVE_INFINITY, idle = 10_000 } = options;
+  let { size = 1 } = options;
+  const threads: Thread<Order, Answer>[] = [];
+  const queue: Job<Order, Answer>[] = [];
+  let lastId = 0;
+  let idleTimer: ReturnType<typeof setTimeout> | undefined;
+  let ended: Promise<unknown> | undefined;
+
+  const post = ({ worker }: Thread<Order, Answer>, message: ToThread<Order>, moved?: readonly ArrayBuffer[]): void =>
+    worker.postMessage(message, moved);
+
+  function startThread(): Thread<Order, Answer> {
+    const worker = startWorker(module, options);
+    const exited = new Promise((resolve) => worker.once("exit", resolve));
+    const thread: Thread<Order, Answer> = { worker, jobs: new Map(), exited, isReady: false };
+    const fail = (cause?: unknown): void => {
+      if (!threads.includes(thread)) return;
+      threads.splice(threads.indexOf(thread), 1);
+      const error = new AttestryError("FATAL_INTERNAL", "A thread ended unexpectedly. Try again.", { cause });
+      for (const { reject } of thread.jobs.values()) reject(error);
+      dispatch();
+    };
+    worker.on("error", fail).once("exit", fail);
+    worker.on("message", (message: FromThread<Answer>) => receive(thread, message)).unref();
+    threads.push(thread);
+    options.onStart?.((order) => post(thread, { order }));
+    return thread;
+  }
+
+  function receive(thread: Thread<Order, Answer>, message: FromThread<Answer>): void {
+    thread.isReady = true;
+    if (message === "ready" || !threads.includes(thread)) return;
+    const job = thread.jobs.get(message.id) as Job<Order, Answer>;
+    if ("progress" in message) {
+      job.onProgress?.(message.progress);
+      return;
+    }
+    thread.jobs.delete(message.id);
+    if ("answer" in message) job.resolve(message.answer);
+    else job.reject(errorOf(message));
+    if (thread.jobs.size === 0) thread.worker.unref();
+    dispatch();
+  }
+
+  function dispatch(): void {
+    clearTimeout(idleTimer);
+    while (queue.length > 0) {
+      const [least] = threads.toSorted((a, b) => a.jobs.size - b.jobs.size);
+      const thread = least?.jobs.size !== 0 && threads.length < size ? startThread() : least;
+      if (thread === undefined || thread.jobs.size >= depth) return;
+      const job = queue.shift() as Job<Order, Answer>;
+      try {
+        post(thread, { id: ++lastId, order: job.order }, job.moved);
+        thread.jobs.set(lastId, job);
+        thread.worker.ref();
+      } catch (error) {
+        job.reject(error);
+      }
+    }
+    if (Number.isFinite(idle) && threads.every(({ jobs }) => jobs.size === 0))
+      idleTimer = setTimeout(stop, idle).unref();
+  }
+
+  async function stop(): Promise<void> {
+    clearTimeout(idleTimer);
+    const stopped = threads.splice(0);
+    for (const { reject } of [...stopped.flatMap(({ jobs }) => [...jobs.values()]), ...queue.splice(0)])
+      reject(new AttestryError("UNAVAILABLE_STOPPING"));
+    for (const thread of stopped) {
+      thread.worker.ref();
+      if (thread.isReady && thread.jobs.size === 0) post(thread, "end");
+      else void thread.worker.terminate();
+    }
+    ended = Promise.all([ended, ...stopped.map(({ exited }) => exited)]).then(() => {});
+    await ended;
+  }
+
+  return {
+    ask(order, asked) {
+      const answer = Promise.withResolvers<Answer>();
+      queue.push({ ...answer, ...asked, order });
+      dispatch();
+      return answer.promise;
+    },
+    tell(order) {
+      for (const thread of threads) post(thread, { order });
+    },
+    threads: () => threads.map(({ jobs, isReady }) => ({ orders: jobs.size, isReady })),
+    start() {
+      while (threads.length < size) startThread();
+    },
+    grow(most) {
+      size = most;
+      dispatch();
+    },
+    stop,
+  };
+}
+
+function errorOf({ error, fields }: Failure): Error {
+  if (fields["name"] !== "AttestryError") return Object.assign(error, fields);
+  const data = fields["data"] as Record<string, unknown>;
+  return new AttestryError(fields["code"] as ErrorCode, error.message, { data, cause: error.cause });
+}
+
+function startWorker(module: URL, { data, limits }: Pick<PoolOptions<unknown>, "data" | "limits">): Worker {
+  const { Worker } = process.getBuiltinModule("node:worker_threads"); // loaded late: most commands need no thread
+  const restore = limits === undefined ? () => {} : suspendHeapOptions();
+  return new Worker(module, {
+    workerData: data,
+    execArgv: [], // a thread does not accept the options of `node --eval`
+    // Sharing the process's stdout and stderr would make them non-blocking, and writes to them could then fail.
+    stdout: true,
+    stderr: true,
+    resourceLimits: limits,
+  })
+    .once("online", restore)
+    .once("exit", restore);
+}
+
+/** The options that give the main thread a large heap, as in `packages/cli/bin/up.options`. */
+const heapOptions = process.execArgv.filter((one) => /^--(m(in|ax)-semi|initial-old)-space-size=/.test(one));
+const starting = new Set<symbol>();
+
+/**
+ * V8 applies the process's heap options to each new thread, in place of its `resourceLimits`. That would cost 20 MB a
+ * thread, so the options are cleared while threads start. Returns a function that restores them; calling it twice is
+ * harmless.
+ */
+function suspendHeapOptions(): () => void {
+  const set = (option: string): void => process.getBuiltinModule("node:v8").setFlagsFromString(option);
+  const thread = Symbol();
+  if (starting.size === 0) for (const option of heapOptions) set(option.replace(/=.*/, "=0"));
+  starting.add(thread);
+  return () => {
+    if (starting.delete(thread) && starting.size === 0) for (const option of heapOptions) set(option);
+  };
+}

@@ -1,0 +1,49 @@
+/** A thread's side of `pool.ts`. It imports nothing of ours, since a thread loads its own copy of everything. */
+import { flushCompileCache } from "node:module";
+import { parentPort } from "node:worker_threads";
+
+/** An order without an id gets no answer. */
+export type ToThread<Order> = { readonly id?: number; readonly order: Order } | "end";
+
+/** An error loses its own fields, such as its code, on the way between threads. So they are sent beside it. */
+export interface Failure {
+  readonly error: Error;
+  readonly fields: Readonly<Record<string, unknown>>;
+}
+
+export type FromThread<Answer> =
+  | "ready"
+  | ({ readonly id: number } & ({ readonly answer: Answer } | { readonly progress: number } | Failure));
+
+export interface Reply {
+  /** Transfers a buffer of the answer instead of copying it. */
+  move(buffer: ArrayBuffer): void;
+  /** Calls the order's `onProgress`. */
+  progress(count: number): void;
+}
+
+/** Answers each order with what `handle` returns or throws. An order that has no answer and fails ends the thread. */
+export function serve<Order, Answer>(handle: (order: Order, reply: Reply) => Answer | Promise<Answer>): void {
+  const post = (message: FromThread<Answer>, moved: ArrayBuffer[] = []): void =>
+    parentPort?.postMessage(message, moved);
+  parentPort?.on("message", async (message: ToThread<Order>) => {
+    if (message === "end") {
+      flushCompileCache(); // which a terminated thread cannot do
+      process.exit();
+    }
+    const { id, order } = message;
+    if (id === undefined) return handle(order, { move() {}, progress() {} });
+    const moved: ArrayBuffer[] = [];
+    try {
+      const answer = await handle(order, {
+        move: (buffer) => void moved.push(buffer),
+        progress: (progress) => post({ id, progress }),
+      });
+      return post({ id, answer }, moved);
+    } catch (thrown) {
+      const error = thrown instanceof Error ? thrown : new Error(String(thrown));
+      return post({ id, error, fields: { ...error } });
+    }
+  });
+  post("ready");
+}

@@ -1,0 +1,16 @@
+/** A thread for the tests of the pool. It answers with its id. */
+import { readFileSync } from "node:fs";
+import { threadId } from "node:worker_threads";
+import { AttestryError } from "../src/errors.ts";
+import { serve } from "../src/threads/serve.ts";
+
+export type SampleOrder = "name" | "refuse" | "read" | "die" | "hang";
+
+serve(async (order: SampleOrder, { progress }) => {
+  if (order === "refuse") throw new AttestryError("NOT_FOUND");
+  if (order === "read") readFileSync(new URL("no such file", import.meta.url));
+  if (order === "die") process.exit(1);
+  if (order === "hang") await new Promise(() => {});
+  progress(1);
+  return threadId;
+});
