@@ -12,7 +12,10 @@ const parse = (text: string) => parseJson(text, schema, (place, what) => new Err
 
 test("a refusal names the place and what belongs there, and quotes no value", () => {
   for (const [text, message] of [
-    ['{"name": "a",\n SECRET}', "it is not JSON at line 2 column 2."],
+    [
+      '{"name": "a",\n SECRET}',
+      "it is not JSON at line 2 column 2. Correct it, or get a complete copy from its publisher.",
+    ],
     ['{"name": "a", "name": "SECRET"}', 'an object in it has the member "name" twice.'],
     ["[]", "it is not an object."],
     ["{}", "name: it is missing."],

@@ -2,7 +2,9 @@
  * Checks JSON against a schema (Valibot). A refusal names the place and what belongs there. It never quotes a value,
  * which may be a secret.
  */
+
 import * as v from "valibot";
+import { AttestryError, type ErrorCode } from "./errors.ts";
 import { repeatedMember, whereJsonFails } from "./json.ts";
 
 export { v };
@@ -28,15 +30,29 @@ export function checkJson<T>(value: unknown, schema: Schema<T>, refusal: Refusal
 
 /** Like `checkJson`, for a text. It also refuses a member that an object has twice. */
 export function parseJson<T>(text: string, schema: Schema<T>, refusal: Refusal): T {
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch (error) {
-    throw refusal("", `it is not JSON${whereJsonFails(error)}`);
-  }
+  const value = decode(text, refusal, "Correct it, or get a complete copy from its publisher");
   const repeated = repeatedMember(text);
   if (repeated !== undefined) throw refusal("", `an object in it has the member "${repeated}" twice`);
   return checkJson(value, schema, refusal);
+}
+
+/** Like `parseJson`, for the user's own text, which deceives nobody: of a repeated member, the last one counts. */
+export function parseSettings<T>(text: string, schema: Schema<T>, refusal: Refusal): T {
+  return checkJson(decode(text, refusal, "Check for a surplus comma or a missing quotation mark"), schema, refusal);
+}
+
+function decode(text: string, refusal: Refusal, cure: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch (error) {
+    throw refusal("", `it is not JSON${whereJsonFails(error)}. ${cure}`);
+  }
+}
+
+/** Refuses a file. @param advice a sentence for the end of each message */
+export function refusalOf(code: ErrorCode, path: string, advice?: string): Refusal {
+  return (place, what) =>
+    new AttestryError(code, `${path}: ${sentenceOf(place, what)}${advice ? ` ${advice}` : ""}`, { data: { path } });
 }
 
 /** A refusal's place and clause as one sentence. */
@@ -85,6 +101,17 @@ export function table<T>(value: Schema<T>, name: Schema<string> = v.string()): S
     v.map(name, value),
     v.transform((members) => Object.fromEntries(members)),
   );
+}
+
+/** An object whose member `name` selects its schema. @param unknown the clause for any other value of that member */
+export function variant<T>(name: string, forms: Readonly<Record<string, Schema<T>>>, unknown?: string): Schema<T> {
+  const known = openObject({ [name]: v.picklist(Object.keys(forms), unknown) });
+  return v.lazy((value) => (v.is(known, value) ? forms[String((value as Members)[name])] : known) as Schema<T>);
+}
+
+/** A member that is undefined if it is left out. */
+export function orUndefined<T>(schema: Schema<T>): v.OptionalSchema<Schema<T>, () => undefined> {
+  return v.optional(schema, () => undefined);
 }
 
 /** A list that is empty if it is left out. */

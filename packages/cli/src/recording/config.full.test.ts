@@ -119,10 +119,10 @@ test("messages of MQTT topics are kept in order, also those that came while the 
 
 test("an error in the file is reported with its location before anything is recorded", async () => {
   const wrong: [string, RegExp][] = [
-    [configured("a", []), /a\.json: "sources" is missing: a list like/],
-    [configured("b", [{ name: "x", source: "-" }]), /source 1: standard input cannot be a source here/],
-    [configured("c", [{ name: "x", sorce: "y" }]), /source 1 has no member "sorce"; allowed members are name, source/],
-    [configured("d", [{ name: "x", source: "y", every: "5s" }]), /source 1: "every" requires an address/],
+    [configured("a", []), /a\.json: sources: it lists no source like/],
+    [configured("b", [{ name: "x", source: "-" }]), /sources\[0\]\.source: standard input cannot be a source here/],
+    [configured("c", [{ name: "x", sorce: "y" }]), /sources\[0\]: unknown member "sorce"; allowed are name, source/],
+    [configured("d", [{ name: "x", source: "y", every: "5s" }]), /sources\[0\]: "every" requires an address/],
     [
       configured("e", [
         { name: "x", source: "y" },
@@ -131,7 +131,7 @@ test("an error in the file is reported with its location before anything is reco
       /two sources have the name "x"/,
     ],
     [configured("f", [{ name: "x", source: "y" }], { bandwidth: "fast" }), /"bandwidth" takes bytes, such as/],
-    [configured("g", [{ name: "x", source: "mqtt://broker" }]), /source 1: Name a broker and a topic/],
+    [configured("g", [{ name: "x", source: "mqtt://broker" }]), /sources\[0\]: Name a broker and a topic/],
   ];
   for (const [path, expected] of wrong) {
     const { code, stderr } = await run(["record", "--config", path], { home });

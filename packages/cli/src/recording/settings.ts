@@ -2,10 +2,12 @@
  * The settings of `attestry record`, from its options or a configuration file with several sources
  * (docs/recordings.md).
  */
+
 import { dirname, resolve } from "node:path";
 import { type HealthAddress, parseTopics, type SegmentSize } from "@attestry/agent";
-import { AttestryError, whereJsonFails } from "@attestry/core";
+import { AttestryError } from "@attestry/core";
 import type { Form } from "@attestry/core/client";
+import { object, parsed, parseSettings, refusalOf, table, v } from "@attestry/core/internal/schema";
 import { standardInput } from "../files/walk.ts";
 import { checkForm, readText, serverUrl } from "../settings/settings.ts";
 import { bytesFrom, millisecondsFrom, segmentSize } from "./size.ts";
@@ -104,79 +106,41 @@ export function healthAddress(text: string | undefined, option: string): HealthA
   return { host: host?.replace(/^\[|\]$/g, "") ?? "127.0.0.1", port: Number(port) };
 }
 
-/** The members that a configuration file may have, and their types. */
-const fileMembers = {
-  server: "string",
-  data: "string",
-  out: "string",
-  bandwidth: "string",
-  health: "string",
-  sources: "object",
-};
-const sourceMembers = {
-  ...{ name: "string", source: "string", segment: "string", store: "boolean", channels: "boolean" },
-  ...{ every: "string", headers: "object", length: "string", keep: "string" },
-};
+const [text, flag] = [v.optional(v.string()), v.optional(v.boolean())];
+const typedSource = object({
+  name: v.string(),
+  source: v.pipe(v.string(), v.notValue(standardInput, "standard input cannot be a source here")),
+  ...{ segment: text, store: flag, channels: flag, every: text, headers: v.optional(table(v.string())) },
+  ...{ length: v.optional(v.string(), "1h"), keep: text },
+});
 
 /**
  * Reads a configuration file. Paths in it are relative to its folder.
  * @throws USAGE_FILE when it cannot be read, USAGE naming the setting that is wrong
  */
 export function readSettings(path: string): RecorderSettings {
-  const wrong = (what: string): AttestryError => new AttestryError("USAGE", `${path}: ${what}`, { data: { path } });
-  let parsed: unknown;
-  try {
-    parsed = JSON.parse(readText(path));
-  } catch (error) {
-    if (error instanceof SyntaxError)
-      throw wrong(`invalid JSON${whereJsonFails(error)}. Check for a surplus comma or a missing quotation mark.`);
-    throw error;
-  }
-  const check = (value: unknown, where: string, members: Readonly<Record<string, string>>): Record<string, unknown> => {
-    if (typeof value !== "object" || value === null || Array.isArray(value)) throw wrong(`${where} is not an object.`);
-    for (const [name, member] of Object.entries(value)) {
-      const type = members[name];
-      if (type === undefined)
-        throw wrong(`${where} has no member "${name}"; allowed members are ${Object.keys(members).join(", ")}.`);
-      if (typeof member !== type || member === null)
-        throw wrong(`"${name}" of ${where} must be ${type === "boolean" ? "true or false" : `a ${type}`}.`);
-    }
-    return value as Record<string, unknown>;
-  };
-  const file = check(parsed, "the file", fileMembers) as Partial<Record<string, string>> & { sources?: unknown };
   const from = (location: string): string => resolve(dirname(path), location);
-  const { out, server, data, sources } = file;
-  if (out === undefined) throw wrong('"out" is missing: the folder for recordings and their proofs.');
-  if (!Array.isArray(sources) || sources.length === 0)
-    throw wrong('"sources" is missing: a list like [{ "name": "cam-7", "source": "rtsp://10.0.0.7/main" }].');
-  const read = sources.map((value: unknown, at): SourceSettings => {
-    const where = `source ${at + 1}`;
-    const typed = check(value, where, sourceMembers) as Partial<TypedSource>;
-    const { name, source } = typed;
-    if (name === undefined || source === undefined) throw wrong(`${where} needs "name" and "source".`);
-    if (source === standardInput) throw wrong(`${where}: standard input cannot be a source here.`);
-    if (!Object.values(typed.headers ?? {}).every((one) => typeof one === "string"))
-      throw wrong(`"headers" of ${where} must be strings.`);
-    const location = isAddress(source) ? source : from(source);
-    try {
-      return sourceSettings({ length: "1h", ...typed, name, source: location }, (member) => `"${member}"`);
-    } catch (error) {
-      throw wrong(`${where}: ${(error as Error).message}`);
-    }
+  const source = parsed(typedSource, (typed) => {
+    const location = isAddress(typed.source) ? typed.source : from(typed.source);
+    return sourceSettings({ ...typed, source: location }, (member) => `"${member}"`);
   });
-  const twice = read.find(({ name }, at) => read.findIndex((one) => one.name === name) !== at);
-  if (twice !== undefined) throw wrong(`two sources have the name "${twice.name}".`);
-  try {
+  const sources = v.pipe(
+    v.array(source),
+    v.nonEmpty('it lists no source like { "name": "cam-7", "source": "rtsp://10.0.0.7/main" }'),
+  );
+  const file = object({ server: text, data: text, out: v.string(), bandwidth: text, health: text, sources });
+  const settings = parsed(file, ({ out, server, data, bandwidth, health, sources: read }) => {
+    const twice = read.find(({ name }, at) => read.findIndex((one) => one.name === name) !== at);
+    if (twice !== undefined) throw wrong(`two sources have the name "${twice.name}".`);
     return {
       ...{ out: from(out), sources: read, isService: true },
       server: server === undefined ? undefined : serverUrl(server),
       data: data === undefined ? undefined : from(data),
-      bandwidth: bytesFrom(file["bandwidth"], '"bandwidth"'),
-      health: healthAddress(file["health"], '"health"'),
+      bandwidth: bytesFrom(bandwidth, '"bandwidth"'),
+      health: healthAddress(health, '"health"'),
     };
-  } catch (error) {
-    throw wrong((error as Error).message);
-  }
+  });
+  return parseSettings(readText(path), settings, refusalOf("USAGE", path, "See docs/recordings.md."));
 }
 
 export function isAddress(source: string): boolean {

@@ -66,10 +66,10 @@ test("a file that describes no channel is refused with what is missing", async (
   const path = join(home, "records.json");
   await assert.rejects(readChannelFile(path), { code: "NOT_FOUND", message: /JSON file with peer, .*docs\/fabric/ });
   for (const [text, message] of [
-    ["[]", /it is not a JSON object/],
-    ["{", /it is not a JSON object/],
-    ['{"peer":"grpcs://peer0.example:7051"}', /"channel" is missing/],
-    ['{"peer":"grpcs://peer0.example:7051","chanel":"x"}', /"chanel" is unknown; allowed are peer, channel/],
+    ["[]", /it is not an object/],
+    ["{", /it is not JSON/],
+    ['{"peer":"grpcs://peer0.example:7051"}', /channel: it is missing/],
+    ['{"peer":"grpcs://peer0.example:7051","chanel":"x"}', /unknown member "chanel"; allowed are peer, channel/],
   ] as const) {
     writeFileSync(path, text);
     await assert.rejects(readChannelFile(path), { code: "USAGE_FILE", message });

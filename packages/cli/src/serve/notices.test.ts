@@ -12,7 +12,7 @@ test("an operator tests the mail; after a failed audit the status says so, and a
   assert.match((await ask("notices", "test")).stderr, /Nobody is told/);
   const smtp = await startMailServer(t);
   smtp.configure(data, { from: "nobody" });
-  assert.match((await ask("notices", "test")).stderr, /"from" must be an address/);
+  assert.match((await ask("notices", "test")).stderr, /mail\.from: it is not an address/);
   smtp.configure(data);
   assert.equal((await ask("notices", "test")).code, 0);
   assert.match((await smtp.mail(1)).body, /Requested by administrator/);

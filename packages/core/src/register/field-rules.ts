@@ -3,7 +3,8 @@
  * only the hashes of its values, so the notary checks a value when it arrives, and the engine checks only that the
  * field is set.
  */
-import { asFlag, asName, asNames, asNumber, asObject, asTable, refuseRules } from "./rules-json.ts";
+import { checkJson, object, orUndefined, v } from "../schema.ts";
+import { flag, named, names, numberFrom, refuseRules, rulesRefusal } from "./rules-json.ts";
 
 const types = ["text", "date", "number", "choice"] as const;
 
@@ -21,21 +22,29 @@ export interface FieldRule {
 
 export type FieldProblem = "date" | "future" | "number" | "choice" | "empty";
 
+const fieldRule = v.pipe(
+  object({
+    type: v.nullish(v.picklist(types), "text"),
+    of: names,
+    required: names,
+    past: flag,
+    late: orUndefined(numberFrom(1)),
+  }),
+  v.check(({ type, of }) => (type === "choice") === of.length > 0, `a choice, and nothing else, lists values in "of"`),
+  v.check(
+    ({ type, past, late }) => type === "date" || (!past && late === undefined),
+    `"past" and "late" are for dates`,
+  ),
+);
+
 /** @throws MALFORMED_RULES */
 export function parseFieldRules(value: unknown, states: readonly string[]): Readonly<Record<string, FieldRule>> {
-  return asTable(value, "fields", (given, jsonPath): FieldRule => {
-    const rule = asObject(given, jsonPath, ["type", "of", "required", "past", "late"]);
-    const type = asName(rule["type"] ?? "text", `${jsonPath}.type`, types);
-    const [of, required] = [asNames(rule["of"], `${jsonPath}.of`), asNames(rule["required"], `${jsonPath}.required`)];
-    const past = asFlag(rule["past"], `${jsonPath}.past`);
-    const late = rule["late"] === undefined ? undefined : asNumber(rule["late"], `${jsonPath}.late`, 1);
-    if ((type === "choice") !== of.length > 0)
-      refuseRules(jsonPath, `a choice, and nothing else, lists values in "of"`);
-    if (type !== "date" && (past || late !== undefined)) refuseRules(jsonPath, `"past" and "late" are for dates`);
+  const { fields } = checkJson({ fields: value }, object({ fields: named(fieldRule) }), rulesRefusal);
+  for (const [name, { required }] of Object.entries(fields)) {
     const unknown = required.find((state) => !states.includes(state));
-    if (unknown !== undefined) refuseRules(`${jsonPath}.required`, `"${unknown}" is not a state of this file`);
-    return { type, of, required, past, late };
-  });
+    if (unknown !== undefined) refuseRules(`fields.${name}.required`, `"${unknown}" is not a state of this file`);
+  }
+  return fields;
 }
 
 /** Whether the text is a day of the calendar, written like 2026-12-25. */

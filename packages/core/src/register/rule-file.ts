@@ -6,29 +6,16 @@
 import { encodeHex, encodeUtf8 } from "../bytes.ts";
 import { type CborValue, encodeCbor } from "../cose/cbor.ts";
 import { sha256 } from "../crypto/index.ts";
+import { list, object, orUndefined, parseJson, textThat, v, wholeNumber } from "../schema.ts";
 import { parseFieldRules } from "./field-rules.ts";
 import type { LedgerAddress } from "./ledger-address.ts";
 import { parseNumbers, usualNumbers } from "./numbers.ts";
 import type { Hash, Party } from "./record.ts";
 import { defaultVisibility } from "./rules/visibility.ts";
-import { checkNames, type EntryRule, type Need, type Rules, type StepRule } from "./rules.ts";
+import { checkNames, type Rules } from "./rules.ts";
 import { checkRules } from "./rules-check.ts";
-import {
-  asFlag,
-  asList,
-  asName,
-  asNames,
-  asNumber,
-  asObject,
-  asOrigin,
-  asParty,
-  asTable,
-  asText,
-  parseJson,
-  refuseRules,
-} from "./rules-json.ts";
+import { flag, label, name, named, names, numberFrom, refuseRules, rulesRefusal } from "./rules-json.ts";
 import { checkVisibility, parseVisibility } from "./visibility.ts";
-import type { WrittenApproval } from "./written-approval.ts";
 
 /**
  * A cache of the most recently parsed files. Writing a new version parses the same text several times, and each parse
@@ -36,6 +23,7 @@ import type { WrittenApproval } from "./written-approval.ts";
  */
 const recent = new Map<string, Rules>();
 const maxRecent = 16;
+const maxLength = 1024 * 1024;
 
 /**
  * Parses a rule file. Results are cached, so the same text may return the same object.
@@ -49,65 +37,119 @@ export function parseRules(text: string): Rules {
   return rules;
 }
 
+/** Each item is an office, or a list of offices of which one is enough. */
+const needs = list(
+  v.lazy((need) =>
+    Array.isArray(need)
+      ? names
+      : v.pipe(
+          name,
+          v.transform((one) => [one]),
+        ),
+  ),
+);
+const base64Url = textThat(/^[\w-]{1,8192}$/, "base64url");
+
+const entryRule = v.pipe(
+  object({
+    ranked: flag,
+    burdens: v.optional(v.unknown(), false), // not read for a ranked entry
+    stops: v.optional(
+      v.lazy((stops) => (stops === "all" ? v.literal(stops) : names)),
+      [],
+    ),
+    unless: orUndefined(v.picklist(["holder", "order"])),
+    own: flag,
+    reserves: orUndefined(numberFrom(1)),
+  }),
+  v.check(({ ranked, burdens }) => ranked || typeof burdens === "boolean", '"burdens" is not true or false'),
+  v.transform((rule) => ({ ...rule, burdens: rule.ranked || rule.burdens === true })),
+);
+
+const stepRule = object({
+  from: names,
+  to: orUndefined(name),
+  opens: orUndefined(name),
+  needs,
+  change: names,
+  days: v.nullish(numberFrom(1)),
+  notice: v.nullish(numberFrom(0), 0),
+  ground: orUndefined(label),
+  instrument: flag,
+  urgent: flag,
+  checks: list(v.picklist(checkNames)),
+  replaces: flag,
+});
+
+const address = textThat(/^0x[0-9a-f]{40}$/, "0x and 40 lower-case hexadecimal digits");
+
+const ruleFile = object({
+  register: name,
+  version: numberFrom(1),
+  title: label,
+  page: orUndefined(textThat(isOrigin, "the origin of a page, like https://titles.example.gov")),
+  ledger: orUndefined(
+    object({
+      chainId: wholeNumber(1),
+      contract: v.pipe(
+        address,
+        v.transform((hex) => hex.slice(2)),
+      ),
+    }),
+  ),
+  states: names,
+  held: names,
+  revoked: names,
+  days: v.nullish(numberFrom(1), 20),
+  holidays: names,
+  officials: named(list(textThat(/^[0-9a-f]{64}$/, "a key's thumbprint: 64 lower-case hexadecimal digits"))),
+  names: named(label),
+  apart: names,
+  amend: needs,
+  approvals: list(
+    object({
+      key: base64Url,
+      signature: base64Url,
+      authenticator: v.exactOptional(base64Url),
+      client: v.exactOptional(base64Url),
+    }),
+  ),
+  entries: named(entryRule),
+  steps: named(stepRule),
+  fields: v.optional(v.unknown()),
+  numbers: v.optional(v.unknown()),
+  visibility: v.optional(v.unknown()),
+});
+
+/** Whether the text is the origin of a web page, as browsers write it. */
+function isOrigin(text: string): boolean {
+  if (!URL.canParse(text)) return false;
+  const { origin, protocol, hostname } = new URL(text);
+  return origin === text && (protocol === "https:" || hostname === "localhost");
+}
+
 function parseRuleFile(text: string): Rules {
-  const file = asObject(parseJson(text), "the file", [
-    "register",
-    "version",
-    "title",
-    "page",
-    "ledger",
-    "states",
-    "held",
-    "revoked",
-    "days",
-    "holidays",
-    "officials",
-    "names",
-    "apart",
-    "amend",
-    "approvals",
-    "entries",
-    "steps",
-    "fields",
-    "numbers",
-    "visibility",
-  ]);
-  const days = asNumber(file["days"] ?? 20, "days", 1);
-  const { approvals, ...draft } = file;
-  const { version: _, officials: __, names, ...terms } = draft;
-  const { page: ___, ledger: ____, ...ownRules } = terms;
+  if (text.length > maxLength) refuseRules("the file", `it is longer than ${maxLength} characters`);
+  const { visibility: given, ...file } = parseJson(text, ruleFile, rulesRefusal);
+  const { approvals: _, ...draft } = JSON.parse(text) as Record<string, unknown>;
+  const { version: __, officials: ___, names: ____, ...terms } = draft;
+  const { page: _page, ledger: _ledger, ...ownRules } = terms;
+  for (const step of Object.values(file.steps)) step.days ??= file.days;
   const parsed: Omit<Rules, "visibility"> = {
     hash: encodeHex(sha256(encodeUtf8(text))),
     draft: hashOfJson(draft),
     terms: hashOfJson(terms),
     ownRules: hashOfJson(ownRules),
-    register: asName(file["register"], "register"),
-    version: asNumber(file["version"], "version", 1),
-    title: asText(file["title"], "title"),
-    page: file["page"] === undefined ? undefined : asOrigin(file["page"], "page"),
-    ledger: file["ledger"] === undefined ? undefined : parseAddress(file["ledger"], "ledger"),
-    states: asNames(file["states"], "states"),
-    held: asNames(file["held"], "held"),
-    revoked: asNames(file["revoked"], "revoked"),
-    days,
-    holidays: asNames(file["holidays"], "holidays"),
-    officials: asTable(file["officials"], "officials", (keys, jsonPath) =>
-      asList(keys, jsonPath).map(asParty(jsonPath)),
-    ),
-    names: asTable(names, "names", asText),
-    apart: asNames(file["apart"], "apart"),
-    amend: asNeeds(file["amend"], "amend"),
-    approvals: asList(approvals, "approvals").map(asApproval),
-    entries: asTable(file["entries"], "entries", parseEntryRule),
-    steps: asTable(file["steps"], "steps", (rule, jsonPath) => parseStepRule(rule, jsonPath, days)),
-    fields: parseFieldRules(file["fields"], asNames(file["states"], "states")),
-    numbers: parseNumbers(file["numbers"] ?? usualNumbers),
+    ...file,
+    steps: file.steps as Rules["steps"],
+    fields: parseFieldRules(file.fields, file.states),
+    numbers: parseNumbers(file.numbers ?? usualNumbers),
   };
-  const visibility = parseVisibility(file["visibility"] ?? defaultVisibility(parsed));
+  const visibility = parseVisibility(given ?? defaultVisibility(parsed));
   const rules: Rules = { ...parsed, visibility };
   checkRules(rules);
   // The defaults may name steps and offices that this file does not have.
-  if (file["visibility"] !== undefined) checkVisibility(visibility, rules);
+  if (given !== undefined) checkVisibility(visibility, rules);
   return rules;
 }
 
@@ -122,25 +164,6 @@ function toCbor(value: unknown): CborValue {
     refuseRules("the file", `${value} is not a whole number`);
   if (typeof value !== "object" || value === null) return value as CborValue;
   return new Map(Object.entries(value).map(([name, item]) => [name, toCbor(item)]));
-}
-
-function asNeeds(value: unknown, jsonPath: string): Need[] {
-  return asList(value, jsonPath).map((need, at) =>
-    Array.isArray(need) ? asNames(need, `${jsonPath}[${at}]`) : [asName(need, `${jsonPath}[${at}]`)],
-  );
-}
-
-function asApproval(value: unknown, at: number): WrittenApproval {
-  const jsonPath = `approvals[${at}]`;
-  const members = ["key", "signature", "authenticator", "client"] as const;
-  const written = asObject(value, jsonPath, members);
-  for (const name of members) {
-    const text = written[name];
-    const isLeftOut = text === undefined && name !== "key" && name !== "signature";
-    if (!isLeftOut && (typeof text !== "string" || !/^[\w-]{1,8192}$/.test(text)))
-      refuseRules(`${jsonPath}.${name}`, "it is not base64url");
-  }
-  return written as unknown as WrittenApproval;
 }
 
 /**
@@ -182,69 +205,12 @@ export function newVersion(
 }
 
 /** The rule file with these names for officials. The names of those who hold no office are removed. @throws MALFORMED_RULES */
-export function withNames(text: string, names: Rules["names"] = {}): string {
+export function withNames(text: string, added: Rules["names"] = {}): string {
   const before = parseRules(text);
   const inOffice = Object.values(before.officials).flat();
-  const kept = Object.entries({ ...before.names, ...names }).filter(([party]) => inOffice.includes(party));
+  const kept = Object.entries({ ...before.names, ...added }).filter(([party]) => inOffice.includes(party));
   const members = { names: kept.length === 0 ? undefined : Object.fromEntries(kept) };
   const made = `${JSON.stringify({ ...(JSON.parse(text) as object), ...members }, undefined, 2)}\n`;
   parseRules(made);
   return made;
-}
-
-function parseAddress(value: unknown, jsonPath: string): LedgerAddress {
-  const { chainId, contract } = asObject(value, jsonPath, ["chainId", "contract"]);
-  if (typeof chainId !== "number" || !Number.isSafeInteger(chainId) || chainId < 1)
-    refuseRules(`${jsonPath}.chainId`, "it must be a chain id");
-  if (typeof contract !== "string" || !/^0x[0-9a-f]{40}$/.test(contract))
-    refuseRules(`${jsonPath}.contract`, "it must be 0x and 40 lower-case hexadecimal digits");
-  return { chainId, contract: contract.slice(2) };
-}
-
-function parseEntryRule(value: unknown, jsonPath: string): EntryRule {
-  const rule = asObject(value, jsonPath, ["ranked", "burdens", "stops", "unless", "own", "reserves"]);
-  const { stops, unless, reserves } = rule;
-  const ranked = asFlag(rule["ranked"], `${jsonPath}.ranked`);
-  return {
-    ranked,
-    burdens: ranked || asFlag(rule["burdens"], `${jsonPath}.burdens`),
-    stops: stops === "all" ? stops : asNames(stops, `${jsonPath}.stops`),
-    unless: unless === undefined ? undefined : asName(unless, `${jsonPath}.unless`, ["holder", "order"] as const),
-    own: asFlag(rule["own"], `${jsonPath}.own`),
-    reserves: reserves === undefined ? undefined : asNumber(reserves, `${jsonPath}.reserves`, 1),
-  };
-}
-
-function parseStepRule(value: unknown, jsonPath: string, days: number): StepRule {
-  const rule = asObject(value, jsonPath, [
-    "from",
-    "to",
-    "opens",
-    "needs",
-    "change",
-    "days",
-    "notice",
-    "ground",
-    "instrument",
-    "urgent",
-    "checks",
-    "replaces",
-  ]);
-  const { to, opens, ground } = rule;
-  return {
-    from: asNames(rule["from"], `${jsonPath}.from`),
-    to: to === undefined ? undefined : asName(to, `${jsonPath}.to`),
-    opens: opens === undefined ? undefined : asName(opens, `${jsonPath}.opens`),
-    needs: asNeeds(rule["needs"], `${jsonPath}.needs`),
-    change: asNames(rule["change"], `${jsonPath}.change`),
-    days: asNumber(rule["days"] ?? days, `${jsonPath}.days`, 1),
-    notice: asNumber(rule["notice"] ?? 0, `${jsonPath}.notice`, 0),
-    ground: ground === undefined ? undefined : asText(ground, `${jsonPath}.ground`),
-    instrument: asFlag(rule["instrument"], `${jsonPath}.instrument`),
-    urgent: asFlag(rule["urgent"], `${jsonPath}.urgent`),
-    replaces: asFlag(rule["replaces"], `${jsonPath}.replaces`),
-    checks: asList(rule["checks"], `${jsonPath}.checks`).map((check) =>
-      asName(check, `${jsonPath}.checks`, checkNames),
-    ),
-  };
 }

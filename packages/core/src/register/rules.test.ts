@@ -97,7 +97,7 @@ test("input that is not a rule file is refused with the error's location", () =>
   assert.match(refusalOf("{"), /the file: it is not JSON/);
   assert.match(refusalOf("[]"), /the file: it is not an object/);
   assert.match(refusalOf(land.replace('"days": 20,', '"days": 20, "days": 30,')), /has the member "days" twice/);
-  assert.match(refusalOf(land.replace('"days": 20,', '"day": 20,')), /"day" is not a known member/);
+  assert.match(refusalOf(land.replace('"days": 20,', '"day": 20,')), /unknown member "day"/);
   assert.match(refusalOf(land.replace('"days": 20,', '"days": 0.5,')), /days: it is not a whole number/);
   assert.match(refusalOf(land.replace('"days": 20,', '"days": "20",')), /days: it is not a whole number/);
   assert.match(

@@ -2,7 +2,8 @@
  * Who sees what in a register: the member `visibility` of a rule file (docs/format/register.md). Each audience has a
  * list of grants. What is not listed is hidden.
  */
-import { asList, asName, asNames, asObject, asTable, refuseRules } from "./rules-json.ts";
+import { checkJson, object, orUndefined, v } from "../schema.ts";
+import { name, named, names, refuseRules, rulesRefusal } from "./rules-json.ts";
 
 /** The parts of a register that can be shown. */
 const parts = [
@@ -76,27 +77,22 @@ const audiences = ["public", "recordParties", "applicationParties", "officers", 
 
 /** @throws MALFORMED_RULES */
 export function parseVisibility(value: unknown): Visibility {
-  const given = asObject(value, "visibility", [...audiences, "offices", "confidentialBy"]);
-  const grantsOf = (audience: (typeof audiences)[number]): Grants =>
-    parseGrants(given[audience], `visibility.${audience}`);
-  const { confidentialBy } = given;
-  return {
-    public: grantsOf("public"),
-    recordParties: grantsOf("recordParties"),
-    applicationParties: grantsOf("applicationParties"),
-    officers: grantsOf("officers"),
-    auditors: grantsOf("auditors"),
-    offices: asTable(given["offices"], "visibility.offices", parseGrants),
-    confidentialBy: confidentialBy === undefined ? undefined : asName(confidentialBy, "visibility.confidentialBy"),
-  };
-}
-
-function parseGrants(value: unknown, jsonPath: string): Grants {
   const known: readonly string[] = [...parts, "all", "all but values"];
-  const grants = asNames(asList(value, jsonPath), jsonPath);
-  const unknown = grants.find((grant) => !known.includes(grant) && !/^(state|step|application|field) /.test(grant));
-  if (unknown !== undefined) refuseRules(jsonPath, `"${unknown}" is not a grant; use ${known.join(", ")}`);
-  return grants;
+  const unknownIn = (grants: Grants): string | undefined =>
+    grants.find((grant) => !known.includes(grant) && !/^(state|step|application|field) /.test(grant));
+  const grants = v.pipe(
+    names,
+    v.check(
+      (all) => unknownIn(all) === undefined,
+      ({ input }) => `"${unknownIn(input)}" is not a grant; use ${known.join(", ")}`,
+    ),
+  );
+  const visibility = object({
+    ...v.entriesFromList(audiences, grants),
+    offices: named(grants),
+    confidentialBy: orUndefined(name),
+  });
+  return checkJson({ visibility: value }, object({ visibility }), rulesRefusal).visibility;
 }
 
 /**
@@ -105,18 +101,18 @@ function parseGrants(value: unknown, jsonPath: string): Grants {
  */
 export function checkVisibility(
   visibility: Visibility,
-  names: { readonly states: readonly string[]; readonly steps: object; readonly officials: object },
+  known: { readonly states: readonly string[]; readonly steps: object; readonly officials: object },
 ): void {
   const lists: [string, Grants][] = [
     ...audiences.map((audience): [string, Grants] => [audience, visibility[audience]]),
     ...Object.entries(visibility.offices).map(([office, grants]): [string, Grants] => [`offices.${office}`, grants]),
   ];
   for (const office of Object.keys(visibility.offices))
-    if (!(office in names.officials)) refuseRules("visibility.offices", `"${office}" is not an office of this file`);
+    if (!(office in known.officials)) refuseRules("visibility.offices", `"${office}" is not an office of this file`);
   for (const [audience, grants] of lists) {
     for (const grant of grants) {
       const [, part, item = ""] = /^(state|step|application) (.+)$/.exec(grant) ?? [];
-      if (part === undefined || (part === "state" ? names.states.includes(item) : item in names.steps)) continue;
+      if (part === undefined || (part === "state" ? known.states.includes(item) : item in known.steps)) continue;
       refuseRules(`visibility.${audience}`, `"${item}" is not a ${part === "state" ? "state" : "step"} of this file`);
     }
     const all = [...visibility.public, ...grants];

@@ -1,6 +1,6 @@
 /** What the JSON documents of a guard have in common. */
 import { AttestryError } from "../errors.ts";
-import { openObject, parseJson, type Schema, sentenceOf, textThat, v, wholeNumber } from "../schema.ts";
+import { parseJson, type Schema, sentenceOf, textThat, variant, wholeNumber } from "../schema.ts";
 
 export const string: Schema<string> = textThat((text) => text.isWellFormed(), "text");
 export const count: Schema<number> = wholeNumber(0);
@@ -8,8 +8,7 @@ export const hash: Schema<string> = textThat(/^[0-9a-f]{64}$/, "a hash");
 
 /** The parser of JSON objects whose member `format` has that value. It throws MALFORMED_PROOF_FILE. */
 export function documentParser<T>(format: string, schema: Schema<T>): (text: string) => T {
-  const isOfFormat = openObject({ format: v.literal(format, "it is another one. A newer version may read it") });
-  const document = v.lazy((value) => (v.is(isOfFormat, value) ? schema : (isOfFormat as Schema<never>)));
+  const document = variant("format", { [format]: schema }, "it is another one. A newer version may read it");
   const refusal = (place: string, what: string): Error =>
     new AttestryError("MALFORMED_PROOF_FILE", `It is not of the format ${format}: ${sentenceOf(place, what)}`);
   return (text) => parseJson(text, document, refusal);

@@ -1,6 +1,8 @@
 /** A voucher: an application's announcement of a change that it is about to commit (docs/guard.md). */
+
 import { isDeepStrictEqual } from "node:util";
 import { AttestryError } from "@attestry/core";
+import { anyObject, list, object, openObject, parseSettings, sentenceOf, v } from "@attestry/core/internal/schema";
 import { keyText } from "../state/cells.ts";
 
 export interface Voucher {
@@ -14,46 +16,30 @@ export interface Voucher {
   readonly columns: readonly string[];
 }
 
-const members = ["table", "key", "removed", "values", "columns"];
+const keyPart = v.union([v.string(), v.pipe(v.number(), v.safeInteger())]);
+const keyForm = "it is not text or a whole number, or a list of those for a key of several columns";
 
 /** Reads the body `{"changes": […]}`. @throws MALFORMED_REQUEST */
 export function parseVouchers(body: string, tables: readonly string[]): Voucher[] {
-  let changes: unknown;
-  try {
-    changes = JSON.parse(body).changes;
-  } catch {
-    throw wrong("The body is not a JSON object.");
-  }
-  if (!Array.isArray(changes) || changes.length === 0) throw wrong('The body needs a list "changes".');
-  return changes.map((change) => parseVoucher(change, tables));
-}
-
-function parseVoucher(change: unknown, tables: readonly string[]): Voucher {
-  if (!isObject(change) || !Object.keys(change).every((name) => members.includes(name)))
-    throw wrong(`A change is an object with these members only: ${members.join(", ")}.`);
-  const { table, key, removed = false, values = {}, columns = [] } = change;
-  if (typeof table !== "string" || !tables.includes(table))
-    throw wrong(`A change needs the name of a guarded table: ${tables.join(", ")}.`);
-  const parts: unknown[] = Array.isArray(key) ? key : [key];
-  if (parts.length === 0 || !parts.every((part) => typeof part === "string" || Number.isSafeInteger(part)))
-    throw wrong("A change's key is text or a whole number, or a list of those for a key of several columns.");
-  const isNames = Array.isArray(columns) && columns.every((name) => typeof name === "string");
-  if (
-    typeof removed !== "boolean" ||
-    !isObject(values) ||
-    !isNames ||
-    removed === Object.keys(values).length + columns.length > 0
-  )
-    throw wrong('A change has either "removed": true, or the new "values" by column and perhaps further "columns".');
-  return { table, key: keyText(parts.map(String)), removed, values, columns };
-}
-
-function isObject(value: unknown): value is Record<string, unknown> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
-
-function wrong(message: string): AttestryError {
-  return new AttestryError("MALFORMED_REQUEST", message);
+  const change = v.pipe(
+    object({
+      table: v.picklist(tables, `it is not the name of a guarded table: ${tables.join(", ")}`),
+      key: v.message(v.union([keyPart, v.pipe(v.array(keyPart), v.nonEmpty())]), keyForm),
+      removed: v.optional(v.boolean(), false),
+      values: v.optional(anyObject, {}),
+      columns: list(v.string()),
+    }),
+    v.check(
+      ({ removed, values, columns }) => removed !== Object.keys(values).length + columns.length > 0,
+      'a change has either "removed": true, or the new "values" by column and perhaps further "columns"',
+    ),
+  );
+  const { changes } = parseSettings(
+    body,
+    openObject({ changes: v.pipe(v.array(change), v.nonEmpty("it is empty")) }),
+    (place, what) => new AttestryError("MALFORMED_REQUEST", `The body cannot be used: ${sentenceOf(place, what)}`),
+  );
+  return changes.map((one) => ({ ...one, key: keyText([one.key].flat().map(String)) }));
 }
 
 /** Whether the voucher allows the column to get that text. */

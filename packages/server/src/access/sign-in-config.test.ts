@@ -39,20 +39,20 @@ test("the configurations in docs/sign-in.md are accepted", async () => {
 
 test("invalid or unsafe settings are refused with their position", async () => {
   const wrong: [object, RegExp][] = [
-    [{ ...entra, id: "Entra ID" }, /portal\.json: \/providers\/0\/id/],
+    [{ ...entra, id: "Entra ID" }, /portal\.json: providers\[0\]\.id/],
     [{ ...entra, id: "local" }, /"local" is reserved or used twice/],
     [{ ...entra, id: "logout" }, /"logout" is reserved or used twice/],
     [{ ...entra, issuer: "http://login.example" }, /must be an https address/],
     [{ ...entra, issuer: "http://127.0.0.1.evil.example" }, /must be an https address/],
     [{ ...entra, issuer: "login.example" }, /must be an https address/],
-    [{ ...entra, roles: { x: ["root"] } }, /\/providers\/0\/roles/],
-    [{ ...entra, roles: { x: [] } }, /\/providers\/0\/roles/],
+    [{ ...entra, roles: { x: ["root"] } }, /providers\[0\]\.roles/],
+    [{ ...entra, roles: { x: [] } }, /providers\[0\]\.roles/],
     [{ ...entra, clientKeyFile: "key.pem" }, /both a clientSecretFile and a clientKeyFile/],
-    [{ ...entra, clientSecret: "in clear" }, /\/providers\/0/],
+    [{ ...entra, clientSecret: "in clear" }, /providers\[0\]/],
     [{ ...entra, parameters: { state: "x" } }, /cannot set the parameter state/],
     [{ ...entra, parameters: { code_challenge_method: "plain" } }, /cannot set the parameter code_challenge_method/],
     [{ ...entra, parameters: { redirect_uri: "https://evil.example" } }, /cannot set the parameter redirect_uri/],
-    [{ ...entra, roleClaim: undefined }, /\/providers\/0/],
+    [{ ...entra, roleClaim: undefined }, /providers\[0\]/],
   ];
   for (const [provider, place] of wrong) {
     await assert.rejects(
@@ -61,7 +61,7 @@ test("invalid or unsafe settings are refused with their position", async () => {
     );
   }
   await assert.rejects(parse(entra, entra), /"entra" is reserved or used twice/);
-  await assert.rejects(parseSignInConfig("{", "portal.json"), /portal\.json: this is not JSON/);
+  await assert.rejects(parseSignInConfig("{", "portal.json"), /portal\.json: it is not JSON/);
 });
 
 test("a notary does not start if a secret is missing or readable by others", async (t) => {

@@ -2,9 +2,10 @@
  * `DIR/portal.json`: the OpenID providers for signing in, and which of their claims give which roles (docs/sign-in.md).
  * Secrets are in separate files beside it.
  */
+
 import { readFileSync } from "node:fs";
 import { AttestryError, decodeSavedText } from "@attestry/core";
-import { type TSchema, Type } from "typebox";
+import { object, parseSettings, refusalOf, type Schema, table, textThat, v } from "@attestry/core/internal/schema";
 import { type Role, roles } from "./roles.ts";
 
 export interface ProviderConfig {
@@ -37,30 +38,24 @@ export interface SignInConfig {
   readonly providers: readonly ProviderConfig[];
 }
 
-const text = Type.String({ minLength: 1, maxLength: 500 });
-const role = Type.Union(roles.map((name) => Type.Literal(name)));
-const provider = Type.Object(
-  {
-    id: Type.String({ pattern: "^[a-z0-9][a-z0-9-]{0,31}$" }),
-    label: Type.String({ minLength: 1, maxLength: 60 }),
-    issuer: text,
-    clientId: text,
-    clientSecretFile: Type.Optional(text),
-    clientSecretMethod: Type.Optional(Type.Enum(["client_secret_basic", "client_secret_post"])),
-    clientKeyFile: Type.Optional(text),
-    clientKeyId: Type.Optional(text),
-    scope: Type.Optional(text),
-    parameters: Type.Optional(Type.Record(Type.String(), text)),
-    nameClaim: Type.Optional(text),
-    roleClaim: text,
-    roles: Type.Record(Type.String({ minLength: 1 }), Type.Array(role, { minItems: 1 })),
-  },
-  { additionalProperties: false },
-);
-const schema: TSchema = Type.Object(
-  { providers: Type.Array(provider, { maxItems: 20 }) },
-  { additionalProperties: false },
-);
+const textUpTo = (most: number): Schema<string> =>
+  textThat((text) => text !== "" && [...text].length <= most, `a text of 1 to ${most} characters`);
+const text = textUpTo(500);
+const provider = object({
+  id: textThat(/^[a-z0-9][a-z0-9-]{0,31}$/, "a name of up to 32 lower-case letters, digits and hyphens"),
+  label: textUpTo(60),
+  issuer: text,
+  clientId: text,
+  clientSecretMethod: v.exactOptional(v.picklist(["client_secret_basic", "client_secret_post"])),
+  ...v.entriesFromList(
+    ["clientSecretFile", "clientKeyFile", "clientKeyId", "scope", "nameClaim"],
+    v.exactOptional(text),
+  ),
+  parameters: v.exactOptional(table(text)),
+  roleClaim: text,
+  roles: table(v.pipe(v.array(v.picklist(roles)), v.nonEmpty("it lists no role"))),
+});
+const schema = object({ providers: v.pipe(v.array(provider), v.maxLength(20, "it lists more than 20")) });
 
 /** Provider ids that would collide with the routes `/auth/local` and `/auth/logout`. */
 const reserved = new Set(["local", "logout"]);
@@ -83,16 +78,7 @@ export async function readSignInConfig(path: string): Promise<SignInConfig> {
 /** @throws USAGE, with the member that is wrong */
 export async function parseSignInConfig(content: string, path: string): Promise<SignInConfig> {
   const wrong = (what: string): AttestryError => new AttestryError("USAGE", `${path}: ${what}`);
-  let value: unknown;
-  try {
-    value = JSON.parse(content);
-  } catch {
-    throw wrong("this is not JSON.");
-  }
-  const { Compile } = await import("typebox/compile"); // slow to load, and most notaries have no such file
-  const [first] = Compile(schema).Errors(value);
-  if (first !== undefined) throw wrong(`${first.instancePath || "the whole"} ${first.message}.`);
-  const config = value as SignInConfig;
+  const config = parseSettings(content, schema, refusalOf("USAGE", path, "See docs/sign-in.md."));
   const ids = new Set<string>();
   for (const one of config.providers) {
     if (reserved.has(one.id) || ids.has(one.id)) throw wrong(`the id "${one.id}" is reserved or used twice.`);

@@ -17,10 +17,11 @@ test("agency.json is read in the encodings that Windows uses, and each mistake i
   writeFileSync(join(folder, "large.png"), Buffer.alloc(1024 * 1024 + 1));
   for (const [content, message] of [
     ['{ "name": "A", }', /agency\.json: .*JSON/],
-    ["null", /"name" is missing/],
-    ['{ "name": "A", "logo": "a.png" }', /"logo" is unknown\. It takes name, seal/],
-    ['{ "name": "A", "website": "javascript:alert(1)" }', /"website" must be an address/],
-    ['{ "name": "A", "seal": "admin.token" }', /"seal" must be the name of a PNG/],
+    ["null", /it is not an object/],
+    ["{}", /name: it is missing/],
+    ['{ "name": "A", "logo": "a.png" }', /unknown member "logo"; allowed are name, seal/],
+    ['{ "name": "A", "website": "javascript:alert(1)" }', /website: it is not an address/],
+    ['{ "name": "A", "seal": "admin.token" }', /seal: it is not the name of a PNG/],
     ['{ "name": "A", "seal": "lost.png" }', /lost\.png cannot be read/],
     ['{ "name": "A", "seal": "large.png" }', /larger than 1 MiB/],
   ] as const) {

@@ -1,7 +1,17 @@
 /** `DIR/agency.json`: the name, seal and contact that the portal and documents show (docs/portal.md). */
+
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, extname, resolve } from "node:path";
 import { AttestryError, decodeSavedText, isAttestryError, tidyText } from "@attestry/core";
+import {
+  object,
+  orUndefined,
+  parseSettings,
+  refusalOf,
+  type Schema,
+  textThat,
+  v,
+} from "@attestry/core/internal/schema";
 import { isPrintable } from "../documents/image.ts";
 
 export interface Agency {
@@ -12,30 +22,30 @@ export interface Agency {
   readonly seal?: { readonly type: string; readonly bytes: Buffer } | undefined;
 }
 
-const members = new Map([
-  ["name", { form: /^.{1,120}$/u, like: "a text of 1 to 120 characters" }],
-  ["seal", { form: /\.(png|jpe?g|webp|svg)$/i, like: "the name of a PNG, JPEG, WebP or SVG file" }],
-  ["phone", { form: /^[+(\d].{2,39}$/, like: 'a number such as "(616) 555-0100"' }],
-  ["email", { form: /^[^\s@?&]{1,64}@[^\s@?&]{1,255}$/, like: 'an address such as "deeds@example.gov"' }],
-  ["website", { form: /^https?:\/\/\S{1,200}$/, like: 'an address such as "https://deeds.example.gov"' }],
-]);
+function tidy(form: RegExp, like: string, clean: (text: string) => string = tidyText): Schema<string> {
+  return v.pipe(
+    textThat((text) => form.test(tidyText(text)), like),
+    v.transform((text) => clean(text)),
+  );
+}
+
+const agencyFile = object({
+  name: tidy(/^.{1,120}$/u, "a text of 1 to 120 characters"),
+  seal: orUndefined(
+    tidy(/\.(png|jpe?g|webp|svg)$/i, "the name of a PNG, JPEG, WebP or SVG file", (name) => name.trim()),
+  ),
+  phone: orUndefined(tidy(/^[+(\d].{2,39}$/, 'a number such as "(616) 555-0100"')),
+  email: orUndefined(tidy(/^[^\s@?&]{1,64}@[^\s@?&]{1,255}$/, 'an address such as "deeds@example.gov"')),
+  website: orUndefined(tidy(/^https?:\/\/\S{1,200}$/, 'an address such as "https://deeds.example.gov"')),
+});
 const sealTypes: Readonly<Record<string, string>> = { ".png": "png", ".webp": "webp", ".svg": "svg+xml" };
 const maxSeal = 1024 * 1024;
 
 /** Undefined when the file does not exist. @throws USAGE with the member that is wrong, USAGE_FILE */
 export function readAgency(path: string): Agency | undefined {
   if (!existsSync(path)) return undefined;
-  const wrong = (what: string): AttestryError => new AttestryError("USAGE", `${path}: ${what}`);
-  const given: Record<string, string> = {};
-  for (const [member, value] of Object.entries(readJson(path) ?? {})) {
-    const rule = members.get(member);
-    if (rule === undefined) throw wrong(`"${member}" is unknown. It takes ${[...members.keys()].join(", ")}.`);
-    if (typeof value !== "string" || !rule.form.test(tidyText(value))) throw wrong(`"${member}" must be ${rule.like}.`);
-    given[member] = member === "seal" ? value.trim() : tidyText(value);
-  }
-  const { name, seal, phone, email, website } = given;
-  if (name === undefined) throw wrong('"name" is missing.');
-  return { name, phone, email, website, seal: seal === undefined ? undefined : readSeal(resolve(dirname(path), seal)) };
+  const { seal, ...agency } = parseSettings(readText(path), agencyFile, refusalOf("USAGE", path));
+  return { ...agency, seal: seal === undefined ? undefined : readSeal(resolve(dirname(path), seal)) };
 }
 
 /**
@@ -52,12 +62,11 @@ export async function sealProblem(
   ];
 }
 
-function readJson(path: string): unknown {
+function readText(path: string): string {
   try {
-    return JSON.parse(decodeSavedText(readFileSync(path), "guess"));
+    return decodeSavedText(readFileSync(path), "guess");
   } catch (cause) {
-    if (isAttestryError(cause) || cause instanceof SyntaxError)
-      throw new AttestryError("USAGE", `${path}: ${cause.message}`, { cause });
+    if (isAttestryError(cause)) throw new AttestryError("USAGE", `${path}: ${cause.message}`, { cause });
     throw new AttestryError("USAGE_FILE", `${path} cannot be read. Check its permissions.`, { cause });
   }
 }

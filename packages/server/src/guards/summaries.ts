@@ -7,9 +7,9 @@ import { hash } from "node:crypto";
 import { encodeHex } from "@attestry/core";
 import type { GuardDay, GuardScan, GuardState } from "@attestry/core/client";
 import { fallbackIf, isRefusal } from "@attestry/core/fallback";
+import { v } from "@attestry/core/internal/schema";
 import type { RowCounts, Scan, ScanReport } from "@attestry/core/row";
 import type { Logger } from "pino";
-import { Type } from "typebox";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
 import type { FoundEntry } from "../log/search.ts";
 import { createSaver, readSaved } from "../notices/saved-file.ts";
@@ -87,7 +87,7 @@ export interface Summaries {
 
 const kind = "guard summaries 1";
 const notePrefix = "guard ";
-const schema = Type.Object({ text: Type.String(), seal: Type.String() });
+const schema = v.object({ text: v.string(), seal: v.string() });
 
 export async function openSummaries(
   path: string,
@@ -96,7 +96,7 @@ export async function openSummaries(
   logger: Pick<Logger, "error">,
 ): Promise<Summaries> {
   const all = new Map<string, Summary>();
-  const saved = readSaved<{ text: string; seal: string }>(path, schema);
+  const saved = readSaved(path, schema);
   async function adopt([id, summary]: [string, Summary]): Promise<void> {
     if (summary.entry <= (all.get(id)?.entry ?? -1)) return;
     const logged = await issuer.state.log.entry(summary.entry).catch(fallbackIf(isRefusal, undefined));

@@ -1,7 +1,9 @@
 /** `DIR/notices.json`: the mail server, and where the people on duty are reached (docs/notices.md). */
+
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { AttestryError, decodeSavedText } from "@attestry/core";
+import { object, parsed, parseSettings, refusalOf, textThat, v } from "@attestry/core/internal/schema";
 import { isLoopback } from "../system/loopback.ts";
 import { readSecretFile } from "../system/private-file.ts";
 
@@ -33,21 +35,60 @@ export function isMailAddress(text: unknown): text is string {
   return typeof text === "string" && /^[\w.!#$%&'*+/=?^`{|}~-]{1,64}@[a-z\d]([a-z\d.-]{0,251}[a-z\d])?$/i.test(text);
 }
 
+const address = textThat(isMailAddress, 'an address such as "notary@example.gov"');
+const file = v.optional(v.string("it is not the name of a file"));
+const mailSettings = v.pipe(
+  object({
+    server: parsed(v.string(), parseServer),
+    from: address,
+    to: v.pipe(
+      v.unknown(),
+      v.transform((to): unknown[] => [to].flat()),
+      v.array(address),
+      v.nonEmpty("it lists no address"),
+    ),
+    user: v.optional(v.string()),
+    passwordFile: file,
+    caFile: file,
+    alerts: v.optional(v.boolean()),
+  }),
+  v.check(
+    ({ user, passwordFile }) => (user === undefined) === (passwordFile === undefined),
+    'it needs both "user" and "passwordFile", or neither',
+  ),
+);
+const noticeFile = object({
+  mail: v.exactOptional(mailSettings),
+  webhook: v.exactOptional(parsed(v.string(), parseWebhook)),
+});
+
 /**
  * Returns an empty configuration if the file does not exist. Errors never quote a value from the file.
  * @throws USAGE, USAGE_FILE
  */
 export async function readNoticeConfig(path: string): Promise<NoticeConfig> {
   if (!existsSync(path)) return {};
-  const { mail, webhook } = membersOf(parseJson(path), ["mail", "webhook"], path);
-  return {
-    ...(mail !== undefined && { mail: await parseMail(mail, path) }),
-    ...(webhook !== undefined && { webhook: parseWebhook(webhook, path) }),
+  const { mail, ...others } = parseSettings(
+    readText(path),
+    noticeFile,
+    refusalOf("USAGE", path, "See docs/notices.md."),
+  );
+  if (mail === undefined) return others;
+  const { server, from, to, user, passwordFile, caFile, alerts } = mail;
+  const beside = (name: string): string => resolve(dirname(path), name);
+  const settings = {
+    ...server,
+    from,
+    to,
+    ...(alerts && { sendsAlerts: true }),
+    ...(caFile !== undefined && { ca: readText(beside(caFile)) }),
   };
+  if (user === undefined || passwordFile === undefined) return { ...others, mail: settings };
+  const password = await readSecretFile(beside(passwordFile)).catch((cause: Error) => {
+    throw new AttestryError("USAGE_FILE", cause.message, { cause });
+  });
+  return { ...others, mail: { ...settings, login: { user, password } } };
 }
-
-const wrong = (path: string, what: string): AttestryError =>
-  new AttestryError("USAGE", `${path}: ${what} See docs/notices.md.`);
 
 function readText(path: string): string {
   try {
@@ -57,63 +98,19 @@ function readText(path: string): string {
   }
 }
 
-function parseJson(path: string): unknown {
-  const text = readText(path);
-  try {
-    return JSON.parse(text);
-  } catch {
-    throw wrong(path, "This is not JSON."); // the parser's message quotes the file
-  }
-}
-
-function membersOf(value: unknown, known: readonly string[], path: string): Record<string, unknown> {
-  const isObject = typeof value === "object" && value !== null && !Array.isArray(value);
-  const unknown = isObject ? Object.keys(value).find((name) => !known.includes(name)) : undefined;
-  if (isObject && unknown === undefined) return value as Record<string, unknown>;
-  const fault = unknown === undefined ? "An object is expected" : `"${unknown}" is unknown`;
-  throw wrong(path, `${fault}. The members here are ${known.join(", ")}.`);
-}
-
-async function parseMail(value: unknown, path: string): Promise<MailConfig> {
-  const known = ["server", "from", "to", "user", "passwordFile", "caFile", "alerts"];
-  const { server, from, to, user, passwordFile, caFile, alerts = false } = membersOf(value, known, path);
-  if (typeof alerts !== "boolean") throw wrong(path, '"alerts" must be true or false.');
-  const recipients: unknown[] = [to].flat();
-  if (!isMailAddress(from)) throw wrong(path, '"from" must be an address such as "notary@example.gov".');
-  if (recipients.length === 0 || !recipients.every(isMailAddress))
-    throw wrong(path, '"to" must be a list of addresses such as ["duty@example.gov"].');
-  const fileOf = (name: string, file: unknown): string => {
-    if (typeof file !== "string") throw wrong(path, `"${name}" must be the name of a file.`);
-    return resolve(dirname(path), file);
-  };
-  const mail = {
-    ...parseServer(server, path),
-    from,
-    to: recipients,
-    ...(alerts && { sendsAlerts: true }),
-    ...(caFile !== undefined && { ca: readText(fileOf("caFile", caFile)) }),
-  };
-  if (user === undefined && passwordFile === undefined) return mail;
-  if (typeof user !== "string") throw wrong(path, '"passwordFile" needs a "user".');
-  const password = await readSecretFile(fileOf("passwordFile", passwordFile)).catch((cause: Error) => {
-    throw new AttestryError("USAGE_FILE", cause.message, { cause });
-  });
-  return { ...mail, login: { user, password } };
-}
-
-function parseServer(value: unknown, path: string): Pick<MailConfig, "host" | "port" | "isImplicitTls"> {
-  const url = typeof value === "string" ? URL.parse(value) : null;
+function parseServer(text: string): Pick<MailConfig, "host" | "port" | "isImplicitTls"> {
+  const url = URL.parse(text);
   if (url === null || !/^smtps?:\/\/[^@/?#]+\/?$/.test(url.href))
-    throw wrong(path, '"server" must be like "smtp://mail.example.gov:587" or "smtps://…", without a password.');
+    throw new Error('it is not like "smtp://mail.example.gov:587" or "smtps://…", without a password.');
   const isImplicitTls = url.protocol === "smtps:";
   return { host: hostOf(url), port: Number(url.port || (isImplicitTls ? 465 : 587)), isImplicitTls };
 }
 
-function parseWebhook(value: unknown, path: string): URL {
-  const url = typeof value === "string" ? URL.parse(value) : null;
+function parseWebhook(text: string): URL {
+  const url = URL.parse(text);
   const isPrivate = url?.protocol === "https:" || (url?.protocol === "http:" && isLoopback(hostOf(url)));
   if (url !== null && isPrivate && url.username + url.password === "") return url;
-  throw wrong(path, '"webhook" must be like "https://chat.example.gov/hooks/…", without a user name or password.');
+  throw new Error('it is not like "https://chat.example.gov/hooks/…", without a user name or password.');
 }
 
 const hostOf = ({ hostname }: URL): string => hostname.replace(/^\[|\]$/g, "");

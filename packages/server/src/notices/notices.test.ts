@@ -120,14 +120,14 @@ test("a wrong setting is named, and its value is not repeated", async (t) => {
   writeFileSync(join(data, "open.secret"), mailPassword);
   chmodSync(join(data, "open.secret"), 0o644);
   for (const [config, expected] of [
-    [{ mail: { ...mail, password: "hunter2" } }, /"password" is unknown.*passwordFile/],
-    [{ mail: { ...mail, server: "smtp://me:hunter2@mail.example.gov" } }, /"server" must/],
-    [{ mail: { ...mail, to: [] } }, /"to" must/],
-    [{ mail: { ...mail, from: undefined } }, /"from" must/],
-    [{ mail: { ...mail, user: "me" } }, /"passwordFile" must/],
+    [{ mail: { ...mail, password: "hunter2" } }, /unknown member "password".*passwordFile/],
+    [{ mail: { ...mail, server: "smtp://me:hunter2@mail.example.gov" } }, /mail\.server: it is not like/],
+    [{ mail: { ...mail, to: [] } }, /mail\.to: it lists no address/],
+    [{ mail: { ...mail, from: undefined } }, /mail\.from: it is missing/],
+    [{ mail: { ...mail, user: "me" } }, /needs both "user" and "passwordFile"/],
     [{ mail: { ...mail, user: "me", passwordFile: "open.secret" } }, /chmod 600/],
-    [{ webhook: "http://chat.example.gov/hunter2" }, /"webhook" must/],
-    [[], /An object is expected/],
+    [{ webhook: "http://chat.example.gov/hunter2" }, /webhook: it is not like/],
+    [[], /it is not an object/],
   ] as const) {
     writeFileSync(path, JSON.stringify(config));
     await assert.rejects(

@@ -2,9 +2,9 @@
  * The queue of outgoing notices. Notices with one subject and recipient are bundled into one message, stored on the
  * disk, and sent again until the receiver accepts them. A crash can repeat a message; it does not lose one.
  */
+import { v } from "@attestry/core/internal/schema";
 import { backOff } from "@attestry/core/retry";
 import type { Logger } from "pino";
-import { type TSchema, Type } from "typebox";
 import type { Channel, Message } from "./channels.ts";
 import { createSaver, readSaved } from "./saved-file.ts";
 
@@ -55,17 +55,13 @@ const mostRemembered = 10_000;
 /** Limits on bundles for recipients other than the people on duty: their number, and their age in milliseconds. */
 const others = { most: 1000, longest: 3 * 86_400_000 };
 
-const text = Type.String();
-const schema: TSchema = Type.Array(
-  Type.Object({
-    channel: Type.Enum(["mail", "webhook"]),
-    subject: text,
-    lines: Type.Array(text),
-    more: Type.Integer(),
-    advice: text,
-    to: Type.Optional(text),
-    since: Type.Number(),
-    problem: Type.Optional(text),
+const text = v.string();
+const schema = v.array(
+  v.object({
+    channel: v.picklist(["mail", "webhook"]),
+    ...{ subject: text, lines: v.array(text), more: v.number(), advice: text, to: v.exactOptional(text) },
+    since: v.number(),
+    problem: v.exactOptional(text),
   }),
 );
 

@@ -2,17 +2,15 @@
 
 import { readFileSync } from "node:fs";
 import { isMissing } from "@attestry/core/fallback";
+import { type Schema, v } from "@attestry/core/internal/schema";
 import { createLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
-import type { TSchema } from "typebox";
-import { Check } from "typebox/schema";
 import { replacePrivateFile } from "../system/private-file.ts";
 
 /** Undefined when the file is missing, or not JSON of this schema. @throws if it cannot be read */
-export function readSaved<T>(path: string, schema: TSchema): T | undefined {
+export function readSaved<T>(path: string, schema: Schema<T>): T | undefined {
   try {
-    const value: unknown = JSON.parse(readFileSync(path, "utf8"));
-    return Check(schema, value) ? (value as T) : undefined;
+    return v.parse(schema, JSON.parse(readFileSync(path, "utf8")));
   } catch (error) {
     if (isMissing(error) || error instanceof SyntaxError) return undefined;
     throw error;

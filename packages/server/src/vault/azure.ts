@@ -4,9 +4,7 @@
  */
 import { resolve } from "node:path";
 import { AttestryError, type Signer } from "@attestry/core";
-import { type TObject, Type } from "typebox";
 import { readSecretFile } from "../system/private-file.ts";
-import type { Forms } from "./config-check.ts";
 import type { KeyWrapper } from "./keys/key-wrapper.ts";
 import type { ObjectStore } from "./objects/object-store.ts";
 
@@ -44,30 +42,6 @@ export interface AzureDrivers {
   openKeyVault(options: { vault: string; key: string }): Promise<KeyWrapper>;
   openKeyVaultSigner(options: { address: string }): Promise<Signer>;
 }
-
-const text = Type.String({ minLength: 1, maxLength: 1000, description: "a text" });
-const address = Type.String({
-  pattern: "^https?://[^/?#@]+(/[^?#]*)?$",
-  maxLength: 1000,
-  description: "an address that begins with https://, without user, password or query",
-});
-const strict = { additionalProperties: false } as const;
-const blob = { kind: Type.Literal("azure-blob"), container: text };
-
-/** The possible values of `objects`. */
-export const azureObjectsForms: Forms = [
-  Type.Object({ ...blob, endpoint: address, keyFile: Type.Optional(text) }, strict),
-  Type.Object({ ...blob, connectionStringFile: text }, strict),
-  Type.Object(
-    { kind: Type.Literal("cosmos"), endpoint: address, database: text, container: text, keyFile: Type.Optional(text) },
-    strict,
-  ),
-];
-
-export const keyVaultForm: TObject = Type.Object(
-  { kind: Type.Literal("key-vault"), vault: address, key: text },
-  strict,
-);
 
 /** @throws USAGE when the drivers are not installed, USAGE_FILE, UNAVAILABLE_STORAGE */
 export async function openAzureObjects(config: AzureObjectsConfig, folder: string): Promise<ObjectStore> {

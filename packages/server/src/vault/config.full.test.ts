@@ -13,39 +13,30 @@ test("unsupported settings in vault.json are refused by name, before anything is
   const data = temporaryFolder(t);
   await (await startTestServer(t, { data })).close();
   for (const [config, message] of [
-    [{ key: keyVault }, /it has the unknown member "key"\. Allowed are recordClasses, keys, earlierKeys, objects\./],
-    [
-      { keys: { ...hsm, pin: "1234" } },
-      /"keys" has the unknown member "pin"\. Allowed are kind, library, token, pinFile, label/,
-    ],
-    [{ keys: { kind: "hsm" } }, /The "kind" of "keys" must be one of: keyring, key-vault, pkcs11\./],
-    [{ keys: { kind: "key-vault", vault: keyVault.vault } }, /"keys" lacks "key"\./],
-    [
-      { keys: { ...keyVault, vault: "a.vault.azure.net" } },
-      /"vault" in "keys" must be an address that begins with https/,
-    ],
-    [{ keys: null }, /"keys" must be an object/],
-    [{ keys: "keyring" }, /"keys" must be an object/],
-    [{ earlierKeys: hsm }, /"earlierKeys" in it must be a list/],
-    [{ earlierKeys: [{ ...hsm, slot: 1 }] }, /"earlierKeys" has the unknown member "slot"/],
+    [{ key: keyVault }, /json: unknown member "key"; allowed are recordClasses, keys, earlierKeys, objects\./],
+    [{ keys: { ...hsm, pin: "1234" } }, /keys: unknown member "pin"; allowed are kind, library, token, pinFile, label/],
+    [{ keys: { kind: "hsm" } }, /keys\.kind: it is not "keyring" or "key-vault" or "pkcs11"\./],
+    [{ keys: { kind: "key-vault", vault: keyVault.vault } }, /keys\.key: it is missing\./],
+    [{ keys: { ...keyVault, vault: "a.vault.azure.net" } }, /keys\.vault: it is not an address that begins with https/],
+    [{ keys: null }, /keys: it is not an object/],
+    [{ keys: "keyring" }, /keys: it is not an object/],
+    [{ earlierKeys: hsm }, /earlierKeys: it is not a list/],
+    [{ earlierKeys: [{ ...hsm, slot: 1 }] }, /earlierKeys\[0\]: unknown member "slot"/],
     [
       { objects: { ...blob, account: "a" } },
-      /"objects" has the unknown member "account"\. Allowed are kind, container, endpoint, keyFile\./,
+      /objects: unknown member "account"; allowed are kind, container, endpoint, keyFile\./,
     ],
-    [
-      { objects: { ...blob, connectionStringFile: "f" } },
-      /"objects" has the unknown member "(connectionStringFile|endpoint)"/,
-    ],
-    [{ objects: { kind: "ftp" } }, /The "kind" of "objects" must be one of: azure-blob, cosmos, s3\./],
-    [{ objects: { kind: "s3" } }, /"objects" lacks "url"\./],
-    [{ objects: { kind: "s3", url: "s3://id:secret@records" } }, /"url" in "objects" must be an address such as s3:/],
+    [{ objects: { ...blob, connectionStringFile: "f" } }, /objects: unknown member "(connectionStringFile|endpoint)"/],
+    [{ objects: { kind: "ftp" } }, /objects\.kind: it is not "azure-blob" or "cosmos" or "s3"\./],
+    [{ objects: { kind: "s3" } }, /objects\.url: it is missing\./],
+    [{ objects: { kind: "s3", url: "s3://id:secret@records" } }, /objects\.url: it is not an address such as s3:/],
     [
       { recordClasses: { deed: "always" } },
-      /"deed" in "recordClasses" must be a number of days up to 1000000, or "forever"/,
+      /recordClasses\.deed: it is not a number of days up to 1000000, or "forever"/,
     ],
-    [{ recordClasses: { Deeds: -1 } }, /"Deeds" in "recordClasses" must be a number of days/],
-    [{ recordClasses: ["deed"] }, /"recordClasses" must be an object/],
-    [[], /it must be an object/],
+    [{ recordClasses: { Deeds: -1 } }, /recordClasses\.Deeds: it is not a number of days/],
+    [{ recordClasses: ["deed"] }, /recordClasses: it is not an object/],
+    [[], /json: it is not an object/],
   ] as const) {
     writeFileSync(join(data, "vault.json"), JSON.stringify(config));
     await assert.rejects(startTestServer(t, { data }), (error: Error) => {
@@ -59,7 +50,7 @@ test("unsupported settings in vault.json are refused by name, before anything is
 test("a syntax error in vault.json is reported with its position", () => {
   assert.throws(() => parseVaultConfig('{"recordClasses": {"deed": 30,}}', "vault.json"), {
     code: "USAGE",
-    message: /^vault\.json is not JSON at line 1 column 31\. .*a surplus comma/,
+    message: /^vault\.json: it is not JSON at line 1 column 31\. .*a surplus comma/,
   });
 });
 

@@ -6,6 +6,6 @@ import { parseVaultConfig } from "./config.ts";
 test("a syntax error in vault.json does not quote the file, which may hold a secret", () => {
   assert.throws(
     () => parseVaultConfig('{"keys": {"pin": hunter2}}', "vault.json"),
-    (error) => /vault\.json is not JSON/.test(String(error)) && !inspect(error).includes("hunter2"),
+    (error) => /vault\.json: it is not JSON/.test(String(error)) && !inspect(error).includes("hunter2"),
   );
 });

@@ -3,13 +3,22 @@
  * class, where the key-encryption keys are, and where the ciphertext is stored (docs/storage.md). Defaults without the
  * file: one class without retention, a keyring in the data folder, the local disk.
  */
+
 import { existsSync, readFileSync } from "node:fs";
-import { AttestryError, decodeSavedText, whereJsonFails } from "@attestry/core";
-import { type TObject, Type } from "typebox";
+import { AttestryError, decodeSavedText } from "@attestry/core";
+import {
+  object,
+  parseSettings,
+  refusalOf,
+  type Schema,
+  table,
+  textThat,
+  v,
+  variant,
+} from "@attestry/core/internal/schema";
 import { replacePrivateFile } from "../system/private-file.ts";
-import { type KeyVaultConfig, keyVaultForm } from "./azure.ts";
-import { type Forms, problemIn } from "./config-check.ts";
-import { type ObjectsConfig, objectsForms } from "./named-store.ts";
+import type { KeyVaultConfig } from "./azure.ts";
+import type { ObjectsConfig } from "./named-store.ts";
 import { defaultRecordClasses, maxRetentionDays, type RecordClasses, type Retention } from "./retention.ts";
 
 export interface Pkcs11Config {
@@ -37,46 +46,61 @@ export interface VaultConfig {
   readonly objects?: ObjectsConfig | undefined;
 }
 
-interface ConfigFile {
-  readonly recordClasses?: Readonly<Record<string, number | "forever">>;
-  readonly keys?: KeysConfig;
-  readonly earlierKeys?: readonly KeysConfig[];
-  readonly objects?: ObjectsConfig;
-}
+const textLike = (form: RegExp, what: string): Schema<string> =>
+  textThat((text) => text.length <= 1000 && form.test(text), what);
+const text = textLike(/./s, "a text");
+const optionalText = v.exactOptional(text);
+const address = textLike(
+  /^https?:\/\/[^/?#@]+(\/[^?#]*)?$/,
+  "an address that begins with https://, without user, password or query",
+);
 
-const text = Type.String({ minLength: 1, maxLength: 1000, description: "a text" });
-const strict = { additionalProperties: false } as const;
-
-const keysForms: Forms = [
-  Type.Object({ kind: Type.Literal("keyring") }, strict),
-  keyVaultForm,
-  Type.Object(
-    {
-      kind: Type.Literal("pkcs11"),
-      library: text,
-      token: text,
-      pinFile: text,
-      label: Type.Optional(text),
-      binding: Type.Optional(text),
-    },
-    strict,
-  ),
-];
-
-const days = Type.Union([Type.Number({ minimum: 0, maximum: maxRetentionDays }), Type.Literal("forever")], {
-  description: `a number of days up to ${maxRetentionDays}, or "forever"`,
+const keysForm = variant<KeysConfig>("kind", {
+  keyring: object({ kind: v.literal("keyring") }),
+  "key-vault": object({ kind: v.literal("key-vault"), vault: address, key: text }),
+  pkcs11: object({
+    kind: v.literal("pkcs11"),
+    library: text,
+    token: text,
+    pinFile: text,
+    label: optionalText,
+    binding: optionalText,
+  }),
 });
 
-/** The file's top-level members. Those with several forms are validated separately. */
-const fileForm: TObject = Type.Object(
-  {
-    recordClasses: Type.Optional(Type.Unknown()),
-    keys: Type.Optional(Type.Unknown()),
-    earlierKeys: Type.Optional(Type.Array(Type.Unknown(), { maxItems: 20, description: "a list: [ … ]" })),
-    objects: Type.Optional(Type.Unknown()),
-  },
-  strict,
+const blob = { kind: v.literal("azure-blob"), container: text };
+const objectsForm = variant<ObjectsConfig>("kind", {
+  "azure-blob": v.lazy((given) =>
+    Object.hasOwn(given as object, "connectionStringFile")
+      ? object({ ...blob, connectionStringFile: text })
+      : object({ ...blob, endpoint: address, keyFile: optionalText }),
+  ),
+  cosmos: object({
+    kind: v.literal("cosmos"),
+    endpoint: address,
+    database: text,
+    container: text,
+    keyFile: optionalText,
+  }),
+  s3: object({
+    kind: v.literal("s3"),
+    url: textLike(/^s3:\/\/[a-z0-9.-]{3,63}(\/[^?#]*)?$/, "an address such as s3://BUCKET or s3://BUCKET/FOLDER"),
+    region: v.exactOptional(textLike(/^[A-Za-z0-9-]+$/, "a name such as us-east-1")),
+    endpoint: v.exactOptional(address),
+    credentialsFile: optionalText,
+  }),
+});
+
+const daysForm = v.message(
+  v.union([v.pipe(v.number(), v.minValue(0), v.maxValue(maxRetentionDays)), v.literal("forever")]),
+  `it is not a number of days up to ${maxRetentionDays}, or "forever"`,
 );
+const fileForm = object({
+  recordClasses: v.optional(table(daysForm)),
+  keys: v.optional(keysForm),
+  earlierKeys: v.optional(v.pipe(v.array(keysForm), v.maxLength(20, "it lists more than 20"))),
+  objects: v.optional(objectsForm),
+});
 
 const day = 86_400;
 
@@ -95,7 +119,7 @@ export function readVaultConfig(path: string): VaultConfig {
 
 /** Parses the file, which gives retention in days. @throws USAGE, with a description of the problem */
 export function parseVaultConfig(content: string, path: string): VaultConfig {
-  const file = check(parseJson(content, path), path);
+  const file = parseFile(content, path);
   const { recordClasses = {}, keys = { kind: "keyring" }, earlierKeys = [], objects } = file;
   const named = Object.entries(recordClasses).map(
     ([name, days]) => [name, days === "forever" ? days : Math.round(days * day)] as const,
@@ -109,37 +133,12 @@ export function parseVaultConfig(content: string, path: string): VaultConfig {
  * @throws as `readVaultConfig`: an invalid file is not changed; UNAVAILABLE_STORAGE
  */
 export async function writeRecordClass(path: string, name: string, retention: Retention): Promise<void> {
-  const file = existsSync(path) ? check(parseJson(decodeSavedText(readFileSync(path), "guess"), path), path) : {};
+  const file = existsSync(path) ? parseFile(decodeSavedText(readFileSync(path), "guess"), path) : {};
   const days = retention === "forever" ? retention : retention / day;
   const changed = { ...file, recordClasses: { ...file.recordClasses, [name]: days } };
   await replacePrivateFile(path, `${JSON.stringify(changed, undefined, 2)}\n`);
 }
 
-function parseJson(content: string, path: string): unknown {
-  try {
-    return JSON.parse(content);
-  } catch (error) {
-    const advice = "Check for a surplus comma or a missing quotation mark.";
-    throw new AttestryError("USAGE", `${path} is not JSON${whereJsonFails(error)}. ${advice}`);
-  }
-}
-
-/** @throws USAGE */
-function check(value: unknown, path: string): ConfigFile {
-  const problem = problemIn("it", value, [fileForm]) ?? problemInParts(value as ConfigFile);
-  if (problem === undefined) return value as ConfigFile;
-  throw new AttestryError("USAGE", `${path} is not valid: ${problem} See docs/storage.md.`);
-}
-
-function problemInParts({ recordClasses, keys, earlierKeys = [], objects }: ConfigFile): string | undefined {
-  const classes = Object.fromEntries(Object.keys(Object(recordClasses)).map((name) => [name, days]));
-  const parts: readonly (readonly [where: string, value: unknown, forms: Forms])[] = [
-    ['"recordClasses"', recordClasses, [Type.Object(classes, strict)]],
-    ['"keys"', keys, keysForms],
-    ...earlierKeys.map((one) => ['"earlierKeys"', one, keysForms] as const),
-    ['"objects"', objects, objectsForms],
-  ];
-  return parts
-    .map(([where, value, forms]) => (value === undefined ? undefined : problemIn(where, value, forms)))
-    .find((problem) => problem !== undefined);
+function parseFile(content: string, path: string): v.InferOutput<typeof fileForm> {
+  return parseSettings(content, fileForm, refusalOf("USAGE", path, "See docs/storage.md."));
 }

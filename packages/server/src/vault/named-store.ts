@@ -1,9 +1,7 @@
 /** The object store that `objects` in `vault.json` names. Its driver is loaded only if it is named there. */
 import { resolve } from "node:path";
-import { Type } from "typebox";
 import type { Bucket } from "../s3/bucket.ts";
-import { type AzureObjectsConfig, azureObjectsForms, openAzureObjects } from "./azure.ts";
-import type { Forms } from "./config-check.ts";
+import { type AzureObjectsConfig, openAzureObjects } from "./azure.ts";
 import type { ObjectStore } from "./objects/object-store.ts";
 
 export interface S3ObjectsConfig {
@@ -17,25 +15,6 @@ export interface S3ObjectsConfig {
 }
 
 export type ObjectsConfig = AzureObjectsConfig | S3ObjectsConfig;
-
-const text = (description: string, pattern = ".") => Type.String({ pattern, maxLength: 1000, description });
-
-/** The possible values of `objects`. */
-export const objectsForms: Forms = [
-  ...azureObjectsForms,
-  Type.Object(
-    {
-      kind: Type.Literal("s3"),
-      url: text("an address such as s3://BUCKET or s3://BUCKET/FOLDER", "^s3://[a-z0-9.-]{3,63}(/[^?#]*)?$"),
-      region: Type.Optional(text("a name such as us-east-1", "^[A-Za-z0-9-]+$")),
-      endpoint: Type.Optional(
-        text("an address that begins with https://, without user, password or query", "^https?://[^/?#@]+(/[^?#]*)?$"),
-      ),
-      credentialsFile: Type.Optional(text("a text")),
-    },
-    { additionalProperties: false },
-  ),
-];
 
 /** @param folder the data folder @throws USAGE, USAGE_FILE, UNAVAILABLE_STORAGE */
 export async function openNamedStore(config: ObjectsConfig, folder: string): Promise<ObjectStore> {

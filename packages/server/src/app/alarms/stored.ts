@@ -1,7 +1,8 @@
 /** The alarms stored in a data folder: mismatches with the log, and failed audits. */
+
 import { rmSync, statSync, writeFileSync } from "node:fs";
 import type { Alarm } from "@attestry/core/client";
-import { type TSchema, Type } from "typebox";
+import { v, wholeNumber } from "@attestry/core/internal/schema";
 import { type DataFolder, dataFolder, isWitnessFolder } from "../../folder/data-folder.ts";
 import { ledgerPart, type Mismatch } from "../../log/map/mismatches.ts";
 import { describeStored, toAlarmItem } from "../../log/map/stored-item.ts";
@@ -16,16 +17,12 @@ export interface SavedAlarms<M = Mismatch> {
   readonly toldAudits: readonly string[];
 }
 
-const common = { part: Type.String(), time: Type.Integer({ minimum: 0, maximum: 2 ** 40 }) };
-const code = Type.Optional(Type.String());
-const schema: TSchema = Type.Object({
-  mismatches: Type.Array(
-    Type.Union([
-      Type.Object({ ...common, kind: Type.String(), register: code, id: code, place: code }),
-      Type.Object({ ...common, what: Type.String() }, { additionalProperties: false }),
-    ]),
-  ),
-  toldAudits: Type.Array(Type.String()),
+const common = { part: v.string(), time: wholeNumber(0, 2 ** 40) };
+const code = v.exactOptional(v.string());
+const coded = v.object({ ...common, kind: v.string(), register: code, id: code, place: code });
+const schema = v.object({
+  mismatches: v.array(v.union([coded, v.strictObject({ ...common, what: v.string() })])),
+  toldAudits: v.array(v.string()),
 });
 
 export function readSavedAlarms({ alarms }: DataFolder): SavedAlarms {

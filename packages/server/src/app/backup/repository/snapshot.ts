@@ -2,9 +2,9 @@
  * A snapshot: the list of a notary's files at one moment, including the vault's catalogue of objects. It is written
  * last, so it lists only data that is already in the backup.
  */
+
 import { AttestryError, encodeUtf8 } from "@attestry/core";
-import { Type } from "typebox";
-import { Check } from "typebox/schema";
+import { type Schema, v, wholeNumber } from "@attestry/core/internal/schema";
 import type { Repository } from "./repository.ts";
 
 export interface Snapshot {
@@ -40,11 +40,11 @@ export interface Erasures {
   readonly values: readonly { readonly entry: number; readonly body: string }[];
 }
 
-const [text, count] = [Type.String(), Type.Integer({ minimum: 0 })];
-/** The pattern of a relative path that cannot leave the folder that it is joined to. */
-const below = Type.String({ pattern: "^(?!(?:[^]*[/\\\\])?\\.\\.(?:[/\\\\]|$))[^/\\\\]" });
-const form = Type.Object({
-  format: Type.Literal(1),
+const [text, count] = [v.string(), wholeNumber(0)];
+/** A relative path that cannot leave the folder that it is joined to. */
+const below = v.pipe(text, v.regex(/^(?!(?:.*[/\\])?\.\.(?:[/\\]|$))[^/\\]/s));
+const form: Schema<Snapshot> = v.object({
+  format: v.literal(1),
   number: count,
   time: text,
   version: text,
@@ -52,11 +52,11 @@ const form = Type.Object({
   treeSize: count,
   rootHash: text,
   lastCheckpoint: text,
-  isFinal: Type.Boolean(),
+  isFinal: v.boolean(),
   records: count,
-  files: Type.Array(Type.Object({ path: below, chunks: Type.Array(below) })),
-  erased: Type.Object({ objects: Type.Array(text), values: Type.Array(Type.Object({ entry: count, body: text })) }),
-  problems: Type.Array(text),
+  files: v.array(v.object({ path: below, chunks: v.array(below) })),
+  erased: v.object({ objects: v.array(text), values: v.array(v.object({ entry: count, body: text })) }),
+  problems: v.array(text),
 });
 
 export const snapshotName = (number: number): string => `snapshots/${String(number).padStart(8, "0")}`;
@@ -76,7 +76,7 @@ export async function readSnapshot(repository: Repository, number: number): Prom
   const bytes = await repository.read(snapshotName(number));
   if (bytes === undefined) return undefined;
   const value: unknown = JSON.parse(new TextDecoder().decode(bytes));
-  if (Check(form, value)) return value;
+  if (v.is(form, value)) return value as Snapshot;
   const message = `Snapshot ${number} has a format that this version does not support. Use the version that made it.`;
   throw new AttestryError("FATAL_VERSION", message);
 }
