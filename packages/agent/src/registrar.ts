@@ -5,6 +5,7 @@
  */
 
 import { AttestryError, isAttestryError, parseStatement } from "@attestry/core";
+import { outbox } from "@attestry/core/internal/outbox";
 import { backOff, pause } from "@attestry/core/retry";
 import { type Head, type Identity, signAgain } from "./signing.ts";
 
@@ -66,23 +67,20 @@ export function createRegistrar(
   const done = new Map<number, number>();
   /** Recordings that the notary refused at the last attempt. All other recordings are sent before these. */
   const refused = new Set<number>();
-  const stopping = new AbortController();
   /** The head that is being sent. */
   let sent: Head | undefined;
   let trouble: AttestryError | undefined;
-  let offered = Promise.withResolvers<void>();
-  let emptied = Promise.withResolvers<void>();
   let hurry = new AbortController();
-  let nudge = new AbortController();
-  let failures = 0;
 
-  const pauseUnless = ({ signal }: AbortController, wait: number): Promise<void> =>
-    pause(wait, { signal: AbortSignal.any([signal, stopping.signal]) });
-
-  async function registerNewest(): Promise<void> {
+  function* takeNewest(): Generator<Head> {
+    if (open.size === 0) return;
     if ([...open.keys()].every((id) => refused.has(id))) refused.clear();
-    const id = Math.max(...[...open.keys()].filter((one) => !refused.has(one)));
-    const head = open.get(id) as Head;
+    yield open.get(Math.max(...[...open.keys()].filter((id) => !refused.has(id)))) as Head;
+  }
+
+  async function register(head: Head, stopped: AbortSignal): Promise<void> {
+    const { id } = head;
+    const began = performance.now();
     refused.add(id);
     sent = head;
     let proof: Uint8Array;
@@ -101,48 +99,30 @@ export function createRegistrar(
     done.set(id, head.size);
     if (open.get(id) === head) open.delete(id);
     if (head.hasEnded) done.delete(id);
+    trouble = undefined;
+    await pause(pace - (performance.now() - began), { signal: AbortSignal.any([hurry.signal, stopped]) });
   }
 
-  async function work(): Promise<void> {
-    while (!stopping.signal.aborted) {
-      if (open.size === 0) {
-        emptied.resolve();
-        await offered.promise;
-        offered = Promise.withResolvers();
-        continue;
-      }
-      const began = performance.now();
-      try {
-        await registerNewest();
-        [trouble, failures] = [undefined, 0];
-        if (open.size > 0 || !hurry.signal.aborted) await pauseUnless(hurry, pace - (performance.now() - began));
-      } catch (thrown) {
-        const error = isAttestryError(thrown)
-          ? thrown
-          : new AttestryError("FATAL_INTERNAL", undefined, { cause: thrown });
-        if (trouble?.code !== error.code) events.onTrouble(error);
-        trouble = error;
-        if (!error.facts.retry && refused.size < open.size) continue;
-        await pauseUnless(nudge, backOff(++failures, firstWait, longestWait));
-      }
-    }
+  function restAfter(thrown: unknown, failures: number): number {
+    const error = isAttestryError(thrown) ? thrown : new AttestryError("FATAL_INTERNAL", undefined, { cause: thrown });
+    if (trouble?.code !== error.code) events.onTrouble(error);
+    trouble = error;
+    return !error.facts.retry && refused.size < open.size ? 0 : backOff(failures, firstWait, longestWait);
   }
-  const working = work();
 
+  const box = outbox({ take: takeNewest }, register, { name: "registering recordings", restAfter, ref: true });
   return {
     offer(head) {
       const before = open.get(head.id);
       open.set(head.id, before === undefined || before === sent ? head : { ...head, since: before.since });
-      offered.resolve();
+      box.wake();
     },
     async settle(patience) {
       if (open.size === 0) return undefined;
-      emptied = Promise.withResolvers();
       hurry.abort();
-      nudge.abort(); // ends the delay before the next retry, which may be long
-      [nudge, failures] = [new AbortController(), 0];
+      box.retryNow();
       const enough = new AbortController();
-      await Promise.race([emptied.promise, pause(patience, { signal: enough.signal })]);
+      await Promise.race([box.drained(), pause(patience, { signal: enough.signal })]);
       enough.abort();
       hurry = new AbortController();
       return open.size === 0 ? undefined : (trouble ?? new AttestryError("UNAVAILABLE_TIMEOUT"));
@@ -155,11 +135,7 @@ export function createRegistrar(
         trouble,
       };
     },
-    async stop() {
-      stopping.abort();
-      offered.resolve();
-      await working;
-    },
+    stop: box.close,
   };
 }
 

@@ -6,6 +6,7 @@
 import { existsSync, readdirSync, rmSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
+import { outbox } from "@attestry/core/internal/outbox";
 import { backOff, pause } from "@attestry/core/retry";
 import type { Upload } from "../spool.ts";
 
@@ -37,7 +38,7 @@ export interface Uploads {
   drop(): boolean;
   /** Pending uploads. */
   waiting(): { readonly recordings: number; readonly bytes: number };
-  /** Resolves when `stop` aborts, or when every remaining upload is waiting for a retry or for its missing file. */
+  /** Resolves when `stop` has ended the uploads, or when every remaining upload is waiting for a retry or for its missing file. */
   settle(): Promise<void>;
 }
 
@@ -51,6 +52,8 @@ export interface UploadsOptions {
   onProblem(path: string, error: AttestryError): void;
 }
 
+type Due = { readonly source: UploadSource; readonly upload: Upload };
+
 /** Milliseconds until a failed upload is retried; doubled each time. */
 const [firstWait, longestWait] = [60_000, 24 * 3600_000];
 const pollInterval = 500;
@@ -58,7 +61,7 @@ const pollInterval = 500;
 export function openUploads(options: UploadsOptions): Uploads {
   const { folder, target, sources, stop, onStored, onDropped, onProblem } = options;
   const failed = new Map<string, { readonly failures: number; readonly until: number }>();
-  let [work, isBusy, position] = [Promise.resolve(), false, 0];
+  let position = 0;
 
   /** The files that were reported as missing. */
   const missing = new Set<string>();
@@ -82,40 +85,31 @@ export function openUploads(options: UploadsOptions): Uploads {
   }
 
   /** Round-robin over the sources, so that a busy one does not starve the others. */
-  function next(): { readonly source: UploadSource; readonly upload: Upload } | undefined {
+  async function* take(): AsyncGenerator<Due> {
+    while (!stop.aborted && sources.some((source) => source.isBehind())) await pause(pollInterval, { signal: stop });
     const now = performance.now();
     for (const [at] of sources.entries()) {
       const source = sources[(position + at) % sources.length] as UploadSource;
       const upload = source.uploads().find(({ path }) => (failed.get(path)?.until ?? 0) <= now && isAtHand(path));
       if (upload === undefined) continue;
       position += at + 1;
-      return { source, upload };
+      return yield { source, upload };
     }
-    return undefined;
   }
 
-  async function storeAll(): Promise<void> {
-    while (!stop.aborted) {
-      if (sources.some((source) => source.isBehind())) {
-        await pause(pollInterval, { signal: stop });
-        continue;
-      }
-      const one = next();
-      if (one === undefined) return;
-      const { source, upload } = one;
-      const { path } = upload;
-      const isThere = existsSync(path); // otherwise somebody deleted one of the recorder's own files
-      const problem = isThere ? await target.store(upload) : undefined;
-      if (problem === undefined) {
-        failed.delete(path);
-        source.uploaded(path);
-        if (isThere) onStored(path);
-        enforceQuota(source);
-      } else if (!stop.aborted) {
-        const failures = (failed.get(path)?.failures ?? 0) + 1;
-        failed.set(path, { failures, until: performance.now() + backOff(failures, firstWait, longestWait) });
-        onProblem(path, problem);
-      }
+  async function store({ source, upload }: Due): Promise<void> {
+    const { path } = upload;
+    const isThere = existsSync(path); // otherwise somebody deleted one of the recorder's own files
+    const problem = isThere ? await target.store(upload) : undefined;
+    if (problem === undefined) {
+      failed.delete(path);
+      source.uploaded(path);
+      if (isThere) onStored(path);
+      enforceQuota(source);
+    } else if (!stop.aborted) {
+      const failures = (failed.get(path)?.failures ?? 0) + 1;
+      failed.set(path, { failures, until: performance.now() + backOff(failures, firstWait, longestWait) });
+      onProblem(path, problem);
     }
   }
 
@@ -139,14 +133,9 @@ export function openUploads(options: UploadsOptions): Uploads {
     }
   }
 
-  const uploads: Uploads = {
-    wake() {
-      if (isBusy || stop.aborted) return;
-      isBusy = true;
-      work = storeAll().finally(() => {
-        isBusy = false;
-      });
-    },
+  const box = outbox({ take }, store, { name: "uploading recordings", signal: stop });
+  return {
+    wake: box.wake,
     drop() {
       const [oldest] = stored(sources.map(({ name }) => name));
       if (oldest === undefined) return false;
@@ -160,15 +149,9 @@ export function openUploads(options: UploadsOptions): Uploads {
       return { recordings: all.length, bytes };
     },
     async settle() {
-      const stopped = Promise.withResolvers<void>();
-      if (stop.aborted) return;
-      stop.addEventListener("abort", () => stopped.resolve(), { once: true });
-      await work;
-      uploads.wake();
-      await Promise.race([work, stopped.promise]);
+      if (!stop.aborted) await box.drained();
     },
   };
-  return uploads;
 }
 
 interface RecordingFile {

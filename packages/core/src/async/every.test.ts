@@ -1,20 +1,8 @@
 import assert from "node:assert/strict";
-import { type TestContext, test } from "node:test";
+import { test } from "node:test";
+import { fakeClock } from "../../test-kit/clock.ts";
 import { every } from "./every.ts";
 import { pause } from "./retry.ts";
-
-/** Replaces the clock, and returns a function that lets milliseconds pass. */
-function fakeClock(t: TestContext): (milliseconds: number) => Promise<void> {
-  t.mock.timers.enable({ apis: ["setTimeout", "Date"], now: 0 });
-  t.mock.method(performance, "now", () => Date.now());
-  return async (milliseconds) => {
-    await new Promise(setImmediate);
-    for (let left = milliseconds; left > 0; left--) {
-      t.mock.timers.tick(1);
-      await new Promise(setImmediate);
-    }
-  };
-}
 
 test("a duty that outlasts its period never overlaps itself, and requests during a run share the next one", async (t) => {
   const pass = fakeClock(t);

@@ -2,6 +2,7 @@
  * The queue of outgoing notices. Notices with one subject and recipient are bundled into one message, stored on the
  * disk, and sent again until the receiver accepts them. A crash can repeat a message; it does not lose one.
  */
+import { outbox } from "@attestry/core/internal/outbox";
 import { v } from "@attestry/core/internal/schema";
 import { backOff } from "@attestry/core/retry";
 import type { Logger } from "pino";
@@ -81,7 +82,8 @@ interface Queue {
   sending?: Bundle | undefined;
   gathering?: Bundle | undefined;
   failures: number;
-  timer?: NodeJS.Timeout;
+  /** When the queue is looked at next, by the monotonic clock; infinite while a bundle is being sent. */
+  due: number;
 }
 
 export function openOutbox({ path, times = usualTimes, logger, deliver }: OutboxParts): Outbox {
@@ -94,21 +96,24 @@ export function openOutbox({ path, times = usualTimes, logger, deliver }: Outbox
   /** Recently queued lines, each prefixed with its bundle's key, so that `adopt` can skip them. */
   const known = new Set<string>();
 
+  const store = {
+    take: () => [...queues].filter(([, { due }]) => due <= performance.now()),
+    nextDue: () => Math.min(...[...queues.values()].map(({ due }) => due)) - performance.now(),
+  };
+  const box = outbox(store, send, { name: "sending notices", atOnce: Number.POSITIVE_INFINITY });
+
   function enqueue(bundle: Bundle): void {
     const key = keyOf(bundle);
     for (const line of bundle.lines)
       if (known.add(key + line).size > mostRemembered) known.delete(known.values().next().value as string);
-    const queue = queues.get(key) ?? { failures: 0 };
-    if (!queues.has(key)) sendAfter(times.gather, key, queue);
+    const queue = queues.get(key) ?? { failures: 0, due: performance.now() + times.gather };
+    box.wake(times.gather);
     queues.set(key, queue);
     queue.gathering = queue.gathering ? merge(queue.gathering, bundle) : merge(bundle, undefined);
   }
 
-  function sendAfter(wait: number, key: string, queue: Queue): void {
-    queue.timer = setTimeout(() => void send(key, queue), wait).unref();
-  }
-
-  async function send(key: string, queue: Queue): Promise<void> {
+  async function send([key, queue]: [string, Queue]): Promise<void> {
+    queue.due = Number.POSITIVE_INFINITY;
     const bundle = queue.gathering;
     if (bundle === undefined) return void queues.delete(key);
     [queue.sending, queue.gathering] = [bundle, undefined];
@@ -124,7 +129,8 @@ export function openOutbox({ path, times = usualTimes, logger, deliver }: Outbox
       logger.error({ channel: bundle.channel, problem, isGivenUp }, "a notice could not be sent");
       if (!isGivenUp) queue.gathering = merge({ ...bundle, problem }, queue.gathering);
     }
-    sendAfter(problem === undefined ? times.quiet : backOff(queue.failures, times.retry, times.quiet), key, queue);
+    queue.due =
+      performance.now() + (problem === undefined ? times.quiet : backOff(queue.failures, times.retry, times.quiet));
     saved = save();
   }
 
@@ -152,7 +158,7 @@ export function openOutbox({ path, times = usualTimes, logger, deliver }: Outbox
     waiting,
     async close() {
       isClosed = true;
-      for (const { timer } of queues.values()) clearTimeout(timer);
+      void box.close();
       await saved;
     },
   };

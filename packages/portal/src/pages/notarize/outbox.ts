@@ -14,6 +14,7 @@ import {
   verify,
 } from "@attestry/core";
 import type { NotaryClient, Registration } from "@attestry/core/client";
+import { outbox } from "@attestry/core/internal/outbox";
 import { backOff } from "@attestry/core/retry";
 import { findEarlier } from "./earlier.ts";
 import type { Item, SendBlocker } from "./item.ts";
@@ -22,7 +23,7 @@ import type { Uploader } from "./uploader.ts";
 
 /** The most statements in one request. */
 const batchLength = 100;
-const longestPause = 30_000;
+const [firstPause, longestPause] = [1000, 30_000];
 
 export interface OutboxParts {
   readonly journal: Journal;
@@ -46,34 +47,24 @@ export function createOutbox({ notary, journal, trust, uploader, onItem, onTroub
   const waiting = new Set<Signed>();
   /** The statements whose content was not in the log. */
   const fresh = new WeakSet<Signed>();
-  let sending = false;
-  let failures = 0;
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  let closed = false;
+  const box = outbox(
+    { take: () => (waiting.size > 0 ? [[...waiting].slice(0, batchLength)] : []) },
+    (batch) => sendBatch(batch).then(() => onTrouble(undefined)),
+    { name: "registering files", restAfter },
+  );
 
-  async function sendAll(): Promise<void> {
-    if (sending) return;
-    sending = true;
-    try {
-      while (waiting.size > 0 && !closed) {
-        await sendBatch();
-        failures = 0;
-        onTrouble(undefined);
-      }
-    } catch (error) {
-      const code = isAttestryError(error) ? error.code : "";
-      // Thousands of files reach the notary's rate limit, which slows the sending but is not an error.
-      failures = code === "POLICY_RATE" ? 1 : failures + 1;
-      if (code !== "POLICY_RATE") onTrouble(code.startsWith("VERIFY_") ? "keys" : "away");
-      if (!closed) timer = setTimeout(sendAll, backOff(failures, 1000, longestPause));
-    }
-    sending = false;
+  function restAfter(error: unknown, failures: number): number {
+    const code = isAttestryError(error) ? error.code : "";
+    // Thousands of files reach the notary's rate limit, which slows the sending but is not an error.
+    if (code === "POLICY_RATE") return firstPause;
+    onTrouble(code.startsWith("VERIFY_") ? "keys" : "away");
+    return backOff(failures, firstPause, longestPause);
   }
 
-  async function sendBatch(): Promise<void> {
+  async function sendBatch(taken: readonly Signed[]): Promise<void> {
     await notary.receiptKey(); // throws before anything is sent if the notary's keys are not the trusted ones
     // If two files have the same content, the second waits and then finds the first in the log.
-    const contents = Map.groupBy([...waiting].slice(0, batchLength), ({ digest }) => encodeHex(digest));
+    const contents = Map.groupBy(taken, ({ digest }) => encodeHex(digest));
     const next = [...contents.values()].flatMap((same) => same.slice(0, 1));
     // An error that no retry can fix affects only that file, and must not stop the others.
     const looks = next.map((signed) =>
@@ -117,12 +108,9 @@ export function createOutbox({ notary, journal, trust, uploader, onItem, onTroub
   return {
     send(signed) {
       for (const one of signed) waiting.add(one);
-      void sendAll();
+      box.retryNow();
     },
-    close() {
-      closed = true;
-      clearTimeout(timer);
-    },
+    close: box.close,
   };
 }
 

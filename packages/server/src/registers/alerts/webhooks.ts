@@ -7,7 +7,8 @@
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import { AttestryError, encodeBase64, encodeBase64Url, encodeUtf8 } from "@attestry/core";
 import type { NewFollow } from "@attestry/core/client";
-import { createLock } from "@attestry/core/lock";
+import { every } from "@attestry/core/internal/every";
+import { outbox } from "@attestry/core/internal/outbox";
 import { partiesOf } from "@attestry/core/register";
 import type { Logger } from "pino";
 import { anybody, type Viewer } from "../audience/viewer.ts";
@@ -72,12 +73,7 @@ const atOnce = 256;
 export function createAlerts({ context, store, own, base, mail, logger }: AlertsContext): Alerts {
   const { reader, issuer, now } = context;
   const stopping = new AbortController();
-  let timer: NodeJS.Timeout | undefined;
-  let planned = Number.POSITIVE_INFINITY; // when the timer fires
-  const working = createLock();
-  const checking = createLock();
   const queueCheck = createQueueCheck(context, store, stopping.signal);
-  const underway = new Set<Promise<void>>();
   let droppedAt = now();
 
   function checkRoomFor(on: ReadContext, wanted: WantedSubscription): Promise<void> {
@@ -158,58 +154,32 @@ export function createAlerts({ context, store, own, base, mail, logger }: Alerts
     else await store.delay(delivery, time + (pauses[attempts] ?? longestPause));
   }
 
-  function logFailure(error: unknown): void {
-    logger.error({ err: error }, "register webhooks could not be sent");
+  /** Reserves each due delivery, so that no other notary makes it. */
+  async function* take(most: number): AsyncGenerator<Delivery> {
+    void tending.run();
+    for (const delivery of await store.listDue(now(), most, longestPause + longestTry))
+      if (await store.take(delivery, now() + longestTry)) yield delivery;
   }
 
-  /** Starts due deliveries until `atOnce` are under way. Does not wait for their responses. */
-  async function sendDue(): Promise<void> {
-    if (stopping.signal.aborted || underway.size >= atOnce) return;
-    for (const delivery of await store.listDue(now(), atOnce - underway.size, longestPause + longestTry)) {
-      if (!(await store.take(delivery, now() + longestTry))) continue;
-      const sending: Promise<void> = deliver(delivery)
-        .catch(logFailure)
-        .then(() => {
-          underway.delete(sending);
-          plan(0);
-        });
-      underway.add(sending);
-    }
+  async function nextDue(): Promise<number> {
+    const next = await store.nextDue().catch(() => now() + 60); // harmless: tried again; the database is unreachable
+    return 1000 * Math.min(firstCheckAfter, Math.max(1, (next ?? Number.POSITIVE_INFINITY) - now()));
   }
 
-  /** Sends the messages that are due, and schedules the next run. */
-  function run(): void {
-    void working.run(async () => {
-      planned = Number.POSITIVE_INFINITY;
-      await sendDue().catch(logFailure);
-      await planNext();
-    });
-    void checking.run(() => tend().catch(logFailure));
+  function restAfter(err: unknown): number {
+    logger.error({ err }, "register webhooks could not be sent");
+    return 0; // the delivery stays reserved
   }
 
   async function tend(): Promise<void> {
-    if (stopping.signal.aborted) return;
     await queueCheck.run();
     if (now() < droppedAt + longestPause) return;
     droppedAt = now();
     await store.dropSent(droppedAt - 2 * alertsCheckedFor);
   }
 
-  async function planNext(): Promise<void> {
-    if (stopping.signal.aborted) return;
-    const next = await store.nextDue().catch(() => now() + 60); // harmless: tried again; the database is unreachable
-    const seconds = Math.min(firstCheckAfter, Math.max(1, (next ?? Number.POSITIVE_INFINITY) - now()));
-    if (!stopping.signal.aborted) plan(seconds * 1000);
-  }
-
-  function plan(milliseconds: number): void {
-    const end = performance.now() + milliseconds;
-    if (end >= planned) return;
-    planned = end;
-    clearTimeout(timer);
-    timer = setTimeout(run, milliseconds).unref();
-  }
-
+  const tending = every("checking the queue of alerts", firstCheckAfter * 1000, tend, { logger });
+  const box = outbox({ take, nextDue }, deliver, { name: "sending alerts", atOnce, restAfter, logger });
   return {
     async follow(register, url, record, viewer = anybody, address) {
       checkSeesAllNews(viewFor(context, register, anybody));
@@ -251,14 +221,10 @@ export function createAlerts({ context, store, own, base, mail, logger }: Alerts
       await context.transact((tx) => tx.endSubscription(found.register, id));
     },
     check: queueCheck.note,
-    wake() {
-      if (!stopping.signal.aborted) plan(100);
-    },
+    wake: () => box.wake(100),
     async close() {
-      clearTimeout(timer);
       stopping.abort();
-      await Promise.all([working.idle(), checking.idle()]);
-      await Promise.all(underway);
+      await Promise.all([box.close(), tending.stop()]);
     },
   };
 }

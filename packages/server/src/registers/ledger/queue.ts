@@ -2,7 +2,9 @@
  * Signed steps on their way to a register's ledger: sends them, polls until they are final, and remembers the ledger's
  * reasons for refusing.
  */
+
 import { isAttestryError, type Signer } from "@attestry/core";
+import { outbox } from "@attestry/core/internal/outbox";
 import type { LedgerRecord, Rules } from "@attestry/core/register";
 import { pause } from "@attestry/core/retry";
 import { admissionSeconds, type LedgerVersion, type RegisterLedger, type SentStep } from "@attestry/ledger";
@@ -81,25 +83,21 @@ export function createLedgerQueue(ledgers: ReadonlyMap<string, RegisterLedger>, 
   const problems = new Map<string, string>();
   const sentAt = new Map<string, number>(); // by application: when the log last signed its step, in seconds of Unix time
   const stopping = new AbortController();
-  let working: Promise<void> | undefined;
   let isPaused = false; // sending will be tried again later
 
-  /** Sends all waiting steps, and polls until they are final. */
-  async function work(): Promise<void> {
-    while (waiting.size > 0 && !stopping.signal.aborted) {
-      const byRegister = Map.groupBy([...waiting.values()], ({ rules }) => rules.register);
-      for (const [register, steps] of byRegister) {
-        const ledger = ledgers.get(register);
-        if (ledger === undefined) continue;
-        try {
-          await sendAll(ledger, steps);
-        } catch (error) {
-          isPaused = true;
-          await recover(register, steps, error);
-          isPaused = false;
-        }
+  const sendable = (): Waiting[] => [...waiting.values()].filter(({ rules }) => ledgers.has(rules.register));
+
+  /** Sends the steps, and polls them once. Those that are not final stay in the queue. */
+  async function sendRound(all: readonly Waiting[]): Promise<void> {
+    for (const [register, steps] of Map.groupBy(all, ({ rules }) => rules.register)) {
+      try {
+        await sendAll(ledgers.get(register) as RegisterLedger, steps);
+      } catch (error) {
+        isPaused = true;
+        await recover(register, steps, error);
+      } finally {
+        isPaused = false;
       }
-      if ([...byRegister.keys()].every((register) => !ledgers.has(register))) return;
     }
   }
 
@@ -165,27 +163,24 @@ export function createLedgerQueue(ledgers: ReadonlyMap<string, RegisterLedger>, 
     return pause(milliseconds, { signal: stopping.signal, ref: false });
   }
 
-  function start(): void {
-    working ??= work()
-      .catch((error: unknown) => logger.error({ err: error }, "register steps are waiting for the ledger"))
-      .finally(() => {
-        working = undefined;
-        const isMore = [...waiting.values()].some(({ rules }) => ledgers.has(rules.register));
-        if (isMore && !stopping.signal.aborted) start(); // a step was queued during the previous poll
-      });
-  }
-
+  const box = outbox({ take: () => [sendable()].filter((steps) => steps.length > 0) }, sendRound, {
+    name: "sending steps to the ledger",
+    restAfter(err) {
+      logger.error({ err }, "register steps are waiting for the ledger");
+      return waits.poll;
+    },
+  });
   return {
     add(step) {
       waiting.set(nameOf(step.rules.register, step.application), { ...step, misses: 0 });
-      start();
+      box.wake();
     },
     remove: (register, application) => void waiting.delete(nameOf(register, application)),
     forget(register, application) {
       sentAt.delete(nameOf(register, application));
       problems.delete(nameOf(register, application));
     },
-    start,
+    start: box.wake,
     setProblem(register, application, problem) {
       if (problem === undefined) problems.delete(nameOf(register, application));
       else problems.set(nameOf(register, application), problem);
@@ -197,10 +192,10 @@ export function createLedgerQueue(ledgers: ReadonlyMap<string, RegisterLedger>, 
     },
     problemOf: (register, application) => problems.get(nameOf(register, application)),
     has: (register) => [...waiting.values()].some(({ rules }) => rules.register === register),
-    isSending: () => working !== undefined && ledgers.size > 0 && !isPaused,
+    isSending: () => (box.isBusy() || sendable().length > 0) && !isPaused,
     async close() {
       stopping.abort();
-      await working;
+      await box.close();
     },
   };
 }
