@@ -7,7 +7,8 @@
 import { existsSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import { AttestryError, decodeBase64, encodeBase64, encodeHex, equalBytes, isAttestryError } from "@attestry/core";
-import type { UploadState, VaultClient } from "@attestry/core/client";
+import type { VaultClient, VaultObject } from "@attestry/core/client";
+import { mayPass, storeContent } from "@attestry/core/internal/store";
 import { retry } from "@attestry/core/retry";
 import { asAttestryError, fileError } from "../errors.ts";
 import { hashFile } from "../files/hash-file.ts";
@@ -128,15 +129,7 @@ async function store(storing: Storing): Promise<Outcome> {
   }
   const error = needsProof ? proofPathProblem(newProofPathFor(file, out)) : undefined;
   if (error !== undefined) return { status: "failed", error };
-  const { entry, digest } = await upload(storing, known?.stored === undefined ? known : undefined);
-  const { statement, isProven } = await statementFor(storing, entry, digest);
-  journal.save({ ...entry, statement: encodeBase64(statement) });
-  const { vault, notary } = connection;
-  const object = await patiently(() => vault.commit(entry.id, statement, options.purpose)).catch((error: unknown) => {
-    // Forget a refused statement, so that the next attempt makes a new one.
-    if (isAttestryError(error) && !mayPass(error)) journal.save(entry);
-    throw error;
-  });
+  const { entry, digest, object, isProven } = await upload(storing, known?.stored === undefined ? known : undefined);
   const index = object.entryIndex;
   const { statement: _sent, ...sent } = entry;
   const stored = { ...sent, stored: encodeHex(digest) };
@@ -144,7 +137,7 @@ async function store(storing: Storing): Promise<Outcome> {
     journal.save(stored);
     return { status: "notarized", proofPath, digest, index, object: entry.id };
   }
-  const proof = await patiently(() => notary.proofFile(index));
+  const proof = await patiently(() => connection.notary.proofFile(index));
   const outcome = writeProof(file, out, digest, { index, proof });
   if (outcome.status === "notarized") journal.save(stored);
   return outcome.status === "failed" ? outcome : { ...outcome, object: entry.id };
@@ -163,44 +156,56 @@ async function knownUpload({ file, parts, options, connection }: Storing): Promi
 interface Uploaded {
   readonly entry: JournalEntry;
   readonly digest: Uint8Array;
+  readonly object: VaultObject;
+  /** Whether the object's statement is that of the file's existing proof. */
+  readonly isProven: boolean;
 }
 
-/** Uploads the whole file, and checks that the received content is what was read. */
+/** Uploads the whole file, checks that the received content is what was read, and commits it. */
 async function upload(storing: Storing, known: JournalEntry | undefined): Promise<Uploaded> {
   const { file, parts, options, connection } = storing;
-  const { vault } = connection;
-  const begun = known === undefined ? undefined : await uploadState(vault, known);
-  if (begun === "committed") return { entry: known as JournalEntry, digest: await parts.finish() };
-  const entry = begun === undefined ? await begin(storing) : (known as JournalEntry);
-  try {
-    const { hash } = await send(vault, entry.id, parts, begun?.offset ?? 0, begun?.hash);
+  let entry = known;
+  let statement = known?.statement === undefined ? undefined : decodeBase64(known.statement, "MALFORMED_STATEMENT");
+  let [isProven, isWhole] = [false, false];
+
+  async function finish(id: string, hash: Uint8Array): Promise<Uint8Array> {
     const digest = await parts.finish();
-    if (equalBytes(hash, digest)) return { entry, digest };
-    const path = file.path;
-    if (begun === undefined)
-      throw new AttestryError("VERIFY_DIGEST", "The notary received other content than was sent.");
-    const message = `${path} changed since its upload started. The upload is canceled; run the command again.`;
-    throw new AttestryError("CONFLICT_FILE_CHANGED", message, { data: { path } });
+    if (!equalBytes(hash, digest)) {
+      if (entry !== known) throw new AttestryError("VERIFY_DIGEST", "The notary received other content than was sent.");
+      const message = `${file.path} changed since its upload started. The upload is canceled; run the command again.`;
+      throw new AttestryError("CONFLICT_FILE_CHANGED", message, { data: { path: file.path } });
+    }
+    isWhole = true;
+    const modifiedAt = new Date(Number(parts.mtime) / 1e6).toISOString();
+    await connection.vault.labelUpload(id, { file: { name: basename(file.path), modifiedAt } });
+    if (statement === undefined) ({ statement, isProven } = await statementFor(storing, digest));
+    options.journal.save({ ...(entry as JournalEntry), statement: encodeBase64(statement) });
+    return statement;
+  }
+
+  try {
+    const object = await storeContent(connection.vault, {
+      ...{ upload: known?.id, statement, purpose: options.purpose, read: parts.part, finish },
+      async begin() {
+        entry = await begin(storing);
+        return entry.id;
+      },
+      waitAfter(error, failures) {
+        parts.renew();
+        return waitAfter(error, patience[failures - 1]);
+      },
+    });
+    return { entry: entry as JournalEntry, digest: await parts.finish(), object, isProven };
   } catch (error) {
-    const isOver = !isAttestryError(error) || !mayPass(error);
-    if (isOver) {
-      await vault.cancelUpload(entry.id).catch(() => {}); // harmless: clean-up; otherwise the server removes it later
+    if (entry === undefined || mayPass(error)) throw error;
+    const { statement: _refused, ...unsigned } = entry;
+    if (isWhole)
+      options.journal.save(unsigned); // the next run makes a new statement
+    else {
+      await connection.vault.cancelUpload(entry.id).catch(() => {}); // harmless: clean-up; otherwise the server removes it later
       options.journal.remove(file.path);
     }
     throw error;
-  }
-}
-
-/**
- * An upload's state. If the vault no longer has the upload, returns "committed" if its statement was already signed,
- * since it may be an object by now, and otherwise undefined.
- */
-async function uploadState(vault: VaultClient, known: JournalEntry): Promise<UploadState | "committed" | undefined> {
-  try {
-    return await patiently(() => vault.upload(known.id));
-  } catch (error) {
-    if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
-    return known.statement === undefined ? undefined : "committed";
   }
 }
 
@@ -208,59 +213,17 @@ async function begin({ file, parts, options, connection }: Storing): Promise<Jou
   const { server, journal, recordClass, contentType = mediaType(file.path) } = options;
   const { size, mtime } = parts;
   const wanted = { size, ...(contentType && { contentType }), ...(recordClass && { recordClass }) };
-  const id = await patiently(() => connection.vault.beginUpload(wanted));
-  const modifiedAt = new Date(Number(mtime) / 1e6).toISOString();
-  await patiently(() => connection.vault.labelUpload(id, { file: { name: basename(file.path), modifiedAt } }));
+  const id = await connection.vault.beginUpload(wanted);
   const entry: JournalEntry = { server, path: resolve(file.path), size, mtime, id };
   journal.save(entry);
   return entry;
 }
 
-/** Sends the missing content. After a failure it resumes at the vault's offset, for as long as that offset advances. */
-async function send(
-  vault: VaultClient,
-  id: string,
-  parts: PartReader,
-  from: number,
-  known: Uint8Array | undefined,
-): Promise<{ readonly hash: Uint8Array }> {
-  let hash = known;
-  let at = from;
-  async function sendPart(): Promise<UploadState> {
-    const part = await parts.part(at);
-    const state = await vault.append(id, at, part);
-    if (state.offset < at + part.length)
-      throw new AttestryError("MALFORMED_REQUEST", "The notary accepted only a part.");
-    return state;
-  }
-  while (hash === undefined) {
-    const before = at;
-    let hasFailed = false;
-    const advance = async (): Promise<void> => {
-      if (hasFailed) ({ offset: at, hash } = await vault.upload(id));
-      if (hash === undefined && at <= before) ({ offset: at, hash } = await sendPart());
-    };
-    await retry(advance, (error, failures) => {
-      const wait = patience[failures - 1];
-      if (wait === undefined || !isAttestryError(error) || !(mayPass(error) || error.code === "CONFLICT_UPLOAD"))
-        return undefined;
-      hasFailed = true;
-      parts.renew();
-      return wait * 1000;
-    });
-  }
-  return { hash };
-}
-
-/** Reuses the statement of an earlier attempt or of an existing proof, or else signs a new one. */
+/** Reuses the statement of an existing proof, or else signs a new one. */
 async function statementFor(
   { file, options, connection }: Storing,
-  entry: JournalEntry,
   digest: Uint8Array,
 ): Promise<{ readonly statement: Uint8Array; readonly isProven: boolean }> {
-  if (entry.statement !== undefined) {
-    return { statement: decodeBase64(entry.statement, "MALFORMED_STATEMENT"), isProven: false };
-  }
   const proofPath = proofPathFor(file, options.out);
   const renew = options.force === true || options.relation !== undefined;
   if (!renew && proofStatus(proofPath, digest, {}) === "proven") {
@@ -270,14 +233,6 @@ async function statementFor(
   const contentType = options.contentType ?? mediaType(file.path);
   const claims = { ...options, ...(contentType && { contentType }) };
   return { statement: await signDigest(digest, connection, claims), isProven: false };
-}
-
-/**
- * Whether a retry may succeed. That includes a locked upload: the lock may be left from a writer whose connection
- * broke.
- */
-function mayPass({ facts, code }: AttestryError): boolean {
-  return facts.retry || code === "CONFLICT_LOCKED";
 }
 
 function patiently<T>(run: () => Promise<T>): Promise<T> {

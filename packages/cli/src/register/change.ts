@@ -1,19 +1,17 @@
 /** Builds the requested change from the options of `attestry register apply`. */
-import { randomBytes } from "node:crypto";
-import { AttestryError, encodeBase64Url, tidyText } from "@attestry/core";
+
+import { AttestryError, tidyText } from "@attestry/core";
 import type { RegisterRecord, RegisterValue } from "@attestry/core/client";
+import { type ChangeDraft, draftChange } from "@attestry/core/internal/draft";
 import {
   type Change,
-  fieldDigest,
   type Holder,
   hidesLink,
   type Money,
   mayNameTaker,
-  nameFieldOf,
   type Parcel,
   type Party,
   parseMoney,
-  partyByName,
   partyField,
   type StepRule,
   type Successor,
@@ -67,44 +65,33 @@ export interface Given {
 
 /** @throws USAGE when the options do not say what to do, or name nobody on the record */
 export function readChange(given: ChangeOptions, { name, rule, record, others }: Given): Asked {
-  const values: RegisterValue[] = [];
-  const salted = (field: string, value: string): Uint8Array => {
-    if (tidyText(value) === "")
-      throw new AttestryError("USAGE", `The value for "${field}" is blank. Give one, or leave out its option.`);
-    const salt = new Uint8Array(randomBytes(16));
-    values.push({ salt: encodeBase64Url(salt), field, value: tidyText(value) });
-    return salt;
-  };
-  const hashed = (field: string, value: string): string => fieldDigest(salted(field, value), field, tidyText(value));
-  const byName = (called: string): Party => partyByName(salted(partyField, called), tidyText(called));
+  const draft = draftChange((value, field) => {
+    if (tidyText(value) !== "") return tidyText(value);
+    throw new AttestryError("USAGE", `The value for "${field}" is blank. Give one, or leave out its option.`);
+  });
+  const byName = (called: string): Party => draft.hashed(partyField, called);
   const options = withOnlyHolder(mayNameTaker(rule) ? withPartiesByName(given, byName) : given, rule, record);
   const closes = record.version > 0 && rule.change.includes("close");
   const change = [
     ...(record.version === 0
-      ? readOpened(options, hashed)
+      ? readOpened(options, draft)
       : rule.checks.includes("survivors") && options.from !== undefined && options.to === undefined
-        ? toSurvivors(record, options.from)
-        : readMove(options, rule.replaces ? asReplaceable(record) : record, hashed)),
+        ? toSurvivors(record, options.from, draft)
+        : readMove(options, rule.replaces ? asReplaceable(record) : record, draft)),
     ...(closes ? readSuccession(options, [record, ...others]) : []),
     ...(closes && options.into !== undefined ? [] : (options.end ?? [])).map(
       (entry): Change => ({ verb: "end", entry }),
     ),
     // The new entry comes after the entries that end, so that a new loan gets the rank of the loan that it pays off.
-    ...readAdded(options, hashed),
-    ...(options.set ?? []).map((text): Change => {
-      const [field, value] = readPair("--set", "NAME=VALUE", text);
-      return { verb: "set", field, digest: hashed(field, value) };
-    }),
-    ...(options.link ?? []).map((text): Change => {
-      const [kind, other] = readPair("--link", "KIND=RECORD", text);
-      return { verb: "link", kind, ...(hidesLink(rule) ? { digest: hashed("record", other) } : { record: other }) };
-    }),
+    ...readAdded(options, draft),
+    ...(options.set ?? []).map((text) => draft.set(...readPair("--set", "NAME=VALUE", text))),
+    ...(options.link ?? []).map((text) => draft.link(...readPair("--link", "KIND=RECORD", text), hidesLink(rule))),
     ...(options.ranks === undefined || options.into !== undefined
       ? []
       : [{ verb: "set", ranks: options.ranks } as const]),
   ];
   const isEmpty = change.length === 0 && rule.change.some((allowed) => !/^(set|link)/.test(allowed));
-  if (!isEmpty) return { change, values };
+  if (!isEmpty) return { change, values: draft.values };
   const may = rule.change.join(", ");
   throw new AttestryError(
     "USAGE",
@@ -186,19 +173,14 @@ function readParcel(text: string): Parcel {
   return { number, ...(area !== undefined && { area: wholeNumber(area, "the area of a parcel", 1, 999_999_999_999) }) };
 }
 
-type Hashed = (field: string, value: string) => string;
-
 /** A new record, held by the party in `--to`. */
-function readOpened({ from, to, add, name, parcel }: ChangeOptions, hashed: Hashed): Change[] {
+function readOpened({ from, to, add, name, parcel }: ChangeOptions, draft: ChangeDraft): Change[] {
   if (from !== undefined)
     throw new AttestryError("USAGE", "There is no such record yet, so nobody can give a share of it.");
   const parcels = parcel === undefined ? {} : { parcels: parcel.map(readParcel) };
   if (to === undefined || add !== undefined) return [{ verb: "open", holders: [], ...parcels }];
   const party = partyFrom(to, "--to");
-  const open: Change = { verb: "open", holders: [{ party, share: [1, 1] }], ...parcels };
-  return name === undefined
-    ? [open]
-    : [open, { verb: "set", field: nameFieldOf(party), digest: hashed(nameFieldOf(party), name) }];
+  return [{ verb: "open", holders: [{ party, share: [1, 1] }], ...parcels }, ...draft.name(party, name)];
 }
 
 /**
@@ -219,7 +201,7 @@ function asReplaceable(record: RecordNow): RecordNow {
 function readMove(
   { from, to, share, and = [], add, for: entitled, name }: ChangeOptions,
   record: RecordNow,
-  hashed: Hashed,
+  draft: ChangeDraft,
 ): Change[] {
   if (from === undefined) {
     if (and.length === 0 && (to === undefined || (add !== undefined && entitled === undefined))) return [];
@@ -232,10 +214,7 @@ function readMove(
   const give = (option: string, key: string, part: Share | string, called: string | undefined): Change[] => {
     if (typeof part === "string")
       throw new AttestryError("USAGE", `${option === "--to" ? "--share" : option}: ${part}.`);
-    const party = partyFrom(key, option);
-    const move: Change = { verb: "move", from: giver.holding, to: { party }, share: part };
-    const field = nameFieldOf(party);
-    return called === undefined ? [move] : [move, { verb: "set", field, digest: hashed(field, called) }];
+    return draft.move(giver.holding, partyFrom(key, option), part, called);
   };
   const others = and.flatMap((text) => {
     const [key, rest] = readPair("--and", "KEY=SHARE or KEY=SHARE=NAME", text);
@@ -245,18 +224,14 @@ function readMove(
   return [...give("--to", to, share === undefined ? giver.share : parseShare(share), name), ...others];
 }
 
-/** The share of a joint holder who has died goes to the others in equal parts, and stays joint. */
-function toSurvivors(record: RecordNow, dead: string): Change[] {
-  const { holding: from, share } = findHolder(record, dead);
-  const { joint } = from;
-  const others = record.holders.filter((one) => one.joint === joint && one.party !== from.party);
-  if (joint === undefined || others.length === 0)
-    throw new AttestryError("USAGE", `--from: "${dead}" holds nothing jointly with others. Apply for an inheritance.`);
-  const part = parseShare(`${share[0]}/${share[1] * others.length}`) as Share;
-  return others.map(({ party }) => ({ verb: "move", from, to: { party, joint }, share: part }));
+function toSurvivors(record: RecordNow, dead: string, draft: ChangeDraft): Change[] {
+  const { holding, share } = findHolder(record, dead);
+  const moves = holding.joint === undefined ? [] : draft.toSurvivors(holding, share, record.holders);
+  if (moves.length > 0) return moves;
+  throw new AttestryError("USAGE", `--from: "${dead}" holds nothing jointly with others. Apply for an inheritance.`);
 }
 
-function readAdded(options: ChangeOptions, hashed: Hashed): Change[] {
+function readAdded(options: ChangeOptions, draft: ChangeDraft): Change[] {
   const { from, add, amount, until } = options;
   if (add === undefined) return [];
   const time = until === undefined ? undefined : endOfEntry(until);
@@ -271,7 +246,7 @@ function readAdded(options: ChangeOptions, hashed: Hashed): Change[] {
       ...(party && { party }),
       ...(amount !== undefined && readAmount(amount)),
       ...(time !== undefined && { until: time }),
-      ...(whose !== undefined && { digest: hashed("name", whose) }),
+      ...(whose !== undefined && { digest: draft.hashed("name", whose) }),
     },
   ];
 }

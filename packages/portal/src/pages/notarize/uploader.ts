@@ -4,8 +4,9 @@
  * has received. A page cannot store the file itself, so the user drops it again and the upload resumes.
  */
 
-import { type ErrorCode, encodeHex, errorCatalogue, isAttestryError, parseStatement } from "@attestry/core";
+import { type ErrorCode, encodeHex, isAttestryError, parseStatement } from "@attestry/core";
 import type { VaultClient } from "@attestry/core/client";
+import { storeContent } from "@attestry/core/internal/store";
 import { backOff } from "@attestry/core/retry";
 import { labelOf } from "../../label.ts";
 import { type Entered, statementOf } from "./content.ts";
@@ -69,13 +70,13 @@ export function createUploader(parts: UploaderParts): Uploader {
   const waiting = new Map<number, Wanted>();
   const queue: { readonly entry: Wanted; readonly file: File }[] = [];
   let running = 0;
-  let closed = false;
-  const ended = Promise.withResolvers<void>();
+  const closing = new AbortController();
+  const { signal } = closing;
 
   async function runAll(): Promise<void> {
     if (running === filesAtOnce) return;
     running += 1;
-    for (let next = queue.shift(); next !== undefined && !closed; next = queue.shift())
+    for (let next = queue.shift(); next !== undefined && !signal.aborted; next = queue.shift())
       await run(next.entry, next.file);
     running -= 1;
   }
@@ -87,36 +88,43 @@ export function createUploader(parts: UploaderParts): Uploader {
       current = { ...current, keep };
       await parts.journal.write(current);
     };
-    for (let failures = 1; !closed; failures++) {
-      try {
-        await send(
-          parts,
-          () => current,
-          file,
-          note,
-          () => closed,
-        );
-        if (!closed) parts.onItem(current);
-        return;
-      } catch (error) {
-        const reason = reasonOf(error);
-        if (reason === "again") {
-          parts.onItem(current, "away");
-          await pause(backOff(failures, 500, longestPause));
-        } else if (reason === "no file" || reason === "signed out") {
-          if (reason === "signed out") files.set(current.id, file);
-          waiting.set(current.id, current);
-          return parts.onItem(current, reason);
-        } else {
-          await note({ ...current.keep, refused: reason });
-          return parts.onItem(current);
-        }
+    const { vault, mayFind, onItem } = parts;
+    const { upload, statement, digest, recordClass } = entry.keep;
+    try {
+      const object = await storeContent(vault, {
+        ...{ upload, statement, purpose, signal },
+        async begin() {
+          const stored = mayFind ? (await vault.find({ hash: digest, state: "whole" })).objects : [];
+          const same = stored.find(({ entryIndex }) => entryIndex === entry.index);
+          if (same !== undefined) return same;
+          const contentType = file.type === "" ? {} : { contentType: file.type };
+          const id = await vault.beginUpload({ size: file.size, ...contentType, ...(recordClass && { recordClass }) });
+          await note({ ...current.keep, upload: id });
+          return id;
+        },
+        async read(offset) {
+          onItem(current, file.size === 0 ? 1 : offset / file.size);
+          return new Uint8Array(await file.slice(offset, offset + pieceLength).arrayBuffer());
+        },
+        finish: async (id) => vault.labelUpload(id, await labelOf(file)).then(() => statement),
+        waitAfter(_, failures) {
+          onItem(current, "away");
+          return backOff(failures, 500, longestPause);
+        },
+      });
+      await note({ ...current.keep, object: object.id });
+    } catch (error) {
+      if (signal.aborted) return;
+      const reason = reasonOf(error);
+      if (reason === "no file" || reason === "signed out") {
+        if (reason === "signed out") files.set(current.id, file);
+        waiting.set(current.id, current);
+        return onItem(current, reason);
       }
+      await note({ ...current.keep, refused: reason });
     }
+    if (!signal.aborted) onItem(current);
   }
-
-  const pause = (milliseconds: number): Promise<void> =>
-    Promise.race([new Promise<void>((resolve) => setTimeout(resolve, milliseconds)), ended.promise]);
 
   function begin(entry: Wanted, file: File): void {
     parts.onItem(entry, 0);
@@ -180,10 +188,7 @@ export function createUploader(parts: UploaderParts): Uploader {
     get isBusy() {
       return running > 0 || queue.length > 0 || files.size > 0;
     },
-    close() {
-      closed = true;
-      ended.resolve();
-    },
+    close: () => closing.abort(),
   };
 }
 
@@ -191,61 +196,9 @@ function isWanted(entry: Registered): entry is Wanted {
   return entry.keep !== undefined && entry.keep.object === undefined && entry.keep.refused === undefined;
 }
 
-/** Makes one attempt: resumes the upload at the vault's offset, and commits it as an object. */
-async function send(
-  { vault, mayFind, onItem }: UploaderParts,
-  entry: () => Wanted,
-  file: File,
-  note: (keep: StoreProgress) => Promise<void>,
-  isClosed: () => boolean,
-): Promise<void> {
-  const { keep, index } = entry();
-  const { digest, statement, recordClass } = keep;
-  const done = (object: string): Promise<void> => note({ ...entry().keep, object });
-  let upload = keep.upload;
-  const progress = upload === undefined ? undefined : await orNothing(vault.upload(upload));
-  if (upload !== undefined && progress === undefined) {
-    // The upload is gone: either it was committed and the response was lost, or it was cancelled.
-    const object = await orNothing(vault.commit(upload, statement, purpose));
-    if (object !== undefined) return done(object.id);
-    upload = undefined;
-  }
-  if (upload === undefined) {
-    const stored = mayFind ? (await vault.find({ hash: digest, state: "whole" })).objects : [];
-    const same = stored.find(({ entryIndex }) => entryIndex === index);
-    if (same !== undefined) return done(same.id);
-    const contentType = file.type === "" ? {} : { contentType: file.type };
-    upload = await vault.beginUpload({ size: file.size, ...contentType, ...(recordClass && { recordClass }) });
-    await note({ ...entry().keep, upload });
-  }
-  let offset = progress?.offset ?? 0;
-  // An upload is complete only after its final part is sent, even if that part is empty.
-  for (let isWhole = progress?.hash !== undefined; !isWhole; isWhole = offset >= file.size) {
-    if (isClosed()) return;
-    onItem(entry(), file.size === 0 ? 1 : offset / file.size);
-    const piece = new Uint8Array(await file.slice(offset, offset + pieceLength).arrayBuffer());
-    ({ offset } = await vault.append(upload, offset, piece));
-  }
-  await vault.labelUpload(upload, await labelOf(file));
-  return done((await vault.commit(upload, statement, purpose)).id);
-}
-
-/** Returns undefined if the requested item does not exist. */
-async function orNothing<T>(asked: Promise<T>): Promise<T | undefined> {
-  try {
-    return await asked;
-  } catch (error) {
-    if (isAttestryError(error) && error.code === "NOT_FOUND") return undefined;
-    throw error;
-  }
-}
-
-function reasonOf(error: unknown): "again" | "no file" | "signed out" | ErrorCode {
+function reasonOf(error: unknown): "no file" | "signed out" | ErrorCode {
   if (error instanceof DOMException) return "no file"; // the file was moved or changed since it was dropped
   if (!isAttestryError(error)) return "FATAL_INTERNAL";
   const { code } = error;
-  if (code === "POLICY_UNAUTHORISED" || code === "POLICY_CROSS_SITE") return "signed out";
-  // The next attempt first asks for the upload's offset, which resolves both conflicts.
-  const isElsewhere = code === "CONFLICT_UPLOAD" || code === "CONFLICT_LOCKED";
-  return isElsewhere || errorCatalogue[code].retry ? "again" : code;
+  return code === "POLICY_UNAUTHORISED" || code === "POLICY_CROSS_SITE" ? "signed out" : code;
 }

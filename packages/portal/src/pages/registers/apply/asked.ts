@@ -1,43 +1,35 @@
 /** Converts a filled-in form into the change that it requests. */
-import { encodeBase64Url, tidyText } from "@attestry/core";
-import type { RegisterValue } from "@attestry/core/client";
+import { tidyText } from "@attestry/core";
+import { draftChange } from "@attestry/core/internal/draft";
 import {
   type Change,
   findFieldProblem,
-  hashOfValue,
   isByName,
   isRepresented,
   mayNameTaker,
-  nameFieldOf,
-  type Party,
   parseMoney,
   partyField,
   type Share,
 } from "@attestry/core/register";
-import type { Draft } from "./draft.ts";
+import type { Draft, PersonTyped } from "./draft.ts";
 import { takerOf } from "./options.ts";
 import type { Asked, Form, Sheet } from "./sheet.ts";
 import { readSuccession } from "./succession.ts";
-import { readHolders, readParty, readShare, reduce } from "./typed.ts";
+import { readHolders, readParty, readShare } from "./typed.ts";
 
 export function readDraft(draft: Draft, given: Form): Asked {
-  const values: RegisterValue[] = [];
   const sheet: Sheet = {
     ...given,
+    ...draftChange(),
     draft,
     change: [],
     wrong: new Set(),
-    hashed(field, value) {
-      const salt = crypto.getRandomValues(new Uint8Array(16));
-      values.push({ salt: encodeBase64Url(salt), field, value });
-      return hashOfValue(salt, field, value);
-    },
     partyOf({ code, name }) {
       const isUnkeyed = mayNameTaker(given.form.rule) && code.trim() === "" && tidyText(name) !== "";
       return isUnkeyed ? sheet.hashed(partyField, tidyText(name)) : readParty(code);
     },
   };
-  const { change, wrong, form } = sheet;
+  const { change, values, wrong, form } = sheet;
   readOpening(sheet);
   readMove(sheet);
   change.push(...form.ends.filter((id) => draft.end.includes(id)).map((entry): Change => ({ verb: "end", entry })));
@@ -54,21 +46,24 @@ export function readDraft(draft: Draft, given: Form): Asked {
   return { change, values, wrong };
 }
 
-function readParticulars({ form, draft, rules, record, change, wrong, hashed }: Sheet): void {
+function readParticulars({ form, draft, rules, record, change, wrong, set }: Sheet): void {
   for (const field of form.sets) {
     const [value, rule] = [tidyText(draft.set[field] ?? ""), rules.fields[field]];
-    if (value !== "") change.push({ verb: "set", field, digest: hashed(field, value) });
+    if (value !== "") change.push(set(field, value));
     if (rule === undefined) continue;
     const isNeeded = rule.required.includes(form.rule.to ?? "") && !record?.fields.some(({ name }) => name === field);
     if (value === "" ? isNeeded : findFieldProblem(rule, value, Date.now() / 1000)) wrong.add(`field ${field}`);
   }
 }
 
-function readOpening({ form, draft, change, wrong, hashed }: Sheet): void {
+function readOpening({ form, draft, change, wrong, name }: Sheet): void {
   if (!form.opens) return;
   const holders = form.holds ? draft.holders : [];
   const read = readHolders(holders);
-  const names = holders.flatMap(({ person }) => named(readParty(person.code) ?? "", person.name, hashed));
+  const names = holders.flatMap(({ person }) => {
+    const party = readParty(person.code);
+    return party === undefined ? [] : name(party, nameOf(person));
+  });
   if (read.length < holders.length) wrong.add("holders");
   const parcels = readList(draft.parcels);
   change.push(
@@ -77,13 +72,11 @@ function readOpening({ form, draft, change, wrong, hashed }: Sheet): void {
   );
 }
 
-function readLinks({ form, draft, change, wrong, hashed }: Sheet): void {
+function readLinks({ form, draft, change, wrong, link }: Sheet): void {
   if (form.links === undefined) return;
   for (const record of readList(draft.links)) {
     if (form.links === "frozen" && !/^[^/]+\/.+$/.test(record)) wrong.add("links");
-    const kind = form.links === "frozen" ? "freeze" : form.name;
-    const named = form.links === "hidden" ? { digest: hashed("record", record) } : { record };
-    change.push({ verb: "link", kind, ...named });
+    change.push(link(form.links === "frozen" ? "freeze" : form.name, record, form.links === "hidden"));
   }
 }
 
@@ -93,7 +86,7 @@ const readList = (text: string): string[] =>
     .map(tidyText)
     .filter((one) => one !== "");
 
-function readMove({ form, draft, applicant, record, change, wrong, hashed, partyOf }: Sheet): void {
+function readMove({ form, draft, applicant, record, change, wrong, move, toSurvivors, partyOf }: Sheet): void {
   const giver = draft.from === "" ? undefined : form.givers[Number(draft.from)];
   if (giver === undefined) return;
   const { party, joint } = giver;
@@ -101,33 +94,17 @@ function readMove({ form, draft, applicant, record, change, wrong, hashed, party
   const whole = readShare(giver.share) as Share;
   const taker = takerOf(form.rule);
   if (taker === "survivors") {
-    const others = record?.holders.filter((one) => one.joint === joint && one.party !== party) ?? [];
-    const share = reduce(whole[0], whole[1] * others.length);
-    change.push(
-      ...others.map(
-        (one): Change => ({
-          verb: "move",
-          from,
-          to: { party: one.party, ...(joint !== undefined && { joint }) },
-          share,
-        }),
-      ),
-    );
+    change.push(...toSurvivors(from, whole, record?.holders ?? []));
     return;
   }
   const to = taker === "applicant" ? applicant : partyOf(draft.to);
   const share = taker === "applicant" ? whole : readShare(draft.share);
   if (to === undefined) wrong.add("to");
   if (share === undefined) wrong.add("share");
-  if (to !== undefined && share !== undefined)
-    change.push({ verb: "move", from, to: { party: to }, share }, ...named(to, draft.to.name, hashed));
+  if (to !== undefined && share !== undefined) change.push(...move(from, to, share, nameOf(draft.to)));
   for (const typed of taker === "named" ? draft.alsoTo : []) {
     const [other, part] = [partyOf(typed.person), readShare(typed.share)];
-    if (other !== undefined && part !== undefined)
-      change.push(
-        { verb: "move", from, to: { party: other }, share: part },
-        ...named(other, typed.person.name, hashed),
-      );
+    if (other !== undefined && part !== undefined) change.push(...move(from, other, part, nameOf(typed.person)));
     else if (`${typed.person.code}${typed.person.name}${typed.share}`.trim() !== "") wrong.add("alsoTo");
   }
 }
@@ -164,7 +141,4 @@ function endOf(day: string): number {
   return Math.min(Date.parse(`${day}T23:59:59`), Date.parse(`${day}T23:59:59Z`)) / 1000;
 }
 
-function named(party: Party, typed: string, hashed: Sheet["hashed"]): Change[] {
-  const [name, field] = [tidyText(typed), nameFieldOf(party)];
-  return name === "" || party === "" || isByName(party) ? [] : [{ verb: "set", field, digest: hashed(field, name) }];
-}
+const nameOf = ({ name }: PersonTyped): string | undefined => tidyText(name) || undefined;

@@ -1,6 +1,8 @@
 /** The input and output of converting a form into a change. */
+
 import type { RegisterRecord, RegisterValue } from "@attestry/core/client";
-import type { Change, Hash, Party, Rules } from "@attestry/core/register";
+import type { ChangeDraft } from "@attestry/core/internal/draft";
+import type { Change, Party, Rules } from "@attestry/core/register";
 import type { Draft, PersonTyped } from "./draft.ts";
 import type { StepForm } from "./options.ts";
 
@@ -34,12 +36,10 @@ export interface Form {
 }
 
 /** Collects the changes and validation errors from the parts of a form. */
-export interface Sheet extends Form {
+export interface Sheet extends Form, ChangeDraft {
   readonly draft: Draft;
   readonly change: Change[];
   readonly wrong: Set<Wrong>;
-  /** Stores the value, and returns its salted hash. */
-  hashed(field: string, value: string): Hash;
   /**
    * The party id of a person, read from the code that was entered. In a step where somebody acts for people without a
    * key, a person without a code gets the salted hash of their name.

@@ -27,7 +27,7 @@ export function readShare(text: string): Share | undefined {
 }
 
 /** Reduces a fraction to its lowest terms. */
-export function reduce(above: number, below: number): Share {
+function reduce(above: number, below: number): Share {
   const common = divisor(above, below);
   return [above / common, below / common];
 }

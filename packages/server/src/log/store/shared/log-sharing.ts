@@ -65,7 +65,7 @@ export function watchSize(database: Database, sql: LogSql): { watch: SharedLog["
   const stopping = new AbortController();
   return {
     watch(onSize) {
-      // The heartbeat reports a database that does not answer, and the next write reports a damaged row.
+      // harmless: tried again; the heartbeat reports a database that does not answer, and the next write reports a damaged row.
       const ask = (): Promise<unknown> =>
         readSize(database, sql)
           .then(onSize)

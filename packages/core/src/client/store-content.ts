@@ -1,0 +1,65 @@
+/** Stores content in a notary's vault: a resumable upload (tus 1.0.0), which a signed statement turns into an object. */
+import { type PauseOptions, retry } from "../async/retry.ts";
+import { AttestryError, isAttestryError } from "../errors.ts";
+import type { VaultObject } from "./api-types.ts";
+import type { UploadState, VaultClient } from "./vault-client.ts";
+
+export interface ContentToStore extends PauseOptions {
+  /** What an earlier run has noted: its upload, and the statement if it may have sent one. */
+  readonly upload?: string | undefined;
+  readonly statement?: Uint8Array | undefined;
+  readonly purpose: string;
+  /** Begins an upload and notes its id, so that a later run can resume it. Or returns the object, if there is one. */
+  begin(): Promise<string | VaultObject>;
+  /** The next part. An upload is complete only after its final part is sent, even if that part is empty. */
+  read(offset: number): Promise<Uint8Array>;
+  /** Returns the statement for a complete upload. @param hash of what the vault has received */
+  finish(upload: string, hash: Uint8Array): Promise<Uint8Array>;
+  /** As for `retry`, but only for errors that may pass. It counts the failures since the upload last advanced. */
+  waitAfter(error: AttestryError, failures: number): number | undefined;
+}
+
+/** Whether another attempt may succeed. It asks for the offset first, and a lock may be left from a broken connection. */
+export function mayPass(error: unknown): error is AttestryError {
+  return isAttestryError(error) && (error.facts.retry || ["CONFLICT_LOCKED", "CONFLICT_UPLOAD"].includes(error.code));
+}
+
+export function storeContent(
+  vault: Pick<VaultClient, "upload" | "append" | "commit">,
+  content: ContentToStore,
+): Promise<VaultObject> {
+  let { upload, statement } = content;
+  let [reached, failures] = [0, 0];
+
+  async function attempt(): Promise<VaultObject> {
+    let state: UploadState | undefined = upload === undefined ? undefined : await orNothing(vault.upload(upload));
+    if (upload === undefined || state === undefined) {
+      // An upload that is gone was cancelled, or it was committed and the response was lost.
+      const object = upload && statement && (await orNothing(vault.commit(upload, statement, content.purpose)));
+      const begun = object || (await content.begin());
+      if (typeof begun !== "string") return begun;
+      [upload, state] = [begun, { offset: 0 }];
+    }
+    for (;;) {
+      const { offset, hash } = state;
+      if (offset > reached) [reached, failures] = [offset, 0];
+      content.signal?.throwIfAborted();
+      if (hash !== undefined) {
+        statement = await content.finish(upload, hash);
+        return vault.commit(upload, statement, content.purpose);
+      }
+      const part = await content.read(offset);
+      state = await vault.append(upload, offset, part);
+      if (state.offset < offset + part.length || (part.length === 0 && state.hash === undefined))
+        throw new AttestryError("MALFORMED_REQUEST", "The notary accepted only a part.");
+    }
+  }
+
+  return retry(attempt, (error) => (mayPass(error) ? content.waitAfter(error, ++failures) : undefined), content);
+}
+
+function orNothing<T>(asked: Promise<T>): Promise<T | undefined> {
+  return asked.catch((error: unknown) =>
+    isAttestryError(error) && error.code === "NOT_FOUND" ? undefined : Promise.reject(error),
+  );
+}

@@ -1,0 +1,47 @@
+/** Writes the parts of a change that a person asks for, from the command's options or the portal's form. */
+import { encodeBase64Url } from "../bytes.ts";
+import { hashOfValue, nameFieldOf } from "./names.ts";
+import { type Hash, type Holding, isByName, type Party } from "./record.ts";
+import { type Share, share } from "./share.ts";
+import type { Change } from "./step.ts";
+
+export interface ChangeDraft {
+  /** The plain values whose salted hashes were made so far. They go to the notary beside the step. */
+  readonly values: readonly { readonly salt: string; readonly field: string; readonly value: string }[];
+  hashed(field: string, value: string): Hash;
+  set(field: string, value: string): Change;
+  /** Sets a party's name, unless there is none, or the party is its name's hash. */
+  name(party: Party, name: string | undefined): Change[];
+  /** @param name the recipient's */
+  move(from: Holding, to: Party, share: Share, name: string | undefined): Change[];
+  /** The share of a joint holder who has died goes to the others in equal parts, and stays joint. */
+  toSurvivors(from: Holding, whole: Share, holders: readonly Holding[]): Change[];
+  link(kind: string, record: string, isHidden: boolean): Change;
+}
+
+/** @param tidy makes the value to hash from what was typed; it may refuse that */
+export function draftChange(tidy: (typed: string, field: string) => string = (typed) => typed): ChangeDraft {
+  const values: ChangeDraft["values"][number][] = [];
+  const draft: ChangeDraft = {
+    values,
+    hashed(field, typed) {
+      const [salt, value] = [crypto.getRandomValues(new Uint8Array(16)), tidy(typed, field)];
+      values.push({ salt: encodeBase64Url(salt), field, value });
+      return hashOfValue(salt, field, value);
+    },
+    set: (field, value) => ({ verb: "set", field, digest: draft.hashed(field, value) }),
+    name: (party, name) => (name === undefined || isByName(party) ? [] : [draft.set(nameFieldOf(party), name)]),
+    move: (from, party, share, name) => [{ verb: "move", from, to: { party }, share }, ...draft.name(party, name)],
+    toSurvivors(from, [above, below], holders) {
+      const others = holders.filter(({ party, joint }) => joint === from.joint && party !== from.party);
+      const part = (): Share => share([BigInt(above), BigInt(below) * BigInt(others.length)]);
+      return others.map(({ party }) => ({ verb: "move", from, to: { ...from, party }, share: part() }));
+    },
+    link: (kind, record, isHidden) => ({
+      verb: "link",
+      kind,
+      ...(isHidden ? { digest: draft.hashed("record", record) } : { record }),
+    }),
+  };
+  return draft;
+}
