@@ -30,12 +30,12 @@ test("an error in a plan is reported with its location", () => {
   for (const [wrong, message] of [
     [text.replace("kind: quorum", "kind: hashgraph"), /"hashgraph" is not a kind of network/],
     [text.replace("chainId: 4711", "chainId: many"), /chainId must be a whole number/],
-    [text.replace("- name: police", "- nam: police"), /has no "nam"/],
+    [text.replace("- name: police", "- nam: police"), /members\[1\]: unknown member "nam"/],
     [text.replace("name: police\n", "name: county-court\n"), /"county-court" is named twice/],
     [text.replace("members:", "members: ["), /not valid YAML, line \d+/],
     [text.replace("version: 1", 'version: "1"'), /without quotes/],
     [text.replace("version: 1", "version: 2"), /a newer version/],
-    ["", /must be a mapping/],
+    ["", /it is not an object/],
   ] as const) {
     assert.throws(() => parsePlan(wrong, "network.yaml"), { code: "USAGE_FILE", message });
   }

@@ -1,6 +1,19 @@
 /** Makes a plan from options, and reads one that people have edited. */
+
 import { isIPv4 } from "node:net";
 import { AttestryError } from "@attestry/core";
+import {
+  anyObject,
+  checkJson,
+  object,
+  parsed,
+  type Refusal,
+  type Schema,
+  sentenceOf,
+  textThat,
+  v,
+  wholeNumber,
+} from "@attestry/core/internal/schema";
 import { parseDocument } from "yaml";
 import { kindOf } from "./kinds.ts";
 import {
@@ -12,7 +25,6 @@ import {
   networkKinds,
   nodesOf,
   type Plan,
-  type PlannedNode,
   regionsOf,
   type Settings,
   thisMachine,
@@ -81,76 +93,58 @@ export function parsePlan(text: string, file: string): Plan {
   }
 }
 
+/** YAML reads some names as numbers. */
+const word = <T>(check: (text: string) => T): Schema<T> => parsed(v.unknown(), (value) => check(String(value)));
+const nameOf = (what: string): Schema<string> => word((text) => checkName(text, what));
+const isRpc = (text: string): boolean => /^https?:$/.test(URL.parse(text)?.protocol ?? "");
+
+const node = object({
+  name: nameOf("node"),
+  region: v.nullish(nameOf("region"), thisMachine),
+  host: v.exactOptional(word(checkHost)),
+  outbound: v.exactOptional(
+    v.pipe(v.array(textThat(isIPv4, "an IPv4 address")), v.maxLength(16, "it lists more than 16")),
+  ),
+  rpc: v.exactOptional(textThat(isRpc, "an address like http://127.0.0.1:8545")),
+  version: v.exactOptional(parsed(v.string("it needs quotes: 4.10 would be read as 4.1"), checkVersion)),
+});
+const member = object({
+  name: nameOf("member"),
+  nodes: v.array(node),
+  range: v.exactOptional(wholeNumber(0, 255)),
+  registry: v.exactOptional(
+    textThat(
+      /^[a-z0-9][a-z0-9.-]*(:\d+)?(\/[a-z0-9][a-z0-9._-]*)*$/,
+      "a host, perhaps with a path, like registry.county.gov/docker-hub",
+    ),
+  ),
+});
+const refusal: Refusal = (place, what) => usage(sentenceOf(place, what));
+
 function readPlan(value: unknown): Plan {
-  const { version, kind: name, members, mayJoin, ...settings } = asObject(value, "the plan");
+  const { version, kind: name, members: _, mayJoin: __, ...settings } = checkJson(value, anyObject, refusal);
   if (typeof version === "number" && version > 1)
     throw usage("version must be 1; a newer version of attestry may have written this plan.");
   if (version !== 1) throw usage('the plan needs the line "version: 1", without quotes around the number.');
   const kind = parseKind(String(name));
-  refuseUnknown(settings, "the plan", Object.keys(kindOf(kind).settings), ["version", "kind", "mayJoin", "members"]);
-  return checkPlan({
-    kind,
-    settings: settings as Settings,
-    members: asList(members, "members").map(readMember),
-    ...readMayJoin(mayJoin),
+  const plan = object({
+    ...v.entriesFromList(["version", "kind", ...Object.keys(kindOf(kind).settings)], v.optional(v.unknown())),
+    mayJoin: v.optional(v.union([v.string(), v.array(word(String))], "it is not a list of names")),
+    members: v.array(member),
   });
+  const { members, mayJoin } = checkJson(value, plan, refusal) as { members: Member[]; mayJoin?: string | string[] };
+  return checkPlan({ kind, settings: settings as Settings, members, ...readMayJoin(mayJoin) });
 }
 
-function readMayJoin(value: unknown = "anyone"): Pick<Plan, "mayJoin"> {
-  const given =
-    typeof value === "string" ? value.split(",").filter((name) => name.trim() !== "") : asList(value, "mayJoin");
-  const names = given.map((name) => checkName(String(name), "member"));
+function readMayJoin(value: string | readonly string[] = "anyone"): Pick<Plan, "mayJoin"> {
+  const given = typeof value === "string" ? value.split(",").filter((name) => name.trim() !== "") : value;
+  const names = given.map((name) => checkName(name, "member"));
   return names.join() === "anyone" ? {} : { mayJoin: names.join() === "nobody" ? [] : names };
 }
 
 /** @throws USAGE */
 export function readMember(value: unknown): Member {
-  const member = asObject(value, "a member");
-  refuseUnknown(member, "a member", ["name", "nodes", "range", "registry"]);
-  const name = checkName(String(member["name"]), "member");
-  const nodes = asList(member["nodes"], `nodes of ${name}`).map((node) => readNode(node, name));
-  const { range, registry } = member;
-  return {
-    name,
-    nodes,
-    ...(range !== undefined && { range: readRange(range, name) }),
-    ...(registry !== undefined && { registry: readRegistry(registry, name) }),
-  };
-}
-
-function readRange(value: unknown, member: string): number {
-  if (typeof value === "number" && Number.isInteger(value) && value >= 0 && value < 256) return value;
-  throw usage(`range of ${member} must be a whole number from 0 to 255.`);
-}
-
-function readRegistry(value: unknown, member: string): string {
-  if (typeof value === "string" && /^[a-z0-9][a-z0-9.-]*(:\d+)?(\/[a-z0-9][a-z0-9._-]*)*$/.test(value)) return value;
-  throw usage(`registry of ${member} must be a host, perhaps with a path, like registry.county.gov/docker-hub.`);
-}
-
-function readNode(value: unknown, member: string): PlannedNode {
-  const node = asObject(value, `a node of ${member}`);
-  refuseUnknown(node, `a node of ${member}`, ["name", "region", "host", "outbound", "rpc", "version"]);
-  const name = checkName(String(node["name"]), "node");
-  const region = checkName(String(node["region"] ?? thisMachine), "region");
-  const host = node["host"] === undefined ? undefined : checkHost(String(node["host"]));
-  const rpc = node["rpc"] === undefined ? undefined : checkUrl(String(node["rpc"]), name);
-  if (typeof node["version"] === "number") throw usage(`version of ${name} needs quotes: 4.10 would be read as 4.1.`);
-  const version = node["version"] === undefined ? undefined : checkVersion(String(node["version"]));
-  const outbound = node["outbound"] === undefined ? undefined : readOutbound(node["outbound"], name);
-  const optional = { ...(host && { host }), ...(outbound && { outbound }), ...(rpc && { rpc }) };
-  return { name, region, ...optional, ...(version && { version }) };
-}
-
-function readOutbound(value: unknown, node: string): string[] {
-  const addresses = asList(value, `outbound of ${node}`).map(String);
-  if (addresses.length <= 16 && addresses.every((address) => isIPv4(address))) return addresses;
-  throw usage(`outbound of ${node} must list up to 16 IPv4 addresses.`);
-}
-
-function checkUrl(text: string, node: string): string {
-  if (/^https?:$/.test(URL.parse(text)?.protocol ?? "")) return text;
-  throw usage(`rpc of ${node} is not an address like http://127.0.0.1:8545.`);
+  return checkJson({ member: value }, object({ member }), refusal).member;
 }
 
 /** @throws USAGE */
@@ -176,21 +170,6 @@ function parseKind(text: string): NetworkKindName {
 
 function firstTwice(names: readonly string[]): string | undefined {
   return names.find((name, at) => names.indexOf(name) !== at);
-}
-
-function asObject(value: unknown, what: string): Readonly<Record<string, unknown>> {
-  if (typeof value === "object" && value !== null && !Array.isArray(value)) return value as Record<string, unknown>;
-  throw usage(`${what} must be a mapping.`);
-}
-
-function refuseUnknown(value: object, what: string, known: readonly string[], others: readonly string[] = []): void {
-  const unknown = Object.keys(value).find((key) => !known.includes(key));
-  if (unknown !== undefined) throw usage(`${what} has no "${unknown}"; it has ${[...others, ...known].join(", ")}.`);
-}
-
-function asList(value: unknown, what: string): readonly unknown[] {
-  if (Array.isArray(value)) return value;
-  throw usage(`${what} must be a list.`);
 }
 
 const usage = (message: string): AttestryError => new AttestryError("USAGE", message);

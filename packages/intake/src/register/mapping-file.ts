@@ -1,90 +1,78 @@
 /** Reads and writes a mapping as JSON. */
-import { AttestryError } from "@attestry/core";
-import { type DayOrder, dayOrders } from "./dates.ts";
-import { type Mapping, type Part, parts, type Source, waysWithDoubt } from "./mapping.ts";
+import {
+  object,
+  openObject,
+  orUndefined,
+  parseSettings,
+  refusalOf,
+  type Schema,
+  table,
+  textThat,
+  v,
+} from "@attestry/core/internal/schema";
+import { dayOrders } from "./dates.ts";
+import { type Mapping, parts, type Source, waysWithDoubt } from "./mapping.ts";
 
-const otherMembers = ["furtherHolders", "holderSeparator", "doubtfulNames", "inForce"];
+const has = (value: unknown, member: string): boolean => Object.hasOwn(Object(value), member);
+const texts = v.pipe(v.array(v.string()), v.nonEmpty());
+const columns = v.message(
+  v.union([
+    v.pipe(
+      v.string(),
+      v.transform((name) => [name]),
+    ),
+    texts,
+  ]),
+  `it must be a column's name, a list of them, {"text": "the same for all rows"}, or {"date": "a column of days"}`,
+);
+const days = openObject({
+  date: v.message(
+    v.union([v.string(), v.pipe(texts, v.length(3))]),
+    "it must be a column of days, or the three columns of a day",
+  ),
+  order: orUndefined(v.picklist(dayOrders)),
+  otherwise: v.exactOptional(textThat(/./s, 'the name of a field, such as "born as written"')),
+});
+const source: Schema<Source> = v.lazy((value) =>
+  has(value, "date") ? days : has(value, "text") ? object({ text: v.string() }) : columns,
+);
+const numbered = openObject({
+  row: v.string(`it must be the text before each row's number, as in "number": {"row": "B-"}`),
+});
+const holders = v.array(object({ holder: source, share: v.exactOptional(source) }));
+const holdersForm = 'it must be a list like [{"holder": "OWNER2", "share": "PCT2"}]';
+const inForceForm = `it must list texts of the column "state", as in "state": "STATUS", "inForce": ["A"]`;
+
+const mappingFile = v.pipe(
+  object({
+    ...v.entriesFromList(parts, v.exactOptional(source)),
+    // A proposal that found no column has an empty list. Each row is then refused with the ways to number it.
+    number: v.lazy((value) => (has(value, "row") ? numbered : Array.isArray(value) ? v.array(v.string()) : source)),
+    ...v.entriesFromList(
+      ["jointHolders", "ignore"],
+      v.exactOptional(v.message(columns, "it must be a list of columns")),
+    ),
+    furtherHolders: v.exactOptional(v.lazy((value) => (v.is(holders, value) ? holders : v.never(holdersForm)))),
+    holderSeparator: v.exactOptional(textThat(/./s, 'a text such as ";"')),
+    doubtfulNames: v.exactOptional(v.picklist(waysWithDoubt)),
+    inForce: v.exactOptional(v.message(texts, inForceForm)),
+    fields: v.optional(table(source), {}),
+  }),
+  v.forward(
+    v.check(({ inForce, state }) => inForce === undefined || state !== undefined, inForceForm),
+    ["inForce"],
+  ),
+);
 
 /** Parses the text of a mapping file (JSON). @throws USAGE_FILE */
 export function parseMapping(text: string, path: string): Mapping {
-  const refuse = (what: string): never => {
-    throw new AttestryError("USAGE_FILE", `${path}: ${what}`, { data: { path } });
-  };
-  const readSource = (value: unknown, name: string): Source => {
-    if (typeof value === "string") return [value];
-    if (isTexts(value)) return value;
-    if (isObject(value) && typeof value["text"] === "string" && Object.keys(value).length === 1)
-      return { text: value["text"] };
-    const date = isObject(value) ? value["date"] : undefined;
-    if (isObject(value) && (typeof date === "string" || (isTexts(date) && date.length === 3))) {
-      const { order, otherwise } = value;
-      if (otherwise !== undefined && (typeof otherwise !== "string" || otherwise === ""))
-        return refuse(`"otherwise" must be the name of a field, such as "${name} as written".`);
-      if (order === undefined || dayOrders.includes(order as DayOrder))
-        return { date, order: order as DayOrder, ...(otherwise !== undefined && { otherwise }) };
-      refuse(`"${name}" has the order "${String(order)}". The orders are ${dayOrders.join(" and ")}.`);
-    }
-    return refuse(
-      `"${name}" must be a column's name, a list of them, {"text": "the same for all rows"}, or {"date": "a column of days"}.`,
-    );
-  };
-  let file: unknown;
-  try {
-    file = JSON.parse(text);
-  } catch {
-    refuse("It is not JSON. A dry run without a mapping proposes one."); // harmless: reported
-  }
-  if (!isObject(file)) return refuse("It must be one JSON object.");
-  const { fields = {}, furtherHolders, holderSeparator, doubtfulNames, inForce, ...given } = file;
-  const unknown = Object.keys(given).find((name) => !parts.includes(name as Part));
-  if (unknown !== undefined)
-    refuse(
-      `There is no "${unknown}" to map. The parts are ${[...parts, ...otherMembers].join(", ")}, and fields for all else.`,
-    );
-  if (given["number"] === undefined) refuse(`It does not say which column has the "number".`);
-  for (const name of ["jointHolders", "ignore"])
-    if (isObject(given[name])) refuse(`"${name}" must be a list of columns.`);
-  if (furtherHolders !== undefined && !(Array.isArray(furtherHolders) && furtherHolders.every(isFurtherHolder)))
-    return refuse(`"furtherHolders" must be a list like [{"holder": "OWNER2", "share": "PCT2"}].`);
-  if (holderSeparator !== undefined && (typeof holderSeparator !== "string" || holderSeparator === ""))
-    return refuse(`"holderSeparator" must be a text such as ";".`);
-  const way = waysWithDoubt.find((one) => one === doubtfulNames);
-  if (doubtfulNames !== way) refuse(`"doubtfulNames" must be "${waysWithDoubt.join('" or "')}".`);
-  if (inForce !== undefined && !(isTexts(inForce) && given["state"] !== undefined))
-    return refuse(`"inForce" must list texts of the column "state", as in "state": "STATUS", "inForce": ["A"].`);
-  if (!isObject(fields)) return refuse(`"fields" must be an object.`);
-  const sources = (from: Readonly<Record<string, unknown>>): Record<string, Source> =>
-    Object.fromEntries(Object.entries(from).map(([name, value]) => [name, readSource(value, name)]));
-  const { number, ...others } = given;
-  const rowPrefix = isObject(number) ? number["row"] : undefined;
-  if (rowPrefix !== undefined && typeof rowPrefix !== "string")
-    return refuse(`"row" must be the text before each row's number, as in "number": {"row": "B-"}.`);
-  const kept = Object.values(sources(fields)).flatMap((source) => ("date" in source && source.otherwise) || []);
-  const twice = kept.find((name, at) => name in fields || kept.indexOf(name) < at);
-  if (twice !== undefined) refuse(`"otherwise" must name a field of its own, but "${twice}" is in use.`);
-  // A proposal that found no column has an empty list. Each row is then refused with the ways to number it.
-  const isOpen = Array.isArray(number) && number.length === 0;
-  return {
-    ...(rowPrefix === undefined ? { number: isOpen ? [] : readSource(number, "number") } : { number: [], rowPrefix }),
-    ...sources(others),
-    ...(furtherHolders && { furtherHolders: furtherHolders.map((one) => sources(one) as { holder: Source }) }),
-    ...(holderSeparator !== undefined && { holderSeparator }),
-    ...(way && { doubtfulNames: way }),
-    ...(inForce && { inForce }),
-    fields: sources(fields),
-  };
-}
-
-function isTexts(value: unknown): value is string[] {
-  return Array.isArray(value) && value.length > 0 && value.every((one) => typeof one === "string");
-}
-
-function isFurtherHolder(value: unknown): value is Readonly<Record<string, unknown>> {
-  return isObject(value) && "holder" in value && Object.keys(value).every((name) => /^(holder|share)$/.test(name));
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
+  const refusal = refusalOf("USAGE_FILE", path, "A dry run without a mapping proposes one.");
+  const { number, ...mapping } = parseSettings(text, mappingFile, refusal);
+  const kept = Object.values(mapping.fields).flatMap((one) => ("date" in one && one.otherwise) || []);
+  const twice = kept.find((name, at) => name in mapping.fields || kept.indexOf(name) < at);
+  if (twice !== undefined)
+    throw refusal("fields", `"otherwise" must name a field of its own, but "${twice}" is in use`);
+  return { ...("row" in number ? { number: [], rowPrefix: number.row } : { number }), ...mapping };
 }
 
 /** Converts a mapping to its form in a mapping file, where a single column is just its name. */

@@ -253,6 +253,7 @@ test("imported births get complete names and valid dates", async () => {
 });
 
 test("a wrong line in a mapping is refused with an example", () => {
+  const example = /m\.json: (furtherHolders|doubtfulNames|inForce|holderSeparator)\S*: it (must|is not) [^"]*"/;
   for (const line of ['"furtherHolders": ["B"]', '"doubtfulNames": true', '"inForce": ["A"]', '"holderSeparator": ""'])
-    assert.throws(() => parseMapping(`{"number": "N", ${line}}`, "m.json"), /" must /, line);
+    assert.throws(() => parseMapping(`{"number": "N", ${line}}`, "m.json"), example, line);
 });

@@ -109,7 +109,7 @@ test("a member's image registry replaces Docker Hub only in its files, and is no
   assert.deepEqual([prefixes("county"), prefixes("court")], [new Set([""]), new Set(["hub.court.gov/copy/"])]);
   assert.doesNotMatch(JSON.stringify(members.map(shareMember)), /hub\.court/);
   const edited = read("mirrored/network.yaml").replace("hub.court.gov/copy", "https://hub.court.gov");
-  assert.throws(() => parsePlan(edited, "network.yaml"), /registry of court must be/);
+  assert.throws(() => parsePlan(edited, "network.yaml"), /members\[\d\]\.registry: it is not a host/);
 });
 
 test("a trial of geth is deployed as Besu, and a member's own folder gives the same files", async () => {
