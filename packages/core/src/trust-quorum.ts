@@ -1,7 +1,8 @@
 /** The member `quorum` of a trust file: a number of witnesses, or groups of them. */
 import { fewestFor, keysOfMember, maxGroupDepth, type WitnessGroup, type WitnessRule } from "./note/quorum.ts";
 import type { VerifierKey } from "./note/vkey.ts";
-import { asList, asObject, refuse } from "./trust-members.ts";
+import { list, object, v } from "./schema.ts";
+import { checkMember, refuse } from "./trust-members.ts";
 
 /** @throws MALFORMED_TRUST_FILE */
 export function parseQuorum(value: unknown, witnesses: readonly VerifierKey[]): Omit<WitnessRule, "witnesses"> {
@@ -29,8 +30,9 @@ function parseGroup(top: unknown, witnesses: readonly VerifierKey[]): WitnessGro
 
   function group(value: unknown, jsonPath: string, depth: number): WitnessGroup {
     if (depth > maxGroupDepth) refuse("quorum", `groups are nested at most ${maxGroupDepth} deep`);
-    const { threshold, members: list } = asObject(value, jsonPath, ["threshold", "members"]);
-    const members = asList(list, `${jsonPath}.members`).map((member, at) => {
+    const shape = object({ threshold: v.unknown(), members: list(v.unknown()) });
+    const { threshold, members: listed } = checkMember(value, jsonPath, shape);
+    const members = listed.map((member, at) => {
       const where = `${jsonPath}.members[${at}]`;
       return typeof member === "string" ? witness(member, where) : group(member, where, depth + 1);
     });

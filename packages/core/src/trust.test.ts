@@ -68,7 +68,7 @@ test("a mistake is refused with its location, never skipped", () => {
   refuses({ witnesses: ["nonsense"] }, "witnesses[0]");
   refuses({ witnesses: [log?.verifierKeys[0]?.text] }, "witnesses");
   refuses({ logs: [{ ...file.logs[0], verifierKeys: [] }] }, "logs[0].verifierKeys");
-  refuses({ logs: [{ ...file.logs[0], receiptKeys: ["abc"] }] }, "logs[0]");
+  refuses({ logs: [{ ...file.logs[0], receiptKeys: ["abc"] }] }, "logs[0].receiptKeys[0]");
   refuses({ logs: [{ ...file.logs[0], receiptKeys: [] }] }, "logs[0].receiptKeys");
   refuses({ logs: [{ ...file.logs[0], origin: "" }] }, "logs[0].origin");
   refuses({ issuers: [{ issuer: "x", keys: [key], key: 1 }] }, "issuers[0]");
@@ -89,16 +89,16 @@ test("code that may sign recordings is named by its measurement, and a misspelt 
   assert.deepEqual(entry?.code, ["ab".repeat(32)]);
   assert.equal(parseTrustFile(JSON.stringify(file)).evidence, undefined);
   refuses({ evidence: [{ ...code, platform: "sgx2" }] }, "evidence[0].platform");
-  refuses({ evidence: [{ ...code, code: ["abc"] }] }, "evidence[0].code");
+  refuses({ evidence: [{ ...code, code: ["abc"] }] }, "evidence[0].code[0]");
   refuses({ evidence: [{ ...code, code: [] }] }, "evidence[0]");
-  refuses({ evidence: [{ ...code, levels: ["Revoked"] }] }, "evidence[0].levels");
+  refuses({ evidence: [{ ...code, levels: ["Revoked"] }] }, "evidence[0].levels[0]");
   // These entries would accept too much, or nothing at all.
   refuses({ evidence: [{ ...code, platform: "sev-snp" }] }, "evidence[0]");
   refuses({ evidence: [{ ...code, platform: "tdx" }] }, "evidence[0]");
   refuses({ evidence: [{ ...code, platform: "vbs" }] }, "evidence[0]");
   refuses({ evidence: [{ ...code, platform: "tpm" }] }, "evidence[0]");
   refuses({ evidence: [{ ...code, service: "https://attest.example" }] }, "evidence[0]");
-  refuses({ evidence: [{ ...code, roots: ["nonsense"] }] }, "evidence[0].roots");
+  refuses({ evidence: [{ ...code, roots: ["nonsense"] }] }, "evidence[0].roots[0]");
 });
 
 test("a witness's key is refused if it also belongs to another witness or to a log", () => {

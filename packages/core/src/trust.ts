@@ -13,10 +13,10 @@ import type { WitnessRule } from "./note/quorum.ts";
 import { parseVerifierKey, signatureType, type VerifierKey } from "./note/vkey.ts";
 import { parseRenewalRule, type RenewalRule } from "./renewal/rule.ts";
 import { decodeSavedText, isInCodePage } from "./saved-text.ts";
+import { list, object, orUndefined, parsed, parseJson, textThat, v, wholeNumber } from "./schema.ts";
 import { guardOf } from "./statement/owners.ts";
-import { asCount, asList, asObject, asString, asTexts, asTime, attempt, parseJson, refuse } from "./trust-members.ts";
+import { refuse, roots, text, time, trustRefusal } from "./trust-members.ts";
 import { parseQuorum } from "./trust-quorum.ts";
-import { parsePemCertificates } from "./x509/pem.ts";
 
 /** A log that may vouch for entries. Every key of `verifierKeys` must have signed a checkpoint. */
 export interface TrustedLog {
@@ -126,59 +126,91 @@ export function decodeTrustFile(bytes: Uint8Array): string {
   return isDoubtful ? decodeSavedText(bytes, "refuse") : text;
 }
 
+const verifierKey = parsed(text, (vkey) => parseVerifierKey(vkey));
+const thumbprint = parsed(text, (uri) => {
+  const bytes = parseThumbprintUri(uri);
+  if (bytes === undefined) throw new Error("a key is named by its thumbprint: urn:ietf:params:oauth:ckt:sha-256:…");
+  return bytes;
+});
+/** Entries that the module of their kind reads. */
+const entries = v.exactOptional(v.array(v.unknown()));
+
+const trustFile = object({
+  logs: list(
+    object({
+      origin: text,
+      verifierKeys: v.pipe(list(verifierKey), v.nonEmpty("a log has at least one")),
+      receiptKeys: v.pipe(list(thumbprint), v.nonEmpty("a log has at least one")),
+      lastSize: v.exactOptional(wholeNumber(0)),
+      stolenSince: v.exactOptional(time),
+    }),
+  ),
+  operators: v.exactOptional(
+    v.array(
+      object({
+        origin: text,
+        name: orUndefined(text),
+        keys: v.pipe(list(thumbprint), v.nonEmpty("an operator has at least one")),
+      }),
+    ),
+  ),
+  guards: v.exactOptional(
+    v.array(
+      object({
+        name: textThat((name) => guardOf(`guard:${name}`) === name, "a guard's name, of a-z, 0-9, _ and -"),
+        issuer: text,
+      }),
+    ),
+  ),
+  witnesses: list(verifierKey),
+  quorum: v.optional(v.unknown()),
+  issuers: v.optional(v.array(object({ issuer: text, keys: list(thumbprint) }))),
+  issuerRoots: v.optional(roots()),
+  revokers: list(text),
+  ledgers: entries,
+  registers: entries,
+  timeStampRoots: v.optional(roots(), []),
+  cameraRoots: v.exactOptional(roots()),
+  evidence: entries,
+  renewals: entries,
+  maxStatusAge: v.exactOptional(wholeNumber(0)),
+});
+
 /**
  * Reads a trust file strictly: an unknown member is refused, since a misspelt setting would be silently ignored.
  * @throws MALFORMED_TRUST_FILE
  */
 export function parseTrustFile(text: string): Trust {
-  const file = asObject(parseJson(text), "the file", [
-    "logs",
-    "operators",
-    "guards",
-    "witnesses",
-    "quorum",
-    "issuers",
-    "issuerRoots",
-    "revokers",
-    "ledgers",
-    "registers",
-    "timeStampRoots",
-    "cameraRoots",
-    "evidence",
-    "renewals",
-    "maxStatusAge",
-  ]);
-  const logs = asList(file["logs"], "logs").map(parseLog);
-  const witnesses = asTexts(file["witnesses"], "witnesses").map((vkey, at) => parseKey(vkey, `witnesses[${at}]`));
-  if (witnesses.some((key) => key.type === signatureType.ed25519))
-    refuse("witnesses", "a witness key is of type 04 or 06");
-  checkWitnessKeys(witnesses, logs);
-  const quorum = parseQuorum(file["quorum"], witnesses);
-  const issuers = asList(file["issuers"], "issuers").map(parseIssuer);
-  const acceptEnrolled = file["issuers"] === undefined && file["issuerRoots"] === undefined;
-  return {
-    logs,
-    ...(file["operators"] !== undefined && {
-      operators: asList(file["operators"], "operators").map((one, at) => parseOperator(one, `operators[${at}]`, logs)),
-    }),
-    ...(file["guards"] !== undefined && { guards: asList(file["guards"], "guards").map(parseGuard) }),
-    witnesses,
-    ...quorum,
+  const {
+    operators,
+    quorum,
     issuers,
-    issuerRoots: parseRoots(file["issuerRoots"], "issuerRoots"),
-    acceptEnrolled,
-    revokers: asTexts(file["revokers"], "revokers"),
-    ledgers: asList(file["ledgers"], "ledgers").map((one, at) => parseTrustedLedger(one, `ledgers[${at}]`)),
-    ...(file["registers"] === undefined
-      ? {}
-      : {
-          registers: asList(file["registers"], "registers").map((one, at) => parseEvmLedger(one, `registers[${at}]`)),
-        }),
-    timeStampRoots: parseRoots(file["timeStampRoots"], "timeStampRoots"),
-    ...(file["cameraRoots"] !== undefined && { cameraRoots: parseRoots(file["cameraRoots"], "cameraRoots") }),
-    ...(file["renewals"] !== undefined && { renewals: asList(file["renewals"], "renewals").map(parseRenewalRule) }),
-    ...(file["maxStatusAge"] !== undefined && { maxStatusAge: asCount(file["maxStatusAge"], "maxStatusAge") }),
-    ...(file["evidence"] !== undefined && { evidence: asList(file["evidence"], "evidence").map(parseTrustedCode) }),
+    issuerRoots,
+    ledgers = [],
+    registers,
+    evidence,
+    renewals,
+    ...file
+  } = parseJson(text, trustFile, trustRefusal);
+  const logs = file.logs.map((log) => ({ ...log, basis: "the trust file" }));
+  if (file.witnesses.some((key) => key.type === signatureType.ed25519))
+    refuse("witnesses", "a witness key is of type 04 or 06");
+  checkWitnessKeys(file.witnesses, logs);
+  for (const [at, { origin }] of (operators ?? []).entries())
+    if (!logs.some((log) => log.origin === origin))
+      refuse(`operators[${at}].origin`, 'no log under "logs" has this origin');
+  return {
+    ...file,
+    logs,
+    ...(operators && { operators: operators.map((operator) => ({ ...operator, by: "trust_file" })) }),
+    ...parseQuorum(quorum, file.witnesses),
+    issuers: issuers ?? [],
+    issuerRoots: issuerRoots ?? [],
+    acceptEnrolled: issuers === undefined && issuerRoots === undefined,
+    ledgers: ledgers.map((one, at) => parseTrustedLedger(one, `ledgers[${at}]`)),
+    ...(registers && { registers: registers.map((one, at) => parseEvmLedger(one, `registers[${at}]`)) }),
+    ...(renewals && { renewals: renewals.map(parseRenewalRule) }),
+    ...(evidence && { evidence: evidence.map(parseTrustedCode) }),
   };
 }
 
@@ -194,61 +226,4 @@ function checkWitnessKeys(witnesses: readonly VerifierKey[], logs: readonly Trus
     if (logs.some(({ verifierKeys }) => verifierKeys.some(isSame)))
       refuse(`witnesses[${at}]`, "its key is a log's own");
   }
-}
-
-function parseRoots(value: unknown, jsonPath: string): Uint8Array[] {
-  return asTexts(value, jsonPath).flatMap((pem, at) => attempt(`${jsonPath}[${at}]`, () => parsePemCertificates(pem)));
-}
-
-function parseLog(value: unknown, at: number): TrustedLog {
-  const jsonPath = `logs[${at}]`;
-  const log = asObject(value, jsonPath, ["origin", "verifierKeys", "receiptKeys", "lastSize", "stolenSince"]);
-  const verifierKeys = asTexts(log["verifierKeys"], `${jsonPath}.verifierKeys`).map((vkey) => parseKey(vkey, jsonPath));
-  const receiptKeys = asTexts(log["receiptKeys"], `${jsonPath}.receiptKeys`).map((uri) =>
-    parseThumbprint(uri, jsonPath),
-  );
-  if (verifierKeys.length === 0) refuse(`${jsonPath}.verifierKeys`, "a log has at least one");
-  if (receiptKeys.length === 0) refuse(`${jsonPath}.receiptKeys`, "a log has at least one");
-  return {
-    origin: asString(log["origin"], `${jsonPath}.origin`),
-    verifierKeys,
-    receiptKeys,
-    basis: "the trust file",
-    ...(log["lastSize"] !== undefined && { lastSize: asCount(log["lastSize"], `${jsonPath}.lastSize`) }),
-    ...(log["stolenSince"] !== undefined && { stolenSince: asTime(log["stolenSince"], `${jsonPath}.stolenSince`) }),
-  };
-}
-
-function parseOperator(value: unknown, jsonPath: string, logs: readonly TrustedLog[]): TrustedOperator {
-  const operator = asObject(value, jsonPath, ["origin", "name", "keys"]);
-  const origin = asString(operator["origin"], `${jsonPath}.origin`);
-  if (!logs.some((log) => log.origin === origin)) refuse(`${jsonPath}.origin`, 'no log under "logs" has this origin');
-  const keys = asTexts(operator["keys"], `${jsonPath}.keys`).map((uri) => parseThumbprint(uri, jsonPath));
-  if (keys.length === 0) refuse(`${jsonPath}.keys`, "an operator has at least one");
-  const name = operator["name"] === undefined ? undefined : asString(operator["name"], `${jsonPath}.name`);
-  return { origin, name, keys, by: "trust_file" };
-}
-
-function parseGuard(value: unknown, at: number): NonNullable<Trust["guards"]>[number] {
-  const jsonPath = `guards[${at}]`;
-  const guard = asObject(value, jsonPath, ["name", "issuer"]);
-  const name = asString(guard["name"], `${jsonPath}.name`);
-  if (guardOf(`guard:${name}`) !== name) refuse(`${jsonPath}.name`, "a guard's name has only a-z, 0-9, _ and -");
-  return { name, issuer: asString(guard["issuer"], `${jsonPath}.issuer`) };
-}
-
-function parseIssuer(value: unknown, at: number): TrustedIssuer {
-  const jsonPath = `issuers[${at}]`;
-  const issuer = asObject(value, jsonPath, ["issuer", "keys"]);
-  const keys = asTexts(issuer["keys"], `${jsonPath}.keys`).map((uri) => parseThumbprint(uri, jsonPath));
-  return { issuer: asString(issuer["issuer"], `${jsonPath}.issuer`), keys };
-}
-
-function parseKey(vkey: string, jsonPath: string): VerifierKey {
-  return attempt(jsonPath, () => parseVerifierKey(vkey));
-}
-
-function parseThumbprint(uri: string, jsonPath: string): Uint8Array {
-  const thumbprint = attempt(jsonPath, () => parseThumbprintUri(uri));
-  return thumbprint ?? refuse(jsonPath, "a key is named by its thumbprint: urn:ietf:params:oauth:ckt:sha-256:…");
 }

@@ -1,5 +1,7 @@
 /** The ledgers of a trust file: each kind reads its own entries. */
-import { refuse } from "../trust-members.ts";
+
+import { openObject, v } from "../schema.ts";
+import { checkMember } from "../trust-members.ts";
 import { parseCordaLedger } from "./corda/trusted.ts";
 import { parseEvmLedger } from "./evm/trusted.ts";
 import { fabricEntry, parseFabricLedger } from "./fabric/trusted.ts";
@@ -13,11 +15,8 @@ const parsers: Readonly<Record<TrustedLedger["kind"], (value: unknown, jsonPath:
 
 /** @throws MALFORMED_TRUST_FILE */
 export function parseTrustedLedger(value: unknown, jsonPath: string): TrustedLedger {
-  const kind = typeof value === "object" && value !== null && "kind" in value ? value.kind : undefined;
-  if (typeof kind === "string" && Object.hasOwn(parsers, kind))
-    return parsers[kind as TrustedLedger["kind"]](value, jsonPath);
-  const known = Object.keys(parsers).map((name) => `"${name}"`);
-  return refuse(`${jsonPath}.kind`, `the kind of ledger is ${known.join(" or ")}`);
+  const kinds = Object.keys(parsers) as TrustedLedger["kind"][];
+  return parsers[checkMember(value, jsonPath, openObject({ kind: v.picklist(kinds) })).kind](value, jsonPath);
 }
 
 /**

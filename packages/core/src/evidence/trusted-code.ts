@@ -1,5 +1,7 @@
 /** The trust file's `evidence` entries: the code that may sign recordings (docs/format/evidence.md). */
-import { asList, asObject, asString, asTexts, attempt, refuse } from "../trust-members.ts";
+
+import { list, object, orUndefined, table, textThat, v, wholeNumber } from "../schema.ts";
+import { checkMember, refuse, roots, text } from "../trust-members.ts";
 import { parsePemBlocks, parsePemCertificates } from "../x509/pem.ts";
 import { isBootRegister, type Level, levels, type Platform, platforms } from "./appraisal.ts";
 
@@ -28,27 +30,22 @@ const acceptable = levels.filter((level) => level !== "UpToDate" && level !== "R
 /** @throws MALFORMED_TRUST_FILE */
 export function parseTrustedCode(value: unknown, at: number): TrustedCode {
   const jsonPath = `evidence[${at}]`;
-  const entry = asObject(value, jsonPath, [
-    ...["name", "platform", "service", "code", "signers", "registers", "levels", "firmware", "roots"],
-  ]);
-  const platform = platforms.find((one) => one === entry["platform"]);
-  if (platform === undefined) refuse(`${jsonPath}.platform`, `it is not one of ${platforms.join(", ")}`);
-  const hexes = (member: string): string[] =>
-    asTexts(entry[member], `${jsonPath}.${member}`).map((text) => parseHex(text, `${jsonPath}.${member}`));
-  const firmware = entry["firmware"] === undefined ? undefined : asList(entry["firmware"], `${jsonPath}.firmware`);
-  const code: TrustedCode = {
-    name: asString(entry["name"], `${jsonPath}.name`),
-    platform,
-    service: entry["service"] === undefined ? undefined : asString(entry["service"], `${jsonPath}.service`),
-    code: hexes("code"),
-    signers: hexes("signers"),
-    registers: parseRegisters(entry["registers"], `${jsonPath}.registers`),
-    levels: asTexts(entry["levels"], `${jsonPath}.levels`).map((text) => parseLevel(text, `${jsonPath}.levels`)),
-    firmware: firmware?.map((version) => parseVersion(version, `${jsonPath}.firmware`)),
-    roots: asTexts(entry["roots"], `${jsonPath}.roots`).flatMap((pem) =>
-      attempt(`${jsonPath}.roots`, () => parseRoot(pem)),
-    ),
-  };
+  const measurement = v.pipe(
+    textThat(/^(?:[0-9a-fA-F]{2}){16,64}$/, "a measurement: 16 to 64 bytes in hexadecimal"),
+    v.toLowerCase(),
+  );
+  const entry = object({
+    name: text,
+    platform: v.picklist(platforms),
+    service: orUndefined(text),
+    code: list(measurement),
+    signers: list(measurement),
+    registers: v.optional(table(measurement), {}),
+    levels: list(v.picklist(acceptable)),
+    firmware: orUndefined(v.array(wholeNumber(0))),
+    roots: v.optional(roots(parseRoot), []),
+  });
+  const code = checkMember(value, jsonPath, entry);
   const lack = lackOf(code);
   if (lack !== undefined) refuse(jsonPath, lack);
   return code;
@@ -67,31 +64,6 @@ function lackOf({ platform, service, code, signers, registers, firmware, roots }
   if (roots.length === 0 && (service !== undefined || platform === "tpm"))
     return "no hardware maker certifies that key; it needs roots";
   return undefined;
-}
-
-function parseRegisters(value: unknown, jsonPath: string): Record<string, string> {
-  if (value === undefined) return {};
-  if (typeof value !== "object" || value === null || Array.isArray(value)) refuse(jsonPath, "it is not an object");
-  return Object.fromEntries(
-    Object.entries(value).map(([name, hash]) => [
-      name,
-      parseHex(asString(hash, `${jsonPath}.${name}`), `${jsonPath}.${name}`),
-    ]),
-  );
-}
-
-function parseHex(text: string, jsonPath: string): string {
-  if (!/^(?:[0-9a-fA-F]{2}){16,64}$/.test(text)) refuse(jsonPath, "a measurement is 16 to 64 bytes in hexadecimal");
-  return text.toLowerCase();
-}
-
-function parseLevel(text: string, jsonPath: string): Level {
-  return acceptable.find((level) => level === text) ?? refuse(jsonPath, `a level is one of ${acceptable.join(", ")}`);
-}
-
-function parseVersion(value: unknown, jsonPath: string): number {
-  const isVersion = typeof value === "number" && Number.isSafeInteger(value) && value >= 0;
-  return isVersion ? value : refuse(jsonPath, "a version is a whole number");
 }
 
 function parseRoot(pem: string): Uint8Array[] {

@@ -2,8 +2,9 @@
  * `renewals` in a trust file: which algorithms are considered weak, since when, and whose renewals are accepted in
  * their place.
  */
-import { asObject, asTexts, asTime, attempt, refuse } from "../trust-members.ts";
-import { parsePemCertificates } from "../x509/pem.ts";
+
+import { list, object, orUndefined, textThat, v } from "../schema.ts";
+import { checkMember, roots, time } from "../trust-members.ts";
 
 export const renewalHashes = ["SHA3-512", "SHA-512"] as const;
 export type RenewalHash = (typeof renewalHashes)[number];
@@ -35,26 +36,19 @@ export function asRenewalHash(name: unknown): RenewalHash | undefined {
 
 /** @throws MALFORMED_TRUST_FILE */
 export function parseRenewalRule(value: unknown, at: number): RenewalRule {
-  const jsonPath = `renewals[${at}]`;
-  const rule = asObject(value, jsonPath, ["before", "keys", "timeStampRoots", "hash", "content", "weakRoots"]);
-  const roots = (name: string): Uint8Array[] =>
-    asTexts(rule[name], `${jsonPath}.${name}`).flatMap((pem) =>
-      attempt(`${jsonPath}.${name}`, () => parsePemCertificates(pem)),
-    );
-  const [keys, timeStampRoots] = [asTexts(rule["keys"], `${jsonPath}.keys`), roots("timeStampRoots")];
-  if (keys.some((key) => !/^ML-DSA-87:[\w-]{86}$/.test(key)))
-    refuse(`${jsonPath}.keys`, "a key is named as attestry renew prints it: ML-DSA-87:…");
-  if (keys.length + timeStampRoots.length === 0) refuse(jsonPath, "it names neither keys nor timeStampRoots");
-  const hash = asRenewalHash(rule["hash"]);
-  if (hash !== rule["hash"]) refuse(`${jsonPath}.hash`, `it must be ${renewalHashes.join(" or ")}`);
-  const { content = false } = rule;
-  if (typeof content !== "boolean") refuse(`${jsonPath}.content`, "it must be true or false");
-  return {
-    before: asTime(rule["before"], `${jsonPath}.before`),
-    keys,
-    timeStampRoots,
-    hash,
-    content,
-    weakRoots: roots("weakRoots"),
-  };
+  const rule = v.pipe(
+    object({
+      before: time,
+      keys: list(textThat(/^ML-DSA-87:[\w-]{86}$/, "a key's name as attestry renew prints it: ML-DSA-87:…")),
+      timeStampRoots: v.optional(roots(), []),
+      hash: orUndefined(v.picklist(renewalHashes)),
+      content: v.optional(v.boolean(), false),
+      weakRoots: v.optional(roots(), []),
+    }),
+    v.check(
+      ({ keys, timeStampRoots }) => keys.length + timeStampRoots.length > 0,
+      "it names neither keys nor timeStampRoots",
+    ),
+  );
+  return checkMember(value, `renewals[${at}]`, rule);
 }

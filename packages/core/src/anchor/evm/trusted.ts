@@ -1,31 +1,19 @@
 /** Parses a trust file's entry for a contract on an Ethereum-family ledger. */
-import { asHex, asHexes, asObject, asString, refuse } from "../../trust-members.ts";
+
+import { object, v, wholeNumber } from "../../schema.ts";
+import { checkMember, hex, text } from "../../trust-members.ts";
 import type { EvmLedger } from "./ledger.ts";
 
 /** @throws MALFORMED_TRUST_FILE */
 export function parseEvmLedger(value: unknown, jsonPath: string): EvmLedger {
-  const ledger = asObject(value, jsonPath, [
-    "kind",
-    "name",
-    "chainId",
-    "contract",
-    "validators",
-    "consensus",
-    "blockHashes",
-  ]);
-  const { chainId, consensus, validators, blockHashes } = ledger;
-  if (typeof chainId !== "number" || !Number.isSafeInteger(chainId) || chainId < 1)
-    refuse(`${jsonPath}.chainId`, "it must be a chain id");
-  if (consensus !== undefined && consensus !== "qbft" && consensus !== "ibft" && consensus !== "istanbul")
-    refuse(`${jsonPath}.consensus`, 'it is "qbft", "ibft" or "istanbul"');
-  return {
-    kind: "evm",
-    name: asString(ledger["name"], `${jsonPath}.name`),
-    chainId,
-    contract: asHex(ledger["contract"], `${jsonPath}.contract`, 20),
-    ...(validators === undefined ? {} : { validators: asHexes(validators, `${jsonPath}.validators`, 20) }),
-    ...(consensus === undefined ? {} : { consensus }),
-    ...(blockHashes === undefined ? {} : { blockHashes: asHexes(blockHashes, `${jsonPath}.blockHashes`, 32) }),
-    basis: "the trust file",
-  };
+  const entry = object({
+    kind: v.optional(v.unknown()),
+    name: text,
+    chainId: wholeNumber(1),
+    contract: hex(20),
+    validators: v.exactOptional(v.array(hex(20))),
+    consensus: v.exactOptional(v.picklist(["qbft", "ibft", "istanbul"])),
+    blockHashes: v.exactOptional(v.array(hex(32))),
+  });
+  return { ...checkMember(value, jsonPath, entry), kind: "evm", basis: "the trust file" };
 }

@@ -1,5 +1,7 @@
 /** A Fabric channel in a trust file: `{ "kind": "fabric", "name": …, "channel": …, "chaincode": …, "configurations": ["0x…"] }`. */
-import { asHexes, asObject, asString } from "../../trust-members.ts";
+
+import { object, v } from "../../schema.ts";
+import { checkMember, hex, text } from "../../trust-members.ts";
 import type { FabricLedger } from "./ledger.ts";
 
 /** Builds the trust file's entry for a channel that a notary shows in its status. Undefined for other ledgers. */
@@ -13,16 +15,7 @@ export function fabricEntry(
 
 /** @throws MALFORMED_TRUST_FILE */
 export function parseFabricLedger(value: unknown, jsonPath: string): FabricLedger {
-  const ledger = asObject(value, jsonPath, ["kind", "name", "channel", "chaincode", "configurations"]);
-  const text = (member: string): string => asString(ledger[member], `${jsonPath}.${member}`);
-  return {
-    kind: "fabric",
-    name: text("name"),
-    channel: text("channel"),
-    chaincode: text("chaincode"),
-    ...(ledger["configurations"] === undefined
-      ? {}
-      : { configurations: asHexes(ledger["configurations"], `${jsonPath}.configurations`, 32) }),
-    basis: "the trust file",
-  };
+  const configurations = v.exactOptional(v.array(hex(32)));
+  const entry = object({ kind: v.literal("fabric"), name: text, channel: text, chaincode: text, configurations });
+  return { ...checkMember(value, jsonPath, entry), basis: "the trust file" };
 }

@@ -67,7 +67,7 @@ test("an anchor on a channel that the trust file leaves out, or names without it
 test("a mistake in a channel's entry is refused, and named", () => {
   for (const [mistake, jsonPath] of [
     [{ chaincode: undefined }, "ledgers[0].chaincode"],
-    [{ configurations: ["0x12"] }, "ledgers[0].configurations"],
+    [{ configurations: ["0x12"] }, "ledgers[0].configurations[0]"],
     [{ chainId: 1 }, "ledgers[0]"],
     [{ kind: "fabrik" }, "ledgers[0].kind"],
   ] as const)
