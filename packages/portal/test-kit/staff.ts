@@ -12,13 +12,22 @@ import type { TestServer } from "../../server/test-kit/notary.ts";
 import type { OpenOptions } from "./browser.ts";
 
 /** The session cookie of a user with exactly these roles. */
-export async function sessionOf(
+export function sessionOf(
   server: TestServer,
   name: string,
   ...roles: readonly Role[]
 ): Promise<Pick<OpenOptions, "storageState">> {
+  return sessionAt(Math.floor(Date.now() / 1000), server, name, roles);
+}
+
+/** As `sessionOf`, for a notary with a clock of its own. @param at whole seconds of Unix time */
+export async function sessionAt(
+  at: number,
+  server: TestServer,
+  name: string,
+  roles: readonly Role[],
+): Promise<Pick<OpenOptions, "storageState">> {
   const id = randomBytes(32).toString("base64url");
-  const at = Math.floor(Date.now() / 1000);
   const storage = await openStorage(dataFolder(server.data), server.database);
   const store = await openAccessStore(storage).finally(storage.close);
   const session = { key: hashSecret(id), name, roles, provider: undefined, startedAt: at, seenAt: at };
