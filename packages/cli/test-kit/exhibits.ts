@@ -143,7 +143,10 @@ export const kinds: Readonly<Record<string, (stage: Stage) => Promise<Made>>> = 
   },
   async row({ server, fate, now }) {
     const statement = (claims?: Partial<StatementClaims>) => server.issuer.statement({ issuedAt: now(), ...claims });
-    const text = await inventRowProof({ ...server, issuer: { ...server.issuer, statement } }, { id: "7", owner: "Ana" });
+    const text = await inventRowProof(
+      { ...server, issuer: { ...server.issuer, statement } },
+      { id: "7", owner: "Ana" },
+    );
     const entry = Uint8Array.fromBase64(JSON.parse(text).evidence.proof, { alphabet: "base64url" });
     return { name: "row.json", bytes: encodeUtf8(fate === "altered" ? text.replace('"Ana"', '"Eva"') : text), entry };
   },

@@ -29,15 +29,20 @@ interface Scene extends Stage {
 type Place = (made: Made, scene: Scene) => Promise<string | undefined>;
 
 const indexOf = ({ entry }: Made) => parseProofFile(entry).receipts[0]?.index;
-/** Whether the entry alone has the fate of the content. A stamp has an entry of its own, and a forged code has none. */
-const isOfEntry = ({ paper }: Made, { fate }: Scene) => fate !== "altered" && !(paper && fate === "signer not entitled");
+/** Pages and certificates of entries never see the content, so the other kinds are plain files to them. */
+const ofEntries = ["deed.bin", "extract.pdf", "birth.sd-jwt", "row.json", "camera.mp4"];
+const isOfEntry = ({ name }: Made, { fate }: Scene) => fate !== "altered" && ofEntries.includes(name);
 
 const places: Readonly<Record<string, Place>> = {
   async judge({ name, bytes, proof, paper }, { server, trust }) {
     const exhibit = paper ? { paper } : { name, proof, digest: sha256(bytes), content: contentOf(bytes) };
     const reached = reachNotary({ url: server.url });
     const pins = { list: () => [], add() {} };
-    const answer = await judgeContent(exhibit, { trust: parseTrustFile(readFileSync(trust, "utf8")), pins, reach: () => reached });
+    const answer = await judgeContent(exhibit, {
+      trust: parseTrustFile(readFileSync(trust, "utf8")),
+      pins,
+      reach: () => reached,
+    });
     return Array.isArray(answer.contents) ? answer.contents[0].found.answer.verdict : answer.verdict;
   },
   async command({ name, paper }, { server, trust, home }) {

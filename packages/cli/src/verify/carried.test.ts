@@ -47,8 +47,14 @@ test("a revoked deed stays revoked under any number of stamps, sealed or with a 
   const again = await seal(stamped(filed.pdf), { subject: "appeal" });
   const before = await judge(again.pdf);
   assert.equal(before.verdict, "verified");
-  assert.deepEqual(before.seals?.map(({ report }) => report?.statement?.subject), ["filing", "R-1"]);
-  await register(server, { content: original, claims: { subject: "R-1", relation: relationTo(deed, "revokes", "void") } });
+  assert.deepEqual(
+    before.seals?.map(({ report }) => report?.statement?.subject),
+    ["filing", "R-1"],
+  );
+  await register(server, {
+    content: original,
+    claims: { subject: "R-1", relation: relationTo(deed, "revokes", "void") },
+  });
   for (const answer of [
     await judge(again.pdf),
     await judge(filed.file.buffer, { proof: filed.proof.buffer }),
@@ -83,7 +89,10 @@ test("seals that are too many to check are not passed over", async (t) => {
 
 async function present(text: string, signer: Signer, claims: object = {}, typ = "kb+jwt"): Promise<string> {
   const hash = encodeBase64Url(sha256(encodeUtf8(text)));
-  const parts = [{ typ, alg: "ES256" }, { iat: 1, nonce: "n1", aud: "bank", sd_hash: hash, ...claims }];
+  const parts = [
+    { typ, alg: "ES256" },
+    { iat: 1, nonce: "n1", aud: "bank", sd_hash: hash, ...claims },
+  ];
   const signed = parts.map((part) => encodeBase64Url(encodeUtf8(JSON.stringify(part)))).join(".");
   return `${text}${signed}.${encodeBase64Url(await signer.sign(encodeUtf8(signed)))}`;
 }
@@ -94,13 +103,16 @@ test("a credential verifies only as the register issued it, and as its holder pr
   const fields = { name: "Ana Díaz", "date-of-birth": "2020-03-04" };
   await createRegisterClient(client).importRecords("births", { records: [{ number: "B1", holders: [], fields }] });
   const [holder, stranger] = [createIssuer().signer, createIssuer().signer];
-  const issue = async (request: object) => (await createRegisterDataClient(client).credential("births", "B1", request)).credential;
+  const issue = async (request: object) =>
+    (await createRegisterDataClient(client).credential("births", "B1", request)).credential;
   const [bound, free] = [await issue({ holderKey: encodeBase64Url(encodeCoseKey(holder.publicKey)) }), await issue({})];
   const presented = await present(bound, holder);
   const forged = await issueCredential(await readCredential(free), server.issuer.signer);
   await register(server, { content: signedPart(forged), claims: { contentType: credentialContentType } });
   const unsigned = free.replace(/\.[\w-]+~/, ".AAAA~");
-  const whole = async (text: string) => ({ proof: (await register(server, { content: encodeUtf8(text) })).proof.buffer });
+  const whole = async (text: string) => ({
+    proof: (await register(server, { content: encodeUtf8(text) })).proof.buffer,
+  });
   const asked = { nonce: "n1", audience: "bank" };
   const cases: [why: string, text: string, more: Exhibit, verdict: string, binding?: string][] = [
     ["issued to no key", free, {}, "verified", "none"],
@@ -115,7 +127,12 @@ test("a credential verifies only as the register issued it, and as its holder pr
     ["with another kind of token", await present(bound, holder, {}, "JWT"), {}, "invalid"],
     ["for another nonce", presented, { nonce: "n2" }, "invalid"],
     ["for another audience", presented, { audience: "shop" }, "invalid"],
-    ["with parts taken out since", (await discloseOnly(presented, ["name"])) + presented.slice(bound.length), {}, "invalid"],
+    [
+      "with parts taken out since",
+      (await discloseOnly(presented, ["name"])) + presented.slice(bound.length),
+      {},
+      "invalid",
+    ],
     ["forged, and registered under a free subject", forged, {}, "untrusted"],
     ["forged, and registered as a whole", forged, await whole(forged), "untrusted"],
     ["without a signature, and registered as a whole", unsigned, await whole(unsigned), "invalid"],
@@ -123,6 +140,10 @@ test("a credential verifies only as the register issued it, and as its holder pr
   ];
   for (const [why, text, more, verdict, binding] of cases) {
     const answer = await judge(text, more);
-    assert.deepEqual([answer.verdict, answer.report?.verdict, answer.credential?.binding], [verdict, verdict, binding], why);
+    assert.deepEqual(
+      [answer.verdict, answer.report?.verdict, answer.credential?.binding],
+      [verdict, verdict, binding],
+      why,
+    );
   }
 });

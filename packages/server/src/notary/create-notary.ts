@@ -271,7 +271,15 @@ async function compose(
         revoked ? { thumbprint: id, revokedAt: new Date(revoked.at * 1000).toISOString(), reason: revoked.reason } : [],
       );
       return printer.print(
-        { ...wanted, proof, revokedIssuers, registeredAt, trust: ownTrust(signer, options), now: now(), agency },
+        {
+          ...wanted,
+          proof,
+          revokedIssuers,
+          registeredAt,
+          trust: ownTrust(signer, await currency.ownKeys(), options),
+          now: now(),
+          agency,
+        },
         stranger,
       );
     },
@@ -297,11 +305,16 @@ const afterServing =
   "copy is lost for good, create a new log (docs/restore.md).";
 
 /** The trust that the notary verifies with: its own keys and its witnesses' keys. */
-function ownTrust({ origin, verifierKeys, receiptKeyThumbprint }: HeadSigner, options: NotaryOptions): Trust {
+function ownTrust(
+  { origin, verifierKeys, receiptKeyThumbprint }: HeadSigner,
+  keys: readonly Uint8Array[],
+  options: NotaryOptions,
+): Trust {
   const log = { origin, verifierKeys, receiptKeys: [receiptKeyThumbprint], basis: "the notary's own keys" };
   return {
     ...emptyTrust,
     logs: [log],
+    operators: [{ origin, keys, by: "log" }],
     witnesses: witnessKeysOf(options),
     quorum: quorumOf(options),
     witnessGroup: options.witnessGroup,
