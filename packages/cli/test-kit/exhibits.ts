@@ -101,11 +101,10 @@ async function stored({ server }: Stage, { bytes, entry }: Made): Promise<string
   return ((await response.json()) as { id: string }).id;
 }
 
-async function extract({ server }: Stage, number: string): Promise<{ pdf: Uint8Array; entry: Uint8Array }> {
+async function extract({ server }: Stage, number: string): Promise<{ pdf: Uint8Array; proof: Uint8Array }> {
   const registrar = createRegisterClient({ url: server.url, token: server.token });
   await registrar.importRecords("land", { records: [{ number, holders: [{ name: "Ana Díaz", share: [1, 1] }] }] });
-  const { pdf } = await registrar.extract("land", number);
-  return { pdf, entry: openSealedPdf(pdf)?.proof as Uint8Array };
+  return registrar.extract("land", number);
 }
 
 export const kinds: Readonly<Record<string, (stage: Stage) => Promise<Made>>> = {
@@ -123,7 +122,8 @@ export const kinds: Readonly<Record<string, (stage: Stage) => Promise<Made>>> = 
     return { ...outer, name: "filed.pdf", entry: stage.fate === "signer not entitled" ? outer.entry : inner.entry };
   },
   async extract(stage) {
-    const { pdf, entry } = await extract(stage, "1");
+    const { pdf } = await extract(stage, "1");
+    const entry = openSealedPdf(pdf)?.proof as Uint8Array;
     if (stage.fate === "signer not entitled") return { ...(await sealed(stage, stamped(pdf))), name: "extract.pdf" };
     return { name: "extract.pdf", bytes: handled(stage, pdf, 12), entry };
   },
@@ -170,7 +170,7 @@ export const kinds: Readonly<Record<string, (stage: Stage) => Promise<Made>>> = 
     return { name: "deeds.zip", bytes: testZip([[name, bytes]]), entry };
   },
   async "QR code"(stage) {
-    const { pdf, entry } = await extract(stage, "2");
+    const { pdf, proof: entry } = await extract(stage, "2");
     let fragment = scan(pdf).split("#")[1] ?? "";
     if (stage.fate === "signer not entitled")
       ({ fragment } = await signPaper(parsePaper(fragment).facts, stage.server.issuer.signer, 900));
@@ -179,7 +179,17 @@ export const kinds: Readonly<Record<string, (stage: Stage) => Promise<Made>>> = 
   },
 };
 
-export const fates = {
+export type Fate =
+  | "good"
+  | "altered"
+  | "revoked"
+  | "superseded"
+  | "signer revoked"
+  | "signer not entitled"
+  | "status old"
+  | "status in the future";
+
+export const fates: Readonly<Record<Fate, Verdict>> = {
   good: "verified",
   altered: "altered",
   revoked: "revoked",
@@ -188,9 +198,7 @@ export const fates = {
   "signer not entitled": "untrusted",
   "status old": "incomplete",
   "status in the future": "incomplete",
-} as const satisfies Record<string, Verdict>;
-
-export type Fate = keyof typeof fates;
+};
 
 /** Lets the fates happen that come after the registration. */
 export async function befall(stage: Stage, all: readonly Made[]): Promise<void> {

@@ -82,7 +82,7 @@ test("an amendment may contain the document that it replaces, and a stamp may no
 test("seals that are too many to check are not passed over", async (t) => {
   const { judge, seal } = await start(t);
   const deed = await seal(testPdf("deed"));
-  const closing = /%Attestry-Seal[^]*$/.exec(Buffer.from(deed.pdf).toString("latin1"))?.[0] ?? "";
+  const closing = /%Attestry-Seal.*$/s.exec(Buffer.from(deed.pdf).toString("latin1"))?.[0] ?? "";
   const decoys = new Uint8Array(Buffer.concat([deed.pdf, encodeUtf8(closing.repeat(16))]));
   assert.equal((await judge((await seal(stamped(decoys))).pdf)).verdict, "incomplete");
 });
