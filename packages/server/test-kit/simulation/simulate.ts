@@ -44,13 +44,17 @@ export async function simulate(t: TestContext, seed: string, database: string, t
   const earlier = await tables.read();
   await play(rounds.honest / 2);
   await checkAll(world, tables, where);
+  const count = (pattern: RegExp): number => trace.filter((line) => pattern.test(line)).length;
+  assert.ok(count(/ fails: /) >= 5, "the faults hit too few writes");
+  assert.ok(count(/: done$/) > 4 * count(/: UNAVAILABLE_/), "the notaries refuse too much");
 
   const location = temporaryFolder(t);
   await backUp({ ...where, location });
   await editTables(world, tables, earlier);
   await play(rounds.edited);
   for (const member of world.members) await member.stop();
-  assert.deepEqual((await repair({ ...where, from: { location } })).needsBackup, []);
+  const { ok, needsBackup, findings } = await repair({ ...where, from: { location } });
+  assert.ok(ok, `the repair leaves: ${[...needsBackup, ...findings.map(({ message }) => message)].join(" | ")}`);
   trace.push("repaired");
   world.isEdited = false;
   for (const member of world.members) await member.start();
