@@ -60,7 +60,8 @@ test("status proofs verify offline; a false map root is detected; a notary that 
   const { size, rootHash, time } = notary.status.head;
   const about = { after: { origin: notary.origin, size, rootHash }, mapRoot: { ownKeys: [], registers: [] } };
   const claims = { ...mapRootKind, ...about, issuer: notary.receiptKeyUri, issuedAt: time };
-  await server.batch([await signStatement({ ...claims, digest: sha256(encodeUtf8("")) }, notary.signForLedger)]);
+  const root = await signStatement({ ...claims, digest: sha256(encodeUtf8("")) }, notary.signForLedger);
+  await notary.register([root], { isSignedHere: true });
   const alarm = await monitor();
   const kinds = alarm.findings.map(({ kind, index }: { kind: string; index: number }) => [kind, index]);
   assert.deepEqual([alarm.verdict, kinds, alarm.map.roots], ["alarm", [["map", size]], 1]);

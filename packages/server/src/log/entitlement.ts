@@ -80,7 +80,7 @@ export function createEntitlement(options: EntitlementOptions): CheckEntitled {
   async function checkOwned({ entry, key }: CheckedStatement): Promise<void> {
     if (own().has(key)) {
       if (await own().state.isInForce(key.thumbprint)) return;
-      throw refusal("This key of the notary was replaced, and can no longer register statements.");
+      throw refusal("This is a replaced key of the notary, or a key of its log. It cannot register statements.");
     }
     const statement = parseStatement(entry);
     if (ownerOf(statement) === "guard") return lock.run(() => checkGuard(statement));

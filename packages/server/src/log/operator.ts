@@ -29,12 +29,17 @@ export function receiptKeysOf(log: Pick<HeadSigner, "receiptKeyThumbprint" | "ke
   return [log.receiptKeyThumbprint, ...log.keyChanges.map(({ from }) => keyThumbprint(from.es256))];
 }
 
-/** @param keys and `current` as for `createOwnState` */
+/**
+ * @param filed the notary's keys, as `readOwnKeys` gives them
+ * @param current the key that signs now, once it is opened
+ */
 export async function signOwnKeys(
   { signer, log, name }: OwnKeysOptions,
-  keys: readonly PublicKey[],
+  filed: readonly PublicKey[],
   current?: PublicKey,
 ): Promise<OwnKeys> {
+  const isListed = current === undefined || filed.some(({ bytes }) => equalBytes(bytes, current.bytes));
+  const keys = isListed ? filed : [...filed, current];
   const thumbprints = keys.map(keyThumbprint);
   const listed = [...thumbprints, ...receiptKeysOf(signer)];
   return {
