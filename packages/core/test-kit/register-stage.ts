@@ -67,7 +67,12 @@ const filesOf: Readonly<Record<"land" | "births" | "court-orders" | "deeds", str
  * @param page the URL of the page on which passkeys sign approvals
  */
 export function rulesFor(register: keyof typeof filesOf = "land", ledger?: LedgerAddress, page?: string): Rules {
-  return parseRules(ledger === undefined ? filesOf[register] : appoint(filesOf[register], {}, page, ledger));
+  return parseRules(ruleFileFor(register, ledger, page));
+}
+
+/** The text of those rules. */
+export function ruleFileFor(register: keyof typeof filesOf, ledger?: LedgerAddress, page?: string): string {
+  return ledger === undefined ? filesOf[register] : appoint(filesOf[register], {}, page, ledger);
 }
 
 interface Lodged {

@@ -1,25 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Played, playMoves } from "../../test-kit/register-generated.ts";
+import { recording } from "../../test-kit/register-recording.ts";
 import { Stage } from "../../test-kit/register-stage.ts";
-import { type Application, embeddedEngine, type RegisterEngine } from "./port.ts";
-import { encodeRegisteredStep } from "./registered.ts";
 import { createReplay, type Replay } from "./replay.ts";
-import { encodeStep } from "./step.ts";
-
-/** The engine, wrapped to collect each allowed step as a notary would log it. */
-function recording(): { engine: RegisterEngine; steps: Uint8Array[] } {
-  const steps: Uint8Array[] = [];
-  const decide = async (application: Application): ReturnType<RegisterEngine["decide"]> => {
-    const decision = await embeddedEngine.decide(application);
-    const { step, approvals, now, orders = [] } = application;
-    const relied = orders.map(({ order, approvals }) => ({ order, approvals }));
-    if (decision.decision === "register")
-      steps.push(encodeRegisteredStep({ step: encodeStep(step), approvals, orders: relied, entered: now }));
-    return decision;
-  };
-  return { engine: { name: "recorded", decide }, steps };
-}
 
 async function replayed(stage: Stage, steps: readonly Uint8Array[]): Promise<Replay> {
   const replay = createReplay([stage.rules]);

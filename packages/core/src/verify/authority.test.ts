@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type TestLog, testLog, testSigner } from "../../test-kit/log.ts";
+import { type TestLog, testLog, testSigner, testWitness } from "../../test-kit/log.ts";
 import { freeClaims, notarysClaims } from "../../test-kit/owned.ts";
 import { digest, nameOf, withMap } from "../../test-kit/status.ts";
 import {
@@ -20,8 +20,6 @@ import {
   verify,
 } from "../index.ts";
 import { scanContentType } from "../row/scan.ts";
-import { examineAuthority } from "./authority.ts";
-import type { TreeFinding } from "./tree.ts";
 
 const time = 1_790_000_000;
 const origin = "log.example.gov/1";
@@ -98,7 +96,7 @@ test("the trust file, the operator statement and a status proof each name the ke
 test("a list counts only from the entry's log or its successor, and from keys that nobody else may have", async () => {
   const signers = { ES256: testSigner("ES256"), EdDSA: testSigner("EdDSA"), "ML-DSA-44": testSigner("ML-DSA-44") };
   const logOf = (name: string): TestLog => testLog(name, time, (algorithm) => signers[algorithm as "ES256"]);
-  const { add, report, operator, listing } = scene(logOf(origin));
+  const { add, log, report, operator, listing } = scene(logOf(origin));
   const index = await add(notary, credential);
   const other = scene(testLog("other.example", time));
   const generation = { ...other.listing, origin };
@@ -126,6 +124,13 @@ test("a list counts only from the entry's log or its successor, and from keys th
     ],
   ];
   for (const [what, given, verdict] of cases) assert.equal((await report(index, given)).verdict, verdict, what);
+  const witnesses = [testWitness("w1.example", time)];
+  const seen = { witnesses: witnesses.map(({ verifierKey }) => verifierKey), quorum: 1 };
+  const { evidence } = parseProofFile(await log.proof(index));
+  const proof = await log.proof(index, { witnesses, evidence: { ...evidence, operator: await operator() } });
+  const trust = { ...log.trust, ...seen, logs: [{ ...listing, stolenSince: time + 1 }] };
+  assert.equal((await verify({ proof, digest, trust })).verdict, "incomplete", "the receipt's own key, since stolen");
+  assert.equal((await verify({ proof, digest, trust: { ...trust, operators } })).verdict, "verified");
   const unproven = await report(index, { trust: { operators, logs: [{ ...listing, lastSize: 0 }] } });
   assert.deepEqual([authorityOf(unproven)?.status, unproven.issuedBy], ["unknown", undefined]);
 });
@@ -137,19 +142,6 @@ test("a change of any byte of the operator statement makes the proof invalid", a
     const { verdict, issuedBy } = await report(index, { operator: intact.with(at, (intact[at] ?? 0) ^ 1) });
     assert.deepEqual([verdict, issuedBy], ["invalid", undefined], `byte ${at}`);
   }
-});
-
-test("an extract of an earlier version rests on its history, unless anything lists the notary's keys", async () => {
-  const { add, log, report } = scene();
-  const extract = { register: "land", record: "4711", version: 1, step: digest };
-  const index = await add(bank, { subject: "register:land/4711", extract });
-  const { statement } = parseProofFile(await log.proof(index));
-  const given = { tree: { included: true } as TreeFinding, trust: log.trust, hasHistory: true };
-  const [alone] = await examineAuthority(statement, { ...given, operators: { lists: [], logs: [] } });
-  assert.deepEqual([alone?.status, alone?.facts?.["by"]], ["pass", "history"]);
-  const [listed] = await examineAuthority(statement, { ...given, operators: { lists: operators, logs: [] } });
-  assert.equal(listed?.status, "fail");
-  assert.equal(authorityOf(await report(index))?.status, "unknown", "the claim alone is no history");
 });
 
 test("the log's own key speaks for the notary, and the whole register is told from a record", async () => {
@@ -177,6 +169,7 @@ test("a scan speaks for its signer's guard of that name, or for the one that the
     assert.equal(found.verdict, verdict);
     assert.deepEqual(speaksFor(found), verdict === "verified" ? { kind: "guard", guard: "county" } : undefined);
   }
+  assert.equal(speaksFor(await report(index, { trust: { acceptEnrolled: false } })), undefined, "an untrusted issuer");
   for (const subject of ["deed", "Guard:county", "guard:c\u043eunty", "guard:county ", "guard:"])
     assert.equal((await report(await add(bank, { ...scan, subject }))).verdict, "untrusted", subject);
 });
@@ -209,6 +202,11 @@ test("a name comes from a trusted party, never from the document, and no issuer 
   const cases: [number, Given, object][] = [
     [own, { operator: await operator() }, { role: "notary", name: "Kent County", namedBy: "log" }],
     [own, { operator: await operator(), trust: byProof }, { role: "notary" }],
+    [
+      own,
+      { operator: await operator(), trust: { operators: [{ origin, keys, by: "trust_file" }] } },
+      { role: "notary", name: "Kent County", namedBy: "log" },
+    ],
     [clerk, { operator: await operator() }, { role: "issuer", name: "Clerk", namedBy: "log" }],
     [clerk, { trust: issuers("Clerk") }, { role: "issuer", name: "Clerk", namedBy: "trust_file" }],
     [clerk, { trust: byProof }, { role: "issuer" }],

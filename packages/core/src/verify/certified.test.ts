@@ -181,3 +181,10 @@ test("a certified issuer may revoke what was signed with an earlier certificate 
     "revoked",
   );
 });
+
+test("a certificate names its holder, but not before the entry's time is proven", async () => {
+  const { issuedBy } = await judge({ trust: rooted });
+  assert.deepEqual([issuedBy?.name, issuedBy?.namedBy], [name, "certificate"]);
+  const { checks } = await judge({ trust: (trust) => ({ ...rooted(trust), logs: [] }) });
+  assert.equal(checks.find((check) => check.name === "issuer")?.status, "unknown");
+});

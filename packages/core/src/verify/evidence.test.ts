@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { KeyObject, sign } from "node:crypto";
 import { test } from "node:test";
+import { amdPlatform } from "../../test-kit/amd-platform.ts";
 import { type Issued, issue, pem } from "../../test-kit/certificates.ts";
 import { type TestPlatform, testPlatform } from "../../test-kit/intel-platform.ts";
 import { testLog, testSigner } from "../../test-kit/log.ts";
@@ -12,6 +13,7 @@ import { collateralParts } from "../evidence/intel/parts.ts";
 import {
   encodeBase64Url,
   encodeHex,
+  encodePemCertificates,
   encodeProofFile,
   encodeUtf8,
   type PublicKey,
@@ -42,6 +44,8 @@ interface Case {
   readonly hardware?: "none" | "lost";
   /** Evidence to carry instead of the platform's quote. */
   readonly bundle?: Uint8Array;
+  /** What the proof file lacks. */
+  readonly lacks?: "key" | "receipt";
 }
 
 /** Verifies a recording that was signed in an enclave of `platform`. `evidence` goes into the trust file. */
@@ -57,8 +61,8 @@ async function judge(platform: TestPlatform, evidence: object[] | undefined, one
   const claims = { issuer: "https://police.example.gov", subject: "cam-7", issuedAt: now, digest: sha256(content) };
   const statement = await signStatement({ ...claims, recording: head, after }, signer);
   const bare = parseProofFile(await log.proof(log.append(statement)));
-  const receipts = bare.receipts.map((receipt) => withTreeEvidence(receipt, {}));
-  const carried = one.hardware === undefined ? { ...bare.evidence, hardware } : bare.evidence;
+  const receipts = (one.lacks === "receipt" ? [] : bare.receipts).map((receipt) => withTreeEvidence(receipt, {}));
+  const carried = { ...(one.lacks !== "key" && bare.evidence), ...(one.hardware === undefined && { hardware }) };
   const proof = encodeProofFile({ ...bare, evidence: carried, receipts, recording });
   const trusted = evidence && parseTrustFile(JSON.stringify({ logs: [], evidence })).evidence;
   const trust: Trust = { ...log.trust, acceptEnrolled: true, evidence: trusted };
@@ -83,6 +87,13 @@ test("the trust file lists the code that may sign, and the verdict names the cod
     [[agent], { key: testSigner() }, ["untrusted", "fail", "VERIFY_EVIDENCE_KEY"]],
     [[agent], { hardware: "none" }, ["untrusted", "fail", "VERIFY_EVIDENCE_NONE"]],
     [[agent], { hardware: "lost" }, ["incomplete", "unknown", undefined]],
+    [
+      [agent],
+      { bundle: encodeEvidenceBundle({ kind: "azure-token", parts: new Map() }) },
+      ["incomplete", "unknown", undefined],
+    ],
+    [[agent], { lacks: "key" }, ["incomplete", "unknown", undefined]],
+    [[agent], { lacks: "receipt" }, ["incomplete", "unknown", undefined]],
     [undefined, { hardware: "none" }, ["verified", "unknown", undefined]],
     [undefined, { hardware: "lost" }, ["verified", "unknown", undefined]],
     [undefined, {}, ["verified", "unknown", undefined]],
@@ -192,4 +203,24 @@ test("evidence that cannot be checked without WebCrypto makes the verdict incomp
   const report = await judge(platform, [camera], { bundle });
   assert.deepEqual(found(report), ["incomplete", "unknown", undefined]);
   assert.match(report.checks.find(({ name }) => name === "evidence")?.detail ?? "", /cannot be checked here/);
+});
+
+test("evidence without the manufacturer's revocation list proves nothing yet", async () => {
+  const [platform, amd, signer] = [
+    await testPlatform("sgx", now - 86_400),
+    await amdPlatform(now - 86_400),
+    testSigner(),
+  ];
+  const report = amd.report(evidenceData(signer.publicKey, after.rootHash));
+  const measurement = encodeHex(report.subarray(0x90, 0xc0));
+  const roots = [encodePemCertificates([amd.root])];
+  const agent = { name: "A", platform: "sev-snp", code: [measurement], firmware: [0, 0, 0, 0], roots };
+  for (const [more, expected] of [
+    [{ crl: await amd.revocations() }, ["verified", "pass", undefined]],
+    [{}, ["incomplete", "unknown", undefined]],
+  ] as const) {
+    const parts = new Map(Object.entries({ report, certificates: amd.certificates, ...more }));
+    const bundle = encodeEvidenceBundle({ kind: "sev-snp", parts });
+    assert.deepEqual(found(await judge(platform, [agent], { bundle, signer })), expected);
+  }
 });

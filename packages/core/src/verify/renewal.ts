@@ -118,8 +118,10 @@ async function coveredState(proof: ProofFile, met: readonly Dated[], context: Re
   const logs = trust.logs.map((log) => (time < (log.stolenSince ?? 0) ? { ...log, stolenSince: undefined } : log));
   // Later statements are taken from the current proof, since they count even if they were made after the renewal.
   // Segments and hardware evidence are taken from it too, since the statement binds them by their hashes.
-  const { hardware, collateral, status } = proof.evidence;
-  const evidence = { ...covered.evidence, ...(hardware && { hardware }), ...(collateral && { collateral }), status };
+  // The operator statement and the status carry their own signatures.
+  const { hardware, collateral, operator, status } = proof.evidence;
+  const newer = { ...(hardware && { hardware }), ...(collateral && { collateral }), ...(operator && { operator }) };
+  const evidence = { ...covered.evidence, ...newer, status };
   return {
     proof: {
       ...covered,

@@ -13,6 +13,7 @@ import {
   verify,
   verifyRecordStatus,
   withStatusProof,
+  withTreeEvidence,
 } from "../index.ts";
 import { encodeStatusProof, parseStatusProof } from "../map/index.ts";
 import { stepContentType } from "../register/subject.ts";
@@ -97,6 +98,13 @@ test("a status proof that does not prove its claim makes its proof file invalid,
     "a root of another log's entries": await (await stateRoot({}, { after })).ofEntry(0),
     "a root that is not signed": encodeStatusProof({ ...good, root: forged }),
     "a root without a receipt": encodeStatusProof({ ...good, root: encodeProofFile({ ...signed, receipts: [] }) }),
+    "a root whose receipt is not signed": encodeStatusProof({
+      ...good,
+      root: encodeProofFile({
+        ...signed,
+        receipts: signed.receipts.map((one) => withTreeEvidence({ ...one, signature: new Uint8Array(64) }, {})),
+      }),
+    }),
     "no entry": encodeStatusProof({ ...good, entry: undefined }),
     "another entry's place": encodeStatusProof({ ...good, entry: ofLate.entry }),
     "no answers": encodeStatusProof({ ...good, answers: [] }),
@@ -124,8 +132,10 @@ test("a later statement that the map lists keeps the verdict open, if its issuer
     const later = [await log.proof(await add(signer, { relation }))];
     const status = await (await stateRoot()).ofEntry(0);
     assert.deepEqual(await result({ carried: before, status, trust: { revokers } }), expected);
-    if (expected === open)
-      assert.deepEqual(await result({ status: before, later, trust: { revokers } }), ["revoked", undefined]);
+    if (expected !== open) continue;
+    assert.deepEqual(await result({ carried: digest, later, trust: { revokers } }), ["revoked", undefined]);
+    const unproven = [await log.proof(2, { evidence: {} })];
+    assert.deepEqual(await result({ status: before, later: unproven, trust: { revokers } }), open);
   }
 });
 
@@ -195,4 +205,22 @@ test("a record's status shows its last step, a later one, or that there is none"
     assert.equal(report.verdict, verdict, `case ${at}`);
     if (verdict === "verified") assert.equal(report.currentAsOf, time);
   }
+});
+
+test("a successor log states the status of its predecessor's entries", async () => {
+  const signers = { ES256: testSigner("ES256"), EdDSA: testSigner("EdDSA"), "ML-DSA-44": testSigner("ML-DSA-44") };
+  const [log, successor] = ["log/1", "log/2"].map((name) => testLog(name, time, (kind) => signers[kind as "ES256"]));
+  assert.ok(log && successor);
+  const proof = await log.proof(await withMap(log, time).add(clerk));
+  successor.append(parseProofFile(proof).statement.entry);
+  const status = await (await withMap(successor, time).stateRoot()).ofEntry(0);
+  const trust = { ...log.trust, logs: [...log.trust.logs, ...successor.trust.logs] };
+  assert.equal((await verify({ proof, digest, trust, status, now: time })).currentAsOf, time);
+});
+
+test("a revocation is never current", async () => {
+  const { add, log, relation, stateRoot, result } = await scene();
+  const index = await add(clerk, { relation });
+  const status = await (await stateRoot()).ofEntry(index);
+  assert.deepEqual(await result({ proof: await log.proof(index), status, digest: undefined }), open);
 });
