@@ -14,6 +14,7 @@ import { parseVerifierKey, signatureType, type VerifierKey } from "./note/vkey.t
 import { parseRenewalRule, type RenewalRule } from "./renewal/rule.ts";
 import { decodeSavedText, isInCodePage } from "./saved-text.ts";
 import { list, object, orUndefined, parsed, parseJson, textThat, v, wholeNumber } from "./schema.ts";
+import type { Operator } from "./statement/operator.ts";
 import { guardOf } from "./statement/owners.ts";
 import { refuse, roots, text, time, trustRefusal } from "./trust-members.ts";
 import { parseQuorum } from "./trust-quorum.ts";
@@ -42,14 +43,6 @@ export interface TrustedIssuer {
   /** CWT `iss` of the statements. */
   readonly issuer: string;
   /** RFC 9679 thumbprints (32 bytes each) of its keys. */
-  readonly keys: readonly Uint8Array[];
-}
-
-/** Who runs a log. */
-export interface Operator {
-  /** The agency's name, such as "Kent County". */
-  readonly name?: string | undefined;
-  /** RFC 9679 thumbprints (32 bytes each) of the keys that the notary signs, or has signed, its own entries with. */
   readonly keys: readonly Uint8Array[];
 }
 

@@ -9,12 +9,19 @@ import { coseAlgorithm, keyThumbprint } from "../cose/key.ts";
 import { encodeSign1, parseSign1, sigStructure } from "../cose/sign1.ts";
 import { type Signer, verifySignature } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
-import type { Operator } from "../trust.ts";
 import { encodeKccs, parseKccs } from "./kccs.ts";
 import { label } from "./labels.ts";
 
 const code = "MALFORMED_PROOF_FILE";
 const contentType = "application/vnd.attestry.operator+cbor";
+
+/** Who runs a log. */
+export interface Operator {
+  /** The agency's name, such as "Kent County". */
+  readonly name?: string | undefined;
+  /** RFC 9679 thumbprints (32 bytes each) of the keys that the notary signs, or has signed, its own entries with. */
+  readonly keys: readonly Uint8Array[];
+}
 
 export interface SignedOperator extends Operator {
   /** Thumbprint of the key that signed it. The caller decides whether that is a trusted log's. */

@@ -188,3 +188,12 @@ test("a certificate names its holder, but not before the entry's time is proven"
   const { checks } = await judge({ trust: (trust) => ({ ...rooted(trust), logs: [] }) });
   assert.equal(checks.find((check) => check.name === "issuer")?.status, "unknown");
 });
+
+test("a certificate whose key cannot sign statements makes the proof invalid", async () => {
+  const { der } = await issue({ subject: "CN=Deeds", by: root, kind: "P-521" });
+  const log = testLog("log.example.gov/1", noon("2026-06-01"));
+  const claims = { issuer: name, subject: "4711", issuedAt: noon("2026-06-01"), digest };
+  const proof = await log.proof(log.append(await signStatement(claims, signerOf(leaf), { chain: [der, root.der] })));
+  const report = await verify({ proof, digest, trust: log.trust });
+  assert.deepEqual([report.verdict, codeOf(report, "issuer_key")], ["invalid", "VERIFY_CERTIFICATE"]);
+});
