@@ -101,7 +101,6 @@ export const parts = [
   "text",
   "ignore",
 ] as const;
-export type Part = (typeof parts)[number];
 
 /** The columns that a mapping names. */
 export function columnsOf(mapping: Mapping): string[] {
