@@ -5,15 +5,20 @@
 
 import { isAttestryError } from "@attestry/core";
 import type { Logger } from "pino";
-import { openTables } from "../db/tables.ts";
+import type { Tables } from "../db/sql/schema.ts";
 import type { DataFolder } from "../folder/data-folder.ts";
 import { readKeyIds, readOwnKeys } from "../keys/own-keys.ts";
+import { createSealCheck } from "../keys/seal.ts";
 import { localUserName } from "../log/issuers/issuers.ts";
+import type { Collection, OwnEvent } from "../log/state/collection.ts";
+import { tablesIn } from "../log/state/rows.ts";
+import { applyEvent } from "../log/state/store.ts";
 import type { Notary } from "../notary/notary.ts";
 import { leading } from "../peers/peers.ts";
 import type { RecordedAction } from "./action-event.ts";
 import { openAdminTokens } from "./admin-token.ts";
 import { type CookieJar, createCookie, type PublicAddress } from "./browser.ts";
+import type { AccessSources, RunningSources } from "./collections/recorded.ts";
 import { type Credentials, createCredentials } from "./credentials.ts";
 import { createEnrollment, type Enrollment, guardIssuers } from "./enrollment.ts";
 import { createIdentify, type Identify } from "./identify.ts";
@@ -21,19 +26,17 @@ import { createInvitations, type Invitations } from "./invitations.ts";
 import { openLateEndings } from "./late-endings.ts";
 import { createLocalLinks, createSharedLinks } from "./links.ts";
 import { startMarkWriter } from "./mark-writer.ts";
-import { copyAccess, findUnshared, hasAccessToMove, recordShared, removeMovedAccess } from "./move.ts";
 import { type NotaryIssuer, openNotaryIssuer } from "./notary-issuer.ts";
 import { openProvider } from "./provider.ts";
 import { type ActionLog, createActionLog } from "./record-action.ts";
-import { adoptTokens, completeAction, findInterrupted, findUnadopted } from "./recovery.ts";
-import { accessSchema } from "./schema.ts";
+import { completeAction, findInterrupted, findUnderWay } from "./recovery.ts";
+import { type AccessTables, accessSchema } from "./schema.ts";
 import { createSessions, type Sessions } from "./sessions.ts";
 import { checkOwnKey, createAbandonedTest, createBehindCheck, followHistory } from "./sharing.ts";
 import { createSignIn, type SignIn } from "./sign-in.ts";
 import { readSignInConfig } from "./sign-in-config.ts";
 import { accessStore } from "./sql-store.ts";
 import { type History, readHistory } from "./state/history.ts";
-import { createAccessReader } from "./state/reader.ts";
 
 export interface Access {
   readonly identify: Identify;
@@ -50,15 +53,16 @@ export interface Access {
   /** Binds a sign-in in progress to its browser. */
   readonly signInCookie: CookieJar;
   readonly actions: ActionLog;
+  /** For `openDerived` and `openSealed`, which read and write a declared collection. */
+  readonly sources: RunningSources;
   /** Signs the notary's own records, including the vault's custody events. */
   readonly ownIssuer: NotaryIssuer;
   readonly address: PublicAddress;
   /** Whether `start` has anything to record right away. */
   readonly hasUnrecorded: boolean;
   /**
-   * Records the actions that an earlier version or an interrupted run left unrecorded, and finishes moving `access.db`
-   * into the shared database. Call it only after the ledgers' check for lost entries has started, since nothing may be
-   * registered on an older copy of the log. Never rejects; a failure is logged.
+   * Records the actions that an interrupted run left unrecorded. Call it only after the ledgers' check for lost entries
+   * has started, since nothing may be registered on an older copy of the log. Never rejects; a failure is logged.
    */
   start(): Promise<void>;
   /** Warnings for the operator about this start. */
@@ -69,6 +73,8 @@ export interface Access {
 export interface AccessParts extends PublicAddress {
   readonly folder: DataFolder;
   readonly notary: Notary;
+  /** Every collection whose rows an administrative action may change. */
+  readonly collections: readonly Collection<object, AccessSources>[];
   readonly adminToken: string;
   /** Whether the notary was started with `--serve-only`, because its data may be an older copy. */
   readonly serveOnly?: boolean | undefined;
@@ -93,9 +99,8 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
   const keys = await readOwnKeys(folder);
   if (peers !== undefined && !serveOnly) await checkOwnKey(peers.notes, ownIssuer, keys);
   await using opening = new AsyncDisposableStack();
-  const tables = opening.adopt(await openTables(storage, accessSchema), (one) => one.close());
-  const moved = await copyAccess(storage, tables, ownIssuer.state);
-  const store = accessStore(tables);
+  const tables = tablesIn(opening.use(new AsyncDisposableStack()), () => storage, { readOnly: false });
+  const store = accessStore((await tables(accessSchema)) as Tables<AccessTables>);
   const markWriter = await startMarkWriter({ path: folder.mark, issuer: ownIssuer, keys, notary, logger });
   opening.defer(markWriter.close);
   const read = isShared
@@ -113,9 +118,21 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
     return next;
   }
   const common = { store, issuer: ownIssuer, history, isShared, now };
-  const actions = createActionLog({ ...common, kept: () => markWriter.mark });
+  const sources: RunningSources = {
+    ...{ tables, storage, history, origin: notary.origin, seal: ownIssuer.seal, isSealed: ownIssuer.isSealed },
+    isSealedNow: createSealCheck([ownIssuer.publicKey]),
+    isWhole: async () => true, // a row that no known action explains is refused in any case
+    underWay: () => findUnderWay(store, history),
+    get own() {
+      return ownIssuer.state;
+    },
+    get mark() {
+      return markWriter.mark;
+    },
+  };
+  const writeRows = (action: OwnEvent): Promise<void> => applyEvent(parts.collections, sources, action);
+  const actions = createActionLog({ ...common, writeRows, kept: () => markWriter.mark });
   const checkCurrent = isShared ? createBehindCheck(notary, serveOnly ? now() : undefined) : undefined;
-  const reader = createAccessReader({ ...common, checkCurrent });
   const first = await history().catch((err: unknown) => {
     if (!isAttestryError(err) || err.code !== "FATAL_CORRUPT") throw err;
     logger.error({ err }, "the log is damaged, so no token and no issuer can be checked");
@@ -139,19 +156,10 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
   const revoked = new Set(revokedIssuers(interrupted));
   opening.defer(await guardIssuers(guardParts, revoked));
   const complete = async (action: RecordedAction): Promise<void> =>
-    completeAction({ store, history: await history(), actions, now }, action);
+    completeAction({ store, history: await history(), actions, writeRows, now }, action);
   for (const action of interrupted) await complete(action);
   const late = await openLateEndings({ path: folder.unloggedEndings, actions, issuer: ownIssuer, peers, logger });
   opening.defer(late.close);
-  const hasUnshared = first !== undefined && isShared && (await findUnshared(first, ownIssuer.state)).length > 0;
-  const hasUnadopted = first !== undefined && (await findUnadopted(first, ownIssuer.state)).length > 0;
-  const hasEarlier = hasUnshared || hasUnadopted || hasAccessToMove(storage);
-  async function recordEarlier(): Promise<void> {
-    if ((await notary.checkBehind()) !== undefined) return;
-    await adoptTokens({ store, history: await history(), actions, now }, ownIssuer.state, moved);
-    if (isShared) await recordShared(await history(), ownIssuer.state, actions, now());
-    await removeMovedAccess(notary);
-  }
   // The leader completes the actions of a notary that has died, since that notary may never start again.
   peers?.onBeat(async () => {
     await history();
@@ -164,9 +172,9 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
   });
   const adminFile = { path: folder.adminToken, token: adminToken };
   const admin = await openAdminTokens({ ...adminFile, issuer: ownIssuer, late, catchUp: history, peers, logger });
-  const credentials = createCredentials({ store, reader, actions, now });
-  const sessions = createSessions({ store, reader, issuer: ownIssuer, actions, late, now });
-  const invitations = createInvitations(store, reader, ownIssuer);
+  const credentials = createCredentials({ store, sources, checkCurrent, actions, now });
+  const sessions = createSessions({ store, sources, checkCurrent, actions, late, now });
+  const invitations = createInvitations(store, sources);
   const links = isShared ? createSharedLinks({ invitations, late, now, logger }) : createLocalLinks(now);
   const address: PublicAddress = { publicUrl };
   const sessionCookie = createCookie("attestry-session", address);
@@ -190,16 +198,11 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
     signIn: createSignIn({ providers, links, issuer: ownIssuer, now }),
     signInCookie: createCookie("attestry-sign-in", address),
     actions,
+    sources,
     ownIssuer,
     address,
-    hasUnrecorded: hasEarlier || late.isWaiting,
-    async start() {
-      if (hasEarlier)
-        await recordEarlier().catch((err: unknown) =>
-          logger.error({ err }, "the upgrade of tokens and actions is not finished; the next start continues it"),
-        );
-      await late.start();
-    },
+    hasUnrecorded: late.isWaiting,
+    start: late.start,
     warnings: admin.warnings,
     close: () => opened.disposeAsync(),
   };

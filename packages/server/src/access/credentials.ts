@@ -2,18 +2,22 @@
  * API tokens and client certificates: adds, lists and revokes them, and finds the principal that each belongs to. A
  * token is returned only when it is created; only its hash is stored.
  */
+
 import { AttestryError } from "@attestry/core";
 import { certificateName, isOfForm, tokenName } from "@attestry/core/client";
+import { fallbackIf, hasCode } from "@attestry/core/fallback";
 import { createLock } from "@attestry/core/lock";
 import type { Proved } from "../log/map/own-state.ts";
+import { openStore } from "../log/state/store.ts";
+import { credentialRows, loggedCredential } from "./collections/credentials.ts";
+import type { HistorySources } from "./collections/recorded.ts";
 import type { ActionLog } from "./record-action.ts";
-import { unlessGone } from "./recovery.ts";
 import { isRole, localPrincipal, type Principal, type Role } from "./roles.ts";
 import { hashSecret, newSecret } from "./secrets.ts";
 import { useInterval } from "./sessions.ts";
+import { toCredential } from "./sql-store.ts";
 import { stateEnding } from "./state/endings.ts";
-import type { AccessReader, AccessWriter } from "./state/reader.ts";
-import type { Credential, Invitation } from "./store.ts";
+import type { AccessStore, Credential, Invitation } from "./store.ts";
 
 export interface NewCredential {
   /** 1 to 64 letters, digits, dots, dashes, underscores and inner spaces. */
@@ -53,15 +57,37 @@ export interface Credentials {
 const tokenForm = /^atk_[A-Za-z0-9_-]{43}$/;
 
 export interface CredentialsParts {
-  readonly store: AccessWriter;
-  readonly reader: AccessReader;
+  readonly store: AccessStore;
+  readonly sources: HistorySources;
+  /** On a shared database: rejects if that may be an older copy, without the revocation of a credential. */
+  readonly checkCurrent: (() => Promise<void>) | undefined;
   readonly actions: ActionLog;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
 }
 
-export function createCredentials({ store, reader, actions, now }: CredentialsParts): Credentials {
+export function createCredentials({ store, sources, checkCurrent, actions, now }: CredentialsParts): Credentials {
   const lock = createLock();
+  const rows = openStore(credentialRows, sources);
+
+  /** The newest credential with that lookup key, revoked or not. @throws UNAVAILABLE_MISMATCH */
+  async function find(kind: Credential["kind"], key: string): Promise<Proved<Credential> | undefined> {
+    const stored = await store.findCredential(kind, key);
+    if (stored === undefined) return undefined;
+    await checkCurrent?.();
+    const { row, refusal } = await rows.check(stored);
+    const credential = row && (toCredential(row) as Proved<Credential>);
+    if (refusal !== undefined && credential?.revokedAt === undefined) throw refusal;
+    return credential?.kind === kind && credential.key === key ? credential : undefined;
+  }
+
+  async function list(): Promise<Credential[]> {
+    const stored = new Map((await store.listCredentials()).map((one) => [one.id, one]));
+    return Array.fromAsync((await sources.history()).expected.tokens, async ([id, token]) => {
+      const { key, lastUsedAt = null } = stored.get(id) ?? {};
+      return toCredential({ ...(await loggedCredential(sources.own, id, token, key)), last_used_at: lastUsedAt });
+    });
+  }
 
   async function principalOf(credential: Proved<Credential>): Promise<Principal> {
     const { id, name, kind, roles, expiresAt, lastUsedAt, revokedAt } = credential;
@@ -82,7 +108,7 @@ export function createCredentials({ store, reader, actions, now }: CredentialsPa
         const token = wanted.certificate === undefined ? `atk_${newSecret()}` : undefined;
         const credential = newCredential(wanted, token, time);
         const { id, kind, key, name, roles, expiresAt } = credential;
-        const others = (await reader.credentials()).filter(({ revokedAt }) => revokedAt === undefined);
+        const others = (await list()).filter(({ revokedAt }) => revokedAt === undefined);
         if (others.some((other) => other.name === name || (other.kind === kind && other.key === key))) {
           throw new AttestryError("CONFLICT_EXISTS", "The name or certificate is in use. Revoke that one first.");
         }
@@ -90,34 +116,36 @@ export function createCredentials({ store, reader, actions, now }: CredentialsPa
         const facts = { id, kind, name, roles: [...roles], expiresAt: expiresAt ?? null, certificate };
         const states = invitation === undefined ? [] : [stateEnding(`code ${invitation.key}`, time)];
         const action = { action: "token-added", facts, details: { key }, states, time } as const;
-        await actions.perform(who, action, () => store.addCredential(credential));
+        await actions.perform(who, action);
         return { credential, token };
       }),
 
-    list: reader.credentials,
+    list,
 
     revoke: (who, id) =>
       lock.run(async () => {
-        const found = (await reader.credentials()).find((credential) => credential.id === id);
+        const found = (await list()).find((credential) => credential.id === id);
         if (found === undefined) throw new AttestryError("NOT_FOUND", "No token has this id.");
         if (found.revokedAt !== undefined) throw new AttestryError("NOT_FOUND", "This token is already revoked.");
         const time = now();
         const facts = { id, kind: found.kind, name: found.name };
         const action = { action: "token-revoked", facts, states: [stateEnding(`token ${id}`, time)], time } as const;
-        await actions.perform(who, action, () => store.revokeCredential(id, time).catch(unlessGone));
+        // An edited row must not prevent a revocation, but it raises the alarm before it is overwritten.
+        await rows.read({ id }).catch(fallbackIf(hasCode("UNAVAILABLE_MISMATCH"), undefined));
+        await actions.perform(who, action);
         return { ...found, revokedAt: time };
       }),
 
     async findToken(token: string): Promise<Principal> {
       // The token is looked up by its hash, so the timing of comparisons reveals nothing about it.
-      const found = tokenForm.test(token) ? await reader.credential("token", hashSecret(token)) : undefined;
+      const found = tokenForm.test(token) ? await find("token", hashSecret(token)) : undefined;
       if (found === undefined) throw refused("unknown token");
       return principalOf(found);
     },
 
     async findCertificate(names: readonly string[]): Promise<Principal | undefined> {
       for (const name of names) {
-        const found = await reader.credential("certificate", name);
+        const found = await find("certificate", name);
         if (found !== undefined) return principalOf(found);
       }
       return undefined;

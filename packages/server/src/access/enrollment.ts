@@ -16,8 +16,7 @@ import type { ActionLog } from "./record-action.ts";
 import type { Principal } from "./roles.ts";
 import { stateEnding } from "./state/endings.ts";
 import type { History } from "./state/history.ts";
-import { type IssuerProofParts, loggedRevocation, proveIssuer } from "./state/issuers.ts";
-import { issuerContent } from "./state/sealed.ts";
+import { type IssuerProofParts, issuerContent, loggedRevocation, proveIssuer } from "./state/issuers.ts";
 
 export type ListedIssuer = Omit<Issuer, "material">;
 

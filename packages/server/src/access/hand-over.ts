@@ -2,17 +2,10 @@
  * Replacement of the notary's own key: the log gets the statement that ends the earlier key's validity
  * (docs/format/custody.md).
  */
-import {
-  custodyContentType,
-  encodeCoseKey,
-  equalBytes,
-  handOverKind,
-  keyThumbprint,
-  thumbprintUri,
-} from "@attestry/core";
+import { encodeCoseKey, equalBytes, handOverKind, keyThumbprint, thumbprintUri } from "@attestry/core";
 import type { Logger } from "pino";
 import type { DataFolder } from "../folder/data-folder.ts";
-import { hasStoredKeys, readOwnKeys, saveOwnKeys } from "../keys/own-keys.ts";
+import { readOwnKeys } from "../keys/own-keys.ts";
 import type { Notary } from "../notary/notary.ts";
 import type { NotaryIssuer } from "./notary-issuer.ts";
 
@@ -26,26 +19,6 @@ export interface HandOverParts {
   readonly folder: DataFolder;
   readonly notary: Pick<Notary, "issuers">;
   readonly issuer: NotaryIssuer;
-}
-
-/**
- * Saves the list of the notary's keys. The first release had no such list, so in its folders the first custody event
- * may be signed by an earlier key whose file is gone. That key is then added to the list.
- * @param findFirst Returns the entry of that event.
- */
-export async function adoptFirstSigner(
-  { folder, notary, issuer }: HandOverParts,
-  findFirst: () => Promise<number | undefined>,
-): Promise<void> {
-  const own = await readOwnKeys(folder);
-  const index = (await hasStoredKeys(folder)) ? undefined : await findFirst();
-  const first = index === undefined ? undefined : (await issuer.state.log.entry(index)).statement;
-  const signer = first?.contentType === custodyContentType ? first.key.thumbprint : undefined;
-  const lost = signer === undefined || issuer.state.isOwnKey(signer) ? undefined : notary.issuers.publicKey(signer);
-  await saveOwnKeys(folder, lost === undefined ? own : [lost, ...own]);
-  if (lost === undefined) return;
-  await issuer.reloadKeys();
-  await notary.issuers.reload();
 }
 
 /**

@@ -1,9 +1,9 @@
 /** Enrollment codes of devices. A code is stored as its hash, in a sealed row; its use is a fact in the log. */
 import type { Proved } from "../log/map/own-state.ts";
-import type { NotaryIssuer } from "./notary-issuer.ts";
-import type { AccessReader, AccessWriter } from "./state/reader.ts";
-import { invitationContent } from "./state/sealed.ts";
-import type { Invitation } from "./store.ts";
+import { openSealed } from "../log/state/sealed.ts";
+import type { RunningSources } from "./collections/recorded.ts";
+import { invitationRows } from "./collections/sealed.ts";
+import type { AccessStore, Invitation } from "./store.ts";
 
 export interface Invitations {
   /** Stores the invitation durably, and removes the invitations that expired before `now`. */
@@ -14,15 +14,20 @@ export interface Invitations {
   remove(invitation: Proved<Invitation>): Promise<boolean>;
 }
 
-export function createInvitations(
-  store: AccessWriter,
-  reader: AccessReader,
-  issuer: Pick<NotaryIssuer, "seal">,
-): Invitations {
+export function createInvitations(store: AccessStore, sources: RunningSources): Invitations {
+  const rows = openSealed(invitationRows, sources);
   return {
-    add: async (invitation, now) =>
-      store.addInvitation({ ...invitation, seal: await issuer.seal(invitationContent(invitation)) }, now),
-    find: reader.invitation,
-    remove: ({ key }) => store.removeInvitation(key),
+    async add({ key, name, by, as, expiresAt }, now) {
+      await store.removeOldInvitations(now);
+      await rows.add({ key, name, by, kind: as, expires_at: expiresAt });
+    },
+    async find(key) {
+      if (sources.storage.isShared) await sources.history(); // another notary may have recorded the code's use
+      const [row] = await rows.find({ key });
+      return (
+        row && ({ key, name: row.name, by: row.by, as: row.kind, expiresAt: row.expires_at } as Proved<Invitation>)
+      );
+    },
+    remove: ({ key }) => rows.remove({ key }),
   };
 }

@@ -2,10 +2,12 @@
  * The record of administrative actions, protected against editing: before an action is carried out, the hash of its
  * event is in the log, signed by the notary's own key. The events' bytes are in the access store.
  */
+
 import { AttestryError } from "@attestry/core";
 import type { StatedFact } from "@attestry/core/map";
 import type { Listing } from "../log/map/incomplete.ts";
 import { padFacts } from "../log/map/own-state.ts";
+import type { OwnEvent } from "../log/state/collection.ts";
 import {
   type ActionName,
   actionContentType,
@@ -44,10 +46,11 @@ export interface ActionLog {
    */
   record(who: Principal, action: ActionName, facts: Facts, details?: Facts): Promise<void>;
   /**
-   * Records an action, then calls `apply`. If `apply` is interrupted, `recovery.ts` later completes or cancels the action.
+   * Records an action, writes the rows that it changes in any collection, and then calls `apply`. If that is
+   * interrupted, `recovery.ts` later completes or cancels the action.
    * @throws as `record`; CONFLICT_EXISTS if what it revokes or ends has already ended
    */
-  perform<T>(who: Principal, wanted: WantedAction, apply: () => Promise<T>): Promise<T>;
+  perform<T = void>(who: Principal, wanted: WantedAction, apply?: () => Promise<T>): Promise<T>;
   /** How many actions there are. */
   count(): Promise<number>;
   /** Oldest first. Incomplete while the store lacks an action that the log has. */
@@ -60,6 +63,8 @@ export interface ActionLogParts {
   readonly store: AccessStore;
   readonly issuer: NotaryIssuer;
   readonly history: () => Promise<History>;
+  /** Writes the rows that an action changes. */
+  readonly writeRows?: (action: OwnEvent) => Promise<void>;
   /** Whether the store is in a shared database. */
   readonly isShared: boolean;
   /** Whole seconds of Unix time. */
@@ -68,8 +73,8 @@ export interface ActionLogParts {
   readonly kept: () => MarkCounts;
 }
 
-export function createActionLog({ store, issuer, history, isShared, now, kept }: ActionLogParts): ActionLog {
-  async function perform<T>(who: Principal, wanted: WantedAction, apply: () => Promise<T>): Promise<T> {
+export function createActionLog({ store, issuer, history, writeRows, isShared, now, kept }: ActionLogParts): ActionLog {
+  async function perform<T>(who: Principal, wanted: WantedAction, apply?: () => Promise<T>): Promise<T> {
     const { action, facts, details = {}, states = [], time = now() } = wanted;
     const known = await history();
     const event = encodeAction({ action, who, time, facts, details, kept: kept() });
@@ -86,14 +91,15 @@ export function createActionLog({ store, issuer, history, isShared, now, kept }:
     // Other notaries may have registered actions meanwhile, and actions must be applied in the order of the log.
     if (isShared) await history();
     else known.add({ sequence, event, entryIndex: index });
-    const result = await apply();
+    await writeRows?.({ action, facts, details, entryIndex: index });
+    const result = (await apply?.()) as T;
     await store.setActionEntry(sequence, index);
     return result;
   }
 
   return {
     perform,
-    record: (who, action, facts, details = {}) => perform(who, { action, facts, details }, async () => {}),
+    record: (who, action, facts, details = {}) => perform(who, { action, facts, details }),
     count: async () => (await history()).actions.length,
     async all() {
       const { actions, lost } = await history();

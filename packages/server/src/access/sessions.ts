@@ -2,16 +2,18 @@
  * Sessions of users at the portal: a random id in a cookie, stored as its hash; they end after inactivity, at a maximum
  * age, and by signing out.
  */
+
 import { AttestryError } from "@attestry/core";
+import { openSealed } from "../log/state/sealed.ts";
+import type { RunningSources } from "./collections/recorded.ts";
+import { sessionRows } from "./collections/sealed.ts";
 import type { LateEnding, LateEndings } from "./late-endings.ts";
-import type { NotaryIssuer } from "./notary-issuer.ts";
 import type { ActionLog } from "./record-action.ts";
 import type { Principal, Role } from "./roles.ts";
 import { deriveSecret, hashSecret, newSecret } from "./secrets.ts";
+import { toSession } from "./sql-store.ts";
 import { stateEnding } from "./state/endings.ts";
-import type { AccessReader, AccessWriter } from "./state/reader.ts";
-import { sessionContent } from "./state/sealed.ts";
-import type { Session } from "./store.ts";
+import type { AccessStore, Session } from "./store.ts";
 
 /** The idle time-out and the maximum age, in seconds. */
 const sessionLimits: { readonly idle: number; readonly absolute: number } = {
@@ -45,9 +47,10 @@ export interface Sessions {
 }
 
 export interface SessionsParts {
-  readonly store: AccessWriter;
-  readonly reader: AccessReader;
-  readonly issuer: Pick<NotaryIssuer, "seal">;
+  readonly store: AccessStore;
+  readonly sources: RunningSources;
+  /** On a shared database: rejects if that may be an older copy, without the end of a session that began then. */
+  readonly checkCurrent: ((sessionStart: number) => Promise<void>) | undefined;
   readonly actions: ActionLog;
   readonly late: LateEndings;
   /** Whole seconds of Unix time. */
@@ -62,8 +65,19 @@ export function sessionEnding(who: LateEnding["who"], { key, name, startedAt }: 
   return { what: `session ${key}`, action: "session-ended", who: { name: who.name, kind: who.kind }, facts, time };
 }
 
-export function createSessions({ store, reader, issuer, actions, late, now }: SessionsParts): Sessions {
-  const sealOf = (session: Session): Promise<string> => issuer.seal(sessionContent(session));
+export function createSessions({ store, sources, checkCurrent, actions, late, now }: SessionsParts): Sessions {
+  const rows = openSealed(sessionRows, sources);
+  const rowOf = ({ key, name, roles, provider, startedAt, seenAt }: Session) => {
+    return { key, name, roles: roles.join(" "), provider: provider ?? null, started_at: startedAt, seen_at: seenAt };
+  };
+
+  async function read(key: string): Promise<Session | undefined> {
+    if (checkCurrent !== undefined) await sources.history(); // another notary may have recorded the session's end
+    const [row] = await rows.find({ key });
+    if (row !== undefined) await checkCurrent?.(row.started_at);
+    return row && toSession(row);
+  }
+
   const isLive = ({ key, startedAt, seenAt }: Session): boolean =>
     !late.has(`session ${key}`) && now() < startedAt + sessionLimits.absolute && now() < seenAt + sessionLimits.idle;
 
@@ -72,35 +86,37 @@ export function createSessions({ store, reader, issuer, actions, late, now }: Se
       const at = now();
       await store.removeOldSessions(at - sessionLimits.idle, at - sessionLimits.absolute);
       const id = newSecret();
-      const session = { key: hashSecret(id), name, roles, provider, startedAt: at, seenAt: at };
-      await store.addSession({ ...session, seal: await sealOf(session) });
+      await rows.add(rowOf({ key: hashSecret(id), name, roles, provider, startedAt: at, seenAt: at }));
       return id;
     },
 
     async find(id: string): Promise<LiveSession | undefined> {
       const key = hashSecret(id);
-      const session = await reader.session(key);
+      const session = await read(key);
       if (session === undefined || !isLive(session)) return undefined;
       const { provider, startedAt, seenAt } = session;
       const at = now();
       // A failure to store the time of use is ignored, so that a full disk does not end sessions early.
-      if (at >= seenAt + useInterval)
-        await store.useSession(key, at, await sealOf({ ...session, seenAt: at })).catch(() => {}); // harmless: optional
+      if (at >= seenAt + useInterval) await rows.update(rowOf({ ...session, seenAt: at })).catch(() => {}); // harmless: optional
       const principal = principalOf(session);
       return { principal, csrf: deriveSecret(id, "csrf"), provider, endsAt: startedAt + sessionLimits.absolute };
     },
 
     async end(id: string): Promise<void> {
       const key = hashSecret(id);
-      const session = await reader.session(key);
+      const session = await read(key);
       if (session !== undefined && isLive(session)) await late.end(sessionEnding(principalOf(session), session, now()));
       await store.removeSession(key);
     },
 
-    list: async () => (await reader.sessions()).filter(isLive),
+    list: async () =>
+      (await rows.find({}))
+        .map(toSession)
+        .filter(isLive)
+        .sort((a, b) => a.startedAt - b.startedAt || (a.key < b.key ? -1 : 1)),
 
     async endFor(who: Principal, key: string): Promise<void> {
-      const session = await reader.session(key);
+      const session = await read(key);
       if (session === undefined) throw new AttestryError("NOT_FOUND");
       const { what, action, facts, time } = sessionEnding(who, session, now());
       await actions.perform(who, { action, facts, states: [stateEnding(what, time)] }, () => store.removeSession(key));

@@ -1,6 +1,4 @@
 /** The `AccessStore` in `access.db` or in a shared database; every write is durable before it resolves. */
-import { AttestryError } from "@attestry/core";
-import type { Kysely } from "kysely";
 import { currentStorage } from "../db/left-file.ts";
 import { take } from "../db/sql/dialect.ts";
 import type { OpenOptions, Sql, Tables } from "../db/sql/schema.ts";
@@ -9,11 +7,7 @@ import type { Storage } from "../db/storage.ts";
 import { openTables } from "../db/tables.ts";
 import { isRole, type Role } from "./roles.ts";
 import { type AccessRow, type AccessTables, accessSchema } from "./schema.ts";
-import type { AccessStore, Action, Credential, Invitation, Session } from "./store.ts";
-
-type Db = Kysely<AccessTables>;
-/** The methods of `AccessStore` whose names contain `Word`. */
-type Methods<Word extends string> = Pick<AccessStore, keyof AccessStore & `${string}${Word}${string}`>;
+import type { AccessStore, Action, Credential, Session } from "./store.ts";
 
 /** Opens the file, or creates it. @throws as `openSqliteTables` */
 export async function openSqliteAccessStore(path: string, options?: OpenOptions): Promise<AccessStore> {
@@ -30,84 +24,37 @@ export async function openAccessStore(storage: Storage, options?: OpenOptions): 
 
 /** Builds the store on open tables. Closing the store closes them. */
 export function accessStore(on: Tables<AccessTables>): AccessStore {
-  const { db, close } = on;
-  return { ...credentialMethods(on), ...sessionMethods(db), ...invitationMethods(db), ...actionMethods(on), close };
-}
-
-function credentialMethods({ db, dialect }: Sql<AccessTables>): Methods<"Credential"> {
-  const all = db.selectFrom("credentials").selectAll();
+  const { db, dialect, close } = on;
+  const credentials = db.selectFrom("credentials").selectAll();
   return {
-    async addCredential({ id, kind, key, name, roles, addedAt, expiresAt = null }) {
-      const row = { id, kind, key, name, roles: roles.join(" "), added_at: addedAt, expires_at: expiresAt };
-      const sameKey = all.where("kind", "=", kind).where("key", "=", key);
-      const twins = [
-        ...(await sameKey.execute()).filter(({ revoked_at }) => revoked_at === null || kind === "token"),
-        ...(await all.where("name", "=", name).where("revoked_at", "is", null).execute()),
-      ];
-      if (twins.length > 0) throw new AttestryError("CONFLICT_EXISTS", accessSchema.conflict);
-      await db.insertInto("credentials").values(row).execute();
+    ...actionMethods(on),
+    close,
+    findCredential(kind, key) {
+      const found = credentials.where("kind", "=", kind).where("key", "=", key);
+      return take(dialect, found.orderBy("place", "desc"), 1).executeTakeFirst();
     },
-    async findCredential(kind, key) {
-      const found = all.where("kind", "=", kind).where("key", "=", key);
-      return (await take(dialect, found.orderBy("place", "desc"), 1).execute()).map(toCredential)[0];
-    },
-    listCredentials: async () => (await all.orderBy("place").execute()).map(toCredential),
+    listCredentials: async () => (await credentials.orderBy("place").execute()).map(toCredential),
     async useCredential(id, at) {
       await db.updateTable("credentials").set({ last_used_at: at }).where("id", "=", id).execute();
     },
-    async revokeCredential(id, at) {
-      const update = db.updateTable("credentials").set({ revoked_at: at }).where("id", "=", id);
-      const { numUpdatedRows } = await update.where("revoked_at", "is", null).executeTakeFirst();
-      if (numUpdatedRows !== 1n) throw new AttestryError("NOT_FOUND");
-    },
-  };
-}
-
-function sessionMethods(db: Db): Methods<"Session"> {
-  const all = db.selectFrom("sessions").selectAll();
-  return {
-    async addSession({ key, name, roles, provider = null, startedAt, seenAt, seal = null }) {
-      const row = { key, name, roles: roles.join(" "), provider, started_at: startedAt, seen_at: seenAt, seal };
-      await db.insertInto("sessions").values(row).execute();
-    },
-    findSession: async (key) => (await all.where("key", "=", key).execute()).map(toSession)[0],
-    async useSession(key, at, seal) {
-      await db
-        .updateTable("sessions")
-        .set({ seen_at: at, seal: seal ?? null })
-        .where("key", "=", key)
-        .execute();
-    },
-    listSessions: async () => (await all.orderBy("started_at").orderBy("key").execute()).map(toSession),
-    async removeSession(key) {
-      await db.deleteFrom("sessions").where("key", "=", key).execute();
-    },
+    listSessions: async () => (await db.selectFrom("sessions").selectAll().execute()).map(toSession),
+    removeSession: async (key) => void (await db.deleteFrom("sessions").where("key", "=", key).execute()),
     async removeOldSessions(seenBefore, startedBefore) {
       await db
         .deleteFrom("sessions")
         .where((is) => is.or([is("seen_at", "<", seenBefore), is("started_at", "<", startedBefore)]))
         .execute();
     },
-  };
-}
-
-function invitationMethods(db: Db): Methods<"Invitation"> {
-  return {
-    async addInvitation({ key, name, by, as, expiresAt, seal = null }, now) {
+    async removeOldInvitations(now) {
       await db.deleteFrom("invitations").where("expires_at", "<=", now).execute();
-      await db.insertInto("invitations").values({ key, name, by, kind: as, expires_at: expiresAt, seal }).execute();
     },
-    async findInvitation(key) {
-      const row = await db.selectFrom("invitations").selectAll().where("key", "=", key).executeTakeFirst();
-      return row && toInvitation(row);
-    },
-    listInvitations: async () => (await db.selectFrom("invitations").selectAll().execute()).map(toInvitation),
-    removeInvitation: async (key) =>
-      (await db.deleteFrom("invitations").where("key", "=", key).executeTakeFirst()).numDeletedRows === 1n,
   };
 }
 
-function actionMethods({ db, dialect }: Sql<AccessTables>): Methods<"Action"> {
+function actionMethods({
+  db,
+  dialect,
+}: Sql<AccessTables>): Pick<AccessStore, keyof AccessStore & `${string}Action${string}`> {
   const all = db.selectFrom("actions").selectAll();
   return {
     async addAction(event) {
@@ -135,7 +82,7 @@ function actionMethods({ db, dialect }: Sql<AccessTables>): Methods<"Action"> {
   };
 }
 
-export function toCredential(row: AccessRow<"credentials">): Credential {
+export function toCredential(row: Omit<AccessRow<"credentials">, "place">): Credential {
   return {
     id: row.id,
     kind: row.kind as Credential["kind"],
@@ -149,20 +96,8 @@ export function toCredential(row: AccessRow<"credentials">): Credential {
   };
 }
 
-export function toSession({ key, name, roles, provider, started_at, seen_at, seal }: AccessRow<"sessions">): Session {
-  return {
-    key,
-    name,
-    roles: toRoles(roles),
-    provider: provider ?? undefined,
-    startedAt: started_at,
-    seenAt: seen_at,
-    ...(seal ? { seal } : {}),
-  };
-}
-
-export function toInvitation({ key, name, by, kind, expires_at, seal }: AccessRow<"invitations">): Invitation {
-  return { key, name, by, as: kind as Invitation["as"], expiresAt: expires_at, ...(seal ? { seal } : {}) };
+export function toSession({ key, name, roles, provider, started_at, seen_at }: AccessRow<"sessions">): Session {
+  return { key, name, roles: toRoles(roles), provider: provider ?? undefined, startedAt: started_at, seenAt: seen_at };
 }
 
 function toAction({ sequence, event, entry_index }: AccessRow<"actions">): Action {
@@ -170,6 +105,6 @@ function toAction({ sequence, event, entry_index }: AccessRow<"actions">): Actio
 }
 
 /** A role that this version does not know allows nothing. */
-function toRoles(roles: string): Role[] {
+export function toRoles(roles: string): Role[] {
   return roles.split(" ").filter(isRole);
 }

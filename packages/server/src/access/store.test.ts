@@ -1,151 +1,155 @@
+/** The stored state of access control across restarts, through the parts that write it. */
+
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
+import { pino } from "pino";
 import { refusal, temporaryFolder } from "../../test-kit/notary.ts";
+import { dataFolder } from "../folder/data-folder.ts";
+import { createNotary } from "../notary/create-notary.ts";
+import { type Access, openAccess } from "./access.ts";
+import { accessCollections as collections } from "./collections/index.ts";
+import { localPrincipal as who } from "./roles.ts";
+import { accessSchema } from "./schema.ts";
 import { openSqliteAccessStore } from "./sql-store.ts";
-import type { AccessStore, Credential, Session } from "./store.ts";
+import type { AccessStore } from "./store.ts";
 
-const credential = (id: string, more: Partial<Credential> = {}): Credential => ({
-  id,
-  kind: "token",
-  key: `hash of ${id}`,
-  name: `name of ${id}`,
-  roles: ["reader", "auditor"],
-  addedAt: 100,
-  expiresAt: undefined,
-  lastUsedAt: undefined,
-  revokedAt: undefined,
-  ...more,
-});
-
-const session = (key: string, more: Partial<Session> = {}): Session => ({
-  key,
-  name: "agency:ana",
-  roles: ["creator"],
-  provider: "agency",
-  startedAt: 100,
-  seenAt: 100,
-  ...more,
-});
-
-/** The contract that every `AccessStore` implementation must meet. */
-for (const [driver, open] of [
-  ["sqlite", (folder: string) => openSqliteAccessStore(join(folder, "access.db"))],
-] as const) {
-  const withStore = async (t: TestContext): Promise<{ store: AccessStore; reopen: () => Promise<AccessStore> }> => {
-    const folder = temporaryFolder(t);
-    let store = await open(folder);
-    t.after(() => store.close());
-    return {
-      store,
-      async reopen(): Promise<AccessStore> {
-        await store.close();
-        store = await open(folder);
-        return store;
-      },
-    };
-  };
-
-  test(`${driver}: credentials are kept in their order, with their use and revocation`, async (t) => {
-    const { store, reopen } = await withStore(t);
-    const certificate = credential("a", { kind: "certificate", key: "CN=a", expiresAt: 900 });
-    await store.addCredential(credential("z"));
-    await store.addCredential(certificate);
-    await store.useCredential("a", 200);
-    await store.revokeCredential("z", 300);
-    const expected = [credential("z", { revokedAt: 300 }), { ...certificate, lastUsedAt: 200 }];
-    assert.deepEqual(await store.listCredentials(), expected);
-    const again = await reopen();
-    assert.deepEqual(await again.listCredentials(), expected);
-    assert.deepEqual(await again.findCredential("certificate", "CN=a"), expected[1]);
-    assert.deepEqual(await again.findCredential("token", "hash of z"), expected[0]);
-    assert.equal(await again.findCredential("token", "CN=a"), undefined, "a certificate's name is no token");
-  });
-
-  test(`${driver}: ids and tokens can never be reused; names and certificates can after a revocation`, async (t) => {
-    const { store } = await withStore(t);
-    await store.addCredential(credential("a"));
-    await store.addCredential(credential("c", { kind: "certificate", key: "CN=c" }));
-    const clashes = [
-      credential("a", { key: "other", name: "other" }),
-      credential("b", { key: "hash of a" }),
-      credential("b", { name: "name of a" }),
-      credential("b", { kind: "certificate", key: "CN=c" }),
-    ];
-    for (const clash of clashes) await assert.rejects(store.addCredential(clash), refusal("CONFLICT_EXISTS"));
-    await store.revokeCredential("a", 200);
-    await store.revokeCredential("c", 200);
-    await assert.rejects(store.revokeCredential("a", 300), refusal("NOT_FOUND"));
-    await assert.rejects(store.revokeCredential("nobody", 300), refusal("NOT_FOUND"));
-    await assert.rejects(store.addCredential(credential("b", { key: "hash of a" })), refusal("CONFLICT_EXISTS"));
-    await store.addCredential(credential("b", { name: "name of a" }));
-    await store.addCredential(credential("d", { kind: "certificate", key: "CN=c" }));
-    assert.equal((await store.findCredential("certificate", "CN=c"))?.id, "d", "the newest counts");
-  });
-
-  test(`${driver}: sessions are stored until they end, are removed, or expire`, async (t) => {
-    const { store, reopen } = await withStore(t);
-    await store.addSession(session("a"));
-    await store.addSession(session("b", { provider: undefined, roles: [] }));
-    await store.addSession(session("c", { startedAt: 10, seenAt: 400 }));
-    await store.useSession("a", 200);
-    assert.deepEqual(await (await reopen()).findSession("a"), session("a", { seenAt: 200 }));
-    const again = await reopen();
-    assert.deepEqual(
-      (await again.listSessions()).map(({ key }) => key),
-      ["c", "a", "b"],
-    );
-    await again.removeOldSessions(150, 50);
-    assert.notEqual(await again.findSession("a"), undefined);
-    assert.equal(await again.findSession("b"), undefined, "not seen for too long");
-    assert.equal(await again.findSession("c"), undefined, "began too long ago");
-    await again.removeSession("a");
-    await again.removeSession("a");
-    assert.equal(await again.findSession("a"), undefined);
-  });
-
-  test(`${driver}: an invitation survives a restart, and can be used once`, async (t) => {
-    const { store, reopen } = await withStore(t);
-    const invitation = { key: "hash of a code", name: "cam-7", by: "ana", as: "session", expiresAt: 500 } as const;
-    await store.addInvitation({ ...invitation, key: "old", expiresAt: 90 }, 80);
-    await store.addInvitation(invitation, 100);
-    const again = await reopen();
-    assert.deepEqual(await again.findInvitation(invitation.key), invitation);
-    assert.equal(await again.findInvitation("old"), undefined, "it has expired");
-    assert.deepEqual([await again.removeInvitation(invitation.key), await again.removeInvitation("x")], [true, false]);
-    assert.equal(await (await reopen()).findInvitation(invitation.key), undefined);
-  });
-
-  test(`${driver}: actions are listed once they are in the log, and only pending ones can be dropped`, async (t) => {
-    const { store, reopen } = await withStore(t);
-    const [first, second, third] = [
-      await store.addAction(Uint8Array.of(1)),
-      await store.addAction(Uint8Array.of(2)),
-      await store.addAction(Uint8Array.of(3)),
-    ];
-    assert.ok(first < second && second < third);
-    await store.setActionEntry(first, 10);
-    await store.setActionEntry(third, 11);
-    const again = await reopen();
-    const pending = { sequence: second, event: Uint8Array.of(2), entryIndex: undefined };
-    assert.deepEqual(await again.listPendingActions(), [pending]);
-    assert.deepEqual(
-      (await again.listActions(undefined, 10)).map(({ sequence, entryIndex }) => [sequence, entryIndex]),
-      [
-        [third, 11],
-        [first, 10],
-      ],
-    );
-    assert.deepEqual((await again.listActions(third, 1))[0]?.event, Uint8Array.of(1));
-    await again.removeAction(second);
-    await again.removeAction(first);
-    assert.deepEqual(await again.listPendingActions(), []);
-    assert.equal((await again.listActions(undefined, 10)).length, 2);
-    assert.ok((await again.addAction(Uint8Array.of(4))) > third, "a sequence number is never used again");
-  });
+/** Returns a function that opens the same notary again at each call, and its clock in seconds. */
+function restartable(t: TestContext): { open(): Promise<Access>; clock: { now: number } } {
+  const data = temporaryFolder(t);
+  const clock = { now: Math.floor(Date.now() / 1000) };
+  let opened = new AsyncDisposableStack();
+  t.after(() => opened.disposeAsync());
+  async function open(): Promise<Access> {
+    await opened.disposeAsync();
+    opened = new AsyncDisposableStack();
+    const notary = opened.adopt(await createNotary({ data, clock: () => clock.now * 1000 }), (one) => one.close());
+    const parts = { folder: dataFolder(data), notary, collections, adminToken: "a".repeat(43), now: () => clock.now };
+    return opened.adopt(await openAccess({ ...parts, logger: pino({ level: "silent" }) }), (one) => one.close());
+  }
+  return { open, clock };
 }
+
+test("credentials are kept in their order, with their use and revocation", async (t) => {
+  const { open, clock } = restartable(t);
+  const { credentials } = await open();
+  const token = await credentials.add(who, { name: "z", roles: ["reader", "auditor"] });
+  const expiresAt = clock.now + 900;
+  const { credential } = await credentials.add(who, { name: "a", roles: ["reader"], certificate: "CN=a", expiresAt });
+  await credentials.findCertificate(["CN=a"]);
+  await credentials.revoke(who, token.credential.id);
+  const expected = [
+    { ...token.credential, revokedAt: clock.now },
+    { ...credential, lastUsedAt: clock.now },
+  ];
+  assert.deepEqual(await credentials.list(), expected);
+  const { credentials: again } = await open();
+  assert.deepEqual(await again.list(), expected);
+  assert.equal((await again.findCertificate(["CN=a"]))?.name, "a");
+  await assert.rejects(again.findToken(token.token ?? ""), refusal("POLICY_UNAUTHORISED"));
+  assert.equal(await again.findCertificate([token.credential.key]), undefined, "a token's hash is no certificate");
+});
+
+test("names and certificates can be used again only after a revocation", async (t) => {
+  const { credentials } = await restartable(t).open();
+  const roles = ["reader"] as const;
+  const earlier = [
+    await credentials.add(who, { name: "a", roles }),
+    await credentials.add(who, { name: "c", roles, certificate: "CN=c" }),
+  ].map(({ credential }) => credential.id);
+  const clashes = [
+    { name: "a", roles },
+    { name: "d", roles, certificate: "CN=c" },
+  ];
+  for (const clash of clashes) await assert.rejects(credentials.add(who, clash), refusal("CONFLICT_EXISTS"));
+  for (const id of earlier) await credentials.revoke(who, id);
+  for (const id of [...earlier, "nobody"]) await assert.rejects(credentials.revoke(who, id), refusal("NOT_FOUND"));
+  for (const clash of clashes) await credentials.add(who, clash);
+  assert.equal((await credentials.findCertificate(["CN=c"]))?.name, "d", "the newest counts");
+});
+
+test("sessions are stored until they end, are idle, or are too old", async (t) => {
+  const { open, clock } = restartable(t);
+  const { sessions } = await open();
+  const start = (name: string) => sessions.start({ name, roles: ["creator"], provider: "agency" });
+  const old = await start("old");
+  for (let minutes = 0; minutes < 11.5 * 60; minutes += 25) {
+    clock.now += 25 * 60;
+    assert.equal((await sessions.find(old))?.provider, "agency");
+  }
+  await start("idle");
+  clock.now += 1;
+  const used = await start("used");
+  assert.deepEqual(
+    (await sessions.list()).map(({ name }) => name),
+    ["old", "idle", "used"],
+  );
+  clock.now += 15 * 60;
+  for (const id of [old, used]) await sessions.find(id);
+  clock.now += 20 * 60;
+  const again = await open();
+  await again.sessions.start({ name: "new", roles: [] });
+  const stored = async () => {
+    const tables = await again.sources.tables(accessSchema);
+    return (await tables?.db.selectFrom("sessions").select("name").orderBy("name").execute())?.map(({ name }) => name);
+  };
+  assert.deepEqual(await stored(), ["new", "used"]);
+  assert.equal((await again.sessions.find(used))?.principal.name, "used");
+  await again.sessions.end(used);
+  await again.sessions.end(used);
+  assert.deepEqual([await again.sessions.find(used), await stored()], [undefined, ["new"]]);
+});
+
+test("an invitation survives a restart, and can be used once", async (t) => {
+  const { open } = restartable(t);
+  const invitation = { key: "hash of a code", name: "cam-7", by: "ana", as: "session", expiresAt: 500 } as const;
+  const { invitations } = await open();
+  await invitations.add({ ...invitation, key: "old", expiresAt: 90 }, 80);
+  await invitations.add(invitation, 100);
+  const { invitations: again } = await open();
+  const found = (await again.find(invitation.key)) ?? assert.fail();
+  assert.deepEqual(found, invitation);
+  assert.equal(await again.find("old"), undefined, "it has expired");
+  assert.deepEqual([await again.remove(found), await again.remove(found)], [true, false]);
+  assert.equal(await (await open()).invitations.find(invitation.key), undefined);
+});
+
+test("actions are listed once they are in the log, and only pending ones can be dropped", async (t) => {
+  const path = join(temporaryFolder(t), "access.db");
+  let store = await openSqliteAccessStore(path);
+  t.after(() => store.close());
+  async function reopen(): Promise<AccessStore> {
+    await store.close();
+    store = await openSqliteAccessStore(path);
+    return store;
+  }
+  const [first, second, third] = [
+    await store.addAction(Uint8Array.of(1)),
+    await store.addAction(Uint8Array.of(2)),
+    await store.addAction(Uint8Array.of(3)),
+  ];
+  assert.ok(first < second && second < third);
+  await store.setActionEntry(first, 10);
+  await store.setActionEntry(third, 11);
+  const again = await reopen();
+  const pending = { sequence: second, event: Uint8Array.of(2), entryIndex: undefined };
+  assert.deepEqual(await again.listPendingActions(), [pending]);
+  assert.deepEqual(
+    (await again.listActions(undefined, 10)).map(({ sequence, entryIndex }) => [sequence, entryIndex]),
+    [
+      [third, 11],
+      [first, 10],
+    ],
+  );
+  assert.deepEqual((await again.listActions(third, 1))[0]?.event, Uint8Array.of(1));
+  await again.removeAction(second);
+  await again.removeAction(first);
+  assert.deepEqual(await again.listPendingActions(), []);
+  assert.equal((await again.listActions(undefined, 10)).length, 2);
+  assert.ok((await again.addAction(Uint8Array.of(4))) > third, "a sequence number is never used again");
+});
 
 test("a damaged access store and one of a newer version are refused with different error codes", async (t) => {
   const path = join(temporaryFolder(t), "access.db");

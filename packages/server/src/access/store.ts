@@ -1,8 +1,10 @@
 /**
- * The `AccessStore` port: credentials (API tokens and client certificates), sessions, and the administrative actions
- * whose hashes are in the log. It contains no secrets: tokens and session ids are stored as SHA-256.
+ * The `AccessStore` port: the administrative actions whose hashes are in the log, and the searches and clean-ups that the
+ * collections (`collections/`) do not supply. No table contains a secret: tokens and session ids are stored as SHA-256.
  */
+
 import type { Principal, Role } from "./roles.ts";
+import type { AccessRow } from "./schema.ts";
 
 /** A credential: an API token, or a certificate issued by the server's client authority. */
 export interface Credential {
@@ -31,8 +33,6 @@ export interface Session {
   readonly provider: string | undefined;
   readonly startedAt: number;
   readonly seenAt: number;
-  /** The notary's seal over the other fields. */
-  readonly seal?: string;
 }
 
 /** An administrator's invitation for a device to enroll. */
@@ -45,8 +45,6 @@ export interface Invitation {
   readonly by: string;
   readonly as: Principal["kind"];
   readonly expiresAt: number;
-  /** The notary's seal over the other fields. */
-  readonly seal?: string;
 }
 
 /** An administrative action. The log has the hash of its `event`. */
@@ -63,40 +61,20 @@ export interface Action {
  * invalid.
  */
 export interface AccessStore {
-  /**
-   * Durable when it resolves.
-   * @throws CONFLICT_EXISTS for a token that ever existed, and for a name or certificate in use
-   */
-  addCredential(credential: Credential): Promise<void>;
-  /** Returns the newest credential with that lookup key, even if it is revoked or expired. */
-  findCredential(kind: Credential["kind"], key: string): Promise<Credential | undefined>;
-  /** All, in the order they were added. */
+  /** Suggests the newest credential with that lookup key, even if it is revoked or expired. */
+  findCredential(kind: Credential["kind"], key: string): Promise<AccessRow<"credentials"> | undefined>;
+  /** All, unchecked, in the order they were added. */
   listCredentials(): Promise<Credential[]>;
   /** Records the credential's use. Need not be durable. */
   useCredential(id: string, at: number): Promise<void>;
-  /** Durable when it resolves. @throws NOT_FOUND when the id does not exist, or was revoked before */
-  revokeCredential(id: string, at: number): Promise<void>;
 
-  addSession(session: Session): Promise<void>;
-  findSession(key: string): Promise<Session | undefined>;
-  useSession(key: string, at: number, seal?: string): Promise<void>;
-  /** All, oldest first, including ended ones that are not removed yet. */
+  /** All, unchecked, including ended ones that are not removed yet. */
   listSessions(): Promise<Session[]>;
-  /** Removes a session. Idempotent; durable when it resolves. */
+  /** Idempotent; durable when it resolves. */
   removeSession(key: string): Promise<void>;
   /** Removes the sessions that were last used before `seenBefore`, or that started before `startedBefore`. */
   removeOldSessions(seenBefore: number, startedBefore: number): Promise<void>;
-
-  /** Stores the invitation durably, and removes the invitations that expired before `now`. */
-  addInvitation(invitation: Invitation, now: number): Promise<void>;
-  findInvitation(key: string): Promise<Invitation | undefined>;
-  /** All, including expired ones that are not removed yet. */
-  listInvitations(): Promise<Invitation[]>;
-  /**
-   * Removes an invitation, and returns whether it existed, so that only one of two requests with the same code
-   * succeeds. Durable when it resolves.
-   */
-  removeInvitation(key: string): Promise<boolean>;
+  removeOldInvitations(now: number): Promise<void>;
 
   /** Stores an event, and returns its sequence number. Durable when it resolves. */
   addAction(event: Uint8Array): Promise<number>;

@@ -1,4 +1,5 @@
 /** The list of tables is complete, and the manual's grants follow from it. */
+
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -8,6 +9,8 @@ import { allStatements } from "../../test-kit/sqlserver/statements.ts";
 import { migrate } from "../db/sql/migrate.ts";
 import type { Schema } from "../db/sql/schema.ts";
 import { sqliteTables } from "../db/sqlite/tables.ts";
+import { vaultCollections } from "../vault/collections/index.ts";
+import { collections } from "./collections.ts";
 import { schemas, sharedSchemas } from "./schemas.ts";
 
 /** The notary's privileges besides SELECT and INSERT, by each table's name in a shared database. */
@@ -35,6 +38,20 @@ test("the migrations create the tables that the list declares, and no others", a
     );
     assert.deepEqual(found.sort(), copied.sort(), schema.name);
   }
+});
+
+test("every table is a declared collection, unless its part has an audit and a repair of its own", () => {
+  const own = ["log", "anchors", "objects", "registers"];
+  const declared = [...collections, ...vaultCollections].map(({ schema, table }) => `${schema.name}.${table}`);
+  const tables = schemas
+    .filter(({ name }) => !own.includes(name))
+    .flatMap(({ name, tables, versionTable }) =>
+      Object.keys(tables).flatMap((table) => (table === versionTable ? [] : `${name}.${table}`)),
+    );
+  assert.deepEqual(
+    tables.filter((table) => !declared.includes(table)),
+    [],
+  );
 });
 
 test("no statement of a running notary needs a privilege that the list lacks", () => {

@@ -2,11 +2,12 @@
  * A notary with its HTTP server: opens the data folder, applies the safeguards for a public address, and shuts down
  * gracefully.
  */
+
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { isAttestryError, keyThumbprint } from "@attestry/core";
 import { type Logger, pino } from "pino";
-import { openAccess } from "../access/access.ts";
+import { type Access, openAccess } from "../access/access.ts";
 import { hostAmong } from "../anchoring/evm/own-chain.ts";
 import { checkNoDemo, checkNoWitness, createDataFolder, openAdminToken } from "../folder/data-folder.ts";
 import { checkRestored } from "../folder/folder-state.ts";
@@ -17,7 +18,9 @@ import { openSecurityLog } from "../http/security-log.ts";
 import { replaceTls, type Tls } from "../http/tls.ts";
 import { openOrCreatePublicKey } from "../keys/file-signer.ts";
 import { checkFipsProvider } from "../keys/fips.ts";
+import { readOwnKeys } from "../keys/own-keys.ts";
 import { localUserName } from "../log/issuers/issuers.ts";
+import { createOwnState } from "../log/map/own-state.ts";
 import type { Notary, NotaryOptions } from "../notary/notary.ts";
 import { openNotices } from "../notices/notices.ts";
 import type { OutboxTimes } from "../notices/outbox.ts";
@@ -35,12 +38,15 @@ import { tellStalls } from "./alarms/stalls.ts";
 import { type AppOptions, createApp } from "./app.ts";
 import { addAuditMetrics } from "./audit/metrics.ts";
 import { openAuditing } from "./audit/schedule.ts";
+import { collections } from "./collections.ts";
 import { addOperationMetrics } from "./operation-metrics.ts";
 import { openPdfSigning, type PdfSigning } from "./pdf-signing.ts";
 import { routeLimits } from "./routes/limits.ts";
 import { unconfirmedWarnings } from "./unconfirmed.ts";
 import { openNotary } from "./upgrade/notary.ts";
 import { upgradeAuthorityRoot } from "./upgrade/tsa-root.ts";
+import { copyAccess, findAccessUpgrade } from "./upgrade/access.ts";
+import { adoptFirstSigner } from "./upgrade/own-keys.ts";
 
 export interface ServerOptions
   extends Omit<NotaryOptions, "agency" | "signPdf">,
@@ -94,6 +100,8 @@ export interface RunningServer {
   /** The server's address, such as `http://127.0.0.1:8080`. */
   readonly url: string;
   readonly notary: Notary;
+  /** For reading and changing declared collections. */
+  readonly access: Pick<Access, "actions" | "sources">;
   /** Why the notary has no registers; undefined if it has them. */
   readonly noRegisters: string | undefined;
   /** Warnings for the operator about this start. */
@@ -162,12 +170,25 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   // Notaries that join later must get the same authority, so its keys are made now, not with the first stamp.
   if (peers !== undefined && !existsSync(join(folder.keys, "tsa-certificates.pem"))) await authority.certificates();
   const { serveOnly } = options;
-  const access = await openAccess({ folder, notary, adminToken, passphrase, serveOnly, now, publicUrl, logger });
+  const copied = await copyAccess(notary.storage, createOwnState(notary.state, await readOwnKeys(folder), undefined));
+  const access = await openAccess({
+    folder,
+    notary,
+    collections,
+    adminToken,
+    passphrase,
+    serveOnly,
+    now,
+    publicUrl,
+    logger,
+  });
   opening.defer(access.close);
+  const upgradeAccess = await findAccessUpgrade({ access, notary, moved: copied, now, logger });
   const guards = await openGuards({ path: folder.guardReports, notary, access, notices, serveOnly, now, logger });
   opening.defer(guards.close);
   if (loopback) await enrolLocalUser(notary, folder.issuerKey, passphrase, logger);
   const { clock, database } = options;
+  await adoptFirstSigner(notary, access.ownIssuer);
   const vault = await openVault({
     folder,
     notary,
@@ -254,12 +275,13 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const hosting = options.anchoring?.find((one) => one.registers !== undefined);
   const ledger = hosting?.registers && hostAmong(peers, hosting, hosting.registers);
   if (options.serveOnly !== true) registers?.connectLedger(options.ledgerRegisters ?? [], ledger);
-  const startWork = (): Promise<void> => {
+  const startWork = async (): Promise<void> => {
     notary.startAnchoring();
-    return access.start();
+    await upgradeAccess?.();
+    await access.start();
   };
   // Ledger drivers load slowly, so this is normally deferred until the server can answer its first request.
-  if (access.hasUnrecorded) await startWork();
+  if (access.hasUnrecorded || upgradeAccess !== undefined) await startWork();
   else setImmediate(startWork);
   peers?.offer(leading);
   // harmless: tried again; if this fails, the next heartbeat tells the other notaries
@@ -275,6 +297,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   return {
     url,
     notary,
+    access,
     noRegisters,
     warnings,
     makePortalLink: () => `${publicUrl ?? url}/auth/local?code=${access.signIn.makeLocalCode().code}`,

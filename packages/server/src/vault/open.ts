@@ -3,11 +3,12 @@
 import { rm } from "node:fs/promises";
 import { every } from "@attestry/core/internal/every";
 import type { Logger } from "pino";
-import { adoptFirstSigner, handOver } from "../access/hand-over.ts";
+import { handOver } from "../access/hand-over.ts";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
 import type { Storage } from "../db/storage.ts";
 import { openStorage } from "../db/storage.ts";
 import type { DataFolder } from "../folder/data-folder.ts";
+import { readOwnKeys, saveOwnKeys } from "../keys/own-keys.ts";
 import type { Notary } from "../notary/notary.ts";
 import { leading } from "../peers/peers.ts";
 import type { Catalogue } from "./catalogue/catalogue.ts";
@@ -78,10 +79,7 @@ export async function openVault({
   };
   const saveRecordClass = (name: string, retention: Retention): Promise<void> =>
     writeRecordClass(vaultConfig, name, retention);
-  await adoptFirstSigner({ folder: location.folder, notary, issuer }, async () => {
-    const [first] = await catalogue.scanEvents(-1, 1);
-    return first?.entryIndex;
-  });
+  await saveOwnKeys(location.folder, await readOwnKeys(location.folder)); // a key still counts once its file is gone
   const unchecked = await createVault({
     ...parts,
     saveRecordClass,

@@ -1,4 +1,5 @@
 /** A stopped notary with rows in every table, and every earlier version of each row. */
+
 import assert from "node:assert/strict";
 import { KeyObject } from "node:crypto";
 import { once } from "node:events";
@@ -43,6 +44,7 @@ import { randomContent } from "../http/vault.ts";
 import { claimsOf, createIssuer, postJson, signerOf, type TestServer, temporaryFolder, trustIn } from "../notary.ts";
 import { answer, hashOf, type Person, person, type RegisterStage, startRegister } from "../register.ts";
 import { countyAt } from "../registers/county.ts";
+import { fillCollections } from "./fill.ts";
 import { openAllTables, type Row, type Value } from "./tables.ts";
 
 export interface Place {
@@ -108,6 +110,7 @@ export async function makeScene(t: TestContext, database: Place["database"]): Pr
   anchors.push(await storedAnchor({ ...notary.status.head, origin: notary.origin }, time));
   const vault = await fillVault(server, time);
   const access = await fillAccess(server);
+  await fillCollections(server, tables);
   await notary.peers?.notes.write("device spare", { at: time });
   const { files, root } = await fillLog(server, time);
   await checkStatusProof(server, files[0], witnessKeys);

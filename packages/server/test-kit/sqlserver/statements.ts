@@ -1,14 +1,21 @@
 /** Every statement that the drivers for SQL Server run, by name, for tests that look at their T-SQL. */
+
 import assert from "node:assert/strict";
+import { credentialRows } from "../../src/access/collections/credentials.ts";
+import type { RunningSources } from "../../src/access/collections/recorded.ts";
+import { invitationRows, sessionRows } from "../../src/access/collections/sealed.ts";
 import { accessSchema } from "../../src/access/schema.ts";
 import { accessStore } from "../../src/access/sql-store.ts";
 import { anchorsSchema } from "../../src/anchoring/schema.ts";
 import { sharedAnchors } from "../../src/anchoring/sql-store.ts";
 import { sharedSchemas } from "../../src/app/schemas.ts";
 import { prepareTables, sharedTables } from "../../src/db/shared/tables.ts";
+import type { AnyTables, Sql } from "../../src/db/sql/schema.ts";
 import { rollback } from "../../src/db/sqlserver/database.ts";
 import { issuersSchema } from "../../src/log/issuers/schema.ts";
 import { issuerStore } from "../../src/log/issuers/sql-store.ts";
+import { apply } from "../../src/log/state/repair.ts";
+import { openSealed } from "../../src/log/state/sealed.ts";
 import { scannedTables } from "../../src/log/store/rows.ts";
 import { logSql } from "../../src/log/store/sqlserver/log-sql.ts";
 import { peersSchema, peerTables } from "../../src/peers/schema.ts";
@@ -72,25 +79,26 @@ async function issuerStatements(made: Map<string, NamedStatement>): Promise<void
 
 async function accessStatements(made: Map<string, NamedStatement>): Promise<void> {
   const numbered = (text: string) => (text.includes("inserted") ? [{ sequence: 1 }] : []);
-  const store = accessStore(sharedTables(await recordingDatabase("access", made, numbered), accessSchema));
-  const [key, name, roles] = ["k", "n", ["auditor"] as const];
-  const unset = { expiresAt: undefined, lastUsedAt: undefined, revokedAt: undefined };
+  const tables = sharedTables(await recordingDatabase("access", made, numbered), accessSchema);
+  const [store, key] = [accessStore(tables), "k"];
+  const sources = { tables: async () => tables, seal: async () => "s" } as unknown as RunningSources;
+  const [sessions, invitations] = [openSealed(sessionRows, sources), openSealed(invitationRows, sources)];
+  const session = { key, name: "n", roles: "", provider: null, started_at: 1, seen_at: 1 };
+  await Promise.all([sessions.add(session), sessions.update(session), sessions.find({ key }), sessions.find({})]);
+  await invitations.add({ key, name: "n", by: "n", kind: "local", expires_at: 1 });
+  await invitations.remove({ key });
+  for (const stored of [undefined, { id: "a" }]) {
+    const expected = { is: "present", row: { id: "a", revoked_at: 1 } } as const;
+    await apply(tables as unknown as Sql<AnyTables>, credentialRows, { wanted: { id: "a" }, stored, expected });
+  }
   const calls: Record<keyof typeof store, () => Promise<unknown>> = {
-    addCredential: () => store.addCredential({ id: "a", kind: "token", key, name, roles, addedAt: 1, ...unset }),
     findCredential: () => store.findCredential("token", key),
     listCredentials: store.listCredentials,
     useCredential: () => store.useCredential("a", 1),
-    revokeCredential: () => store.revokeCredential("a", 1),
-    addSession: () => store.addSession({ key, name, roles, provider: undefined, startedAt: 1, seenAt: 1 }),
-    findSession: () => store.findSession(key),
-    useSession: () => store.useSession(key, 1, "s"),
     listSessions: store.listSessions,
     removeSession: () => store.removeSession(key),
     removeOldSessions: () => store.removeOldSessions(1, 1),
-    addInvitation: () => store.addInvitation({ key, name, by: name, as: "local", expiresAt: 1 }, 1),
-    findInvitation: () => store.findInvitation(key),
-    listInvitations: store.listInvitations,
-    removeInvitation: () => store.removeInvitation(key),
+    removeOldInvitations: () => store.removeOldInvitations(1),
     addAction: () => store.addAction(new Uint8Array(1)),
     setActionEntry: () => store.setActionEntry(1, 1),
     removeAction: () => store.removeAction(1),

@@ -1,50 +1,66 @@
 /** Tokens and client certificates: each row follows from the actions that added and revoked it. */
+
+import type { OwnState } from "../../log/map/own-state.ts";
 import type { Collection } from "../../log/state/collection.ts";
 import { type AccessRow, accessSchema } from "../schema.ts";
 import { readEnding } from "../state/endings.ts";
+import type { ExpectedToken } from "../state/expected.ts";
 import { near } from "../state/issuers.ts";
-import { type AccessSources, readRecorded } from "./recorded.ts";
+import type { HistorySources } from "./recorded.ts";
 
-const sorted = (roles: readonly string[]): string => roles.toSorted().join(" ");
+type Row = AccessRow<"credentials">;
+/** The columns that the log vouches for. */
+type Logged = Omit<Row, "place" | "last_used_at">;
 
-export const credentials: Collection<AccessRow<"credentials">, AccessSources> = {
+/** A credential as the log has it. The first release logged no hash of a token's secret: `key` stands in for it. */
+export async function loggedCredential(own: OwnState, id: string, token: ExpectedToken, key = ""): Promise<Logged> {
+  const { kind, name, addedAt: added_at, expiresAt: expires_at = null } = token;
+  const revoked_at = token.revokedAt ?? (await readEnding(own, `token ${id}`))?.at ?? null;
+  return { id, kind, key: token.key ?? key, name, roles: token.roles.join(" "), added_at, expires_at, revoked_at };
+}
+
+const nameOf = ({ kind = "token", name }: Partial<Row>): string => `the ${kind} ${JSON.stringify(name)}`;
+const sorted = (roles: string): string => roles.split(" ").sort().join(" ");
+
+export const credentialRows: Collection<Row, HistorySources> = {
   trust: "derived",
   schema: accessSchema,
   table: "credentials",
   key: ["id"],
   record: "token",
-  name: ({ kind = "token", name }) => `the ${kind} ${JSON.stringify(name)}`,
+  name: nameOf,
   at: ({ id = "", name = "" }) => ({ token: id, name }),
+  item: ({ kind = "token", name } = {}) => ({ kind, ...(name !== undefined && { id: name }) }),
   fields: { key: "secret", expires_at: "expiry", revoked_at: "revoked", added_at: "time of creation" },
+  touchedBy: ({ action, facts }) => (/^token-(added|revoked)$/.test(action) ? [{ id: String(facts["id"]) }] : []),
 
   async *required(sources) {
-    for (const [id, { kind, name }] of (await readRecorded(sources)).history.expected.tokens) yield { id, kind, name };
+    for (const id of (await sources.history()).expected.tokens.keys()) yield { id };
   },
 
   async expect({ id = "" }, { stored }, sources) {
-    const { history, isWhole } = await readRecorded(sources);
-    const token = history.expected.tokens.get(id);
+    const [{ expected, unknownAt }, isWhole] = [await sources.history(), await sources.isWhole()];
+    const token = expected.tokens.get(id);
     if (token === undefined) {
       const says = `(${stored?.roles}) has a row, but no administrator created it`;
       return { is: "absent", isTolerated: !isWhole, finding: { problem: "extra", says } };
     }
-    const { kind, name, addedAt, addedBy, revokedBy } = token;
-    const revokedAt = token.revokedAt ?? (await readEnding(sources.own, `token ${id}`))?.at;
-    const at = { entry: revokedBy ?? addedBy };
-    // The first release logged no hash of a token's secret. If such a token is revoked, nothing needs its row.
-    const key = token.key ?? stored?.key;
-    if (key === undefined) return { is: revokedAt === undefined ? "lost" : "any", at };
-    if (stored === undefined && token.hasNoRow) return { is: "any" };
-    const isReordered = stored !== undefined && sorted(stored.roles.split(" ")) === sorted(token.roles);
-    const row = {
-      ...{ id, kind, key, name, roles: isReordered ? stored.roles : token.roles.join(" ") },
-      added_at: near(stored?.added_at ?? addedAt, addedAt),
-      expires_at: token.expiresAt ?? null,
-      revoked_at: revokedAt === undefined ? null : near(stored?.revoked_at ?? revokedAt, revokedAt),
-    };
+    const row = await loggedCredential(sources.own, id, token, stored?.key);
+    const [isRevoked, at] = [row.revoked_at !== null, { entry: token.revokedBy ?? token.addedBy }];
+    if (stored === undefined && (token.hasNoRow || (isRevoked && !token.key))) return { is: "any" };
+    if (stored === undefined && !token.key) return { is: "lost", row, at };
+    if (stored !== undefined) {
+      if (sorted(stored.roles) === sorted(row.roles)) row.roles = stored.roles;
+      row.added_at = near(stored.added_at, row.added_at);
+      row.revoked_at &&= near(stored.revoked_at ?? row.revoked_at, row.revoked_at);
+    }
+    // The action that logged the hash of an early token's secret may be lost. Its fact in the log cannot be.
+    const adopted = token.key || isRevoked ? undefined : await readEnding(sources.own, `unrecorded ${id}`);
+    const { key: _, ...withoutKey } = row;
+    if (adopted?.hasReason(row.key) === false) return { is: "lost", row: withoutKey, unfit: ["key"], at };
     // An action that is not known may have revoked it.
-    const isDoubted = revokedAt === undefined && addedBy < history.unknownAt;
-    const isTolerated = revokedAt === undefined && !isWhole && typeof stored?.revoked_at === "number";
-    return { is: "present", row, at, isTolerated, lacks: isDoubted ? credentials.name(row) : undefined };
+    const lacks = !isRevoked && token.addedBy < unknownAt ? nameOf(row) : undefined;
+    const isUnknownRevocation = isRevoked || (!isWhole && typeof stored?.revoked_at === "number");
+    return { is: "present", row, at, lacks, isTolerated: token.revokedBy === undefined && isUnknownRevocation };
   },
 };

@@ -6,8 +6,7 @@ import type { Issuer } from "../../log/issuers/issuer-store.ts";
 import { type IssuerTables, issuersSchema } from "../../log/issuers/schema.ts";
 import { fromIssuer, issuerStore, toChain, toIssuer } from "../../log/issuers/sql-store.ts";
 import { type Collection, once, type TablesOf } from "../../log/state/collection.ts";
-import { idOf, proveIssuer } from "../state/issuers.ts";
-import { issuerContent } from "../state/sealed.ts";
+import { idOf, issuerContent, proveIssuer } from "../state/issuers.ts";
 import { type AccessSources, readRecorded } from "./recorded.ts";
 
 type IssuerRow = Selectable<IssuerTables["issuers"]>;

@@ -9,17 +9,35 @@ import { actionContentType, actionSubject } from "../action-event.ts";
 import type { NotaryMark } from "../notary-mark.ts";
 import { accessSchema } from "../schema.ts";
 import { accessStore } from "../sql-store.ts";
-import { allActions, readHistory, wasStoredWith } from "../state/history.ts";
+import { allActions, type History, readHistory, wasStoredWith } from "../state/history.ts";
 import type { IssuerProofParts } from "../state/issuers.ts";
 import type { Action } from "../store.ts";
 
-export interface AccessSources extends Sources {
+export interface HistorySources extends Sources {
+  history(): Promise<History>;
+  /** Whether every action is known. If so, a change that has no action was unauthorized. */
+  isWhole(): Promise<boolean>;
+}
+
+export interface AccessSources extends HistorySources {
   readonly storage: Storage;
   /** The log's origin. */
   readonly origin: string;
   readonly mark: NotaryMark | undefined;
   /** The hashes of the certificates that entries name without their chains, in hexadecimal. */
   readonly certificates?: ReadonlySet<string>;
+}
+
+export type RunningSources = AccessSources & { readonly seal: NonNullable<Sources["seal"]> };
+
+/** The sources of an audit or a repair, which read the history once. */
+export function withHistory(given: Omit<AccessSources, "history" | "isWhole">): AccessSources {
+  const sources: AccessSources = {
+    ...given,
+    history: async () => (await readRecorded(sources)).history,
+    isWhole: async () => (await readRecorded(sources)).isWhole,
+  };
+  return sources;
 }
 
 export interface Recorded extends IssuerProofParts {
@@ -33,7 +51,6 @@ export interface Recorded extends IssuerProofParts {
   readonly elsewhere: number;
   /** The number of actions signed by a key that is not in the data folder. They prove nothing. */
   readonly foreign: number;
-  /** Whether every action is known. If so, a change that has no action was unauthorized. */
   readonly isWhole: boolean;
 }
 

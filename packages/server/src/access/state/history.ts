@@ -2,9 +2,11 @@
  * The administrative actions according to the log. The map lists all their statements; the access store only supplies
  * the events, which are checked against the statements' hashes. Each event is read once.
  */
+
 import { encodeHex, isAttestryError, sha256 } from "@attestry/core";
 import type { HeadRun } from "../../log/head-run.ts";
 import type { OwnState, Proved } from "../../log/map/own-state.ts";
+import { addWrites, type Written } from "../../log/state/derived.ts";
 import { actionContentType, actionSubject, parseAction, type RecordedAction } from "../action-event.ts";
 import type { AccessStore, Action } from "../store.ts";
 import { readEnding, unshared } from "./endings.ts";
@@ -15,6 +17,8 @@ export interface History {
   readonly actions: readonly Proved<RecordedAction>[];
   /** The settings that result from these actions. */
   readonly expected: Expected;
+  /** The rows that they carry. */
+  readonly written: Written;
   /** The entries whose events are missing from the store. */
   readonly lost: readonly number[];
   /**
@@ -54,6 +58,7 @@ export async function readHistory(
   let count = indexes.length;
   const actions: Proved<RecordedAction>[] = [];
   const expected = emptyExpected();
+  const written: Written = new Map();
   const lost: number[] = [];
   const unproved: number[] = [];
   let unknownAt = -1;
@@ -62,6 +67,7 @@ export async function readHistory(
     const action = parseAction(row) as Proved<RecordedAction>;
     actions.splice(actions.findLastIndex(({ entryIndex }) => entryIndex < action.entryIndex) + 1, 0, action);
     applyAction(expected, action);
+    addWrites(written, action);
   }
 
   async function catchUp(): Promise<boolean> {
@@ -89,7 +95,7 @@ export async function readHistory(
     (isUnshared ? unproved : lost).push(entryIndex);
   }
   lost.push(...unproved.filter((entry) => wasStoredWith(actions, marked, entry)));
-  return { actions, expected, lost, unknownAt, add, catchUp };
+  return { actions, expected, written, lost, unknownAt, add, catchUp };
 }
 
 /**

@@ -4,6 +4,7 @@
  * log overrides all of them.
  */
 import { encodeBase64Url, keyThumbprint, parseCoseKey, sha256 } from "@attestry/core";
+import type { SealedContent } from "../../keys/seal.ts";
 import type { Issuer, Revocation } from "../../log/issuers/issuer-store.ts";
 import type { Proved } from "../../log/map/own-state.ts";
 import type { NotaryIssuer } from "../notary-issuer.ts";
@@ -11,7 +12,6 @@ import type { NotaryMark } from "../notary-mark.ts";
 import { readEnding } from "./endings.ts";
 import { nameOfKey } from "./expected.ts";
 import type { History } from "./history.ts";
-import { issuerContent } from "./sealed.ts";
 
 export interface IssuerProofParts {
   readonly issuer: Pick<NotaryIssuer, "state" | "isSealed">;
@@ -107,6 +107,11 @@ async function isRecent({ issuer }: IssuerProofParts, id: string, now: number): 
  */
 export function near(stored: number, logged: number | undefined): number {
   return logged === undefined || Math.abs(stored - logged) <= actionDelay ? stored : logged;
+}
+
+/** What an issuer's seal covers. */
+export function issuerContent({ id, kind, issuer, material, addedAt, revoked }: Issuer): SealedContent {
+  return ["issuer", id, kind, issuer, material, addedAt, revoked?.at, revoked?.reason];
 }
 
 /** The id that the stored key or certificate must have. */

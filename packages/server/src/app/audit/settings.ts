@@ -1,7 +1,7 @@
 /** Audits the declared collections, and the retention periods in `vault.json`, against the administrative actions. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { actionContentType, actionSubject, type RecordedAction } from "../../access/action-event.ts";
-import { type AccessSources, readRecorded } from "../../access/collections/recorded.ts";
+import { type AccessSources, readRecorded, withHistory } from "../../access/collections/recorded.ts";
 import { accessSchema } from "../../access/schema.ts";
 import { currentStorage } from "../../db/left-file.ts";
 import { createSealCheck } from "../../keys/seal.ts";
@@ -13,7 +13,7 @@ import { readVaultConfig } from "../../vault/config.ts";
 import { collections } from "../collections.ts";
 import { checkClasses } from "./classes.ts";
 
-export interface SettingsAuditOptions extends Omit<AccessSources, "tables" | "isSealed"> {
+export interface SettingsAuditOptions extends Omit<AccessSources, "tables" | "isSealed" | "history" | "isWhole"> {
   readonly hasEntries: boolean;
 }
 
@@ -53,7 +53,7 @@ async function compare(options: SettingsAuditOptions, count: number): Promise<Se
   await using opened = new AsyncDisposableStack();
   const access = currentStorage(storage, accessSchema);
   const tables = tablesIn(opened, (schema) => (schema === accessSchema ? access : storage), { readOnly: true });
-  const sources = { ...options, tables, isSealed: createSealCheck(own.keys) };
+  const sources = withHistory({ ...options, tables, isSealed: createSealCheck(own.keys) });
   const findings: Finding[] = [];
   const lack = (what: string, more?: Partial<Finding>): void => {
     const message = `${what} Run attestry repair --from BACKUP.`;

@@ -6,7 +6,6 @@
 import { existsSync, rmSync } from "node:fs";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { type Logger, pino } from "pino";
-import { removeMovedAccess } from "../../access/move.ts";
 import { openNotaryIssuer } from "../../access/notary-issuer.ts";
 import { repairAnchors } from "../../anchoring/repair.ts";
 import type { Repaired } from "../../db/mending.ts";
@@ -34,6 +33,7 @@ import { auditData } from "../audit/data-folder.ts";
 import { maxNamed, mendedNote } from "../audit/report.ts";
 import { lock } from "../backup/lock.ts";
 import { openNotary } from "../upgrade/notary.ts";
+import { removeMovedAccess } from "../upgrade/access.ts";
 import { announceWriteOff } from "./announce.ts";
 import { createEvidence, type Evidence } from "./evidence.ts";
 import { dropPlantedCode, restoreContent, restoreRenewals } from "./files.ts";

@@ -2,10 +2,12 @@
  * How a feature declares stored state. A collection is a table and the answer to one question: what must be stored under
  * this key? Checked reading, the audit and the repair all follow from that answer (`compare.ts`).
  */
+import type { CborValue } from "@attestry/core";
 import type { Schema, Tables } from "../../db/sql/schema.ts";
 import type { IsSealed, SealedContent } from "../../keys/seal.ts";
 import type { Finding } from "../audit/finding.ts";
 import type { OwnState } from "../map/own-state.ts";
+import type { StoredItem } from "../map/stored-item.ts";
 
 export interface Collection<Row extends object = object, Given extends Sources = Sources> extends Declared<Row> {
   /**
@@ -23,6 +25,16 @@ export interface Collection<Row extends object = object, Given extends Sources =
   screen?(stored: readonly Row[], sources: Given): Promise<readonly boolean[]>;
   /** The rows that may have to exist, each by its key. If the key is lost with the row, by other columns. */
   required?(sources: Given): AsyncIterable<Partial<Row>>;
+  /** The keys of the rows that this event changes. They are written when it is recorded (`store.ts`). */
+  touchedBy?(event: OwnEvent): Partial<Row>[];
+}
+
+/** Something that the notary did, and whose hash is in the log. */
+export interface OwnEvent {
+  readonly entryIndex: number;
+  readonly action: string;
+  readonly facts: Readonly<Record<string, CborValue>>;
+  readonly details: Readonly<Record<string, CborValue>>;
 }
 
 /** Where a collection is stored, and how its rows are named. */
@@ -36,6 +48,8 @@ export interface Declared<Row extends object> {
   name(row: Partial<Row>): string;
   /** A row's location in findings. Default: the table and the key. */
   at?(row: Partial<Row>): Finding["at"];
+  /** A row's name in alarms, from its expected values if it has any. Default: the table and the key. */
+  item?(expected: Partial<Row> | undefined): Omit<StoredItem, "part">;
   /** The names of columns in findings. Default: the column's own, in camel case. */
   readonly fields?: Readonly<Record<string, string>>;
   /** Columns that most edits of others change too. The first that differs is named only if no other column does. */
@@ -62,7 +76,7 @@ export interface Expected<Row> {
   readonly row?: Partial<Row>;
   /** For `lost`: the columns for which no copy has a fitting value. */
   readonly unfit?: readonly string[];
-  /** A running, interrupted or earlier notary can leave this difference: the audit is silent, and the repair acts. */
+  /** A running, interrupted or earlier notary can leave this difference: it raises no alarm, but the repair acts. */
   readonly isTolerated?: boolean;
   /** For `absent`: the row may be the only copy of something, so the repair keeps it while anything is lost. */
   readonly mayBeNeeded?: boolean;
@@ -82,6 +96,10 @@ export type TablesOf = <DB>(schema: Schema<DB>) => Promise<Tables<DB> | undefine
 export interface Sources {
   readonly own: OwnState;
   readonly isSealed: IsSealed;
+  /** In a running notary only the present key's seals count, since a replaced key may have been stolen. */
+  readonly isSealedNow?: IsSealed;
+  /** In a running notary: the events that are in the log, but whose rows may not be written yet. */
+  underWay?(): Promise<readonly OwnEvent[]>;
   /** Missing in the audit, which has no private key. */
   readonly seal?: ((content: SealedContent) => Promise<string>) | undefined;
   readonly tables: TablesOf;

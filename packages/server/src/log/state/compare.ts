@@ -30,11 +30,9 @@ export async function* compare<Given extends Sources>(
 ): AsyncGenerator<Comparison> {
   if ((await sources.tables(collection.schema)) === undefined) return;
   const tables = await withTable(sources.tables, collection);
-  const isSettled = (one: Comparison): boolean => fits(one) && one.expected.lacks === undefined;
   async function* check(wanted: object, stored?: object): AsyncGenerator<Comparison> {
-    if (isSettled(await compareRow(collection, sources, wanted, stored))) return;
-    const again = await examine(collection, sources, stored === undefined ? wanted : keyOf(collection, stored));
-    if (!isSettled(again)) yield again;
+    const found = await checkRow(collection, sources, wanted, stored);
+    if (!fits(found) || found.expected.lacks !== undefined) yield found;
   }
   for await (const page of tables === undefined ? [] : readPages(tables, collection)) {
     const fitting = await collection.screen?.(page, sources);
@@ -44,11 +42,22 @@ export async function* compare<Given extends Sources>(
     if ((await findRows(tables, collection, wanted)).length === 0) yield* check(wanted);
 }
 
+/** Compares a row that has been read, or the lack of one. Only a difference makes it read row and log again. */
+export async function checkRow<Row extends object, Given extends Sources>(
+  collection: Collection<Row, Given>,
+  sources: Given,
+  wanted: Partial<Row>,
+  stored: Row | undefined,
+): Promise<Comparison<Row>> {
+  const found = await compareRow(collection, sources, wanted, stored);
+  return fits(found) ? found : examine(collection, sources, wanted);
+}
+
 /**
  * Compares what is stored under one key now. A row is written after its entry, so the row is read first and then the
  * log, and a difference counts only if the row has not changed meanwhile.
  */
-async function examine<Row extends object, Given extends Sources>(
+export async function examine<Row extends object, Given extends Sources>(
   collection: Collection<Row, Given>,
   sources: Given,
   wanted: Partial<Row>,
@@ -57,9 +66,12 @@ async function examine<Row extends object, Given extends Sources>(
   for (let rows = await findRows(tables, collection, wanted); ; ) {
     await sources.own.log.refresh();
     const [first, ...twins] = rows as Row[];
-    let found = await compareRow(collection, sources, first ?? wanted, first);
+    let found = await compareRow(collection, sources, first ?? (keyOf(collection, wanted) as Partial<Row>), first);
     for (const twin of twins) if (fits(found)) found = await compareRow(collection, sources, twin, twin);
     if (fits(found)) return found;
+    const touched = ((await sources.underWay?.()) ?? []).flatMap((event) => collection.touchedBy?.(event) ?? []);
+    if (touched.some((key) => differingColumns(wanted, key).length === 0))
+      return { ...found, expected: { ...found.expected, isTolerated: true } };
     const before = rows;
     rows = await findRows(tables, collection, wanted);
     const isSame = before.every((row) => rows.some((one) => differingColumns(one, row).length === 0));

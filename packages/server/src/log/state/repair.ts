@@ -45,7 +45,7 @@ export async function repairCollections<Given extends Sources>(
 }
 
 /** Makes the stored row the expected one. */
-async function apply(
+export async function apply(
   on: Sql<AnyTables>,
   of: Declared<object>,
   { wanted, stored, expected }: Comparison,

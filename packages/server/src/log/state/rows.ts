@@ -1,5 +1,5 @@
 /** The rows of a collection as they are stored. Nothing that is read here is checked yet. */
-import { equalBytes, isAttestryError, sha256 } from "@attestry/core";
+import { encodeHex, equalBytes, isAttestryError, sha256 } from "@attestry/core";
 import type { ExpressionBuilder, ExpressionWrapper, SqlBool } from "kysely";
 import type { AnyRow } from "../../db/sql/compare.ts";
 import { type AnyTables, type Schema, type Sql, storedName, type Tables } from "../../db/sql/schema.ts";
@@ -50,6 +50,14 @@ export async function withTable(
 export function keyOf({ key }: Table, row: object): AnyRow {
   const pairs = key.map((column) => [column, Reflect.get(row, column)]);
   return pairs.every(([, value]) => value !== undefined) ? Object.fromEntries(pairs) : { ...row };
+}
+
+/** Equal for equal keys. */
+export function idOf(key: AnyRow): string {
+  const values = Object.keys(key)
+    .sort()
+    .map((column) => key[column]);
+  return JSON.stringify(values.map((value) => (value instanceof Uint8Array ? encodeHex(value) : value)));
 }
 
 export function hasKey(

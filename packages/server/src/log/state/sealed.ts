@@ -1,23 +1,79 @@
 /** Collections whose rows have no entry in the log, but the notary's seal in their column `seal`. */
+import { AttestryError } from "@attestry/core";
+import type { AnyTables, Tables } from "../../db/sql/schema.ts";
 import type { SealedContent } from "../../keys/seal.ts";
+import type { Proved } from "../map/own-state.ts";
 import type { Collection, Declared, Sources } from "./collection.ts";
+import { findRows, hasKey } from "./rows.ts";
+import { openStore } from "./store.ts";
 
 export interface Sealed<Row extends object> extends Declared<Row> {
   /** What the seal covers. */
-  content(row: Row): SealedContent;
+  content(row: Omit<Row, "seal">): SealedContent;
   /** Whether the log says that the row has ended. Without this, a row that was deleted can be put back. */
   hasEnded?(row: Row, sources: Sources): Promise<boolean>;
+  /** Set if a row is removed only after its end is in the log. A running notary then ignores it without an alarm. */
+  readonly outlastsEnd?: true;
 }
 
-export function sealed<Row extends { readonly seal: string | null }>(declared: Sealed<Row>): Collection<Row> {
+export type SealedCollection<Row extends object> = Sealed<Row> & Collection<Row>;
+
+export function sealed<Row extends { readonly seal: string | null }>(declared: Sealed<Row>): SealedCollection<Row> {
   return {
     ...declared,
     trust: "sealed",
     async expect(_wanted, { stored }, sources) {
-      if (stored === undefined || !(await sources.isSealed(declared.content(stored), stored.seal ?? undefined)))
-        return { is: "absent" };
+      if (stored === undefined) return { is: "absent" };
+      const { isSealed, isSealedNow = isSealed } = sources;
+      const [content, seal] = [declared.content(stored), stored.seal ?? undefined];
+      if (!(await isSealedNow(content, seal))) return { is: "absent", isTolerated: await isSealed(content, seal) };
       if (!(await declared.hasEnded?.(stored, sources))) return { is: "any" };
-      return { is: "absent", finding: { problem: "older", says: "has ended by the log, but is stored again" } };
+      const finding = { problem: "older", says: "has ended by the log, but is stored again" } as const;
+      return { is: "absent", finding, isTolerated: declared.outlastsEnd === true && isSealedNow !== isSealed };
     },
+  };
+}
+
+/** Writes are durable when they resolve. */
+export interface SealedStore<Row> {
+  /** The rows with these values. One that has ended, or that the notary did not write, is left out. */
+  find(values: Partial<Row>): Promise<Proved<Row>[]>;
+  /** @throws CONFLICT_EXISTS */
+  add(row: Omit<Row, "seal">): Promise<void>;
+  /** Does nothing if the row has been removed. */
+  update(row: Omit<Row, "seal">): Promise<void>;
+  /** Resolves to whether the row existed, so that only one of two callers succeeds. */
+  remove(key: Partial<Row>): Promise<boolean>;
+}
+
+export function openSealed<Row extends object>(
+  collection: SealedCollection<Row>,
+  sources: Sources & { readonly seal: NonNullable<Sources["seal"]> },
+): SealedStore<Row> {
+  const { schema, table } = collection;
+  const { check } = openStore(collection, sources);
+  const withSeal = async (row: Omit<Row, "seal">) => ({ ...row, seal: await sources.seal(collection.content(row)) });
+
+  async function write<T>(change: (db: Tables<AnyTables>["db"]) => Promise<T>): Promise<T> {
+    const tables = await sources.tables(schema);
+    if (tables === undefined) throw new AttestryError("UNAVAILABLE_STORAGE", `${schema.title} does not exist.`);
+    return tables.durably(() => change(tables.db));
+  }
+
+  return {
+    async find(values) {
+      const stored = (await findRows(await sources.tables(schema), collection, values)) as Row[];
+      return (await Promise.all(stored.map(check))).flatMap(({ row }) => (row === undefined ? [] : [row]));
+    },
+    async add(row) {
+      const values = await withSeal(row);
+      await write((db) => db.insertInto(table).values(values).execute());
+    },
+    async update(row) {
+      const values = await withSeal(row);
+      await write((db) => db.updateTable(table).set(values).where(hasKey(collection, row)).execute());
+    },
+    remove: async (key) =>
+      (await write((db) => db.deleteFrom(table).where(hasKey(collection, key)).executeTakeFirst())).numDeletedRows > 0n,
   };
 }

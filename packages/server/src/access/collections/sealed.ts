@@ -1,0 +1,30 @@
+/** Sessions and enrollment codes. Their rows are sealed, and their ends are facts in the log. */
+import { type SealedCollection, sealed } from "../../log/state/sealed.ts";
+import { type AccessRow, accessSchema } from "../schema.ts";
+import { toRoles } from "../sql-store.ts";
+import { readEnding } from "../state/endings.ts";
+
+export const sessionRows: SealedCollection<AccessRow<"sessions">> = sealed({
+  schema: accessSchema,
+  table: "sessions",
+  key: ["key"],
+  record: "session",
+  name: ({ name }) => `the session of ${JSON.stringify(name)}`,
+  at: ({ name = "" }) => ({ name }),
+  item: () => ({ kind: "session" }),
+  content: (row) => ["session", row.key, row.name, toRoles(row.roles), row.provider, row.started_at, row.seen_at],
+  hasEnded: async ({ key }, { own }) => (await readEnding(own, `session ${key}`)) !== undefined,
+  outlastsEnd: true,
+});
+
+export const invitationRows: SealedCollection<AccessRow<"invitations">> = sealed({
+  schema: accessSchema,
+  table: "invitations",
+  key: ["key"],
+  record: "code",
+  name: ({ name }) => `the enrollment code of ${JSON.stringify(name)}`,
+  at: ({ name = "" }) => ({ name }),
+  item: () => ({ kind: "code" }),
+  content: ({ key, name, by, kind, expires_at }) => ["invitation", key, name, by, kind, expires_at],
+  hasEnded: async ({ key }, { own }) => (await readEnding(own, `code ${key}`)) !== undefined,
+});

@@ -1,0 +1,25 @@
+/**
+ * The first release kept no list of the notary's own keys, so in its folders the first custody event may be signed by an
+ * earlier key whose file is gone. That key is then put on the list.
+ */
+import { custodyContentType } from "@attestry/core";
+import type { NotaryIssuer } from "../../access/notary-issuer.ts";
+import { hasStoredKeys, readOwnKeys, saveOwnKeys } from "../../keys/own-keys.ts";
+import type { Notary } from "../../notary/notary.ts";
+import { openCatalogue } from "../../vault/catalogue/sql-catalogue.ts";
+
+/** Call it before the vault opens, which saves the list. @throws as `openCatalogue` and `LogState.read` */
+export async function adoptFirstSigner({ storage, issuers, status }: Notary, issuer: NotaryIssuer): Promise<void> {
+  const { folder } = storage;
+  if (status.head.size === 0 || (await hasStoredKeys(folder))) return;
+  const catalogue = await openCatalogue(storage);
+  const [first] = await catalogue.scanEvents(-1, 1).finally(catalogue.close);
+  if (first === undefined) return;
+  const { contentType, key } = (await issuer.state.log.entry(first.entryIndex)).statement;
+  const isLost = contentType === custodyContentType && !issuer.state.isOwnKey(key.thumbprint);
+  const lost = isLost ? issuers.publicKey(key.thumbprint) : undefined;
+  if (lost === undefined) return;
+  await saveOwnKeys(folder, [lost, ...(await readOwnKeys(folder))]);
+  await issuer.reloadKeys();
+  await issuers.reload();
+}

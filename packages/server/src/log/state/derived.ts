@@ -1,0 +1,128 @@
+/**
+ * Collections whose rows are carried by the notary's events, so that a feature needs to declare nothing else. Each such
+ * event states the next version of the fact `rows TABLE`. So two changes cannot overtake each other, and a lost event
+ * still shows which table it changed.
+ */
+import type { CborValue } from "@attestry/core";
+import type { StatedFact } from "@attestry/core/map";
+import type { AnyRow } from "../../db/sql/compare.ts";
+import { type Fact, nextFact, type Proved } from "../map/own-state.ts";
+import type { Collection, Declared, OwnEvent, Sources } from "./collection.ts";
+import { idOf, keyOf } from "./rows.ts";
+import { openStore, type Store } from "./store.ts";
+
+interface Write {
+  readonly table: string;
+  readonly key: AnyRow;
+  /** Undefined for a removal. */
+  readonly row: AnyRow | undefined;
+  readonly entry: number;
+}
+
+/** For each table: how many events have changed it, and the last change under each key. */
+export type Written = Map<string, { count: number; readonly rows: Map<string, Write> }>;
+
+export interface DerivedSources extends Sources {
+  /** The changes that the known events carry, and the entries whose events are lost. */
+  history(): Promise<{ readonly written: Written; readonly lost: readonly number[] }>;
+}
+
+/** What an event must have to carry a change. The row is written when that event is recorded. */
+export interface Change {
+  readonly details: Readonly<Record<string, CborValue>>;
+  readonly states: readonly StatedFact[];
+}
+
+/** All methods throw as `Store.read`. */
+export interface DerivedStore<Row> extends Store<Row> {
+  /** All rows: none can be missing. */
+  list(): Promise<Proved<Row>[]>;
+  put(row: Row): Promise<Change>;
+  remove(key: Partial<Row>): Promise<Change>;
+}
+
+const noSecret = new Uint8Array();
+
+async function readVersion({ table }: Declared<object>, { own }: Sources): Promise<Fact> {
+  return (await own.facts(noSecret).read([`rows ${table}`]))[0] as Fact;
+}
+
+export type DerivedCollection<Row extends object> = Collection<Row, DerivedSources> & { readonly isCarried: true };
+
+export function derived<Row extends object>(declared: Declared<Row>): DerivedCollection<Row> {
+  const { table } = declared;
+  return {
+    ...declared,
+    trust: "derived",
+    isCarried: true,
+    touchedBy: (event) =>
+      writesOf(event).flatMap((write) => (write.table === table ? [write.key as Partial<Row>] : [])),
+    async *required(sources) {
+      for (const { key } of (await sources.history()).written.get(table)?.rows.values() ?? [])
+        yield key as Partial<Row>;
+    },
+    async expect(wanted, _copies, sources) {
+      if (await hasLostChange(declared, sources))
+        return { is: "lost", isTolerated: true, lacks: `a change of the table ${table}` }; // the lost event is named
+      const { written } = await sources.history();
+      const { row, entry } = written.get(table)?.rows.get(idOf(keyOf(declared, wanted))) ?? {};
+      const at = entry === undefined ? {} : { entry };
+      return row === undefined ? { is: "absent", at } : { is: "present", row: row as Partial<Row>, at };
+    },
+  };
+}
+
+async function hasLostChange(declared: Declared<object>, sources: DerivedSources): Promise<boolean> {
+  const { written, lost } = await sources.history();
+  return lost.length > 0 && (await readVersion(declared, sources)).version > (written.get(declared.table)?.count ?? 0);
+}
+
+export function openDerived<Row extends object>(
+  collection: DerivedCollection<Row>,
+  sources: DerivedSources,
+): DerivedStore<Row> {
+  const store = openStore(collection, sources);
+  const { schema, table } = collection;
+  const encode = (row: object): CborValue => new Map(Object.entries(row));
+
+  async function change(key: Partial<Row>, row: Row | undefined): Promise<Change> {
+    await sources.own.log.refresh();
+    const version = await readVersion(collection, sources);
+    await store.read(key); // an edited row is not overwritten: the repair keeps it as evidence
+    return {
+      details: { write: [table, encode(keyOf(collection, key)), row === undefined ? null : encode(row)] },
+      states: [nextFact(noSecret, version, new Uint8Array(32))],
+    };
+  }
+
+  return {
+    ...store,
+    put: (row) => change(row, row),
+    remove: (key) => change(key, undefined),
+    async list() {
+      if (await hasLostChange(collection, sources))
+        throw sources.own.log.mismatches.report({ part: schema.name, kind: table });
+      const rows: (Proved<Row> | undefined)[] = [];
+      for await (const key of collection.required?.(sources) ?? []) rows.push(await store.read(key));
+      return rows.filter((row) => row !== undefined);
+    },
+  };
+}
+
+/** Adds the change that an event carries, if any. */
+export function addWrites(written: Written, event: OwnEvent): void {
+  for (const write of writesOf(event)) {
+    const known = written.get(write.table) ?? { count: 0, rows: new Map<string, Write>() };
+    written.set(write.table, known);
+    known.count += 1;
+    if (write.entry > (known.rows.get(idOf(write.key))?.entry ?? -1)) known.rows.set(idOf(write.key), write);
+  }
+}
+
+function writesOf({ details: { write }, entryIndex: entry }: OwnEvent): Write[] {
+  const [table, key, row] = Array.isArray(write) ? write : [];
+  if (typeof table !== "string" || !(key instanceof Map)) return [];
+  return [
+    { table, key: Object.fromEntries(key), row: row instanceof Map ? Object.fromEntries(row) : undefined, entry },
+  ];
+}

@@ -1,0 +1,17 @@
+/** The example of CONTRIBUTING.md, which a test compares with this file and then runs. */
+import { accessSchema } from "../src/access/schema.ts";
+import type { Migration } from "../src/db/sql/schema.ts";
+import { type DerivedCollection, derived } from "../src/log/state/derived.ts";
+
+export const addStaff: Migration = {
+  up: ({ createTable }) =>
+    createTable("staff", { columns: { id: "id", office: "name", since: "integer" }, key: ["id"] }),
+};
+
+export const staff: DerivedCollection<{ id: string; office: string; since: number }> = derived({
+  schema: accessSchema,
+  table: "staff",
+  key: ["id"],
+  record: "storage",
+  name: ({ id }) => `staff member ${id}`,
+});

@@ -1,0 +1,27 @@
+/** Gives rows to every declared collection that has none, so that a new one is edited like the others. */
+import { localPrincipal } from "../../src/access/roles.ts";
+import { collections } from "../../src/app/collections.ts";
+import type { RunningServer } from "../../src/app/server.ts";
+import { type DerivedCollection, openDerived } from "../../src/log/state/derived.ts";
+import { openSealed, type SealedCollection } from "../../src/log/state/sealed.ts";
+import type { Row, Table, Tables } from "./tables.ts";
+
+export async function fillCollections({ access }: RunningServer, tables: Tables): Promise<void> {
+  const { sources, actions } = access;
+  for (const collection of collections) {
+    const table = tables.all.get(collection.table);
+    if (table === undefined || (await table.read()).length > 0) continue;
+    for (const row of [sampleRow(table, 1), sampleRow(table, 2)]) {
+      if ("content" in collection) await openSealed(collection as SealedCollection<Row>, sources).add(row);
+      if (!("isCarried" in collection)) continue;
+      const change = await openDerived(collection as DerivedCollection<Row>, sources).put(row);
+      await actions.perform(localPrincipal, { action: "vault-swept", facts: {}, ...change });
+    }
+  }
+}
+
+function sampleRow({ columns }: Table, number: number): Row {
+  const sample = (column: string, type: string) =>
+    /int/.test(type) ? 10 * number : /blob|bytea/.test(type) ? Buffer.of(number, 0) : `${column}-${number}0`;
+  return Object.fromEntries(Object.entries(columns).map(([column, type]) => [column, sample(column, type)]));
+}
