@@ -67,7 +67,7 @@ function toRow(record: AnchorRecord, { noBytes }: Dialect): Row {
   return { ledger, origin, size, kind, state, journal, proof, problem, ...block, ...named };
 }
 
-function toRecord(row: Row): AnchorRecord {
+export function toRecord(row: Row): AnchorRecord {
   const { ledger, origin, size, block_id: id, journal, proof, problem, seal } = row;
   return {
     ...{ ledger, origin, size, rootHash: row.root_hash, submittedAt: row.submitted_at },

@@ -1,6 +1,6 @@
 /**
- * The collections that the audit compares with the log and the repair mends, in that order. The vault's are apart
- * (`vault/collections/`), since they need its keys.
+ * The collections that the audit compares with the log and the repair mends, in that order. The vault's and the
+ * anchors' are apart (`vault/collections/`, `anchoring/collection.ts`), since they need other keys.
  */
 import { accessCollections } from "../access/collections/index.ts";
 import type { AccessSources } from "../access/collections/recorded.ts";

@@ -1,5 +1,6 @@
 /** The list of tables is complete, and the manual's grants follow from it. */
 
+import { anchorRows } from "../anchoring/collection.ts";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -41,8 +42,8 @@ test("the migrations create the tables that the list declares, and no others", a
 });
 
 test("every table is a declared collection, unless its part has an audit and a repair of its own", () => {
-  const own = ["log", "anchors", "objects", "registers"];
-  const declared = [...collections, ...vaultCollections].map(({ schema, table }) => `${schema.name}.${table}`);
+  const own = ["log", "objects", "registers"];
+  const declared = [...collections, ...vaultCollections, anchorRows].map(({ schema, table }) => `${schema.name}.${table}`);
   const tables = schemas
     .filter(({ name }) => !own.includes(name))
     .flatMap(({ name, tables, versionTable }) =>

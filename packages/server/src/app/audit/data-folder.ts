@@ -6,7 +6,6 @@
 import { custodyContentType, encodeHex, keyThumbprint, parseStatement, parseVerifierKey } from "@attestry/core";
 import { actionContentType } from "../../access/action-event.ts";
 import { type AnchorCounts, auditAnchors } from "../../anchoring/audit.ts";
-import { createAnchorSealCheck } from "../../anchoring/seals.ts";
 import type { Storage } from "../../db/storage.ts";
 import { openStorage } from "../../db/storage.ts";
 import { type DataFolder, dataFolder, isWitnessFolder } from "../../folder/data-folder.ts";
@@ -177,9 +176,7 @@ async function* auditBeside(
   const hasEntries = ((await store.readHead())?.size ?? 0) > 0;
   const settings = await auditSettings({ storage, own, mark, origin: store.origin, certificates, hasEntries });
   yield* settings.findings;
-  const { es256, changes } = await readLogPublicKeys(folder.keys);
-  const isSealed = createAnchorSealCheck(es256, changes);
-  const anchors = yield* auditAnchors({ storage, log: store, isSealed });
+  const anchors = yield* auditAnchors(storage, store, own);
   // Actions inherited from a predecessor log are left out, because their counts are of that log's anchors. Unreadable
   // entries are reported by the log's own audit.
   const inherited = await inheritedSize(store, namesOf(keys)).catch(() => 0); // harmless: reported

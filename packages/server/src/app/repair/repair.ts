@@ -7,7 +7,7 @@ import { existsSync, rmSync } from "node:fs";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { type Logger, pino } from "pino";
 import { openNotaryIssuer } from "../../access/notary-issuer.ts";
-import { repairAnchors } from "../../anchoring/repair.ts";
+import { repairAnchors } from "../../anchoring/audit.ts";
 import type { Repaired } from "../../db/mending.ts";
 import { openStorage, type Storage } from "../../db/storage.ts";
 import { openTables } from "../../db/tables.ts";

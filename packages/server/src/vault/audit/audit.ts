@@ -4,6 +4,7 @@
  * on the vault's size, unless events are damaged.
  */
 
+import { reasonOf } from "../../log/audit/scan.ts";
 import type { Tables } from "../../db/sql/schema.ts";
 import { createSealCheck } from "../../keys/seal.ts";
 import type { Finding } from "../../log/audit/finding.ts";
@@ -11,8 +12,8 @@ import { auditCollections } from "../../log/state/audit.ts";
 import { derive, type VaultSources } from "../collections/derived.ts";
 import { vaultCollections } from "../collections/index.ts";
 import { unlessDamaged } from "../state/history.ts";
-import { checkContent, createDamageList, nameDamage } from "./content.ts";
-import { reasonOf, type VaultAudit, type VaultAuditOptions } from "./context.ts";
+import { checkContent, type Damage, nameDamage } from "./content.ts";
+import { type VaultAudit, type VaultAuditOptions } from "./context.ts";
 
 export interface VaultAuditSummary {
   readonly objects: number;
@@ -64,7 +65,7 @@ async function* steps(audit: VaultAudit): AsyncGenerator<void> {
     yield void found.push(finding);
   }
   const { ids, ofObject, isPending } = await derive(sources);
-  const damage = createDamageList();
+  const damage: Damage[] = [];
   for await (const id of ids()) {
     const row = await catalogue.readObject(id).catch(unlessDamaged);
     const { history, lacking } = await ofObject(id, row?.subject);

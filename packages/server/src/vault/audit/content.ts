@@ -1,12 +1,13 @@
 /** Audits content: every stored segment decrypts at its position, and together they have the hash in the log. */
 
+import { reasonOf } from "../../log/audit/scan.ts";
 import { createHash } from "node:crypto";
 import { encodeHex, equalBytes, isAttestryError } from "@attestry/core";
 import { fallbackIf, isRefusal } from "@attestry/core/fallback";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { ObjectFacts, StoredObject } from "../catalogue/catalogue.ts";
 import { createStream, parseHeader, type SegmentStream } from "../format/stream.ts";
-import { nameOf, reasonOf, type VaultAudit } from "./context.ts";
+import { nameOf, type VaultAudit } from "./context.ts";
 
 /** An object according to its events, with its row, if that is readable. */
 interface DerivedObject {
@@ -18,24 +19,16 @@ interface DerivedObject {
  * A stored segment that does not decrypt at its position. Where it came from is determined after all objects are
  * checked.
  */
-interface Damage {
+export interface Damage {
   readonly object: DerivedObject & { readonly row: StoredObject };
   readonly segment: number;
-}
-
-export interface DamageList {
-  readonly items: Damage[];
-}
-
-export function createDamageList(): DamageList {
-  return { items: [] };
 }
 
 /** The most damaged segments that are remembered, to find out whether they were swapped. */
 const maxDamage = 1000;
 
 /** Decrypts and hashes an object's content. For an erased object, checks that no content is left. */
-export async function checkContent(audit: VaultAudit, object: DerivedObject, damage: DamageList): Promise<void> {
+export async function checkContent(audit: VaultAudit, object: DerivedObject, damage: Damage[]): Promise<void> {
   const { facts, row } = object;
   const state = await audit.objects.stat(storageIdOf(object));
   const name = `Object ${facts.id} (${facts.subject})`;
@@ -158,7 +151,7 @@ async function openSegment(
   object: DerivedObject,
   stream: SegmentStream | undefined,
   segment: number,
-  damage: DamageList,
+  damage: Damage[],
 ): Promise<Uint8Array | undefined> {
   const { facts, row } = object;
   const stored = await audit.objects.readSegment(storageIdOf(object), segment);
@@ -172,7 +165,7 @@ async function openSegment(
   if (stream === undefined || row === undefined) return undefined;
   const opened = opens(stream, segment, stored, segment === facts.segments - 1);
   if (opened !== undefined) return opened;
-  if (damage.items.length < maxDamage) damage.items.push({ object: { facts, row }, segment });
+  if (damage.length < maxDamage) damage.push({ object: { facts, row }, segment });
   else audit.found.push({ record: "segment", problem: "changed", at, message: `${name} was changed.` });
   return undefined;
 }
@@ -185,9 +178,9 @@ const maxTries = 256;
 const maxTriesElsewhere = 8;
 
 /** Reports for each damaged segment whether it was moved within its object, moved from another object, or changed. */
-export async function* nameDamage(audit: VaultAudit, damage: DamageList): AsyncGenerator<void> {
+export async function* nameDamage(audit: VaultAudit, damage: Damage[]): AsyncGenerator<void> {
   const others = await otherObjects(audit, damage);
-  for (const { object, segment } of damage.items) {
+  for (const { object, segment } of damage) {
     const { facts } = object;
     const stored = await audit.objects.readSegment(storageIdOf(object), segment);
     const origin = stored && (await findOrigin(audit, stored, object, segment, others));
@@ -212,7 +205,7 @@ export async function* nameDamage(audit: VaultAudit, damage: DamageList): AsyncG
 type Opened = Damage["object"];
 
 /** The objects that a damaged segment may have come from: the damaged ones first, then some others. */
-async function otherObjects(audit: VaultAudit, { items }: DamageList): Promise<Opened[]> {
+async function otherObjects(audit: VaultAudit, items: readonly Damage[]): Promise<Opened[]> {
   if (items.length === 0) return [];
   // harmless: optional
   const rows = (await audit.catalogue.listObjects(undefined, maxTries).catch(() => [])).map((row) => ({

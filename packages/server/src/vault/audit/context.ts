@@ -31,7 +31,3 @@ export interface VaultAudit extends VaultAuditOptions {
 export function nameOf({ id, subject }: Pick<ObjectFacts, "id" | "subject">): { object: string; subject: string } {
   return { object: id, subject };
 }
-
-export function reasonOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
-}

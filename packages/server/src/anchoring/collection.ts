@@ -1,0 +1,76 @@
+/** The stored anchors and time stamps: each must be sealed, valid by itself, and for a head that the log had. */
+import { encodeHex, equalBytes, type Signer } from "@attestry/core";
+import type { Tables } from "../db/sql/schema.ts";
+import { reasonOf } from "../log/audit/scan.ts";
+import { type Collection, type Expected, once, type Sources } from "../log/state/collection.ts";
+import type { LogStore } from "../log/store/log-store.ts";
+import { checkStoredProof } from "./check.ts";
+import { type AnchorTables, anchorsSchema } from "./schema.ts";
+import { type IsAnchorSealed, sealAnchor } from "./seals.ts";
+import { toRecord } from "./sql-store.ts";
+
+type Row = AnchorTables["anchor"];
+
+export interface AnchorSources extends Sources {
+  readonly log: Pick<LogStore, "origin" | "readHeadOf">;
+  readonly isAnchorSealed: IsAnchorSealed;
+  /** The log's ES256 key, with which the repair seals what it takes from an earlier version's backup. */
+  readonly signer?: Signer;
+}
+
+/** Whether the stored anchors, and the backup's, must have seals. A file in which none has one is an earlier version's. */
+const needSeals = once(async ({ tables, older, log }: AnchorSources) => {
+  async function isSealedIn(on: Tables<AnchorTables> | undefined): Promise<boolean> {
+    if (on?.dialect.name !== "sqlite") return on !== undefined;
+    const sealed = on.db.selectFrom("anchor").select("size").where("origin", "=", log.origin);
+    return (await sealed.where("seal", "is not", null).limit(1).execute()).length > 0;
+  }
+  const copy = await isSealedIn(await older?.(anchorsSchema));
+  return { own: copy || (await isSealedIn(await tables(anchorsSchema))), copy };
+});
+
+export const anchorRows: Collection<Row, AnchorSources> = {
+  trust: "sealed",
+  schema: anchorsSchema,
+  table: "anchor",
+  key: ["ledger", "origin", "size"],
+  record: "anchor",
+  name: ({ ledger, size }) => `the anchor of size ${size} on ${ledger}`,
+  at: ({ ledger = "", size = 0 }) => ({ ledger, size }),
+
+  async *required({ older }) {
+    yield* (await (await older?.(anchorsSchema))?.db.selectFrom("anchor").select(["ledger", "origin", "size"]).execute()) ?? [];
+  },
+
+  async expect({ origin = "" }, { stored, older }, sources) {
+    const { log, signer } = sources;
+    const needs = await needSeals(sources);
+    const at = origin === log.origin ? {} : { origin };
+    const finding = stored && (await findFlaw(stored, needs.own, sources));
+    // A valid anchor of a tree that the log lacks is not removed: it is evidence that the log lost entries.
+    if (finding?.problem === "extra") return { is: "lost", finding, at };
+    const isFinal = stored?.state === "final" && finding === undefined;
+    if (!isFinal && older?.state === "final" && (await findFlaw(older, needs.copy, sources)) === undefined) {
+      const mustSeal = signer !== undefined && needs.own && !needs.copy && origin === log.origin;
+      const { seal = null } = mustSeal ? await sealAnchor(signer, toRecord(older)) : older;
+      return { is: "present", row: { ...older, seal } };
+    }
+    return finding === undefined ? { is: "any" } : { is: "absent", finding, at };
+  },
+};
+
+async function findFlaw(row: Row, needsSeal: boolean, sources: AnchorSources): Promise<Expected<Row>["finding"]> {
+  const { log, isAnchorSealed } = sources;
+  const [record, isFinal] = [toRecord(row), row.state === "final"];
+  const flaws: string[] = [];
+  if (isFinal) await checkStoredProof(record).catch((error) => flaws.push(`is not valid (${reasonOf(error)})`));
+  // A predecessor log's anchors have only their proofs. An anchor whose origin was edited fails that check.
+  const isOwn = row.origin === log.origin;
+  const head = isOwn && isFinal ? await log.readHeadOf(row.size - 1) : undefined;
+  if (head?.size === row.size && !equalBytes(head.rootHash, row.root_hash))
+    flaws.push(`has another root hash than the log's head (${encodeHex(head.rootHash)})`);
+  if (flaws.length === 0 && isOwn && needsSeal && !(await isAnchorSealed(record))) flaws.push("was inserted or edited");
+  const problem = flaws.length > 0 ? "changed" : "extra";
+  if (isOwn && isFinal && head?.size !== row.size) flaws.push("matches no head of the log");
+  return flaws.length === 0 ? undefined : { problem, says: flaws.join(", and ") };
+}
