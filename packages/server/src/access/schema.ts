@@ -94,7 +94,7 @@ async function addSeals({ db, addColumn }: Migrator): Promise<void> {
 /**
  * Drops the uniqueness of credentials' names and certificates. Notaries that each had their own file may have used the
  * same name or certificate, and both credentials must keep working after the files are merged into one database.
- * `addCredential` still refuses a new duplicate.
+ * `Credentials.add` still refuses a new duplicate.
  */
 async function allowSameNames({ db, dialect, createIndex }: Migrator): Promise<void> {
   if (dialect.name === "sqlite")

@@ -27,7 +27,11 @@ async function sourcesOf(opened: AsyncDisposableStack, storage: Storage, log: Lo
 }
 
 /** Yields each inconsistency, and returns the summary. Changes nothing, and may run beside the notary. */
-export async function* auditAnchors(storage: Storage, log: LogStore, own: OwnState): AsyncGenerator<Finding, AnchorCounts> {
+export async function* auditAnchors(
+  storage: Storage,
+  log: LogStore,
+  own: OwnState,
+): AsyncGenerator<Finding, AnchorCounts> {
   await using opened = new AsyncDisposableStack();
   const sources = { ...(await sourcesOf(opened, storage, log, true)), own };
   const { isShared } = currentStorage(storage, anchorsSchema);

@@ -39,7 +39,12 @@ export const anchorRows: Collection<Row, AnchorSources> = {
   at: ({ ledger = "", size = 0 }) => ({ ledger, size }),
 
   async *required({ older }) {
-    yield* (await (await older?.(anchorsSchema))?.db.selectFrom("anchor").select(["ledger", "origin", "size"]).execute()) ?? [];
+    yield* (await (
+      await older?.(anchorsSchema)
+    )?.db
+      .selectFrom("anchor")
+      .select(["ledger", "origin", "size"])
+      .execute()) ?? [];
   },
 
   async expect({ origin = "" }, { stored, older }, sources) {

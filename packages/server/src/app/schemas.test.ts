@@ -1,12 +1,12 @@
 /** The list of tables is complete, and the manual's grants follow from it. */
 
-import { anchorRows } from "../anchoring/collection.ts";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { allStatements } from "../../test-kit/sqlserver/statements.ts";
+import { anchorRows } from "../anchoring/collection.ts";
 import { migrate } from "../db/sql/migrate.ts";
 import type { Schema } from "../db/sql/schema.ts";
 import { sqliteTables } from "../db/sqlite/tables.ts";
@@ -43,7 +43,9 @@ test("the migrations create the tables that the list declares, and no others", a
 
 test("every table is a declared collection, unless its part has an audit and a repair of its own", () => {
   const own = ["log", "objects", "registers"];
-  const declared = [...collections, ...vaultCollections, anchorRows].map(({ schema, table }) => `${schema.name}.${table}`);
+  const declared = [...collections, ...vaultCollections, anchorRows].map(
+    ({ schema, table }) => `${schema.name}.${table}`,
+  );
   const tables = schemas
     .filter(({ name }) => !own.includes(name))
     .flatMap(({ name, tables, versionTable }) =>

@@ -43,10 +43,10 @@ import { addOperationMetrics } from "./operation-metrics.ts";
 import { openPdfSigning, type PdfSigning } from "./pdf-signing.ts";
 import { routeLimits } from "./routes/limits.ts";
 import { unconfirmedWarnings } from "./unconfirmed.ts";
-import { openNotary } from "./upgrade/notary.ts";
-import { upgradeAuthorityRoot } from "./upgrade/tsa-root.ts";
 import { copyAccess, findAccessUpgrade } from "./upgrade/access.ts";
+import { openNotary } from "./upgrade/notary.ts";
 import { adoptFirstSigner } from "./upgrade/own-keys.ts";
+import { upgradeAuthorityRoot } from "./upgrade/tsa-root.ts";
 
 export interface ServerOptions
   extends Omit<NotaryOptions, "agency" | "signPdf">,

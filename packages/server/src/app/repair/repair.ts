@@ -32,8 +32,8 @@ import { describeAlarm, noteAuditResult, readAlarms, readSavedAlarms } from "../
 import { auditData } from "../audit/data-folder.ts";
 import { maxNamed, mendedNote } from "../audit/report.ts";
 import { lock } from "../backup/lock.ts";
-import { openNotary } from "../upgrade/notary.ts";
 import { removeMovedAccess } from "../upgrade/access.ts";
+import { openNotary } from "../upgrade/notary.ts";
 import { announceWriteOff } from "./announce.ts";
 import { createEvidence, type Evidence } from "./evidence.ts";
 import { dropPlantedCode, restoreContent, restoreRenewals } from "./files.ts";

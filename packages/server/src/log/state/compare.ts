@@ -50,7 +50,8 @@ export async function checkRow<Row extends object, Given extends Sources>(
   stored: Row | undefined,
 ): Promise<Comparison<Row>> {
   const found = await compareRow(collection, sources, wanted, stored);
-  return fits(found) ? found : examine(collection, sources, wanted);
+  if (fits(found)) return found;
+  return examine(collection, sources, stored === undefined ? wanted : (keyOf(collection, stored) as Partial<Row>));
 }
 
 /**
@@ -66,11 +67,11 @@ export async function examine<Row extends object, Given extends Sources>(
   for (let rows = await findRows(tables, collection, wanted); ; ) {
     await sources.own.log.refresh();
     const [first, ...twins] = rows as Row[];
-    let found = await compareRow(collection, sources, first ?? (keyOf(collection, wanted) as Partial<Row>), first);
+    let found = await compareRow(collection, sources, first ?? wanted, first);
     for (const twin of twins) if (fits(found)) found = await compareRow(collection, sources, twin, twin);
     if (fits(found)) return found;
     const touched = ((await sources.underWay?.()) ?? []).flatMap((event) => collection.touchedBy?.(event) ?? []);
-    if (touched.some((key) => differingColumns(wanted, key).length === 0))
+    if (touched.some((key) => differingColumns(found.wanted, key).length === 0))
       return { ...found, expected: { ...found.expected, isTolerated: true } };
     const before = rows;
     rows = await findRows(tables, collection, wanted);

@@ -4,16 +4,16 @@
  * on the vault's size, unless events are damaged.
  */
 
-import { reasonOf } from "../../log/audit/scan.ts";
 import type { Tables } from "../../db/sql/schema.ts";
 import { createSealCheck } from "../../keys/seal.ts";
 import type { Finding } from "../../log/audit/finding.ts";
+import { reasonOf } from "../../log/audit/scan.ts";
 import { auditCollections } from "../../log/state/audit.ts";
 import { derive, type VaultSources } from "../collections/derived.ts";
 import { vaultCollections } from "../collections/index.ts";
 import { unlessDamaged } from "../state/history.ts";
 import { checkContent, type Damage, nameDamage } from "./content.ts";
-import { type VaultAudit, type VaultAuditOptions } from "./context.ts";
+import type { VaultAudit, VaultAuditOptions } from "./context.ts";
 
 export interface VaultAuditSummary {
   readonly objects: number;

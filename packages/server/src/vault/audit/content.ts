@@ -1,10 +1,10 @@
 /** Audits content: every stored segment decrypts at its position, and together they have the hash in the log. */
 
-import { reasonOf } from "../../log/audit/scan.ts";
 import { createHash } from "node:crypto";
 import { encodeHex, equalBytes, isAttestryError } from "@attestry/core";
 import { fallbackIf, isRefusal } from "@attestry/core/fallback";
 import type { Finding } from "../../log/audit/finding.ts";
+import { reasonOf } from "../../log/audit/scan.ts";
 import type { ObjectFacts, StoredObject } from "../catalogue/catalogue.ts";
 import { createStream, parseHeader, type SegmentStream } from "../format/stream.ts";
 import { nameOf, type VaultAudit } from "./context.ts";
