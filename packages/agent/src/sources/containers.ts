@@ -1,13 +1,18 @@
 /** Reads the length that a media container declares, to distinguish a stalled copy from a finished one. */
 import type { Content } from "@attestry/core";
-import { boxHeader, readHeader } from "@attestry/core/camera";
+import {
+  boxesFrom,
+  boxHeader,
+  elementAt,
+  ifReadable,
+  packetLength,
+  readerOf,
+  syncByte,
+} from "@attestry/core/internal/media";
 import { headerLength } from "./fragments.ts";
 
 type Container = "mp4" | "riff" | "matroska" | "transport stream";
 
-/** Bytes of a transport stream's packet (ISO 13818-1 §2.4.3.2). */
-const packetLength = 188;
-const syncByte = 0x47;
 /** A QuickTime file may begin with any of these atoms. An MP4 file (ISO 14496-12 §4.3) begins with `ftyp`. */
 const firstBoxes: ReadonlySet<string> = new Set(["ftyp", "moov", "mdat", "wide"]);
 
@@ -61,14 +66,11 @@ export async function endsEarly(content: Content): Promise<boolean> {
  * A video is complete once it has its index (`moov`) and its samples; a picture, once it has `meta`. Some cameras
  * append data that is not a box.
  */
-async function boxesEndEarly({ size, read }: Content): Promise<boolean> {
+async function boxesEndEarly(content: Content): Promise<boolean> {
   const types = new Set<string>();
-  for (let at = 0; at < size; ) {
-    const box = readHeader(await read(at, Math.min(size, at + boxHeader)));
-    if (box === undefined || !/^[\x20-\x7e]{4}$/.test(box.type)) break;
-    if (at + box.length > size) return true;
-    types.add(box.type);
-    at = box.length === 0 ? size : at + box.length;
+  for await (const { type, end } of boxesFrom(readerOf(content), 0)) {
+    if (Number.isFinite(end) && end > content.size) return true;
+    types.add(type);
   }
   return !types.has("mdat") || !(types.has("moov") || types.has("meta"));
 }
@@ -76,14 +78,8 @@ async function boxesEndEarly({ size, read }: Content): Promise<boolean> {
 /** The end of the element after the EBML header (RFC 8794 §4, §6); 0 where its size is unknown, as in a live stream. */
 function segmentEnd(head: Uint8Array): number {
   const endOf = (element: number): number => {
-    const at = element + 4; // both elements have an id of four bytes
-    const first = head[at] ?? 0;
-    const width = Math.clz32(first) - 23;
-    if (width > 8 || at + width > head.length) return 0;
-    const mask = 0xff >> width;
-    const rest = head.subarray(at + 1, at + width);
-    if ((first & mask) === mask && rest.every((byte) => byte === 0xff)) return 0;
-    return at + width + rest.reduce((sum, byte) => sum * 256 + byte, first & mask);
+    const found = ifReadable(() => elementAt(head, element));
+    return found === undefined || found.isOpen ? 0 : element + found.header + found.length;
   };
   const segment = endOf(0);
   return segment && endOf(segment);

@@ -2,7 +2,16 @@
  * Fragmented MP4, as cameras and ffmpeg stream it. Segments consist of whole fragments, and the header is a segment of
  * its own, so that an excerpt plays. Other content passes through unchanged.
  */
-import { boxAt, boxesIn, boxHeader, readHeader } from "@attestry/core/camera";
+import {
+  boxAt,
+  boxHeader,
+  fragmentBoxes,
+  parseTrackFragments,
+  readHeader,
+  type TrackFragment,
+  ticksOf,
+  tracksIn,
+} from "@attestry/core/internal/media";
 import type { Piece } from "../cutter.ts";
 
 /**
@@ -10,7 +19,6 @@ import type { Piece } from "../cutter.ts";
  * treated as a stream.
  */
 const maxHeaderLength = 1024 * 1024;
-const fragmentBoxes = new Set(["moof", "styp", "sidx", "emsg", "prft"]);
 
 /**
  * @param isTimed use the fragments' timestamps, for an existing file. Otherwise the arrival time counts, unless the
@@ -70,7 +78,7 @@ export async function* splitFragments(
         }
         if (found.type === "moof") {
           if (held.length < found.length && found.length <= maxHeaderLength) break;
-          const fragment = held.subarray(found.header, found.length);
+          const fragment = parseTrackFragments(held.subarray(found.header, found.length), []) ?? [];
           if (isApart) channel = channelOf(fragment, [...tracks.keys()]);
           if (channel === undefined && tracks.size > 1) tellTogether();
           const time = startOf(fragment, tracks);
@@ -113,56 +121,28 @@ export function headerLength(bytes: Uint8Array): number | undefined {
   return 0;
 }
 
-/** Each track's ticks per second (§8.4.2), by track ID (§8.3.2). */
+/** Each track's ticks per second, by track ID. */
 function timescales(header: Uint8Array): ReadonlyMap<number, number> {
-  const movie = boxAt(header, "moov") ?? new Uint8Array();
-  return new Map(
-    boxesIn(movie).flatMap(({ type, body }) => {
-      const [track, media] = [boxAt(body, "tkhd"), boxAt(body, "mdia/mdhd")];
-      if (type !== "trak" || track === undefined || media === undefined) return [];
-      return [[number(track, track[0] === 1 ? 20 : 12), number(media, media[0] === 1 ? 20 : 12)] as const];
-    }),
-  );
+  return new Map(tracksIn(boxAt(header, "moov") ?? new Uint8Array()).map(({ id, timescale }) => [id, timescale]));
 }
 
-/** A fragment's start in milliseconds (§8.8.12), from its first track that has one. */
-function startOf(fragment: Uint8Array, tracks: ReadonlyMap<number, number>): number | undefined {
-  for (const { type, body } of boxesIn(fragment)) {
-    const [header, time] = [boxAt(body, "tfhd"), boxAt(body, "tfdt")];
-    const scale = header && tracks.get(number(header, 4));
-    if (type !== "traf" || time === undefined || !scale) continue;
-    const ticks = time[0] === 1 ? number(time, 4) * 2 ** 32 + number(time, 8) : number(time, 4);
-    return Math.round((ticks * 1000) / scale);
+/** A fragment's start in milliseconds, from its first track that has one. */
+function startOf(fragment: readonly TrackFragment[], tracks: ReadonlyMap<number, number>): number | undefined {
+  for (const { id, begins } of fragment) {
+    const scale = tracks.get(id);
+    if (begins !== undefined && scale) return Math.round((begins * 1000) / scale);
   }
   return undefined;
 }
 
 /** The number of a fragment's track, from 1; undefined if the fragment has several tracks, or the video only one. */
-function channelOf(fragment: Uint8Array, tracks: readonly number[]): number | undefined {
-  const [own, ...others] = boxesIn(fragment).filter(({ type }) => type === "traf");
-  const header = own && boxAt(own.body, "tfhd");
-  const position = header === undefined || others.length > 0 ? -1 : tracks.indexOf(number(header, 4));
+function channelOf([own, other]: readonly TrackFragment[], tracks: readonly number[]): number | undefined {
+  const position = own === undefined || other !== undefined ? -1 : tracks.indexOf(own.id);
   return tracks.length < 2 || position < 0 ? undefined : position + 1;
 }
 
-/** Duration of a single-track fragment in milliseconds (§8.8.7, §8.8.8), from each sample's duration or the default. */
-function lengthOf(fragment: Uint8Array, tracks: ReadonlyMap<number, number>): number {
-  const [header, run] = [boxAt(fragment, "traf/tfhd"), boxAt(fragment, "traf/trun")];
-  const scale = header && tracks.get(number(header, 4));
-  if (header === undefined || run === undefined || !scale) return 0;
-  const [has, flags, count] = [number(run, 0), number(header, 0), number(run, 4)];
-  const usual = flags & 8 ? number(header, 8 + (flags & 1 ? 8 : 0) + (flags & 2 ? 4 : 0)) : 0;
-  if (!(has & 0x100)) return Math.round((count * usual * 1000) / scale);
-  const [first, step] = [8 + 4 * bits(has & 5), 4 * bits(has & 0xf00)];
-  let ticks = 0;
-  for (let at = first; at < first + count * step && at < run.length; at += step) ticks += number(run, at);
-  return Math.round((ticks * 1000) / scale);
-}
-
-function bits(flags: number): number {
-  return flags === 0 ? 0 : (flags & 1) + bits(flags >>> 1);
-}
-
-function number(bytes: Uint8Array, at: number): number {
-  return at + 4 <= bytes.length ? new DataView(bytes.buffer, bytes.byteOffset).getUint32(at) : 0;
+/** The duration in milliseconds of a fragment's first run of samples, as far as the fragment itself states it. */
+function lengthOf([own]: readonly TrackFragment[], tracks: ReadonlyMap<number, number>): number {
+  const scale = own && tracks.get(own.id);
+  return own && scale ? Math.round((ticksOf(own.runs[0] ?? []) * 1000) / scale) : 0;
 }

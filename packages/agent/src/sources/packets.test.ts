@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { mavlink } from "@attestry/core/internal/media";
 import type { Piece } from "../cutter.ts";
-import { mavlink } from "./mavlink.ts";
 import { packetFormatOf, splitPackets } from "./packets.ts";
 
 const evidence = join(import.meta.dirname, "../../../../../shared/evidence");

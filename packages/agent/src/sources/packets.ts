@@ -2,11 +2,9 @@
  * Existing logs of timestamped packets: flight logs (MAVLink) and position data of drone videos (KLV). Segments consist
  * of whole packets, and are measured in seconds.
  */
+import { klv, loggedPackets, mavlink, type PacketFormat } from "@attestry/core/internal/media";
 import type { Piece } from "../cutter.ts";
-import { klv } from "./klv.ts";
 import { createLogClock, witnesses } from "./log-clock.ts";
-import { mavlink } from "./mavlink.ts";
-import type { PacketFormat } from "./packet-format.ts";
 
 /** Packets within this many milliseconds are yielded together. */
 const together = 100;
@@ -58,17 +56,10 @@ export async function* splitPackets(pieces: AsyncIterable<Piece>, format: Packet
 /** Yields the whole packets, and the data between them, which has no time stamp. */
 function* packetsIn(
   bytes: Uint8Array,
-  { packetLength, timeOf }: PacketFormat,
+  format: PacketFormat,
 ): Generator<{ readonly length: number; readonly stamp: number | undefined }> {
-  for (let rest = bytes; ; ) {
-    let length = packetLength(rest);
-    if (length === undefined || length > rest.length) return;
-    const stamp = length === 0 ? undefined : timeOf(rest.subarray(0, length));
-    // An interrupted logger restarts in the middle of a packet: skip to the next valid one.
-    if (length === 0) for (length = 1; packetLength(rest.subarray(length)) === 0; ) length += 1;
-    yield { length, stamp };
-    rest = rest.subarray(length);
-  }
+  for (const { bytes: own, isPacket } of loggedPackets(bytes, format))
+    yield { length: own.length, stamp: isPacket ? format.timeOf(own) : undefined };
 }
 
 function firstStamps(bytes: Uint8Array, format: PacketFormat): number[] {

@@ -1,4 +1,5 @@
 /** The boxes of MP4 files (ISO 14496-12 §4.2). */
+import { maxFrames, type Read, Unreadable } from "./media.ts";
 
 export interface Box {
   readonly type: string;
@@ -46,4 +47,51 @@ export function boxAt(body: Uint8Array, path: string): Uint8Array | undefined {
       (within, type) => within && boxesIn(within).find((box) => box.type === type)?.body,
       body,
     );
+}
+
+/**
+ * The body of the only box of that type. Two such boxes are refused, since players differ in which one they use.
+ * @throws Unreadable
+ */
+export function onlyBox(body: Uint8Array, type: string): Uint8Array {
+  const found = optionalBox(body, type);
+  if (found === undefined) throw new Unreadable();
+  return found;
+}
+
+export function optionalBox(body: Uint8Array, type: string): Uint8Array | undefined {
+  const [first, second] = boxesIn(body).filter((box) => box.type === type);
+  if (second !== undefined) throw new Unreadable();
+  return first?.body;
+}
+
+/** A box by its offsets in the file. */
+export interface PlacedBox {
+  readonly type: string;
+  readonly start: number;
+  /** Where its body begins. */
+  readonly body: number;
+  /** Infinite for a box that reaches to the end of the file. It may lie beyond the end of a file that was cut short. */
+  readonly end: number;
+}
+
+/** The boxes at the top of the file. Some cameras append data that is not a box; it ends the list. */
+export async function* boxesFrom(read: Read, first: number): AsyncGenerator<PlacedBox> {
+  for (let [start, count] = [first, 0]; Number.isFinite(start); count++) {
+    const found = readHeader(await read(start, start + boxHeader));
+    if (found === undefined || !/^[\x20-\x7e]{4}$/.test(found.type) || count > maxFrames) return;
+    const end = found.length === 0 ? Number.POSITIVE_INFINITY : start + found.length;
+    yield { type: found.type, start, body: start + found.header, end };
+    start = end;
+  }
+}
+
+/** The size limit of a header or a frame, in bytes. */
+export const largest: number = 128 * 1024 * 1024;
+
+/** @throws Unreadable */
+export async function bodyOf(read: Read, { body, end }: PlacedBox): Promise<Uint8Array> {
+  const bytes = end - body > largest ? undefined : await read(body, end);
+  if (bytes?.length !== end - body) throw new Unreadable();
+  return bytes;
 }

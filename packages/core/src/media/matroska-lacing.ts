@@ -1,4 +1,5 @@
 /** Splits a Matroska block that holds several frames ("lacing", RFC 9559 §10.3). mkvmerge writes sound that way. */
+import { variableAt } from "./matroska-elements.ts";
 import { numberAt, Unreadable } from "./media.ts";
 
 const [none, xiph, fixed] = [0, 2, 4];
@@ -30,12 +31,4 @@ export function splitLace(flags: number, bytes: Uint8Array): Uint8Array[] {
     at += size;
     return bytes.subarray(at - size, at);
   });
-}
-
-/** RFC 8794 §4: the leading zeros of a number tell its width in bytes. @throws Unreadable */
-export function variableAt(bytes: Uint8Array, at: number): { readonly value: number; readonly width: number } {
-  const first = numberAt(bytes, at, 1);
-  const width = Math.clz32(first) - 23;
-  if (width > 8) throw new Unreadable();
-  return { value: (first & (255 >> width)) * 256 ** (width - 1) + numberAt(bytes, at + 1, width - 1), width };
 }

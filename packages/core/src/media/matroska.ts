@@ -1,12 +1,23 @@
 /** Reads the frames of a Matroska file (RFC 9559), so that a recording that was remuxed to it is recognised. */
 import { aacSettings } from "./aac.ts";
-import { splitLace, variableAt } from "./matroska-lacing.ts";
+import {
+  type Block,
+  blockOf,
+  childrenOf,
+  codecOf,
+  elementsOf,
+  entriesIn,
+  fieldsIn,
+  floatIn,
+  numberIn,
+  ids as structure,
+} from "./matroska-elements.ts";
+import { splitLace } from "./matroska-lacing.ts";
 import {
   type Flaws,
   type Frame,
   type Media,
   maxTracks,
-  numberAt,
   type Payload,
   type Playback,
   pcmOf,
@@ -25,13 +36,6 @@ export interface Matroska extends Media {
   readonly container: "matroska";
 }
 
-interface Element {
-  readonly id: number;
-  /** Bytes before its body. */
-  readonly header: number;
-  readonly length: number;
-}
-
 interface Decoder {
   readonly track: number;
   /** Ticks that are subtracted from each of the track's times (§5.1.4.1.25). */
@@ -44,21 +48,14 @@ interface Decoder {
 }
 
 const ids = {
-  ...{ segment: 0x1853_8067, info: 0x1549_a966, scale: 0x2a_d7b1, tracks: 0x1654_ae6b, cluster: 0x1f43_b675 },
-  ...{ entry: 0xae, number: 0xd7, type: 0x83, codec: 0x86, settings: 0x63a2, encodings: 0x6d80 },
+  ...{ ...structure, scale: 0x2a_d7b1, type: 0x83, encodings: 0x6d80, time: 0xe7 },
   ...{ enabled: 0xb9, video: 0xe0, projection: 0x7670, yaw: 0x7673, roll: 0x7675 },
   ...{ audio: 0xe1, rate: 0xb5, channels: 0x9f, depth: 0x6264, delay: 0x56aa },
   ...{ usual: 0x23_e383, speed: 0x23_314f, duration: 0x9b, padding: 0x75a2 },
   ...{ width: 0xb0, height: 0xba, displayWidth: 0x54b0, displayHeight: 0x54ba },
   ...{ cropBottom: 0x54aa, cropTop: 0x54bb, cropLeft: 0x54cc, cropRight: 0x54dd },
   ...{ length: 0x4489, attachments: 0x1941_a469, chapters: 0x1043_a770, edition: 0x45b9, ordered: 0x45dd },
-  ...{ time: 0xe7, group: 0xa0, block: 0xa1, simpleBlock: 0xa3 },
 };
-const codecs = new Map<string, Track["codec"]>([
-  ["V_MPEG4/ISO/AVC", "h264"],
-  ["V_MPEGH/ISO/HEVC", "h265"],
-  ["A_AAC", "aac"],
-]);
 const soundFormats = new Map<string, SoundFormat>([
   ["A_MPEG/L2", "mpeg"],
   ["A_MPEG/L3", "mpeg"],
@@ -66,7 +63,6 @@ const soundFormats = new Map<string, SoundFormat>([
 ]);
 /** Nanoseconds by which an encoder may pad its last audio frame. */
 const longestPadding = 100e6;
-const [block, largest] = [1024 * 1024, 64 * 1024 * 1024];
 
 export function openMatroska(read: Read): Matroska {
   const flaws: Flaws = { isDamaged: false, hasAttachment: false };
@@ -76,8 +72,8 @@ export function openMatroska(read: Read): Matroska {
     let [timescale, time, declaredLength] = [1000, 0, undefined as number | undefined];
     const addTrack = (fields: ReadonlyMap<number, Uint8Array>): void => {
       const [type, track] = [numberIn(fields.get(ids.type)), decoders.size];
-      const name = String.fromCharCode(...(fields.get(ids.codec) ?? []).slice(0, 64));
-      const [codec, pcm] = [codecs.get(name) ?? "other", name.startsWith("A_PCM/") ? findPcm(fields) : undefined];
+      const { name, codec } = codecOf(fields);
+      const pcm = name.startsWith("A_PCM/") ? findPcm(fields) : undefined;
       const isScaled = (floatIn(fields.get(ids.speed)) || 1) !== 1;
       if (fields.has(ids.encodings) || isScaled || track >= maxTracks) throw new Unreadable();
       const kind = type === 1 ? "picture" : type === 2 ? "sound" : "data";
@@ -103,12 +99,11 @@ export function openMatroska(read: Read): Matroska {
       const timing = { delay: ticksIn(ids.delay), usual: ticksIn(ids.usual) };
       decoders.set(numberIn(fields.get(ids.number)), { track, ...timing, isAfterPadding: false, decode });
     };
-    /** §10.1: a block has its track, its time since the cluster's, flags, and its frames. */
-    const framesIn = (body: Uint8Array, group: ReadonlyMap<number, Uint8Array>, end: number): Frame[] => {
-      const [decoder, flags] = [decoders.get(numberAt(body, 0, 1) - 128), numberAt(body, 3, 1)];
+    const framesIn = ({ track, time: offset, flags, frames, group }: Block, end: number): Frame[] => {
+      const decoder = decoders.get(track);
       if (decoder === undefined) throw new Unreadable();
-      const parts = splitLace(flags, body.subarray(4));
-      const start = time + ((numberAt(body, 1, 2) << 16) >> 16) - decoder.delay;
+      const parts = splitLace(flags, frames);
+      const start = time + offset - decoder.delay;
       const step = numberIn(group.get(ids.duration)) / parts.length || decoder.usual;
       // §5.1.3.5.7. Discarded sound is padding only at the end of the track; anywhere else, something is left out.
       const padding = numberIn(group.get(ids.padding));
@@ -117,21 +112,10 @@ export function openMatroska(read: Read): Matroska {
       const common = { track: decoder.track, duration: 0, isHidden, end };
       return parts.map((bytes, at) => ({ ...common, time: start + at * step, ...decoder.decode(bytes) }));
     };
-    for (let [offset, wanted] = [0, block]; ; ) {
-      const bytes = await read(offset, offset + wanted, true);
+    for await (const elements of elementsOf(read)) {
       const frames: Frame[] = [];
-      let at = 0;
-      const isLast = bytes.length < wanted;
-      for (wanted = block; at + (isLast ? 1 : 12) <= bytes.length; ) {
-        const { id, header, length } = elementAt(bytes, at);
-        const isEntered = id === ids.segment || id === ids.cluster;
-        const end = at + header + (isEntered ? 0 : length);
-        if (end > bytes.length) {
-          if (isLast || length > largest) throw new Unreadable();
-          wanted = Math.max(block, end - at + 12);
-          break;
-        }
-        const body = bytes.subarray(at + header, end);
+      for (const element of elements) {
+        const { id, body, end } = element;
         if (id === ids.time) time = numberIn(body);
         if (id === ids.info) {
           timescale = 1e9 / (numberIn(fieldsIn(body).get(ids.scale)) || 1e6);
@@ -139,15 +123,11 @@ export function openMatroska(read: Read): Matroska {
         }
         if (id === ids.attachments) flaws.hasAttachment = true;
         if (id === ids.chapters && childrenOf(body).some(isOrderedEdition)) throw new Unreadable();
-        if (id === ids.tracks)
-          for (const [one, entry] of childrenOf(body)) if (one === ids.entry) addTrack(fieldsIn(entry));
-        if (id === ids.block || id === ids.simpleBlock) frames.push(...framesIn(body, fieldsIn(), offset + end));
-        if (id === ids.group) frames.push(...framesIn(onlyBlockIn(body), fieldsIn(body), offset + end));
-        at = end;
+        if (id === ids.tracks) for (const entry of entriesIn(body)) addTrack(entry);
+        const block = blockOf(element);
+        if (block !== undefined) frames.push(...framesIn(block, end));
       }
       yield frames;
-      if (isLast) return;
-      offset += at;
     }
   }
   return { container: "matroska", tracks, flaws, frames: () => untilDamage(batches(), flaws) };
@@ -164,17 +144,6 @@ function findPcm(fields: ReadonlyMap<number, Uint8Array>): Track["pcm"] {
   const rate = floatIn(audio.get(ids.rate)) || 8000;
   const size = (numberIn(audio.get(ids.channels)) || 1) * Math.ceil(numberIn(audio.get(ids.depth)) / 8);
   return rate >= 1000 && rate <= 1e6 && size > 0 && size <= 1024 ? pcmOf(rate, size) : undefined;
-}
-
-/** §5.1.3.5. A group with several blocks is refused, since players treat it differently. @throws Unreadable */
-function onlyBlockIn(group: Uint8Array): Uint8Array {
-  const [first, second] = childrenOf(group).filter(([id]) => id === ids.block || id === ids.simpleBlock);
-  if (first === undefined || second !== undefined) throw new Unreadable();
-  return first[1];
-}
-
-function fieldsIn(body: Uint8Array = new Uint8Array()): Map<number, Uint8Array> {
-  return new Map(childrenOf(body));
 }
 
 /** §15.2: a picture is turned by the roll of its projection, and mirrored by a yaw of 180 degrees. */
@@ -209,30 +178,4 @@ function createDecoder(codec: Track["codec"], given: Uint8Array): (bytes: Uint8A
   }
   const settings = given.length === 0 ? [] : [codec === "aac" ? aacSettings(given) : given];
   return (bytes) => ({ entry: "clean", settings, units: [bytes] });
-}
-
-function elementAt(bytes: Uint8Array, at: number): Element {
-  const idWidth = variableAt(bytes, at).width;
-  if (idWidth > 4) throw new Unreadable();
-  const { value: length, width } = variableAt(bytes, at + idWidth);
-  return { id: numberAt(bytes, at, idWidth), header: idWidth + width, length };
-}
-
-function childrenOf(body: Uint8Array): [number, Uint8Array][] {
-  const children: [number, Uint8Array][] = [];
-  for (let at = 0; at < body.length; ) {
-    const { id, header, length } = elementAt(body, at);
-    children.push([id, body.subarray(at + header, at + header + length)]);
-    at += header + length;
-  }
-  return children;
-}
-
-function numberIn(bytes: Uint8Array | undefined): number {
-  return bytes === undefined ? 0 : numberAt(bytes, 0, bytes.length);
-}
-
-function floatIn(bytes: Uint8Array = new Uint8Array()): number {
-  const view = new DataView(bytes.buffer, bytes.byteOffset);
-  return bytes.length === 4 ? view.getFloat32(0) : bytes.length === 8 ? view.getFloat64(0) : 0;
 }

@@ -9,6 +9,11 @@
  */
 export type Read = (from: number, to: number, isBrief?: boolean) => Promise<Uint8Array>;
 
+/** @param read takes only ranges within the content */
+export function readerOf({ size, read }: { readonly size: number; readonly read: Read }): Read {
+  return async (from, to) => (from >= size || from >= to ? new Uint8Array() : read(from, Math.min(to, size)));
+}
+
 export type TrackKind = "picture" | "sound" | "data";
 
 export interface Track {
@@ -127,7 +132,7 @@ export interface Interval {
 export const maxFrames = 8_000_000;
 export const maxTracks = 64;
 
-/** Thrown inside a reader where the file breaks its format. It never leaves this folder. */
+/** Thrown inside a reader where the file breaks its format. Whoever uses the reader turns it into a finding. */
 export class Unreadable extends Error {}
 
 /** A big-endian number. @throws Unreadable */
@@ -163,6 +168,16 @@ export async function* untilDamage(
   } catch (error) {
     if (!(error instanceof Unreadable)) throw error;
     flaws.isDamaged = true;
+  }
+}
+
+/** Undefined if `parse` finds the bytes unreadable. */
+export function ifReadable<T>(parse: () => T): T | undefined {
+  try {
+    return parse();
+  } catch (error) {
+    if (error instanceof Unreadable) return undefined;
+    throw error;
   }
 }
 

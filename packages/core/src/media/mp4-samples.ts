@@ -1,12 +1,16 @@
 /** Where an MP4's samples are, and their times: from its tables (ISO 14496-12 §8.6, §8.7) and its fragments (§8.8). */
-import { boxesIn } from "./boxes.ts";
-import { numberAt, Unreadable } from "./media.ts";
-import { type Mp4Track, onlyBox, optionalBox } from "./mp4-track.ts";
+import { onlyBox, optionalBox } from "./boxes.ts";
+import { maxFrames, numberAt, Unreadable } from "./media.ts";
+import { parseTrackFragments, tracksIn } from "./mp4-fragments.ts";
+import type { Mp4Track } from "./mp4-track.ts";
 
-export interface Sample {
-  readonly track: number;
+export interface Extent {
   readonly offset: number;
   readonly size: number;
+}
+
+export interface Sample extends Extent {
+  readonly track: number;
   /** When the sample is shown, in ticks, before the edit list is applied. */
   readonly time: number;
   readonly duration: number;
@@ -42,6 +46,20 @@ export function* tableSamples({ tables, pcm, blocks }: Mp4Track, track: number):
     }
   }
   if (number < count) throw new Unreadable();
+}
+
+/** Only where the samples lie, as the body of `stbl` counts them. @throws Unreadable */
+export function* tableExtents(tables: Uint8Array): Generator<Extent> {
+  const sizes = onlyBox(tables, "stsz");
+  const [same, count] = [numberAt(sizes, 4, 4), Math.min(numberAt(sizes, 8, 4), 2 * maxFrames)];
+  let number = 0;
+  for (const chunk of chunksOf(tables)) {
+    for (let [offset, left] = [chunk.offset, chunk.count]; left > 0 && number < count; left--, number++) {
+      const size = same || numberAt(sizes, 12 + 4 * number, 4);
+      yield { offset, size };
+      offset += size;
+    }
+  }
 }
 
 /**
@@ -88,50 +106,27 @@ export function* inFileOrder(tracks: readonly Iterator<Sample, undefined>[]): Ge
   }
 }
 
-const maxFragmentSamples = 1_000_000;
-
 /**
  * Returns a function that lists the samples of each `moof` box, given its body and its offset in the file.
- * @param extension the body of `mvex`
+ * @param movie the body of `moov`
  */
 export function createFragmentReader(
   tracks: readonly Mp4Track[],
-  extension: Uint8Array,
+  movie: Uint8Array,
 ): (body: Uint8Array, start: number) => Generator<Sample> {
-  const usuals = boxesIn(extension).filter(({ type }) => type === "trex");
+  const extended = tracksIn(movie).filter(({ defaults }) => defaults.length > 0);
   const ends = tracks.map(({ tables }) => lengthOf(onlyBox(tables, "stts")));
   return (body, start) => {
     const samples = tracks.map((): Sample[] => []);
-    let [offset, total] = [start, 0];
-    for (const { type, body: fragment } of boxesIn(body)) {
-      if (type !== "traf") continue;
-      const header = fieldsOf(onlyBox(fragment, "tfhd"));
-      const id = header.next();
+    const fragments = parseTrackFragments(body, extended, start);
+    if (fragments === undefined) throw new Unreadable();
+    for (const { id, begins, description, runs } of fragments) {
+      if (!extended.some((one) => one.id === id)) throw new Unreadable();
       const track = tracks.findIndex((one) => one.id === id);
-      const usual = usuals.find((box) => numberAt(box.body, 4, 4) === id)?.body;
-      if (track < 0 || usual === undefined) throw new Unreadable();
-      // §8.8.7.1: an offset in the file, the start of this box, or the end of the previous track's data.
-      const base = header.optional(1, 8) ?? (header.flags & 0x2_0000 ? start : offset);
-      const isDescribed = (header.optional(2) ?? numberAt(usual, 8, 4)) <= 1;
-      const [duration, size, flags] = [8, 16, 32].map(
-        (flag, at) => header.optional(flag) ?? numberAt(usual, 12 + 4 * at, 4),
-      );
-      const begins = optionalBox(fragment, "tfdt");
-      let time = begins === undefined ? (ends[track] as number) : numberAt(begins, 4, begins[0] === 1 ? 8 : 4);
-      offset = base;
-      for (const run of boxesIn(fragment).flatMap((box) => (box.type === "trun" ? [fieldsOf(box.body)] : []))) {
-        const [count, distance, firstFlags] = [run.next(), run.optional(1), run.optional(4)];
-        total += count;
-        if (total > maxFragmentSamples) throw new Unreadable();
-        if (distance !== undefined) offset = base + (distance | 0);
-        for (let at = 0; at < count; at++) {
-          const own = { duration: run.optional(0x100) ?? duration ?? 0, size: run.optional(0x200) ?? size ?? 0 };
-          const isSync = !((run.optional(0x400) ?? (at === 0 ? firstFlags : undefined) ?? flags ?? 0) & 0x1_0000);
-          const shown = time + ((run.optional(0x800) ?? 0) | 0);
-          samples[track]?.push({ track, offset, ...own, time: shown, isSync, isDescribed });
-          offset += own.size;
-          time += own.duration;
-        }
+      let time = begins ?? (ends[track] as number);
+      for (const { delay, ...sample } of runs.flat()) {
+        samples[track]?.push({ ...sample, track, time: time + delay, isDescribed: description <= 1 });
+        time += sample.duration;
       }
       ends[track] = time;
     }
@@ -144,21 +139,4 @@ function lengthOf(durations: Uint8Array): number {
   for (let at = 8; at < 8 + 8 * numberAt(durations, 4, 4); at += 8)
     ticks += numberAt(durations, at, 4) * numberAt(durations, at + 4, 4);
   return ticks;
-}
-
-interface Fields {
-  readonly flags: number;
-  next(length?: number): number;
-  /** The next field, if the box's flags say that it is there. */
-  optional(flag: number, length?: number): number | undefined;
-}
-
-function fieldsOf(body: Uint8Array): Fields {
-  const flags = numberAt(body, 1, 3);
-  let at = 4;
-  const next = (length = 4): number => {
-    at += length;
-    return numberAt(body, at - length, length);
-  };
-  return { flags, next, optional: (flag, length) => (flags & flag ? next(length) : undefined) };
 }

@@ -1,11 +1,12 @@
 /** Reads a track's description from the header of an MP4 (ISO 14496-12 §8) or a QuickTime file. */
 import { concatBytes, encodeUtf8 } from "../bytes.ts";
 import { aacSettings } from "./aac.ts";
-import { type Box, boxAt, boxesIn } from "./boxes.ts";
+import { type Box, boxAt, boxesIn, onlyBox, optionalBox } from "./boxes.ts";
 import { numberAt, numbers, type SoundFormat, type Track, Unreadable } from "./media.ts";
+import { afterDates } from "./mp4-fragments.ts";
 import { matrixOf, playbackOf } from "./mp4-playback.ts";
 import { type Blocks, blocksOf, groupingOf } from "./mp4-sound.ts";
-import { parseConfiguration } from "./nal.ts";
+import { type NalCodec, parseConfiguration } from "./nal.ts";
 import { findPictureSize } from "./picture-size.ts";
 
 export interface Mp4Track extends Track {
@@ -35,26 +36,8 @@ export interface Mp4Track extends Track {
   };
 }
 
-/**
- * The body of the only box of that type. Two such boxes are refused, since players differ in which one they use.
- * @throws Unreadable
- */
-export function onlyBox(body: Uint8Array, type: string): Uint8Array {
-  return optionalBox(body, type) ?? unreadable();
-}
-
-export function optionalBox(body: Uint8Array, type: string): Uint8Array | undefined {
-  const [first, second] = boxesIn(body).filter((box) => box.type === type);
-  return second === undefined ? first?.body : unreadable();
-}
-
 function unreadable(): never {
   throw new Unreadable();
-}
-
-/** The field after the two dates of `mvhd`, `tkhd` and `mdhd`. */
-function afterDates(body: Uint8Array): number {
-  return numberAt(body, body[0] === 1 ? 20 : 12, 4);
 }
 
 /** The duration in `mvhd`, `mdhd` or, with `skipped` reserved bytes before it, `tkhd`. */
@@ -136,7 +119,7 @@ function parseEdits(
   return { delay, shift: from - last.start, from, to: from + last.length * ticksPerUnit };
 }
 
-const nalCodecs = new Map<string, "h264" | "h265">([
+export const nalCodecs: ReadonlyMap<string, NalCodec> = new Map([
   ["avc1", "h264"],
   ["avc3", "h264"],
   ["hvc1", "h265"],

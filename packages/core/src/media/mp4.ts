@@ -1,6 +1,6 @@
 /** Reads the frames of an MP4 or QuickTime file, ordinary or fragmented (ISO 14496-12). */
 import { concatBytes } from "../bytes.ts";
-import { boxAt, boxesIn, boxHeader, readHeader } from "./boxes.ts";
+import { bodyOf, boxAt, boxesFrom, boxesIn, largest, onlyBox, optionalBox } from "./boxes.ts";
 import {
   type Flaws,
   type Frame,
@@ -15,7 +15,7 @@ import {
 } from "./media.ts";
 import { matrixOf } from "./mp4-playback.ts";
 import { createFragmentReader, inFileOrder, type Sample, tableSamples } from "./mp4-samples.ts";
-import { type Mp4Track, onlyBox, optionalBox, parseTrack } from "./mp4-track.ts";
+import { type Mp4Track, parseTrack } from "./mp4-track.ts";
 import { createNalReader, splitByLength } from "./nal.ts";
 
 export interface Mp4 extends Media<Mp4Track> {
@@ -25,18 +25,7 @@ export interface Mp4 extends Media<Mp4Track> {
   readonly matrix: Uint8Array;
 }
 
-interface Placed {
-  readonly type: string;
-  readonly start: number;
-  /** Where its body begins. */
-  readonly body: number;
-  /** Infinite for a box that reaches to the end of the file. */
-  readonly end: number;
-}
-
 const mebibyte = 1024 * 1024;
-/** The size limit of a header or a frame, in bytes. */
-const largest = 128 * mebibyte;
 
 /** @throws Unreadable */
 export async function openMp4(read: Read): Promise<Mp4> {
@@ -55,7 +44,7 @@ export async function openMp4(read: Read): Promise<Mp4> {
     async function* batches(within: Interval | undefined): AsyncGenerator<readonly Frame[]> {
       const framesOf = createFrameReader(read, tracks, flaws, within);
       yield* framesOf(inFileOrder(tracks.map(tableSamples)));
-      const samplesOf = createFragmentReader(tracks, extension ?? new Uint8Array());
+      const samplesOf = createFragmentReader(tracks, movie);
       for await (const next of boxesFrom(read, box.end)) {
         if (next.type === "moov") throw new Unreadable();
         if (next.type === "moof") yield* framesOf(samplesOf(await bodyOf(read, next), next.start));
@@ -65,24 +54,6 @@ export async function openMp4(read: Read): Promise<Mp4> {
     return { container: "mp4", brands, matrix: matrixOf(header), tracks, flaws, frames };
   }
   throw new Unreadable();
-}
-
-/** The boxes at the top of the file. Some cameras append data that is not a box; it ends the list. */
-async function* boxesFrom(read: Read, first: number): AsyncGenerator<Placed> {
-  for (let [start, count] = [first, 0]; Number.isFinite(start); count++) {
-    const bytes = await read(start, start + boxHeader);
-    const found = readHeader(bytes);
-    if (found === undefined || !/^[\x20-\x7e]{4}$/.test(found.type) || count > maxFrames) return;
-    const end = found.length === 0 ? Number.POSITIVE_INFINITY : start + found.length;
-    yield { type: found.type, start, body: start + found.header, end };
-    start = end;
-  }
-}
-
-async function bodyOf(read: Read, { body, end }: Placed): Promise<Uint8Array> {
-  const bytes = end - body > largest ? undefined : await read(body, end);
-  if (bytes?.length !== end - body) throw new Unreadable();
-  return bytes;
 }
 
 /** Returns a function that reads samples, about a mebibyte at a time. */

@@ -41,23 +41,34 @@ export function parseConfiguration(
   if (codec === "h264") for (const mask of [31, 255]) take(next(1) & mask);
   else for (let arrays = numberAt(record, 22, 1); arrays > 0; arrays--) take(next(3) & 0xffff);
   const settings = units.filter((unit) => unit.length > 0 && types[codec].settings.includes(typeOf(codec, unit)));
-  return {
-    settings: merged(codec, [], settings),
-    lengthSize: (numberAt(record, codec === "h264" ? 4 : 21, 1) & 3) + 1,
-  };
+  return { settings: merged(codec, [], settings), lengthSize: lengthSizeOf(codec, record) };
+}
+
+/** The bytes of each unit's length, by such a box; the usual four without one. */
+export function lengthSizeOf(codec: NalCodec, record: Uint8Array | undefined): number {
+  return ((record?.[codec === "h264" ? 4 : 21] ?? 3) & 3) + 1;
+}
+
+/** A sample's length-prefixed NAL units, as far as it has them. The last may be cut short. */
+export function unitsByLength(sample: Uint8Array, lengthSize: number): Uint8Array[] {
+  return walkLengths(sample, lengthSize).units;
 }
 
 /** Splits a sample into its length-prefixed NAL units. Undefined if the lengths do not add up to the sample. */
 export function splitByLength(sample: Uint8Array, lengthSize: number): Uint8Array[] | undefined {
+  const { units, end } = walkLengths(sample, lengthSize);
+  return end === sample.length ? units : undefined;
+}
+
+function walkLengths(sample: Uint8Array, lengthSize: number): { readonly units: Uint8Array[]; readonly end: number } {
   const units: Uint8Array[] = [];
-  for (let at = 0; at < sample.length; ) {
-    if (at + lengthSize > sample.length) return undefined;
-    const start = at + lengthSize;
-    at = start + numberAt(sample, at, lengthSize);
-    if (at > sample.length) return undefined;
-    units.push(sample.subarray(start, at));
+  let end = 0;
+  while (end + lengthSize <= sample.length) {
+    const start = end + lengthSize;
+    end = start + numberAt(sample, end, lengthSize);
+    units.push(sample.subarray(start, end));
   }
-  return units;
+  return { units, end };
 }
 
 /** Splits a byte stream into NAL units. Undefined if it has no start code, or anything but zeros before the first. */

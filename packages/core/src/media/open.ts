@@ -5,6 +5,8 @@ import { type Read, unlessUnreadable } from "./media.ts";
 import { type Mp4, openMp4 } from "./mp4.ts";
 import { openTransport, strideOf, type Transport } from "./transport.ts";
 
+export { readerOf } from "./media.ts";
+
 export type Video = Mp4 | Transport | Matroska;
 
 /** A QuickTime file may begin with any of these boxes. An MP4 file (ISO 14496-12 §4.3) begins with `ftyp`. */
@@ -29,9 +31,4 @@ export async function openVideo(read: Read): Promise<Video | undefined> {
   if (container === "mp4") return unlessUnreadable(() => openMp4(read));
   if (container === "matroska") return openMatroska(read);
   return stride === undefined ? undefined : openTransport(read, stride);
-}
-
-/** @param read takes only ranges within the content */
-export function readerOf({ size, read }: { readonly size: number; readonly read: Read }): Read {
-  return async (from, to) => (from >= size || from >= to ? new Uint8Array() : read(from, Math.min(to, size)));
 }

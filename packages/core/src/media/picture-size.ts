@@ -1,5 +1,5 @@
 /** The size and shape that pictures give themselves, in a sequence parameter set (H.264 §7.3.2.1.1, H.265 §7.3.2.2). */
-import { type Track, Unreadable } from "./media.ts";
+import { ifReadable, type Track, Unreadable } from "./media.ts";
 
 export interface PictureSize {
   /** Pixels, after the stream's own cropping. */
@@ -20,12 +20,7 @@ const profilesWithChroma = new Set([44, 83, 86, 100, 110, 118, 122, 128, 134, 13
 export function findPictureSize(codec: Track["codec"], settings: readonly Uint8Array[]): PictureSize | undefined {
   if (codec !== "h264" && codec !== "h265") return undefined;
   const set = settings.find(([first = 0]) => (codec === "h264" ? (first & 31) === 7 : ((first >> 1) & 63) === 33));
-  try {
-    return set && (codec === "h264" ? parseH264 : parseH265)(bitsOf(set));
-  } catch (error) {
-    if (error instanceof Unreadable) return undefined;
-    throw error;
-  }
+  return set && ifReadable(() => (codec === "h264" ? parseH264 : parseH265)(bitsOf(set)));
 }
 
 function parseH264({ fixed, golomb, skip }: Bits): PictureSize {

@@ -1,18 +1,10 @@
 /** One track of an MPEG transport stream: its packets (PES, ISO 13818-1 §2.4.3.6) as frames. */
 import { concatBytes } from "../bytes.ts";
 import { adtsHeaderLength, parseAdts } from "./aac.ts";
-import {
-  type Flaws,
-  type Frame,
-  numberAt,
-  numbers,
-  type SoundFormat,
-  type Track,
-  type TrackKind,
-  Unreadable,
-} from "./media.ts";
+import { type Flaws, type Frame, numbers, type SoundFormat, type Track, type TrackKind, Unreadable } from "./media.ts";
 import { createNalReader, splitByStartCode } from "./nal.ts";
 import { ownShape } from "./shape.ts";
+import { parsePes } from "./transport-packets.ts";
 
 export interface TransportTrack extends Track {
   /** A private stream may turn out to be sound only when its first packet is read. */
@@ -110,15 +102,15 @@ export function createStream(track: TransportTrack, position: number, around: Su
     const packet = buffer.subarray(0, length);
     const { isRandomAccess } = begun ?? {};
     [begun, length] = [undefined, 0];
-    if (isRandomAccess === undefined) return;
-    if (packet.length < 9 || numberAt(packet, 0, 3) !== 1) return;
-    track.streamId = packet[3] as number;
+    const pes = parsePes(packet);
+    if (isRandomAccess === undefined || pes === undefined) return;
+    track.streamId = pes.streamId;
     if (track.streamType === privateType && track.kind === "data" && track.streamId >> 5 === 0b110)
       [track.kind, track.soundFormat] = ["sound", "mpeg"]; // Table 2-22: an audio stream
-    const declared = numberAt(packet, 4, 2);
-    if (declared > packet.length - 6) flaws.isDamaged = true;
-    const payload = packet.slice(9 + (packet[8] as number), declared === 0 ? undefined : 6 + declared);
-    const time = (packet[7] as number) > 127 && packet.length >= 14 ? timeOf(packet, clock.latest) : undefined;
+    const excess = packet.length - (pes.length ?? packet.length);
+    if (excess < 0) flaws.isDamaged = true;
+    const payload = pes.body.slice(0, Math.max(0, pes.body.length - excess));
+    const time = pes.time === undefined ? undefined : unwrapped(pes.time, clock.latest);
     if (time === undefined && unit !== undefined) {
       unit.parts.push(payload);
       unit.end = reach;
@@ -156,10 +148,8 @@ export function createStream(track: TransportTrack, position: number, around: Su
   };
 }
 
-/** Reads the packet's time stamp. Time stamps wrap around, so the value nearest to `near` is chosen. */
-function timeOf(packet: Uint8Array, near: number): number {
-  const high = ((packet[9] as number) >> 1) & 7;
-  const time = high * 2 ** 30 + (numberAt(packet, 10, 2) >> 1) * 2 ** 15 + (numberAt(packet, 12, 2) >> 1);
+/** Time stamps wrap around, so the value nearest to `near` is chosen. */
+function unwrapped(time: number, near: number): number {
   return Number.isNaN(near) ? time : time + clockPeriod * Math.round((near - time) / clockPeriod);
 }
 

@@ -1,14 +1,24 @@
 /** Reads the frames of an MPEG transport stream (ISO 13818-1 §2.4), also with the 192-byte packets of AVCHD. */
 import { concatBytes } from "../bytes.ts";
 import { type Flaws, type Frame, type Interval, type Media, maxTracks, type Read, untilDamage } from "./media.ts";
+import {
+  beginsPackets,
+  type Packet,
+  packetAt,
+  packetLength,
+  parsePes,
+  programmesIn,
+  sectionIn,
+  sectionLength,
+  streamsIn,
+  syncByte,
+} from "./transport-packets.ts";
 import { createStream, type Stream, type TransportTrack, trackOf } from "./transport-stream.ts";
 
 export interface Transport extends Media<TransportTrack> {
   readonly container: "transport";
 }
 
-export const packetLength = 188;
-export const syncByte = 0x47;
 const block = 1024 * 1024;
 /** Programme association and the other tables with fixed numbers (Table 2-3), and padding. */
 const [lastReserved, padding] = [0x1f, 0x1fff];
@@ -36,10 +46,10 @@ export function openTransport(read: Read, stride: number): Transport {
       let at = 0;
       while (at + (isLast ? stride : 3 * stride) <= bytes.length) {
         const start = at + prefix;
-        const continues = (next: number): boolean => (bytes[start + next * stride] ?? syncByte) === syncByte;
-        isInStep = bytes[start] === syncByte && (isInStep || (continues(1) && continues(2)));
-        if (isInStep) demuxer.add(bytes, start, offset + start + packetLength);
-        else flaws.isDamaged = true;
+        isInStep = isInStep ? bytes[start] === syncByte : beginsPackets(bytes, start, stride);
+        const packet = isInStep ? packetAt(bytes, start) : undefined;
+        if (packet !== undefined) demuxer.add(packet, offset + start + packetLength);
+        flaws.isDamaged ||= !isInStep;
         at += isInStep ? stride : 1;
       }
       offset += at;
@@ -54,7 +64,7 @@ export function openTransport(read: Read, stride: number): Transport {
 interface Demuxer {
   readonly clock: { latest: number };
   /** @param end the offset in the file after the packet */
-  add(bytes: Uint8Array, start: number, end: number): void;
+  add(packet: Packet, end: number): void;
   /** The frames that have ended since the last call. */
   take(isLast: boolean): readonly Frame[];
 }
@@ -71,9 +81,8 @@ function createDemuxer(tracks: TransportTrack[], flaws: Flaws): Demuxer {
 
   /** §2.4.4.8. A track that a later table describes differently keeps its first description. */
   function addProgramme(section: Uint8Array): void {
-    for (let at = 12 + twelveBits(section, 10); at + 5 <= section.length; at += 5 + twelveBits(section, at + 3)) {
-      const pid = pidAt(section, at + 1);
-      const found = trackOf(pid, section[at] as number, section.slice(at + 5, at + 5 + twelveBits(section, at + 3)));
+    for (const { pid, streamType, descriptors } of streamsIn(section)) {
+      const found = trackOf(pid, streamType, descriptors);
       if (!tracks.some((one) => one.pid === pid) && tracks.length < maxTracks) tracks.push(found);
       const position = tracks.findIndex((one) => one.pid === pid);
       const track = tracks[position];
@@ -84,36 +93,28 @@ function createDemuxer(tracks: TransportTrack[], flaws: Flaws): Demuxer {
   function addTable(pid: number, payload: Uint8Array, isStart: boolean): void {
     const before = isStart ? new Uint8Array() : tables.get(pid);
     if (before === undefined) return;
-    const held = concatBytes(before, payload.subarray(isStart ? 1 + (payload[0] ?? 0) : 0));
-    const length = 3 + twelveBits(held, 1);
+    const held = concatBytes(before, isStart ? sectionIn(payload) : payload);
+    const length = sectionLength(held);
     tables.set(pid, held.length < length ? held : undefined);
     if (held.length < length) return;
     if (checksumOf(held.subarray(0, length)) !== 0) {
       flaws.isDamaged = true;
       return;
     }
-    const section = held.subarray(0, length - 4);
-    if (section[0] === 2) addProgramme(section);
-    if (section[0] !== 0) return;
-    for (let at = 8; at + 4 <= section.length; at += 4)
-      if (!tables.has(pidAt(section, at + 2))) tables.set(pidAt(section, at + 2), undefined);
+    if (held[0] === 2) addProgramme(held);
+    for (const map of held[0] === 0 ? programmesIn(held) : []) if (!tables.has(map.pid)) tables.set(map.pid, undefined);
   }
 
   return {
     clock,
-    add(bytes, start, end) {
-      const [pid, control] = [pidAt(bytes, start + 1), bytes[start + 3] as number];
-      const isStart = ((bytes[start + 1] as number) & 0x40) !== 0;
-      const adaptation = control & 0x20 ? 1 + (bytes[start + 4] as number) : 0;
-      if (!(control & 0x10) || pid === padding) return;
-      const payload = bytes.subarray(start + 4 + adaptation, start + packetLength);
+    add({ pid, isStart, isRandomAccess, payload }, end) {
+      if (pid === padding) return;
       const stream = streams.get(pid);
       if (stream !== undefined) {
-        if (isStart) stream.begin(adaptation > 1 && ((bytes[start + 5] as number) & 0x40) !== 0);
+        if (isStart) stream.begin(isRandomAccess);
         stream.add(payload, end);
       } else if (tables.has(pid)) addTable(pid, payload, isStart);
-      else if (isStart && pid > lastReserved && payload[0] === 0 && payload[1] === 0 && payload[2] === 1)
-        unlisted.add(pid);
+      else if (isStart && pid > lastReserved && parsePes(payload)) unlisted.add(pid);
     },
     take(isLast) {
       if (isLast) for (const stream of streams.values()) stream.end();
@@ -123,14 +124,6 @@ function createDemuxer(tracks: TransportTrack[], flaws: Flaws): Demuxer {
       return taken;
     },
   };
-}
-
-function pidAt(bytes: Uint8Array, at: number): number {
-  return (((bytes[at] ?? 0) & 31) << 8) | (bytes[at + 1] ?? 0);
-}
-
-function twelveBits(bytes: Uint8Array, at: number): number {
-  return pidAt(bytes, at) & 0xfff;
 }
 
 /** The CRC of Annex A. It is 0 for a section that ends with its correct CRC. */

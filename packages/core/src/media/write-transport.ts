@@ -3,7 +3,8 @@ import { concatBytes } from "../bytes.ts";
 import { encodeAdts } from "./aac.ts";
 import { type Frame, numbers } from "./media.ts";
 import { isSameSettings } from "./nal.ts";
-import { checksumOf, packetLength, syncByte, type Transport } from "./transport.ts";
+import { checksumOf, type Transport } from "./transport.ts";
+import { packetLength, syncByte } from "./transport-packets.ts";
 import { clockPeriod, clockRate, type TransportTrack } from "./transport-stream.ts";
 import { decodingTimes, type Writer } from "./writer.ts";
 

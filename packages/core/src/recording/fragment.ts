@@ -1,12 +1,13 @@
-/** Reads the tracks from the header of a fragmented MP4 and from its fragments (ISO 14496-12 §8). */
+/**
+ * The header and the fragments of an MP4 whose tracks were signed separately (docs/format/recording.md, "By channels"),
+ * and which of their boxes a redactor may replace.
+ */
 import { concatBytes, equalBytes } from "../bytes.ts";
 import { type Box, boxAt, boxesIn } from "../media/boxes.ts";
+import { numbers } from "../media/media.ts";
+import { type MovieTrack, parseTrackFragments, ticksOf, tracksIn } from "../media/mp4-fragments.ts";
 
-export interface Track {
-  /** Ticks a second (§8.4.2). */
-  readonly timescale: number;
-  /** The default duration of a sample in ticks, used if its fragment gives none (§8.8.3). */
-  readonly usual: number;
+export interface Track extends MovieTrack {
   /** The track's whole description in the header. */
   readonly description: Uint8Array;
 }
@@ -14,7 +15,7 @@ export interface Track {
 export interface Movie {
   /** The tracks by track id (§8.3.2), in the order of the header. */
   readonly tracks: ReadonlyMap<number, Track>;
-  /** The header fields that apply to all tracks, such as the picture's rotation. */
+  /** The boxes of the header that apply to all tracks, such as those with the picture's rotation and the length. */
   readonly common: Uint8Array;
 }
 
@@ -26,28 +27,34 @@ export interface Fragment {
 }
 
 /**
- * Returns undefined if two tracks have the same id, or if a track has samples outside the fragments.
+ * Returns undefined if a track is unreadable, if two have the same id, or if one has samples outside the fragments.
  * @param body of the `moov` box
  */
 export function parseMovie(body: Uint8Array | undefined): Movie | undefined {
   if (body === undefined) return undefined;
-  const boxes = boxesIn(body);
-  const usuals = boxes.flatMap((box) => (box.type === "mvex" ? boxesIn(box.body) : []));
-  const tracks = new Map<number, Track>();
-  for (const { type, body: track } of boxes) {
-    if (type !== "trak") continue;
-    const [header, media] = [boxAt(track, "tkhd"), boxAt(track, "mdia/mdhd")];
-    const samples = boxAt(track, "mdia/minf/stbl/stsc");
-    if (header === undefined || media === undefined || samples === undefined || number(samples, 4) > 0)
-      return undefined;
-    const id = number(header, header[0] === 1 ? 20 : 12);
-    if (tracks.has(id)) return undefined;
-    const own = usuals.filter((box) => box.type === "trex" && number(box.body, 4) === id).map((box) => box.body);
-    const timescale = number(media, media[0] === 1 ? 20 : 12);
-    tracks.set(id, { timescale, usual: number(own[0], 12), description: concatBytes(track, ...own) });
-  }
-  const common = boxes.filter(({ type }) => type !== "trak" && type !== "mvex");
-  return { tracks, common: concatBytes(...common.map((box) => box.body)) };
+  const isOther = ({ type }: Box): boolean => type !== "trex";
+  const boxes = boxesIn(body).flatMap((box) => (box.type === "mvex" ? boxesIn(box.body).filter(isOther) : box));
+  const isEmpty = (track: MovieTrack): boolean =>
+    boxAt(track.body, "mdia/minf/stbl/stsc")
+      ?.subarray(4, 8)
+      .every((byte) => byte === 0) === true;
+  const described = (track: MovieTrack): Track => ({
+    ...track,
+    description: concatBytes(track.body, ...track.defaults),
+  });
+  const tracks = new Map(
+    tracksIn(body)
+      .filter(isEmpty)
+      .map((track) => [track.id, described(track)]),
+  );
+  if (tracks.size !== boxes.filter(({ type }) => type === "trak").length) return undefined;
+  const encode = ({ type, body: own }: Box): Uint8Array =>
+    concatBytes(
+      numbers(4, [own.length]),
+      Uint8Array.from(type, (letter) => letter.charCodeAt(0)),
+      own,
+    );
+  return { tracks, common: concatBytes(...boxes.filter(({ type }) => type !== "trak").map(encode)) };
 }
 
 /** Whether a player reads that track the same way from both headers. */
@@ -58,35 +65,47 @@ export function isSameTrack(a: Movie, b: Movie, id: number): boolean {
 }
 
 /**
- * Undefined when the fragment has several tracks, or locates its samples by absolute offsets in the file.
+ * Undefined when the fragment is malformed, has several tracks, or locates its samples by absolute offsets in the file.
  * @param body of the `moof` box
  */
 export function parseFragment(body: Uint8Array | undefined, { tracks }: Movie): Fragment | undefined {
-  const [own, ...others] = boxesIn(body ?? new Uint8Array()).filter(({ type }) => type === "traf");
-  const header = own && boxAt(own.body, "tfhd");
-  if (header === undefined || others.length > 0 || number(header, 0) & 1) return undefined;
-  const id = number(header, 4);
-  const track = tracks.get(id);
-  if (track === undefined) return undefined;
-  const usual = number(header, 0) & 8 ? number(header, 8 + (number(header, 0) & 2 ? 4 : 0)) : track.usual;
-  const runs = boxesIn(own?.body ?? new Uint8Array()).filter(({ type }) => type === "trun");
-  const time = boxAt(own?.body ?? new Uint8Array(), "tfdt");
-  const from = time?.[0] === 1 ? number(time, 4) * 2 ** 32 + number(time, 8) : number(time, 4);
-  return { track: id, from, duration: runs.reduce((sum, run) => sum + durationOf(run, usual), 0) };
+  const [own, other] = (body && parseTrackFragments(body, [...tracks.values()])) ?? [];
+  if (own === undefined || other !== undefined || own.isAbsolute || !tracks.has(own.id)) return undefined;
+  return { track: own.id, from: own.begins ?? 0, duration: ticksOf(own.runs.flat()) };
 }
 
-/** §8.8.8: either each sample has its own duration, or all have the default duration `usual`. */
-function durationOf({ body }: Box, usual: number): number {
-  const [flags, count] = [number(body, 0), number(body, 4)];
-  if (!(flags & 0x100)) return count * usual;
-  const fields = (mask: number): number => [...(flags & mask).toString(2)].filter((bit) => bit === "1").length;
-  const [first, step] = [8 + 4 * fields(0x5), 4 * fields(0xf00)];
-  let ticks = 0;
-  for (let at = first; at < first + count * step && at < body.length; at += step) ticks += number(body, at);
-  return ticks;
+/** Whether the bytes are whole boxes and nothing else. Players may read a box that `boxesIn` leaves out. */
+export function isFilled(body: Uint8Array): boolean {
+  const boxes = boxesIn(body);
+  const length = boxes.reduce((sum, box) => sum + 8 + box.body.length, 0);
+  return length === body.length && boxes.every((box) => box.type !== "mvex" || isFilled(box.body));
 }
 
-function number(bytes: Uint8Array | undefined, at: number): number {
-  if (bytes === undefined || at + 4 > bytes.length) return 0;
-  return new DataView(bytes.buffer, bytes.byteOffset).getUint32(at);
+/** The boxes that ffmpeg writes for one track, by their parent. */
+const ownBoxes: ReadonlyMap<string, RegExp> = new Map([
+  ["trak", /^(tkhd|edts|tref|mdia|udta)$/],
+  ["edts", /^elst$/],
+  ["tref", /^(chap|tmcd)$/],
+  ["udta", /^(name|titl|kind)$/],
+  ["dinf", /^dref$/],
+  ["mdia", /^(mdhd|hdlr|minf)$/],
+  ["minf", /^([a-z]{2}hd|hdlr|dinf|stbl)$/],
+  ["stbl", /^(stsd|stts|ctts|stss|stsc|stsz|stco|co64|sgpd|sbgp)$/],
+  ["moof", /^(mfhd|traf)$/],
+  ["traf", /^(tfhd|tfdt|trun|sgpd|sbgp)$/],
+]);
+
+/**
+ * Whether a redactor's `trak` or `moof` has only boxes about its own track. Players obey a box wherever they find it,
+ * so another one could add samples to an original track, or change its times.
+ */
+export function keepsToItsTrack({ type, body }: Box): boolean {
+  const allowed = ownBoxes.get(type);
+  if (allowed !== undefined)
+    return isFilled(body) && boxesIn(body).every((box) => allowed.test(box.type) && keepsToItsTrack(box));
+  // These hold boxes of any codec, so they are searched for those that reach beyond a track.
+  const isOpen = type === "stsd" || type === "gmhd";
+  return (
+    !isOpen || !/moo[vf]|cmov|mv(hd|ex)|tra[kf]|trex|tf(hd|dt)|trun|sidx/.test(new TextDecoder("latin1").decode(body))
+  );
 }

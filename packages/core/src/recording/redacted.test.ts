@@ -48,6 +48,15 @@ test("no content that the redactor put into a channel is reported as original", 
     ...new Set(spans.map(({ channel }) => channel)),
   ];
   const [a, b, c] = first as [Uint8Array, Uint8Array, Uint8Array];
+  const samplesOf = (id: number): Uint8Array => concatBytes(box("tfhd", 0, id), box("trun", 0x100, 1, 1000));
+  const smuggled = concatBytes(box("moof", box("traf", samplesOf(2), samplesOf(1))), box("mdat"));
+  const nested = concatBytes(
+    box("moof", box("traf", samplesOf(2)), box("udta", box("traf", samplesOf(1)))),
+    box("mdat"),
+  );
+  const intruder = box("trak", track(2, 5).subarray(8), box("udta", box("trex", 0, 1, 2, 0, 0, 0)));
+  const endless = track(1, 7).fill(0, 0, 4);
+  const shorter = box("mvex", box("mehd", 0, 1));
   const cases: [string, Uint8Array, number[], number[]][] = [
     ["a second put in", redacted(changedHeader, ...interleaved, fragment(1, 3, 99)), [], [1, 2]],
     ["a second replaced", redacted(changedHeader, a, fragment(1, 1, 99), c, ...blurred), [], [1, 2]],
@@ -58,6 +67,16 @@ test("no content that the redactor put into a channel is reported as original", 
     ["a second header", redacted(changedHeader, ...interleaved, header(track(1, 7))), [], []],
     ["another original header", concatBytes(changedHeader, box("free", changedHeader), ...interleaved), [], []],
     ["no header", concatBytes(...interleaved), [], []],
+    ["samples for another track in a fragment", redacted(changedHeader, ...interleaved, smuggled), [], []],
+    ["a fragment in a fragment", redacted(changedHeader, ...interleaved, nested), [], []],
+    ["defaults for another track in a track", redacted(header(track(1, 1), intruder), ...interleaved), [], []],
+    ["a shorter length", redacted(header(track(1, 1), track(2, 5), shorter), ...interleaved), [], [1, 2]],
+    [
+      "a box without a length in the header",
+      redacted(header(track(1, 1), track(2, 5), endless), ...interleaved),
+      [],
+      [],
+    ],
     ["cut in a fragment", good.subarray(0, -1), [], []],
   ];
   for (const [what, content, parts, altered] of cases) {

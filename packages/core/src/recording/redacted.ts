@@ -6,9 +6,18 @@
 import { equalBytes } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import { boxAt, boxHeader, readHeader } from "../media/boxes.ts";
+import type { MovieTrack } from "../media/mp4-fragments.ts";
 import type { Content } from "./content.ts";
 import type { SegmentsReport, Span } from "./differences.ts";
-import { type Fragment, isSameTrack, type Movie, parseFragment, parseMovie } from "./fragment.ts";
+import {
+  type Fragment,
+  isFilled,
+  isSameTrack,
+  keepsToItsTrack,
+  type Movie,
+  parseFragment,
+  parseMovie,
+} from "./fragment.ts";
 import type { SegmentMark } from "./mark.ts";
 import { type Recording, segmentsOf, startOf } from "./recording.ts";
 import { isAt, joinSpans, type WorkBudget } from "./segments.ts";
@@ -42,7 +51,11 @@ async function readHeaders(content: Content, { length, digest }: SegmentMark): P
   const originalBox = movie && (await readBox(content, movie.end, "free"));
   if (originalBox?.body.length !== length || !equalBytes(sha256(originalBox.body), digest)) return undefined;
   const [own, original] = [parseMovie(movie?.body), parseMovie(boxAt(originalBox.body, "moov"))];
-  return own && original && { own, original, end: originalBox.end };
+  if (movie === undefined || !isFilled(movie.body) || own === undefined || original === undefined) return undefined;
+  const isSameType = equalBytes(type?.body ?? new Uint8Array(), boxAt(originalBox.body, "ftyp") ?? new Uint8Array());
+  const isHarmless = ({ id, body }: MovieTrack): boolean =>
+    equalBytes(body, original.tracks.get(id)?.body ?? new Uint8Array()) || keepsToItsTrack({ type: "trak", body });
+  return isSameType && own.tracks.values().every(isHarmless) ? { own, original, end: originalBox.end } : undefined;
 }
 
 /** Undefined if another box, or an incomplete one, is at that position. */
@@ -98,7 +111,8 @@ interface Found {
 
 async function oneFragment(content: Content, at: number, movie: Movie): Promise<Found | undefined> {
   const box = await readBox(content, at, "moof");
-  const fragment = box && parseFragment(box.body, movie);
+  const fragment =
+    box && keepsToItsTrack({ type: "moof", body: box.body }) ? parseFragment(box.body, movie) : undefined;
   const data = box && (await headerAt(content, box.end));
   if (fragment === undefined || data?.type !== "mdat" || data.end > content.size) return undefined;
   return { fragments: [fragment], end: data.end };

@@ -1,8 +1,8 @@
 /** Reads positions from the KLV metadata (MISB ST 1402) in a drone's MPEG-TS video (ISO 13818-1). */
+import { packetsIn, parsePes } from "@attestry/core/internal/media";
 import { readKlv } from "./klv.ts";
 import type { Sighting } from "./position.ts";
 
-const [packetLength, syncByte] = [188, 0x47];
 /** Kinds of stream that hold KLV: private data, and metadata (§2.4.3.7). */
 const dataStreams: readonly number[] = [0xbd, 0xfc];
 
@@ -14,37 +14,17 @@ interface Unit {
 
 export function* readMpegTs(content: Uint8Array): Generator<Sighting> {
   const open = new Map<number, Unit>();
-  for (
-    let at = findPacket(content, 0);
-    at + packetLength <= content.length;
-    at = findPacket(content, at + packetLength)
-  ) {
-    const packet = content.subarray(at, at + packetLength);
-    const [, high = 0, low = 0, flags = 0, adaptation = 0] = packet;
-    if ((flags & 0x10) === 0) continue; // no payload
-    const payload = packet.subarray((flags & 0x20) === 0 ? 4 : 5 + adaptation);
-    const stream = (high & 0x1f) * 256 + low;
-    if ((high & 0x40) === 0) {
-      open.get(stream)?.parts.push(payload);
+  for (const { pid, isStart, payload, offset } of packetsIn(content)) {
+    if (!isStart) {
+      open.get(pid)?.parts.push(payload);
       continue;
     }
-    yield* sightingsIn(open.get(stream));
-    open.delete(stream);
-    const isData = payload[0] === 0 && payload[1] === 0 && payload[2] === 1 && dataStreams.includes(payload[3] ?? 0);
-    if (isData) open.set(stream, { offset: at, parts: [payload.subarray(9 + (payload[8] ?? 0))] });
+    yield* sightingsIn(open.get(pid));
+    open.delete(pid);
+    const pes = parsePes(payload);
+    if (pes !== undefined && dataStreams.includes(pes.streamId)) open.set(pid, { offset, parts: [pes.body] });
   }
   for (const unit of open.values()) yield* sightingsIn(unit);
-}
-
-/**
- * The offset of the first packet at or after `from`; the content's length if there is none. A search is needed because
- * content that was cut may begin in the middle of a packet.
- */
-export function findPacket(content: Uint8Array, from: number): number {
-  const isSync = (at: number): boolean => (content[at] ?? syncByte) === syncByte;
-  let at = from;
-  while (at < content.length && !(isSync(at) && isSync(at + packetLength) && isSync(at + 2 * packetLength))) at += 1;
-  return at;
 }
 
 function* sightingsIn(unit: Unit | undefined): Generator<Sighting> {
@@ -60,19 +40,9 @@ function* sightingsIn(unit: Unit | undefined): Generator<Sighting> {
 
 /** The presentation time stamp (§2.4.3.7), in seconds, of the first picture that begins in the content. */
 export function firstPictureTime(content: Uint8Array): number | undefined {
-  for (
-    let at = findPacket(content, 0);
-    at + packetLength <= content.length;
-    at = findPacket(content, at + packetLength)
-  ) {
-    const [, high = 0, , flags = 0, adaptation = 0] = content.subarray(at);
-    const payload = content.subarray(at + ((flags & 0x20) === 0 ? 4 : 5 + adaptation), at + packetLength);
-    if ((high & 0x40) === 0 || payload.length < 14) continue;
-    const view = new DataView(payload.buffer, payload.byteOffset);
-    if (view.getUint32(0) >> 4 !== 0x1e || view.getUint8(7) < 0x80) continue;
-    const ticks =
-      ((view.getUint8(9) >> 1) & 7) * 2 ** 30 + (view.getUint16(10) >> 1) * 2 ** 15 + (view.getUint16(12) >> 1);
-    return ticks / 90_000;
+  for (const { isStart, payload } of packetsIn(content)) {
+    const pes = isStart ? parsePes(payload) : undefined;
+    if (pes?.time !== undefined && pes.streamId >> 4 === 0xe) return pes.time / 90_000;
   }
   return undefined;
 }

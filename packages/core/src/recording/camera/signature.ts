@@ -10,7 +10,7 @@ import type { Content } from "../content.ts";
 import { checkCredentials } from "./c2pa/credentials.ts";
 import { type CameraOptions, type CameraSignature, dayOf, describeSigner, type Finding } from "./report.ts";
 import { checkSignedVideo, type SignedVideo } from "./signed-video.ts";
-import { readVideo } from "./video/read.ts";
+import { readVideo } from "./video.ts";
 
 /** Undefined when the content is neither a video nor JPEG, or nothing in it is signed. Reads all of a file that is signed. */
 export async function findCameraSignature(

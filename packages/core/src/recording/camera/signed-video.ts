@@ -10,7 +10,7 @@ import { readAxisMessage } from "./axis-message.ts";
 import { type CameraKey, isSignedBy, readCameraKey } from "./camera-key.ts";
 import type { Message } from "./message.ts";
 import { readOnvifMessage } from "./onvif-message.ts";
-import type { Video } from "./video/video.ts";
+import type { Video } from "./video.ts";
 
 /** The most slices between two signatures. No camera has more; past this limit, the oldest slices count as unsigned. */
 const mostOpen = 20_000;

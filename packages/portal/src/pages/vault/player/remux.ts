@@ -3,6 +3,7 @@
  * what is asked for is read. It is for viewing alone: proofs and clips are made from the stream itself.
  */
 import type { Content } from "@attestry/core";
+import { findPacket } from "@attestry/core/internal/media";
 import {
   CustomSource,
   EncodedAudioPacketSource,
@@ -15,7 +16,6 @@ import {
   NullTarget,
   Output,
 } from "mediabunny";
-import { findPacket } from "../../../track/mpegts.ts";
 
 export interface Fragment {
   readonly bytes: Uint8Array;

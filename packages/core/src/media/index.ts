@@ -1,0 +1,17 @@
+/** `@attestry/core/internal/media`: the parts of containers, for this project's recorder and player. It promises nothing. */
+
+export { boxAt, boxesFrom, boxesIn, boxHeader, readHeader } from "./boxes.ts";
+export { klv, klvItemsOf } from "./klv.ts";
+export { elementAt } from "./matroska-elements.ts";
+export { mavlink, mavlinkMessageOf } from "./mavlink.ts";
+export { ifReadable, readerOf } from "./media.ts";
+export {
+  fragmentBoxes,
+  type MovieTrack,
+  parseTrackFragments,
+  type TrackFragment,
+  ticksOf,
+  tracksIn,
+} from "./mp4-fragments.ts";
+export { loggedPackets, type PacketFormat } from "./packet-format.ts";
+export { findPacket, packetAt, packetLength, packetsIn, parsePes, syncByte } from "./transport-packets.ts";

@@ -1,0 +1,146 @@
+/** The elements of a Matroska file (RFC 9559), which is written in EBML (RFC 8794). */
+import { numberAt, type Read, type Track, Unreadable } from "./media.ts";
+
+export const ids = {
+  segment: 0x1853_8067,
+  info: 0x1549_a966,
+  tracks: 0x1654_ae6b,
+  cluster: 0x1f43_b675,
+  entry: 0xae,
+  number: 0xd7,
+  codec: 0x86,
+  settings: 0x63a2,
+  group: 0xa0,
+  block: 0xa1,
+  simpleBlock: 0xa3,
+} as const;
+
+const codecs = new Map<string, Track["codec"]>([
+  ["V_MPEG4/ISO/AVC", "h264"],
+  ["V_MPEGH/ISO/HEVC", "h265"],
+  ["A_AAC", "aac"],
+]);
+const [block, largest] = [1024 * 1024, 64 * 1024 * 1024];
+
+export interface Element {
+  readonly id: number;
+  readonly body: Uint8Array;
+  /** The offset in the file after it. */
+  readonly end: number;
+}
+
+/**
+ * The elements of the file, its segments and their clusters, in batches. Those two are entered, since a recorder may
+ * not know their lengths. A batch's bytes are valid until the next is asked for.
+ * @throws Unreadable after the last element that is whole
+ */
+export async function* elementsOf(read: Read): AsyncGenerator<readonly Element[]> {
+  for (let [offset, wanted] = [0, block]; ; ) {
+    const bytes = await read(offset, offset + wanted, true);
+    const elements: Element[] = [];
+    let at = 0;
+    const isLast = bytes.length < wanted;
+    try {
+      for (wanted = block; at + (isLast ? 1 : 12) <= bytes.length; ) {
+        const { id, header, length } = elementAt(bytes, at);
+        const end = at + header + (id === ids.segment || id === ids.cluster ? 0 : length);
+        if (end > bytes.length) {
+          if (isLast || length > largest) throw new Unreadable();
+          wanted = Math.max(block, end - at + 12);
+          break;
+        }
+        elements.push({ id, body: bytes.subarray(at + header, end), end: offset + end });
+        at = end;
+      }
+    } catch (error) {
+      yield elements;
+      throw error;
+    }
+    yield elements;
+    if (isLast) return;
+    offset += at;
+  }
+}
+
+/** `header`: the bytes before its body. `isOpen`: its length is unknown (RFC 8794 §6.2). @throws Unreadable */
+export function elementAt(
+  bytes: Uint8Array,
+  at: number,
+): { readonly id: number; readonly header: number; readonly length: number; readonly isOpen: boolean } {
+  const idWidth = variableAt(bytes, at).width;
+  if (idWidth > 4) throw new Unreadable();
+  const { value: length, width } = variableAt(bytes, at + idWidth);
+  return { id: numberAt(bytes, at, idWidth), header: idWidth + width, length, isOpen: length >= 2 ** (7 * width) - 1 };
+}
+
+/** RFC 8794 §4: the leading zeros of a number tell its width in bytes. @throws Unreadable */
+export function variableAt(bytes: Uint8Array, at: number): { readonly value: number; readonly width: number } {
+  const first = numberAt(bytes, at, 1);
+  const width = Math.clz32(first) - 23;
+  if (width > 8) throw new Unreadable();
+  return { value: (first & (255 >> width)) * 256 ** (width - 1) + numberAt(bytes, at + 1, width - 1), width };
+}
+
+/** Each child's id and body. @throws Unreadable */
+export function childrenOf(body: Uint8Array): [number, Uint8Array][] {
+  const children: [number, Uint8Array][] = [];
+  for (let at = 0; at < body.length; ) {
+    const { id, header, length } = elementAt(body, at);
+    children.push([id, body.subarray(at + header, at + header + length)]);
+    at += header + length;
+  }
+  return children;
+}
+
+export type Fields = ReadonlyMap<number, Uint8Array>;
+
+export function fieldsIn(body: Uint8Array = new Uint8Array()): Fields {
+  return new Map(childrenOf(body));
+}
+
+/** The fields of each track in the body of `Tracks`. */
+export function entriesIn(tracks: Uint8Array): Fields[] {
+  return childrenOf(tracks).flatMap(([id, entry]) => (id === ids.entry ? [fieldsIn(entry)] : []));
+}
+
+/** A track's codec, with Matroska's name for it. */
+export function codecOf(fields: Fields): { readonly name: string; readonly codec: Track["codec"] } {
+  const name = String.fromCharCode(...(fields.get(ids.codec) ?? []).slice(0, 64)).replace(/\0+$/, "");
+  return { name, codec: codecs.get(name) ?? "other" };
+}
+
+export interface Block {
+  /** The number of its track. */
+  readonly track: number;
+  /** Ticks since its cluster's time. */
+  readonly time: number;
+  readonly flags: number;
+  readonly frames: Uint8Array;
+  /** The fields of its group; none for a simple block. */
+  readonly group: Fields;
+}
+
+/**
+ * §10.1. Undefined for an element that is no block. A group with several blocks is refused, since players treat it
+ * differently (§5.1.3.5).
+ * @throws Unreadable
+ */
+export function blockOf({ id, body }: Element): Block | undefined {
+  const children = id === ids.group ? childrenOf(body) : [];
+  const blocks = [[id, body] as const, ...children].filter(([one]) => one === ids.block || one === ids.simpleBlock);
+  if (id === ids.group && blocks.length !== 1) throw new Unreadable();
+  const bytes = blocks[0]?.[1];
+  if (bytes === undefined) return undefined;
+  const { value: track, width } = variableAt(bytes, 0);
+  const [time, flags] = [(numberAt(bytes, width, 2) << 16) >> 16, numberAt(bytes, width + 2, 1)];
+  return { track, time, flags, frames: bytes.subarray(width + 3), group: new Map(children) };
+}
+
+export function numberIn(bytes: Uint8Array | undefined): number {
+  return bytes === undefined ? 0 : numberAt(bytes, 0, bytes.length);
+}
+
+export function floatIn(bytes: Uint8Array = new Uint8Array()): number {
+  const view = new DataView(bytes.buffer, bytes.byteOffset);
+  return bytes.length === 4 ? view.getFloat32(0) : bytes.length === 8 ? view.getFloat64(0) : 0;
+}

@@ -1,0 +1,126 @@
+/** The tracks of a fragmented MP4, and what its fragments say about their samples (ISO 14496-12 §8.8). */
+import { boxAt, boxesIn, onlyBox, optionalBox } from "./boxes.ts";
+import { ifReadable, numberAt, Unreadable } from "./media.ts";
+
+export interface MovieTrack {
+  readonly id: number;
+  /** Ticks a second. */
+  readonly timescale: number;
+  /** The body of its `trak`. */
+  readonly body: Uint8Array;
+  /** The bodies of its `trex` boxes. The first has the defaults of its samples (§8.8.3). */
+  readonly defaults: readonly Uint8Array[];
+}
+
+/** The field after the two dates of `mvhd`, `tkhd` and `mdhd`. @throws Unreadable */
+export function afterDates(body: Uint8Array): number {
+  return numberAt(body, body[0] === 1 ? 20 : 12, 4);
+}
+
+/** The tracks in the body of `moov`, in order. Those without an id or a timescale are left out. */
+export function tracksIn(movie: Uint8Array): MovieTrack[] {
+  const usuals = boxesIn(movie)
+    .flatMap(({ type, body }) => (type === "mvex" ? boxesIn(body) : []))
+    .flatMap(({ type, body }) => (type === "trex" && body.length >= 8 ? [body] : []));
+  return boxesIn(movie).flatMap(({ type, body }) => {
+    const [id, timescale] = ["tkhd", "mdia/mdhd"].map((path) =>
+      ifReadable(() => afterDates(boxAt(body, path) ?? new Uint8Array())),
+    );
+    if (type !== "trak" || id === undefined || timescale === undefined) return [];
+    return { id, timescale, body, defaults: usuals.filter((usual) => numberAt(usual, 4, 4) === id) };
+  });
+}
+
+export interface FragmentSample {
+  /** In the file. */
+  readonly offset: number;
+  readonly size: number;
+  /** Ticks: how long it lasts, and how long after its decoding it is shown. */
+  readonly duration: number;
+  readonly delay: number;
+  readonly isSync: boolean;
+}
+
+/** One track's part of a fragment (`traf`). */
+export interface TrackFragment {
+  readonly id: number;
+  /** Its start in the track's ticks; undefined if it does not say (§8.8.12). */
+  readonly begins: number | undefined;
+  /** The number of its samples' description. */
+  readonly description: number;
+  /** Whether it gives its samples' offsets from the start of the file, so that it cannot be moved. */
+  readonly isAbsolute: boolean;
+  /** The samples of each `trun`. */
+  readonly runs: readonly (readonly FragmentSample[])[];
+}
+
+const maxFragmentSamples = 1_000_000;
+
+/**
+ * Undefined if the fragment is malformed.
+ * @param body of the `moof` box
+ * @param tracks supply the defaults; a track that is not among them has none
+ * @param start the box's offset in the file
+ */
+export function parseTrackFragments(
+  body: Uint8Array,
+  tracks: readonly Pick<MovieTrack, "id" | "defaults">[],
+  start = 0,
+): TrackFragment[] | undefined {
+  let [offset, total] = [start, 0];
+  function parse(fragment: Uint8Array): TrackFragment {
+    const header = fieldsOf(onlyBox(fragment, "tfhd"));
+    const id = header.next();
+    const usual = tracks.find((track) => track.id === id)?.defaults[0];
+    // §8.8.7.1: an offset in the file, the start of this box, or the end of the previous track's data.
+    const base = header.optional(1, 8) ?? (header.flags & 0x2_0000 ? start : offset);
+    const [description = 0, duration = 0, size = 0, flags = 0] = [2, 8, 16, 32].map(
+      (flag, at) => header.optional(flag) ?? (usual && numberAt(usual, 8 + 4 * at, 4)),
+    );
+    offset = base;
+    const samplesOf = (run: Fields): FragmentSample[] => {
+      const [count, distance, firstFlags] = [run.next(), run.optional(1), run.optional(4)];
+      total += count;
+      if (total > maxFragmentSamples) throw new Unreadable();
+      if (distance !== undefined) offset = base + (distance | 0);
+      return Array.from({ length: count }, (_, at) => {
+        const own = { offset, duration: run.optional(0x100) ?? duration, size: run.optional(0x200) ?? size };
+        const isSync = !((run.optional(0x400) ?? (at === 0 ? firstFlags : undefined) ?? flags) & 0x1_0000);
+        offset += own.size;
+        return { ...own, isSync, delay: (run.optional(0x800) ?? 0) | 0 };
+      });
+    };
+    const time = optionalBox(fragment, "tfdt");
+    return {
+      ...{ id, description, isAbsolute: (header.flags & 1) === 1 },
+      begins: time && numberAt(time, 4, time[0] === 1 ? 8 : 4),
+      runs: boxesIn(fragment).flatMap((box) => (box.type === "trun" ? [samplesOf(fieldsOf(box.body))] : [])),
+    };
+  }
+  return ifReadable(() => boxesIn(body).flatMap((box) => (box.type === "traf" ? [parse(box.body)] : [])));
+}
+
+/** How long the samples last together, in ticks. */
+export function ticksOf(samples: readonly FragmentSample[]): number {
+  return samples.reduce((sum, { duration }) => sum + duration, 0);
+}
+
+/** The types of the boxes with which a fragment may begin. */
+export const fragmentBoxes: ReadonlySet<string> = new Set(["moof", "styp", "sidx", "emsg", "prft"]);
+
+interface Fields {
+  readonly flags: number;
+  next(length?: number): number;
+  /** The next field, if the box's flags say that it is there. */
+  optional(flag: number, length?: number): number | undefined;
+}
+
+function fieldsOf(body: Uint8Array): Fields {
+  const flags = numberAt(body, 1, 3);
+  let at = 4;
+  const next = (length = 4): number => {
+    at += length;
+    return numberAt(body, at - length, length);
+  };
+  return { flags, next, optional: (flag, length) => (flags & flag ? next(length) : undefined) };
+}

@@ -1,0 +1,118 @@
+/** The packets of an MPEG transport stream (ISO 13818-1 §2.4.3), and the tables and headers in them. */
+import { numberAt } from "./media.ts";
+
+export const packetLength = 188;
+export const syncByte = 0x47;
+
+export interface Packet {
+  readonly pid: number;
+  /** Whether a table or a PES packet begins in it. */
+  readonly isStart: boolean;
+  readonly isRandomAccess: boolean;
+  readonly payload: Uint8Array;
+  readonly offset: number;
+}
+
+/** The packet at that offset; undefined if there is none, or if it has no payload. */
+export function packetAt(bytes: Uint8Array, offset: number): Packet | undefined {
+  const control = bytes[offset + 3] ?? 0;
+  if (bytes[offset] !== syncByte || !(control & 0x10)) return undefined;
+  const adaptation = control & 0x20 ? 1 + (bytes[offset + 4] ?? 0) : 0;
+  return {
+    pid: pidAt(bytes, offset + 1),
+    isStart: ((bytes[offset + 1] as number) & 0x40) !== 0,
+    isRandomAccess: adaptation > 1 && ((bytes[offset + 5] as number) & 0x40) !== 0,
+    payload: bytes.subarray(offset + 4 + adaptation, offset + packetLength),
+    offset,
+  };
+}
+
+/** Whether packets follow one another from that offset on. One sync byte alone may be any content. */
+export function beginsPackets(bytes: Uint8Array, offset: number, stride: number = packetLength): boolean {
+  return [0, 1, 2].every((next) => (bytes[offset + next * stride] ?? syncByte) === syncByte);
+}
+
+/** The offset of the first packet at or after `from`; the length if there is none. Content that was cut needs this. */
+export function findPacket(bytes: Uint8Array, from: number): number {
+  let at = from;
+  while (at < bytes.length && !beginsPackets(bytes, at)) at += 1;
+  return at;
+}
+
+/** The whole packets that have a payload. Other bytes between them are skipped. */
+export function* packetsIn(bytes: Uint8Array): Generator<Packet> {
+  for (let at = findPacket(bytes, 0); at + packetLength <= bytes.length; ) {
+    const packet = packetAt(bytes, at);
+    if (packet !== undefined) yield packet;
+    at = bytes[at + packetLength] === syncByte ? at + packetLength : findPacket(bytes, at + packetLength);
+  }
+}
+
+/** A PES packet (§2.4.3.6), or its beginning. */
+export interface Pes {
+  /** Table 2-22. */
+  readonly streamId: number;
+  /** Its bytes with the header; undefined if it lasts until the next one begins. */
+  readonly length: number | undefined;
+  /** When it is shown, in ticks of 1/90,000 second. */
+  readonly time: number | undefined;
+  /** All bytes after the header. */
+  readonly body: Uint8Array;
+}
+
+/** Undefined unless the bytes begin with such a packet. */
+export function parsePes(bytes: Uint8Array): Pes | undefined {
+  if (bytes.length < 9 || numberAt(bytes, 0, 3) !== 1) return undefined;
+  const declared = numberAt(bytes, 4, 2);
+  const part = (at: number): number => numberAt(bytes, at, 2) >> 1;
+  const isTimed = (bytes[7] as number) > 127 && bytes.length >= 14;
+  return {
+    streamId: bytes[3] as number,
+    length: declared === 0 ? undefined : 6 + declared,
+    time: isTimed ? (part(8) & 7) * 2 ** 30 + part(10) * 2 ** 15 + part(12) : undefined,
+    body: bytes.subarray(9 + (bytes[8] as number)),
+  };
+}
+
+/** The bytes of a table's section in the packet where it begins: those after the pointer (§2.4.4.2). */
+export function sectionIn(payload: Uint8Array): Uint8Array {
+  return payload.subarray(1 + (payload[0] ?? 0));
+}
+
+/** The bytes of a section, with its checksum of four. */
+export function sectionLength(section: Uint8Array): number {
+  return 3 + twelveBits(section, 1);
+}
+
+/** §2.4.4.3: the programmes, each with the identifier of its map. Number 0 is the network's table. */
+export function programmesIn(section: Uint8Array): { readonly number: number; readonly pid: number }[] {
+  const count = Math.max(0, Math.floor((Math.min(section.length, sectionLength(section) - 4) - 8) / 4));
+  return Array.from({ length: count }, (_, at) => ({
+    number: numberAt(section, 8 + 4 * at, 2),
+    pid: pidAt(section, 10 + 4 * at),
+  }));
+}
+
+export interface ListedStream {
+  readonly pid: number;
+  /** Table 2-34. */
+  readonly streamType: number;
+  readonly descriptors: Uint8Array;
+}
+
+/** §2.4.4.8: the streams in a programme's map. */
+export function* streamsIn(whole: Uint8Array): Generator<ListedStream> {
+  const section = whole.subarray(0, Math.max(0, sectionLength(whole) - 4));
+  for (let at = 12 + twelveBits(section, 10); at + 5 <= section.length; at += 5 + twelveBits(section, at + 3)) {
+    const descriptors = section.slice(at + 5, at + 5 + twelveBits(section, at + 3));
+    yield { pid: pidAt(section, at + 1), streamType: section[at] as number, descriptors };
+  }
+}
+
+function pidAt(bytes: Uint8Array, at: number): number {
+  return (((bytes[at] ?? 0) & 31) << 8) | (bytes[at + 1] ?? 0);
+}
+
+function twelveBits(bytes: Uint8Array, at: number): number {
+  return pidAt(bytes, at) & 0xfff;
+}

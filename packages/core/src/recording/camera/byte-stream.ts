@@ -1,0 +1,48 @@
+/** Video with a start code before each unit (H.264 and H.265, annex B), as cameras that sign it write it. */
+import { concatBytes } from "../../bytes.ts";
+import type { NalCodec } from "../../media/nal.ts";
+import { onvifLength, readOnvifMessage } from "./onvif-message.ts";
+
+/** The size limit of a table or a frame in bytes. No camera writes a larger one. */
+export const mostBytes: number = 64 * 1024 * 1024;
+const startCode = Uint8Array.of(0, 0, 1);
+
+/**
+ * ONVIF's own signer writes messages without escapes, so they can contain what looks like a start code. The pieces of
+ * such a message are joined again, but only if it is signed: otherwise it could hide frames that a player shows.
+ */
+export async function* unitsOfStream(blocks: AsyncIterable<Uint8Array>, codec: NalCodec): AsyncGenerator<Uint8Array> {
+  const header = codec === "h264" ? 1 : 2;
+  let pieces: Uint8Array[] = [];
+  let lacking = 0;
+  for await (const piece of piecesOf(blocks)) {
+    lacking = (pieces.length === 0 ? onvifLength(piece, header) : lacking - startCode.length) - piece.length;
+    pieces.push(piece);
+    if (lacking > 0) continue;
+    const whole = pieces.length > 1 && concatBytes(...pieces.flatMap((one) => [startCode, one]).slice(1));
+    yield* whole && readOnvifMessage(whole, header)?.signature ? [whole] : pieces;
+    pieces = [];
+  }
+  yield* pieces;
+}
+
+/** The bytes between start codes, with the zeros that may precede the next one. */
+async function* piecesOf(blocks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  let rest: Uint8Array = new Uint8Array();
+  let isInUnit = false;
+  for await (const more of blocks) {
+    const bytes = concatBytes(rest, more);
+    let from = 0;
+    for (let at = bytes.indexOf(1, rest.length); at >= 0; at = bytes.indexOf(1, at + 1)) {
+      if (at - 2 < from || bytes[at - 1] !== 0 || bytes[at - 2] !== 0) continue;
+      if (isInUnit) yield bytes.subarray(from, at - 2);
+      [from, isInUnit] = [at + 1, true];
+    }
+    rest = bytes.subarray(from);
+    if (rest.length > mostBytes) {
+      yield rest; // an oversized unit is cut off here, so its hash is wrong and it counts as changed
+      [rest, isInUnit] = [new Uint8Array(), false];
+    }
+  }
+  if (isInUnit) yield rest;
+}
