@@ -279,8 +279,10 @@ def cbor(value: Any) -> bytes:
 
     if isinstance(value, int):
         return head(0, value) if value >= 0 else head(1, -1 - value)
-    if isinstance(value, (bytes, str)):
-        return head(2, len(value)) + value if isinstance(value, bytes) else head(3, len(value.encode())) + value.encode()
+    if isinstance(value, bytes):
+        return head(2, len(value)) + value
+    if isinstance(value, str):
+        return head(3, len(value.encode())) + value.encode()
     if isinstance(value, list):
         return head(4, len(value)) + b"".join(map(cbor, value))
     if isinstance(value, dict):
@@ -462,7 +464,7 @@ def visible(value: object, most: int = 512, selectors: bool = False) -> str:
     text = typed(value, str)
     rest = re.sub(SELECTORS, "", text) if selectors else text
     categories = set(map(unicodedata.category, rest))
-    require(1 <= len(text) <= most, "a text is empty or too long")
+    require(1 <= len(text.encode("utf-16-le")) // 2 <= most, "a text is empty or too long")
     require(not categories & {"Cc", "Cf", "Co", "Cs", "Zl", "Zp"} and not re.search(BLANKS, rest), "invisible text")
     if "Cn" in categories:
         raise CannotTell(f"characters that Unicode {unicodedata.unidata_version} lacks")
@@ -570,7 +572,8 @@ class Proof(Signed):
             origin, size, root = typed(header["attestry/after"], list, 3)
             self.after = Tree(visible(origin), typed(size, int), typed(root, bytes, 32))
             require(size > 0, "the quoted tree is empty")
-        self.after_note = Note(attached["c2sp.org/checkpoint-after"]) if "c2sp.org/checkpoint-after" in attached else None
+        quoted = "c2sp.org/checkpoint-after"
+        self.after_note = Note(attached[quoted]) if quoted in attached else None
         require(self.after or not self.after_note, "there is a note, and no checkpoint is quoted")
         self.receipts = [Receipt(r) for r in list_of(attached[394], bytes, 1, 16)] if 394 in attached else []
         self.later = list_of(attached["attestry/later"], bytes, 1, 16) if "attestry/later" in attached else []
@@ -599,7 +602,8 @@ def read_operator(data: bytes) -> Operator:
     """authority.md, "Operator statement"."""
     signed = Signed(data)
     require(signed.protected.get(3) == "application/vnd.attestry.operator+cbor", "this is no operator statement")
-    if signed.key is None or len(signed.unprotected) > 1 or not signed.is_signed_by(signed.key, typed(signed.payload, bytes)):
+    require(list(signed.unprotected) == [14], "the operator statement must have its key attached, and nothing else")
+    if signed.key is None or not signed.is_signed_by(signed.key, typed(signed.payload, bytes)):
         raise ValueError("the operator statement is not rightly signed")
     name, keys = typed(read_cbor(signed.payload), list, 2)
     return Operator(signed.key.uri, None if name is None else visible(name), [key_uri(k) for k in typed(keys, list)])
@@ -622,7 +626,7 @@ def read_verifier_key(text: object) -> VerifierKey:
     require(typed(text, str).count("+") >= 2, "a verifier key is not NAME+ID+BASE64")
     name, key_id, encoded = typed(text, str).split("+", 2)
     data = read_base64(encoded)
-    require((data[:1], len(data)) in ((b"\x01", 33), (b"\x04", 33), (b"\x06", 1313)), "a verifier key's type is unknown")
+    require((data[:1], len(data)) in ((b"\x01", 33), (b"\x04", 33), (b"\x06", 1313)), "a key's type is unknown")
     require(sha256(visible(name).encode() + b"\n" + data)[:4].hex() == key_id, "a verifier key's ID is wrong")
     return VerifierKey(name, bytes.fromhex(key_id), data[0], data[1:])
 
@@ -652,8 +656,8 @@ class Note:
                 stamp, signature = (b"", signature) if key.type == 1 else (signature[:8], signature[8:])
                 if key.type == 6:
                     name, origin = (bytes([len(t.encode())]) + t.encode() for t in (key.name, self.tree.origin))
-                    message = b"subtree/v1\n\0" + name + stamp + origin + struct.pack(">QQ", 0, self.tree.size) + self.root
-                    holds = ml_dsa_44_holds(key.public, message, signature)
+                    tree = origin + struct.pack(">QQ", 0, self.tree.size) + self.root
+                    holds = ml_dsa_44_holds(key.public, b"subtree/v1\n\0" + name + stamp + tree, signature)
                 else:
                     prefix = b"cosignature/v1\ntime %d\n" % number(stamp) if key.type == 4 else b""
                     holds = ed25519_holds(key.public, prefix + self.text, signature)
@@ -802,16 +806,15 @@ class CheckedReceipt:
 
         log = max((log for log in trust.logs if log.origin == receipt.origin), key=fit, default=None)
         signed = None if key is None or root is None else key.uri == receipt.kid and receipt.is_signed_by(key, root)
-        checkpoint = self.check_checkpoint(log.verifier_keys if log else receipt.verifier_keys)
-        is_trusted = log is not None and receipt.kid in log.receipt_keys and receipt.size <= log.last_size
+        is_trusted = key and log is not None and key.uri in log.receipt_keys and receipt.size <= log.last_size
         self.checks = [
             check("inclusion", root is not None, "invalid", f"it is entry {receipt.index} in a tree of {receipt.size}"),
             check("receipt", signed, "invalid", "the receipt's key signed that tree's root"),
-            checkpoint,
+            self.check_checkpoint(log.verifier_keys if log else receipt.verifier_keys),
             check("log", is_trusted, "untrusted", f"the trust file names {receipt.origin} with this key"),
         ]
         self.log = log if worst(self.checks) == "verified" else None  # set if it is "in a trusted log"
-        self.checks.append(self.check_witnesses(note if checkpoint.result == PASS else None, trust))
+        self.checks.append(self.check_witnesses(note, trust))
         self.passes = worst(self.checks) == "verified"
         self.anchors: list[Check] = []
         for anchor in receipt.anchors if root else []:
@@ -944,7 +947,7 @@ class Entry:
         self.checks = [
             Check("format", PASS, "the proof is well-formed"),
             check("issuer_key", proof.key and key is not None, "invalid", f"the attached key is {proof.kid}"),
-            check("signature", key and proof.is_signed_by(key, proof.digest), "invalid", "that key signed the statement"),
+            check("signature", key and proof.is_signed_by(key, proof.digest), "invalid", "that key signed it"),
             *(self.deciding.checks if self.deciding else [Check("inclusion", "incomplete", "there is no receipt")]),
             self.check_issuer(trust),
             *self.check_time(trust),
@@ -960,7 +963,7 @@ class Entry:
         if iss.startswith(KEY_URI) and iss != kid:
             return Check("issuer", "untrusted", "the issuer's name is that of another key")
         if trust.names_issuers:
-            return check("issuer", kid in trust.issuers.get(iss, []), "untrusted", "the trust file names issuer and key")
+            return check("issuer", kid in trust.issuers.get(iss, []), "untrusted", "the trust file names the issuer")
         vouches = self.deciding is not None and self.deciding.passes
         return check("issuer", vouches or None, "untrusted", "the log vouches for the issuer, whom it enrolled")
 
@@ -983,7 +986,8 @@ class Entry:
                     if not independent:
                         proven = (earliest, proven[1]) if same_log(log, self.log) else None
                 else:
-                    quoted = [Check("not_before", PASS, f"signed after {date(min(earliest, proven[0] if proven else earliest))}")]
+                    bound = min(earliest, proven[0]) if proven else earliest
+                    quoted = [Check("not_before", PASS, f"it was signed after {date(bound)}")]
         if proven is None:
             return [Check("time", "incomplete", "nothing that is trusted gives a time"), *quoted]
         return [Check("time", PASS, f"it existed at {date(proven[0])}, according to {proven[1]}"), *quoted]
@@ -1039,7 +1043,7 @@ class Status:
         root = Proof(typed(root_file, bytes))
         require(root.receipts, "the root statement has no receipt")
         checked, receipt = CheckedReceipt(root.receipts[0], root.leaves[0], trust), root.receipts[0]
-        require(receipt.note and worst(checked.checks + checked.anchors) != "invalid", "the root's receipt is invalid")
+        require(receipt.note and worst(checked.checks) != "invalid", "the root's receipt is invalid")
         require(receipt.key and root.is_signed_by(receipt.key, root.digest), "the receipt's key did not sign the root")
         require(
             root.kid == root.iss == receipt.kid
@@ -1149,7 +1153,8 @@ def check_authority(entry: Entry, lists: list[Operator], trust: Trust) -> list[C
         match = re.match(r"guard:([a-z0-9][a-z0-9_-]{0,39})(/|\Z)", proof.sub)
         allowed = [iss for name, iss in trust.guards if match and name == match[1]]
         may = match is not None and (proof.iss in allowed or not allowed)
-        return [check("authority", may, "untrusted", f"the signer may speak for {'the' if allowed else 'its own'} {proof.sub}")]
+        whose = "the trust file's" if allowed else "its own"
+        return [check("authority", may, "untrusted", f"the signer speaks for {whose} {proof.sub}")]
     is_notary = proof.kid in entry.log.receipt_keys or any(proof.kid in operator.keys for operator in lists)
     known = is_notary if is_notary or lists else None
     return [check("authority", known, "untrusted", "the signer is the notary, who alone may say this")]
@@ -1157,9 +1162,8 @@ def check_authority(entry: Entry, lists: list[Operator], trust: Trust) -> list[C
 
 def who_stands_behind(entry: Entry, lists: list[Operator], trust: Trust) -> str | None:
     """See "Who stands behind it"."""
-    if any(entry.result(name) != PASS for name in ("signature", "log", "issuer")):
-        return None
-    if entry.result("authority") not in (PASS, None) or entry.log is None:
+    has_passed = all(entry.result(name) == PASS for name in ("signature", "log", "issuer"))
+    if not has_passed or entry.result("authority") not in (PASS, None) or entry.log is None:
         return None
     proof, agency = entry.proof, next((operator.name for operator in lists if operator.name), None)
     if any(proof.kid in operator.keys for operator in lists):
@@ -1275,7 +1279,8 @@ def write_seal(original: bytes, proof: bytes) -> bytes:
         seal = b"\n%d 0 obj\n<<\n%s/Size %d\n/Prev %d\n/Type /XRef\n" % (size, kept, size + 1, previous)
         seal += b"/Index [%d 1]\n/W [1 4 2]\n/Length 7\n>>\n" % size
         seal += b"stream\n" + struct.pack(">BIH", 1, start, 0) + b"\nendstream\nendobj\n"
-    return seal + comments(proof) + b"%%Attestry-Seal 1 %d %d\nstartxref\n%d\n%%%%EOF\n" % (start - 1, len(proof), start)
+    seal += comments(proof)
+    return seal + b"%%Attestry-Seal 1 %d %d\nstartxref\n%d\n%%%%EOF\n" % (start - 1, len(proof), start)
 
 
 def comments(proof: bytes) -> bytes:
@@ -1326,7 +1331,8 @@ def judge_pdf(pdf: bytes, given: bytes | None, trust: Trust, now: int) -> Report
         is_amended = other.verdict == "superseded" and all(ending.leaves[0] in proved for ending in other.endings)
         counts = other.verdict in ("revoked", "superseded") and not is_amended
         detail = f"the seal of the first {seal.length} bytes is {'amended' if is_amended else other.verdict}"
-        report.checks.append(Check("seals", other.verdict if counts else PASS if other.verdict == "verified" else UNKNOWN, detail))
+        result = other.verdict if counts else PASS if other.verdict == "verified" else UNKNOWN
+        report.checks.append(Check("seals", result, detail))
     if len(others) + (1 if own and given is None else 0) > 16:
         report.checks.append(Check("seals", "incomplete", "the file has more than 16 seals"))
     return report
@@ -1339,13 +1345,15 @@ def judge_row(content: bytes, trust: Trust, now: int) -> Report:
         evidence = members(row["evidence"], "cells salts path table scan proof")
         data = {name: read_base64(text, url=True) for name, text in evidence.items() if name != "cells"}
         cells = [read_base64(cell, url=True) for cell in typed(evidence["cells"], list)]
+        require(not data["path"] or len(data["path"]) >= 64 and len(data["path"]) % 33 == 31, "the path is cut short")
         scan, table = read_json(data["scan"]), read_json(data["table"])
         formats = [document.get("format") for document in (row, scan, table)]
         require(formats == ["attestry-row/1", "attestry-guard-scan/1", "attestry-guard-table/1"], "an unknown format")
         shown = [typed(row["guard"], str), typed(row["scan"], int), typed(row["time"], str), typed(row["table"], str)]
         signed = [typed(scan.get("guard"), str), typed(scan.get("number"), int), typed(scan.get("time"), str)]
         signed.append(typed(table.get("name"), str))
-        values = {name: b"\0" if v is None else b"\x01" + typed(v, str).encode() for name, v in typed(row["values"], dict).items()}
+        texts = typed(row["values"], dict)
+        values = {name: b"\0" if v is None else b"\x01" + typed(v, str).encode() for name, v in texts.items()}
         columns = [typed(column.get("name"), str) for column in list_of(table.get("columns"), dict)]
         require(len(set(columns)) == len(columns), "two columns have one name")
         key, tables = list_of(table.get("key"), str, 1), list_of(scan.get("tables"), str)
@@ -1359,7 +1367,7 @@ def judge_row(content: bytes, trust: Trust, now: int) -> Report:
             (report.proof.sub, report.proof.content_type) == (f"guard:{scan['guard']}", SCAN_TYPE)
             and (shown == signed and sha256(data["table"]).hex() in tables)
             and set(key) <= set(values) <= set(columns)
-            and [len(cell) for cell in cells] == [16 if name in values else 32 for name in columns]
+            and list(map(len, [*cells, data["salts"]])) == [16 if name in values else 32 for name in columns] + [32]
             and map_proves(root, data["path"][:32], value + data["salts"], data["path"])
         )
         report.checks.append(check("content", holds, "altered", f"the scan saw these values in {row['table']}"))
@@ -1402,15 +1410,18 @@ def show(name: str, report: Report, as_json: bool) -> None:
         result = {"file": name, "verdict": report.verdict, "signer": report.signer, "cannotTell": report.cannot_tell}
         print(json.dumps({**result, "checks": checks}, indent=2))
         return
-    words = "Cannot tell: use `attestry verify`" if report.cannot_tell else report.signer or "Nobody is shown to stand behind it"
-    if report.verdict == "altered" and report.signer:
+    words = report.signer or "Nobody is shown to stand behind it"
+    if report.cannot_tell:
+        words = "This program cannot tell; use `attestry verify`"
+    elif report.verdict == "altered" and report.signer:
         words = f"The proof is of other content. That was {words[0].lower()}{words[1:]}"
     lines = [f"{name}: {report.verdict}. {words}."]
     if report.verdict == "verified" and not any(c[:2] == ("status", PASS) for c in report.checks):
         lines.append("Without a status proof, nothing shows that it was not revoked or superseded since.")
     for line in lines + [f"  {c.result:<11}{c.name:<11}{c.detail}" for c in report.checks]:
         encoding = sys.stdout.encoding or "ascii"  # a file's text must neither steer the terminal nor stop the output
-        print("".join(c if c.isprintable() else "?" for c in line).encode(encoding, "backslashreplace").decode(encoding))
+        printable = "".join(c if c.isprintable() else "?" for c in line)
+        print(printable.encode(encoding, "backslashreplace").decode(encoding))
 
 
 def main(arguments: list[str]) -> int:
