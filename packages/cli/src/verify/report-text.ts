@@ -92,10 +92,12 @@ function factLine([name, text]: readonly [string, string]): string {
   return `  ${name.padEnd(14)}${plain(text)}`;
 }
 
-function factsOf({ statement, entry, notAfter, notBefore, source, proof, camera }: FileReport): [string, string][] {
+function factsOf(report: FileReport): [string, string][] {
+  const { statement, issuedBy, entry, notAfter, notBefore, source, proof, camera } = report;
   const facts: [string, string][] = [];
   if (statement !== undefined) {
-    facts.push(["signed by", statement.issuer]);
+    const name = issuedBy?.role === "notary" ? (issuedBy.name ?? `the notary ${issuedBy.origin}`) : statement.issuer;
+    facts.push(["signed by", name]);
     if (statement.subject !== defaultSubject(statement.digest)) facts.push(["record", statement.subject]);
     if (statement.issuedAt !== undefined)
       facts.push(["signed at", `${when(statement.issuedAt)}, by the signer's own clock`]);

@@ -11,6 +11,7 @@ type Owner = "notary" | "guard";
 const notary = {
   claims: ["extract", "also", "facts", "mapRoot"] as const,
   subjectPrefixes: ["register:", "Certificate of entry "].map(skeleton),
+  /** Compared exactly: no reader takes a look-alike for one of these, and offices use such words for their files. */
   subjects: [
     "administration",
     "clock",
@@ -22,7 +23,7 @@ const notary = {
     "registers adopted",
     "registers' secret",
     "subscriptions sealed",
-  ].map(skeleton),
+  ],
   contentTypePrefix: skeleton("application/vnd.attestry"),
 };
 
@@ -36,7 +37,7 @@ export function ownerOf(claims: Owned): Owner | undefined {
   const isScan = claims.contentType === guard.contentType;
   if (
     notary.claims.some((name) => claims[name] !== undefined) ||
-    notary.subjects.includes(subject) ||
+    notary.subjects.includes(claims.subject) ||
     notary.subjectPrefixes.some((prefix) => subject.startsWith(prefix)) ||
     (!isScan && skeleton(claims.contentType ?? "").startsWith(notary.contentTypePrefix))
   )

@@ -65,6 +65,7 @@ export async function authorityVectors(): Promise<ContentVector[]> {
       refused,
       await claiming({ contentType: "application/vnd.attestry.custody+cbor" }),
     ],
+    ["by a stranger, under that word in capitals", "verified", await claiming({ subject: "Administration" })],
     ["by a stranger, under a free subject", "verified", await claiming({ subject: "registered letter 17" })],
     ["by a stranger, under a guard's subject in other capitals", refused, await claiming({ subject: "Guard:county" })],
   ]);
