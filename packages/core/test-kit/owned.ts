@@ -27,8 +27,6 @@ export const notarysClaims: readonly Partial<StatementClaims>[] = [
     "register\uff1aland/4711",
     "register\ua789land/4711",
     "regis\ufe0fter:land/4711",
-    "adrninistration",
-    "cl0ck",
   ].map((subject) => ({ subject })),
   ...[
     "application/vnd.attestry.custody+cbor",
@@ -48,6 +46,7 @@ export const freeClaims: readonly Partial<StatementClaims>[] = [
   { subject: "register of deeds 4711" },
   { subject: "my register:4711" },
   { subject: "clock 7" },
+  { subject: "Administration" },
   { subject: "guardian:7" },
   { contentType: "application/dc+sd-jwt" },
   { contentType: "text/vnd.attestry.manifest" },

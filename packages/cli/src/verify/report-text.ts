@@ -131,6 +131,7 @@ export function reportJson(file: string, report: FileReport): object {
     hash: report.hash && encodeHex(report.hash),
     verdict,
     summary,
+    issuedBy: report.issuedBy,
     unanswered: report.unanswered,
     vouchedBy,
     currentAsOf: report.currentAsOf === undefined ? undefined : iso(report.currentAsOf),
