@@ -142,11 +142,10 @@ function createHashers(onBytes: (count: number) => void, signing?: Promise<Signi
   const pool = createPool<WorkerMessage, GroupResult>(new URL("./hash-worker.ts", import.meta.url), {
     depth: 1,
     data: { states: signing !== undefined } satisfies WorkerData,
-    // harmless: awaited elsewhere; `hashFiles` throws the error of `signing`
     onStart: (tell) =>
       void signing?.then(
         (opened) => tell({ signing: opened }),
-        () => {},
+        () => {}, // harmless: awaited elsewhere; `hashFiles` throws the error of `signing`
       ),
   });
 
