@@ -246,7 +246,7 @@ export {
 } from "./trust.ts";
 export { spellingsOf, tidyText } from "./typed-text.ts";
 export { createVerifyCache, type VerifyCache } from "./verify/cache.ts";
-export { describeIssuer, type Principal, speaksFor } from "./verify/issued-by.ts";
+export { describeIssuer } from "./verify/issued-by.ts";
 export type { RecordStatusOptions, VerifyOptions } from "./verify/options.ts";
 export type {
   Check,

@@ -13,7 +13,6 @@ import {
   type Report,
   type Signer,
   signOperator,
-  speaksFor,
   type Trust,
   type TrustedLog,
   thumbprintUri,
@@ -60,12 +59,12 @@ test("what the notary owns is untrusted from another key, in every disguise; the
     const what = JSON.stringify(claims);
     const forged = await report(await add(bank, claims), { trust: { operators } });
     assert.deepEqual([forged.verdict, authorityOf(forged)?.code], ["untrusted", "VERIFY_AUTHORITY"], what);
-    assert.deepEqual([forged.issuedBy, speaksFor(forged)], [undefined, undefined], what);
+    assert.equal(forged.issuedBy, undefined, what);
     assert.equal(authorityOf(await report(await add(notary, claims), { trust: { operators } }))?.status, "pass", what);
   }
   for (const claims of freeClaims) {
     const free = await report(await add(bank, claims), { trust: { operators } });
-    assert.deepEqual([free.verdict, authorityOf(free), speaksFor(free)], ["verified", undefined, undefined]);
+    assert.deepEqual([free.verdict, authorityOf(free)], ["verified", undefined]);
   }
 });
 
@@ -86,10 +85,9 @@ test("the trust file, the operator statement and a status proof each name the ke
       if (at === 2) continue;
       assert.equal(authorityOf(found)?.facts?.["by"], by);
       assert.ok(found.summary.startsWith(words), found.summary);
-      assert.deepEqual(speaksFor(found), { kind: "register", register: "births", record: "S2" });
     }
     const open = await report(index);
-    assert.deepEqual([open.verdict, open.issuedBy, speaksFor(open)], ["incomplete", undefined, undefined]);
+    assert.deepEqual([open.verdict, open.issuedBy], ["incomplete", undefined]);
   }
 });
 
@@ -144,15 +142,10 @@ test("a change of any byte of the operator statement makes the proof invalid", a
   }
 });
 
-test("the log's own key speaks for the notary, and the whole register is told from a record", async () => {
+test("the log's own key speaks for the notary", async () => {
   const { add, log, report } = scene();
-  assert.deepEqual(speaksFor(await report(await add(log.receiptSigner, { subject: "clock" }))), { kind: "notary" });
-  for (const [subject, expected] of [
-    ["register:land", { kind: "register", register: "land" }],
-    ["register:*", { kind: "notary" }],
-    ["deed", undefined],
-  ] as const)
-    assert.deepEqual(speaksFor(await report(await add(notary, { subject }), { trust: { operators } })), expected);
+  const found = await report(await add(log.receiptSigner, { subject: "clock" }));
+  assert.deepEqual([found.issuedBy?.role, authorityOf(found)?.facts], ["notary", { owner: "notary", by: "log" }]);
 });
 
 test("a scan speaks for its signer's guard of that name, or for the one that the trust file names", async () => {
@@ -167,9 +160,9 @@ test("a scan speaks for its signer's guard of that name, or for the one that the
   ] as const) {
     const found = await report(index, { trust: { guards } });
     assert.equal(found.verdict, verdict);
-    assert.deepEqual(speaksFor(found), verdict === "verified" ? { kind: "guard", guard: "county" } : undefined);
+    assert.equal(authorityOf(found)?.facts?.["guard"], verdict === "verified" ? "county" : undefined);
   }
-  assert.equal(speaksFor(await report(index, { trust: { acceptEnrolled: false } })), undefined, "an untrusted issuer");
+  assert.equal((await report(index, { trust: { acceptEnrolled: false } })).issuedBy, undefined, "an untrusted issuer");
   for (const subject of ["deed", "Guard:county", "guard:c\u043eunty", "guard:county ", "guard:"])
     assert.equal((await report(await add(bank, { ...scan, subject }))).verdict, "untrusted", subject);
 });

@@ -1,9 +1,9 @@
-/** Who stands behind a document, and whom they speak for. Nothing here affects the verdict. */
+/** Who stands behind a document. Nothing here affects the verdict. */
 import { parseThumbprintUri } from "../cose/key.ts";
 import { namesLookAlike } from "../skeleton.ts";
 import type { Statement } from "../statement/statement.ts";
 import { type Operators, whoNamesOwnKey } from "./authority.ts";
-import type { Check, IssuedBy, Report, VouchedBy } from "./report.ts";
+import type { Check, IssuedBy, VouchedBy } from "./report.ts";
 
 /** Undefined unless the signature, the entry and the signer's right to sign it are proven. */
 export function issuedByOf(
@@ -32,22 +32,4 @@ export function describeIssuer({ role, name, origin }: IssuedBy): string {
   if (role === "keeper") return "Issued by the register's keeper, as its history shows";
   if (role === "notary") return `Issued by ${name ?? `the notary ${origin}`}`;
   return `Signed by ${name ?? "a signer known only by a key"}`;
-}
-
-/** Whom a statement speaks for. `record` is absent for a statement about the whole register. */
-export type Principal =
-  | { readonly kind: "register"; readonly register: string; readonly record?: string }
-  | { readonly kind: "guard"; readonly guard: string }
-  | { readonly kind: "notary" };
-
-/**
- * Whom the report's statement is proven to speak for; undefined if it speaks only for its signer. Anybody can notarize
- * a forged credential under a free subject, so compare the result with what the content claims to be.
- */
-export function speaksFor({ checks, statement, issuedBy }: Report): Principal | undefined {
-  const facts = checks.find(({ name }) => name === "authority")?.facts;
-  if (issuedBy === undefined || statement === undefined || facts === undefined) return undefined;
-  if (facts["owner"] === "guard") return { kind: "guard", guard: String(facts["guard"]) };
-  const [, register, record] = /^register:([^/*]+)(?:\/(.+))?$/.exec(statement.subject) ?? [];
-  return register === undefined ? { kind: "notary" } : { kind: "register", register, ...(record && { record }) };
 }

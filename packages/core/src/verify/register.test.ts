@@ -14,7 +14,6 @@ import {
   parseProofFile,
   type Report,
   sha256,
-  speaksFor,
   type Trust,
   verify,
   withTreeEvidence,
@@ -88,14 +87,13 @@ test("an extract needs its history, and each step proven in the same log", async
   for (const [what, one, verdict] of cases)
     assert.equal((await report({ steps: [{ step, proof: one }] })).verdict, verdict, what);
   const bare = await report(undefined);
-  assert.deepEqual([bare.verdict, speaksFor(bare)], ["incomplete", undefined]);
+  assert.deepEqual([bare.verdict, bare.issuedBy], ["incomplete", undefined]);
 });
 
 test("the history entitles an extract's signer only while nothing lists the notary's keys", async () => {
   const { log, report } = await scene();
   const alone = await report({});
   assert.match(alone.summary, /^Issued by the register's keeper, as its history shows\. /);
-  assert.deepEqual(speaksFor(alone), { kind: "register", register: "land", record: "T1" });
   for (const [signer, verdict, role] of [
     [keeper, "verified", "notary"],
     [testSigner(), "untrusted", undefined],

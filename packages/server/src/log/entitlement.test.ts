@@ -11,7 +11,6 @@ import {
   type StatementClaims,
   sha256,
   signStatement,
-  speaksFor,
   thumbprintUri,
   verify,
 } from "@attestry/core";
@@ -112,7 +111,6 @@ test("an existing log: its entries by others are untrusted and named by the audi
   const question = { digest: sha256(file), trust: trustIn(notary) };
   const offline = await verify({ ...question, proof: await notary.proofFile(genuine) });
   assert.match(offline.summary, /^Issued by Kent County\. /);
-  assert.deepEqual(speaksFor(offline), { kind: "register", register: "births", record: "S2" });
   const pins = { list: () => [], add: () => {} };
   const { trust } = checkNotary(await reachNotary({ url: server.url }), pins, question.trust);
   for (const [index, verdict] of [
