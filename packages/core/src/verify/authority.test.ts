@@ -4,6 +4,7 @@ import { type TestLog, testLog, testSigner, testWitness } from "../../test-kit/l
 import { freeClaims, notarysClaims } from "../../test-kit/owned.ts";
 import { digest, nameOf, withMap } from "../../test-kit/status.ts";
 import {
+  encodeCoseKey,
   encodeProofFile,
   keyThumbprint,
   leafHash,
@@ -13,6 +14,7 @@ import {
   type Report,
   type Signer,
   signOperator,
+  signStatement,
   type Trust,
   type TrustedLog,
   thumbprintUri,
@@ -146,6 +148,14 @@ test("the log's own key speaks for the notary", async () => {
   const { add, log, report } = scene();
   const found = await report(await add(log.receiptSigner, { subject: "clock" }));
   assert.deepEqual([found.issuedBy?.role, authorityOf(found)?.facts], ["notary", { owner: "notary", by: "log" }]);
+});
+
+test("a certificate is never the notary's key, even if it has the same hash", async () => {
+  const { log, report } = scene();
+  const chain = [encodeCoseKey(notary.publicKey)];
+  const statement = await signStatement({ ...credential, issuer: "Bank", issuedAt: time, digest }, bank, { chain });
+  assert.deepEqual(parseProofFile(statement).statement.key.thumbprint, keys[0]);
+  assert.equal(authorityOf(await report(log.append(statement), { trust: { operators } }))?.code, "VERIFY_AUTHORITY");
 });
 
 test("a scan speaks for its signer's guard of that name, or for the one that the trust file names", async () => {

@@ -28,6 +28,7 @@ import {
   withTreeEvidence,
 } from "../index.ts";
 import { parseCertificate } from "../x509/certificate.ts";
+import { judgeAppraisal } from "./evidence.ts";
 
 const now = Date.parse("2026-06-10") / 1000;
 const content = noise(1000);
@@ -203,6 +204,12 @@ test("evidence that cannot be checked without WebCrypto makes the verdict incomp
   const report = await judge(platform, [camera], { bundle });
   assert.deepEqual(found(report), ["incomplete", "unknown", undefined]);
   assert.match(report.checks.find(({ name }) => name === "evidence")?.detail ?? "", /cannot be checked here/);
+  const stranger = { ...camera, roots: [pem(platform.root)] };
+  assert.deepEqual(
+    found(await judge(platform, [stranger], { bundle })).slice(0, 2),
+    ["untrusted", "fail"],
+    "an unknown root needs no WebCrypto",
+  );
 });
 
 test("evidence without the manufacturer's revocation list proves nothing yet", async () => {
@@ -222,5 +229,21 @@ test("evidence without the manufacturer's revocation list proves nothing yet", a
     const parts = new Map(Object.entries({ report, certificates: amd.certificates, ...more }));
     const bundle = encodeEvidenceBundle({ kind: "sev-snp", parts });
     assert.deepEqual(found(await judge(platform, [agent], { bundle, signer })), expected);
+  }
+});
+
+// Only the manufacturer can make evidence that holds without a root in the trust file, so this starts at the appraisal.
+test("the manufacturer's genuine evidence does not pass for code that no trust file names", async () => {
+  const { publicKey } = testSigner();
+  const reportData = evidenceData(publicKey, after.rootHash);
+  const genuine = { platform: "sgx", code: encodeHex(code), level: "UpToDate", isDebug: false, missing: [] } as const;
+  const agent = { name: "A", platform: "sgx", code: [genuine.code] };
+  const { evidence = [] } = parseTrustFile(JSON.stringify({ logs: [], evidence: [agent] }));
+  for (const [trusted, expected] of [
+    [evidence, [undefined, "A"]],
+    [[], ["unknown", undefined]],
+  ] as const) {
+    const { status, facts } = await judgeAppraisal({ ...genuine, reportData }, trusted, publicKey, after.rootHash);
+    assert.deepEqual([status, facts?.["name"]], expected);
   }
 });

@@ -52,7 +52,7 @@ export async function examineEvidence(
     try {
       const found = await appraiseWith(trusted).catch((error) => withClaimedCode(error, appraiseWith));
       if (typeof found === "string") return missing(`The hardware evidence cannot be checked without ${found}.`);
-      return await judge(found, trusted, key, after?.rootHash);
+      return await judgeAppraisal(found, trusted, key, after?.rootHash);
     } catch (error) {
       if (!isAttestryError(error)) throw error;
       // Browsers check RSA signatures in secure contexts only.
@@ -82,8 +82,11 @@ async function withClaimedCode(
   throw new AttestryError(error.code, message, { data: error.data });
 }
 
-/** @param fresh root hash of the checkpoint that the recording quotes */
-async function judge(
+/**
+ * Judges evidence whose signatures hold: it must be bound to the key, and the trust file must name its code.
+ * @param fresh root hash of the checkpoint that the recording quotes
+ */
+export async function judgeAppraisal(
   appraisal: Appraisal,
   trusted: readonly TrustedCode[],
   key: PublicKey,

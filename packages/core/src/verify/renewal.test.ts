@@ -145,6 +145,8 @@ test("a rule for the content needs the file's newer hash", async () => {
   assert.equal((await report(renewed, [{}], { rehash })).verdict, "verified");
   const unreadable = () => Promise.reject(new AttestryError("USAGE_FILE"));
   await assert.rejects(report(withContent, rules, { rehash: unreadable }), { code: "USAGE_FILE" });
+  const fault = new Error("the disk failed");
+  await assert.rejects(report(withContent, rules, { rehash: () => Promise.reject(fault) }), fault);
 });
 
 test("keys that were stolen count for a proof that was renewed before the theft", async () => {

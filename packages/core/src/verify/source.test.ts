@@ -68,6 +68,13 @@ test("a redacted file is current only as far as its recording is, and a revocati
   assert.equal((await report({ proof: await proofWith(released, { source: { bytes } }) })).verdict, "incomplete");
 });
 
+test("a revoked recording revokes the redacted file, and is still its proven source", async () => {
+  const target = leafHash(parseProofFile(source).statement.entry);
+  const later = [await log.proof(await add(camera, { relation: { kind: "revokes", target, reason: "void" } }))];
+  const { verdict, checks } = await report({ source: { later } });
+  assert.deepEqual([verdict, checks.find(({ name }) => name === "source")?.status], ["revoked", "pass"]);
+});
+
 test("an empty file is a recording only with the proof that shows so", async () => {
   const { recording, head } = testRecording(new Uint8Array(), 100);
   const index = await add(camera, { recording: head, digest: sha256(new Uint8Array()) });

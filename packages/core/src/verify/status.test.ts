@@ -4,6 +4,7 @@ import { testLog, testSigner, testWitness } from "../../test-kit/log.ts";
 import { digest, nameOf, withMap } from "../../test-kit/status.ts";
 import {
   encodeProofFile,
+  encodeReceipt,
   keyThumbprint,
   leafHash,
   parseProofFile,
@@ -205,6 +206,22 @@ test("a record's status shows its last step, a later one, or that there is none"
     assert.equal(report.verdict, verdict, `case ${at}`);
     if (verdict === "verified") assert.equal(report.currentAsOf, time);
   }
+});
+
+test("a record's status from an unknown log is untrusted, even if it also lacks its checkpoint", async () => {
+  const { log, stateRoot } = await scene();
+  const question = { register: "land", record: "1", now: time };
+  const whole = parseStatusProof(await (await stateRoot()).ofRecord(question));
+  const root = parseProofFile(whole.root);
+  const receipts = root.receipts.map(({ evidence: { checkpoint, ...rest }, ...one }) =>
+    encodeReceipt({ ...one, ...rest }),
+  );
+  const proof = encodeStatusProof({ ...whole, root: encodeProofFile({ ...root, receipts }) });
+  for (const [logs, verdict] of [
+    [log.trust.logs, "incomplete"],
+    [[], "untrusted"],
+  ] as const)
+    assert.equal((await verifyRecordStatus({ ...question, proof, trust: { ...log.trust, logs } })).verdict, verdict);
 });
 
 test("a successor log states the status of its predecessor's entries", async () => {

@@ -161,6 +161,8 @@ test("the answer that there is no later statement counts, unless it holds an inv
     assert.equal(statusOf(await report({}, { askedForLater, later: [one] }), "later"), "unknown");
   const carrying = await log.proof(0, { later: [proof, damaged] });
   assert.equal((await report({}, { proof: carrying })).verdict, "invalid");
+  const { checks } = await report({}, { proof: await log.proof(0, { later: [digest] }) });
+  assert.match(checks.find(({ name }) => name === "format")?.code ?? "", /^MALFORMED_/);
   const alone = await report({});
   assert.deepEqual(withNothingLater(alone, undefined), alone);
   assert.deepEqual(withNothingLater(alone, askedForLater), await report({}, { askedForLater }));
@@ -202,4 +204,36 @@ test("a revocation under stolen keys may be genuine, unless it is damaged", asyn
   assert.equal((await report(trust, { later: [revocation] })).verdict, "incomplete");
   const damaged = withEvidence(revocation, (all) => ({ ...all, timeStamps: [digest], anchors: [digest] }));
   assert.equal((await report(trust, { later: [damaged] })).verdict, "verified");
+});
+
+test("a path that leads to no root is invalid, and neither checkpoint nor time stamp counts for it", async () => {
+  const parsed = parseProofFile(proof);
+  const { evidence, ...receipt } = parsed.receipts[0] as Receipt;
+  const receipts = [encodeReceipt({ ...receipt, ...evidence, path: [digest], timeStamps: [digest] })];
+  const found = await report({}, { proof: encodeProofFile({ ...parsed, receipts }) });
+  assert.deepEqual(
+    [found.verdict, ...["inclusion", "checkpoint", "time_stamps", "time"].map((name) => statusOf(found, name))],
+    ["invalid", "fail", "unknown", undefined, "unknown"],
+  );
+  assert.match(found.checks.find(({ name }) => name === "time")?.detail ?? "", /^No trusted time/);
+});
+
+test("a signature line with a witness's key ID under another name is a stranger's", async () => {
+  const renamed = withEvidence(proof, (all) => {
+    const { text, signatures } = parseNote(all.checkpoint ?? "");
+    const lines = signatures.map((line) => (line.name === "w1.example" ? { ...line, name: "w2.example" } : line));
+    return { ...all, checkpoint: encodeUtf8(encodeNote({ text, signatures: lines })) };
+  });
+  const found = await report(witnessed, { proof: renamed });
+  assert.deepEqual([found.verdict, statusOf(found, "witnesses")], ["incomplete", "unknown"]);
+});
+
+test("the log's clock vouches for nothing beside a receipt with another key", async () => {
+  const parsed = parseProofFile(proof);
+  const { evidence, ...receipt } = parsed.receipts[0] as Receipt;
+  const receipts = [signers.ES256, clerk].map(({ publicKey }) =>
+    encodeReceipt({ ...receipt, ...evidence, receiptKey: publicKey }),
+  );
+  const found = await report({}, { proof: encodeProofFile({ ...parsed, receipts }) });
+  assert.deepEqual([found.verdict, found.vouchedBy?.time], ["invalid", "nobody"]);
 });
