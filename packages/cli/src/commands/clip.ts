@@ -5,6 +5,7 @@ import { AttestryError, hasNoOriginalPicture, type ProofFile, type Span } from "
 import { type Clip, type ClipChoice, clipRecording, durationOf } from "@attestry/core/frames";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
+import { withContent } from "../files/content.ts";
 import { parseProofAt, readProofBytes } from "../files/proof.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
@@ -14,7 +15,7 @@ import { type Release, writeRelease } from "../recording/redact/release.ts";
 import { type Position, parsePosition } from "../recording/size.ts";
 import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
 import { type Output, plain } from "../terminal/output.ts";
-import { describeRedacted, spanText, withContent } from "../verify/segments.ts";
+import { describeRedacted, spanText } from "../verify/segments.ts";
 
 interface Options extends IdentityOptions {
   readonly from?: string;

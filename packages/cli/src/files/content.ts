@@ -6,36 +6,46 @@ import { fileError } from "../errors.ts";
 
 /**
  * Lends the file's content to `use`. The file is opened only if it is read.
- * @param use gets undefined for what cannot be read again, such as a pipe
  * @throws USAGE_FILE, CONFLICT_FILE_CHANGED
  */
-export async function withFileContent<T>(
-  path: string | undefined,
-  use: (content: Content | undefined) => Promise<T>,
-): Promise<T> {
-  const found = path === undefined ? undefined : statSync(path, { throwIfNoEntry: false });
-  if (path === undefined || found?.isFile() === false) return use(undefined);
-  const changed = (): AttestryError => new AttestryError("CONFLICT_FILE_CHANGED", `${path} changed while it was read.`);
-  if (found === undefined) throw changed();
+export async function withContent<T>(path: string, use: (content: Content) => Promise<T>): Promise<T> {
+  const failed = (error: unknown): never => {
+    throw fileError(error, path, "read");
+  };
   let opening: Promise<FileHandle> | undefined;
-  const read: Content["read"] = async (from, to) => {
-    const bytes = new Uint8Array(to - from);
-    try {
-      opening ??= open(path, "r");
-      for (let at = 0; at < bytes.length; ) {
-        const { bytesRead } = await (await opening).read(bytes, at, bytes.length - at, from + at);
-        if (bytesRead === 0) throw changed();
-        at += bytesRead;
-      }
-      return bytes;
-    } catch (error) {
-      throw fileError(error, path, "read");
-    }
+  let size: number;
+  try {
+    ({ size } = statSync(path));
+  } catch (error) {
+    return failed(error);
+  }
+  const read: Content["read"] = (from, to) => {
+    opening ??= open(path, "r");
+    return opening.then((file) => contentOf(file, size).read(from, to)).catch(failed);
   };
   try {
-    return await use({ size: found.size, read });
+    return await use({ size, read });
   } finally {
     const [opened] = await Promise.allSettled([opening]); // harmless: awaited elsewhere
     if (opened.status === "fulfilled") await opened.value?.close();
   }
+}
+
+/** Whether the path is of a pipe or a device, which cannot be read again. */
+export function isStream(path: string): boolean {
+  return statSync(path, { throwIfNoEntry: false })?.isFile() === false;
+}
+
+/** Its `read` throws CONFLICT_FILE_CHANGED if the file has become shorter. */
+export function contentOf(file: FileHandle, size: number): Content {
+  const read: Content["read"] = async (from, to) => {
+    const bytes = new Uint8Array(to - from);
+    for (let at = 0; at < Math.min(to, size) - from; ) {
+      const { bytesRead } = await file.read(bytes, at, bytes.length - at, from + at);
+      if (bytesRead === 0) throw new AttestryError("CONFLICT_FILE_CHANGED", "A file became shorter while it was read.");
+      at += bytesRead;
+    }
+    return bytes;
+  };
+  return { size, read };
 }

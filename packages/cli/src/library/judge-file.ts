@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { decodeHex } from "@attestry/core";
 import type { Exhibit } from "@attestry/core/client/judge";
-import { withFileContent } from "../files/content.ts";
+import { isStream, withContent } from "../files/content.ts";
 import { readProofBytes } from "../files/proof.ts";
 import { standardInput } from "../files/walk.ts";
 import { cameraSignature } from "../recording/camera.ts";
@@ -49,9 +49,11 @@ async function judgeByProof(
   const source = location !== undefined && (location.required || existsSync(location.path)) ? location.path : undefined;
   const proof = source === undefined ? undefined : readProofBytes(source);
   const exhibit = { ...known, proof, name: path, start: start === undefined ? undefined : decodeHex(start) };
-  const answer = await withFileContent(path, (content) =>
-    askJudge({ ...exhibit, content }, path === undefined ? context : { ...context, rehash: rehasher(path, digest) }),
-  );
+  const answer = await (path === undefined || isStream(path)
+    ? askJudge(exhibit, context)
+    : withContent(path, (content) =>
+        askJudge({ ...exhibit, content }, { ...context, rehash: rehasher(path, digest) }),
+      ));
   const sought = location?.folder === undefined ? undefined : location.path;
   const report = { ...(await reportOn(answer, context, { source, sought })), hash: digest };
   if (source === undefined) {

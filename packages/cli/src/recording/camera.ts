@@ -2,7 +2,7 @@
 import { closeSync, openSync, readSync } from "node:fs";
 import type { Trust } from "@attestry/core";
 import type { CameraSignature } from "@attestry/core/camera";
-import { withContent } from "../verify/segments.ts";
+import { withContent } from "../files/content.ts";
 
 /**
  * Undefined when the file is neither a video nor JPEG, or nothing in it is signed.

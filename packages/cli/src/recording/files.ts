@@ -14,9 +14,9 @@ import {
 } from "@attestry/agent";
 import { containerOf } from "@attestry/core/frames";
 import { fileError } from "../errors.ts";
+import { withContent } from "../files/content.ts";
 import { mediaType } from "../files/media-type.ts";
 import { plain } from "../terminal/output.ts";
-import { withContent } from "../verify/segments.ts";
 import { fragmentsOf, type Recording } from "./recording.ts";
 
 export interface FileToSign {

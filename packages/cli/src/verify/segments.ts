@@ -1,7 +1,5 @@
 /** Finds and describes the segments of a recording that a file contains. */
-import { type FileHandle, open } from "node:fs/promises";
 import {
-  type Content,
   compareContent,
   isAttestryError,
   type ProofFile,
@@ -10,7 +8,7 @@ import {
   type Span,
   type VerifyCache,
 } from "@attestry/core";
-import { fileError } from "../errors.ts";
+import { withContent } from "../files/content.ts";
 
 /**
  * Compares the file with the recording in the proof; returns undefined when the proof is not of a recording. The file
@@ -39,33 +37,6 @@ function tryParse(proof: Uint8Array, cache: VerifyCache | undefined): ProofFile 
     if (isAttestryError(error)) return undefined; // the verdict reports what is wrong with the proof
     throw error;
   }
-}
-
-/** @throws USAGE_FILE when the file cannot be read */
-export async function withContent<T>(path: string, use: (content: Content) => Promise<T>): Promise<T> {
-  let file: FileHandle | undefined;
-  try {
-    file = await open(path, "r");
-    const { size } = await file.stat();
-    return await use(contentOf(file, size));
-  } catch (error) {
-    throw fileError(error, path, "read");
-  } finally {
-    await file?.close();
-  }
-}
-
-export function contentOf(file: FileHandle, size: number): Content {
-  const read: Content["read"] = async (from, to) => {
-    const bytes = new Uint8Array(to - from);
-    for (let at = 0; at < bytes.length; ) {
-      const { bytesRead } = await file.read(bytes, at, bytes.length - at, from + at);
-      if (bytesRead === 0) break; // truncated meanwhile: the rest stays zero, and fails the comparison
-      at += bytesRead;
-    }
-    return bytes;
-  };
-  return { size, read };
 }
 
 const remuxed =

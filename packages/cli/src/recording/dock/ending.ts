@@ -3,7 +3,7 @@ import { stat } from "node:fs/promises";
 import { endsEarly } from "@attestry/agent";
 import { containerOf } from "@attestry/core/frames";
 import { fileError } from "../../errors.ts";
-import { withContent } from "../../verify/segments.ts";
+import { withContent } from "../../files/content.ts";
 
 /**
  * `cut`: the file is shorter than its container declares. `unknown`: it is a transport stream, which declares no length

@@ -2,7 +2,7 @@
 import { AttestryError, type Content, type Recording, type SegmentMark, type Span, segmentsOf } from "@attestry/core";
 import { boxAt, boxesIn, type Movie, parseFragment, parseMovie } from "@attestry/core/camera";
 import { type ClipChoice, readSegments } from "@attestry/core/frames";
-import { withContent } from "../../verify/segments.ts";
+import { withContent } from "../../files/content.ts";
 import { hashTracks, readTracks, type Tracks, type WantedTrack } from "./tracks.ts";
 
 /** For each changed channel, the position of its track in the redacted file, from 0. */

@@ -7,7 +7,7 @@ import { dirname, join } from "node:path";
 import { AttestryError, type Content, type Span } from "@attestry/core";
 import { type Change, containerOf, type Redacting, type SignedTrack } from "@attestry/core/frames";
 import { fileError } from "../../errors.ts";
-import { contentOf } from "../../verify/segments.ts";
+import { contentOf } from "../../files/content.ts";
 import { outputOf, type Probed, probeTracks, startFfmpeg, timingOption } from "./ffmpeg.ts";
 import { checkEdit } from "./likeness.ts";
 import { hashTracks } from "./tracks.ts";
