@@ -7,7 +7,7 @@ import { createHash, type Hash } from "node:crypto";
 import { createReadStream, rmSync, statSync } from "node:fs";
 import { dirname } from "node:path";
 import { equalBytes, parseMark, parseStatement, type StartMark } from "@attestry/core";
-import { fallbackIf, hasCode, isMissing } from "@attestry/core/fallback";
+import { fallbackIf, hasCode, isMissing } from "@attestry/core/internal/fallback";
 import { endOf, openRecorder, type RecorderOptions, type ResumeState } from "./recorder.ts";
 import type { Head } from "./signing.ts";
 import type { Spooled } from "./spool.ts";

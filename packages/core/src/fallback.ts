@@ -1,5 +1,5 @@
 /**
- * `@attestry/core/fallback`: turns an expected error into a value, and no other. "It is not there" and "it could not be
+ * `@attestry/core/internal/fallback`: turns an expected error into a value, and no other. "It is not there" and "it could not be
  * read" are different answers, and only the first may become an empty value.
  */
 import { isAttestryError } from "./errors.ts";

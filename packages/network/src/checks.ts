@@ -7,7 +7,7 @@ import { execFile } from "node:child_process";
 import { stat, statfs } from "node:fs/promises";
 import { promisify } from "node:util";
 import { AttestryError } from "@attestry/core";
-import { fallbackIf, isMissing } from "@attestry/core/fallback";
+import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import { listNodeFolders, type NetworkFolder, pathsOf } from "./folder.ts";
 import { isFree } from "./ports.ts";
 import { logFile } from "./process.ts";

@@ -3,7 +3,7 @@
 import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { promisify } from "node:util";
-import { fallbackIf, hasCode } from "@attestry/core/fallback";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 
 export interface ProcessIdentity {
   readonly pid: number;

@@ -3,7 +3,7 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { encodeUtf8 } from "@attestry/core";
-import { fallbackIf, isMissing } from "@attestry/core/fallback";
+import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import { amdCollateral, certificatesIn } from "./collateral/amd.ts";
 import { intelCollateral } from "./collateral/intel.ts";
 import { type Driver, type Parts, storedPart, unavailable } from "./reading.ts";

@@ -1,5 +1,5 @@
 /** Reads the frames of a stream while it is recorded, so that they can be signed when the recording ends. */
-import { fallbackIf } from "@attestry/core/fallback";
+import { fallbackIf } from "@attestry/core/internal/fallback";
 import { type IndexedVideo, indexVideo, type Read } from "@attestry/core/frames";
 
 export interface FrameTap {

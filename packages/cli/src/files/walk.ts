@@ -10,7 +10,7 @@ import { closeSync, type Dirent, existsSync, openSync, readSync, type Stats, sta
 import { glob, readdir, stat } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { AttestryError, decodeSavedText, isProofFileName, whyLitter } from "@attestry/core";
-import { fallbackIf, isMissing } from "@attestry/core/fallback";
+import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import { fileError } from "../errors.ts";
 import { inBagProofs, outOfBagProofs } from "./bag.ts";
 import { isExcluded, isInExcluded } from "./exclude.ts";

@@ -3,7 +3,7 @@
 import { mkdir, readdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { AttestryError } from "@attestry/core";
-import { fallbackIf, isMissing } from "@attestry/core/fallback";
+import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";

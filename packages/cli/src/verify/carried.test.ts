@@ -51,6 +51,8 @@ test("a revoked deed stays revoked under any number of stamps, sealed or with a 
     before.seals?.map(({ report }) => report?.statement?.subject),
     ["filing", "R-1"],
   );
+  const { proof } = await register(server, { content: deed.pdf });
+  assert.equal((await judge(deed.pdf, { proof: proof.buffer })).seals, undefined, "nothing was added to it");
   await register(server, {
     content: original,
     claims: { subject: "R-1", relation: relationTo(deed, "revokes", "void") },

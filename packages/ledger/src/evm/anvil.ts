@@ -12,7 +12,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { AttestryError, decodeHex } from "@attestry/core";
-import { fallbackIf, isMissing } from "@attestry/core/fallback";
+import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import { backOff, pause } from "@attestry/core/retry";
 import type { Listening, SaveAnswer, SaveRequest } from "./anvil-watchdog.ts";
 

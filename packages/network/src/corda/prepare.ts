@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { fallbackIf, isMissing } from "@attestry/core/fallback";
+import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import { type NetworkFolder, pathsOf, writeWhole } from "../folder.ts";
 import { nodesOf } from "../plan.ts";
 import { formatNetworkMap, hasCards, type NodeCard, readCards } from "./cards.ts";

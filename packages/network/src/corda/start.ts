@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError, cordaContract } from "@attestry/core";
-import { fallbackIf, isMissing } from "@attestry/core/fallback";
+import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import { type NetworkFolder, pathsOf } from "../folder.ts";
 import type { StartedNetwork } from "../kind.ts";
 import { nodesOf } from "../plan.ts";

@@ -5,7 +5,7 @@
  */
 
 import { isAttestryError } from "@attestry/core";
-import { fallbackIf } from "@attestry/core/fallback";
+import { fallbackIf } from "@attestry/core/internal/fallback";
 import type { Logger } from "pino";
 import { writeAdminToken } from "../folder/data-folder.ts";
 import type { OwnState } from "../log/map/own-state.ts";

@@ -5,7 +5,7 @@
 
 import { AttestryError } from "@attestry/core";
 import { certificateName, isOfForm, tokenName } from "@attestry/core/client";
-import { fallbackIf, hasCode } from "@attestry/core/fallback";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { createLock } from "@attestry/core/lock";
 import type { Proved } from "../log/map/own-state.ts";
 import { openStore } from "../log/state/store.ts";

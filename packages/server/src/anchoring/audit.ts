@@ -1,5 +1,5 @@
 /** Audits and repairs the stored anchors (`collection.ts`), in the data folder's file while that still exists. */
-import { hasCode } from "@attestry/core/fallback";
+import { hasCode } from "@attestry/core/internal/fallback";
 import { currentStorage, hasFile } from "../db/left-file.ts";
 import type { Repaired, SaveEvidence } from "../db/mending.ts";
 import type { Storage } from "../db/storage.ts";

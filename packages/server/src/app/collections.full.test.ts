@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { fallbackIf, hasCode } from "@attestry/core/fallback";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { findingsOf, startCopy } from "../../test-kit/backup.ts";
 import { addStaff, staff } from "../../test-kit/example-collection.ts";
 import { labelOf, listEdits, makeEdit } from "../../test-kit/insider/edits.ts";

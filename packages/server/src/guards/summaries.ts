@@ -6,7 +6,7 @@
 import { hash } from "node:crypto";
 import { encodeHex } from "@attestry/core";
 import type { GuardDay, GuardScan, GuardState } from "@attestry/core/client";
-import { fallbackIf, isRefusal } from "@attestry/core/fallback";
+import { fallbackIf, isRefusal } from "@attestry/core/internal/fallback";
 import { v } from "@attestry/core/internal/schema";
 import type { RowCounts, Scan, ScanReport } from "@attestry/core/row";
 import type { Logger } from "pino";

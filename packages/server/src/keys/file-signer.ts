@@ -6,7 +6,7 @@
 import { createPublicKey, type KeyObject, sign } from "node:crypto";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { fallbackIf, isMissing } from "@attestry/core/fallback";
+import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import { type Algorithm, AttestryError, type ErrorCode, type PublicKey, type Signer } from "@attestry/core/signing";
 import { readPrivateFile, writePrivateFile } from "../system/private-file.ts";
 import { encodeKeyPem, generatePrivateKey, parseKeyPem, publicKeyOf } from "./pkcs8.ts";

@@ -17,7 +17,7 @@ import {
   parseCoseKey,
   thumbprintUri,
 } from "@attestry/core";
-import { fallbackIf, isMissing } from "@attestry/core/fallback";
+import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import type { DataFolder } from "../folder/data-folder.ts";
 import { replacePrivateFile } from "../system/private-file.ts";
 import { listKeyFiles } from "./file-signer.ts";

@@ -5,7 +5,7 @@
 
 import { rm } from "node:fs/promises";
 import { AttestryError, checkConsistency, encodeUtf8, equalBytes, isAttestryError } from "@attestry/core";
-import { fallbackIf, isMissing } from "@attestry/core/fallback";
+import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import type { Logger } from "pino";
 import { readPrivateFile, replacePrivateFile } from "../system/private-file.ts";
 import type { HeadVerifier } from "./heads.ts";

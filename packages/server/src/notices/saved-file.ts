@@ -1,7 +1,7 @@
 /** Saves an in-memory value to a small JSON file, and reads it back. */
 
 import { readFileSync } from "node:fs";
-import { isMissing } from "@attestry/core/fallback";
+import { isMissing } from "@attestry/core/internal/fallback";
 import { type Schema, v } from "@attestry/core/internal/schema";
 import { createLock } from "@attestry/core/lock";
 import type { Logger } from "pino";

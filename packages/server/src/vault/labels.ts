@@ -7,7 +7,7 @@
 
 import { AttestryError, decodeUtf8, encodeUtf8, isAttestryError } from "@attestry/core";
 import type { ObjectLabel } from "@attestry/core/client";
-import { fallbackIf } from "@attestry/core/fallback";
+import { fallbackIf } from "@attestry/core/internal/fallback";
 import type { WrappedKey } from "./catalogue/catalogue.ts";
 import { openLabel, sealLabel } from "./format/label.ts";
 import type { KeyWrapper } from "./keys/key-wrapper.ts";

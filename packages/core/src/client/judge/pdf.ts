@@ -62,12 +62,16 @@ async function withInnerSeals(answer: Answer, read: ReadPdf, judge: JudgeHash): 
   for (const seal of found)
     inner.push(await judge({ proof: seal.proof, digest: seal.digest }, rehashOriginal(read, seal)));
   const others = inner.filter((one) => !isSameEntry(one, answer));
-  if (others.length === 0) return answer;
   const inFile = [answer, ...others].filter(isGenuine);
   const decisive = others
     .filter((one) => isWithdrawn(one) && !isAmended(one, inFile))
     .reduce((worst, one) => (isWorse(one.verdict, worst.verdict) ? one : worst), answer);
-  const seals = others.map((one) => ({ verdict: one.verdict, report: one.report, decides: one === decisive }));
+  // Nothing was appended to the document whose seal ends the file, so it is listed only if something is wrong with it.
+  const last = found[0]?.isLast ? inner[0] : undefined;
+  const seals = others
+    .filter((one) => one !== last || one === decisive || !isGenuine(one))
+    .map((one) => ({ verdict: one.verdict, report: one.report, decides: one === decisive }));
+  if (seals.length === 0) return answer;
   return decisive === answer ? { ...answer, seals } : { ...decisive, isProofInside: true, seals };
 }
 
@@ -121,12 +125,12 @@ function hashSeal(pdf: Uint8Array): (FoundSeal & Beginning) | undefined {
 function hashSeals(
   pdf: Uint8Array,
   isLastJudged: boolean,
-): (Beginning & { readonly proof: Uint8Array })[] | "too_many" {
+): (Beginning & { readonly proof: Uint8Array; readonly isLast: boolean })[] | "too_many" {
   const seals = listSeals(pdf);
   if (seals === undefined) return "too_many";
   return seals
     .filter(({ end }) => !isLastJudged || end < pdf.length)
-    .map(({ length, proof }) => ({ length, proof, digest: sha256(pdf.subarray(0, length)) }));
+    .map(({ length, proof, end }) => ({ length, proof, isLast: end === pdf.length, digest: sha256(pdf.subarray(0, length)) }));
 }
 
 function hashRevisions(pdf: Uint8Array): Beginning[] {

@@ -5,7 +5,7 @@
 
 import { decodeHex, defaultSubject, isAttestryError, type QuotedCheckpoint, signStatement } from "@attestry/core";
 import type { NotaryClient } from "@attestry/core/client";
-import { fallbackIf } from "@attestry/core/fallback";
+import { fallbackIf } from "@attestry/core/internal/fallback";
 import type { Entered } from "./content.ts";
 import type { Pending } from "./item.ts";
 import { itemStatus } from "./item-status.ts";

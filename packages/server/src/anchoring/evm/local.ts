@@ -4,7 +4,7 @@ import { randomBytes } from "node:crypto";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { isAttestryError } from "@attestry/core";
-import { fallbackIf, isMissing } from "@attestry/core/fallback";
+import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import { type Anvil, anvilAccountKey, anvilChainId, fundOnAnvil, startAnvil } from "@attestry/ledger";
 import type { EvmAccount } from "@attestry/ledger/evm";
 import { writePrivateFile } from "../../system/private-file.ts";

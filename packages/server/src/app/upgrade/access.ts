@@ -5,7 +5,7 @@
  */
 
 import { encodeHex, isAttestryError, sha256 } from "@attestry/core";
-import { fallbackIf, hasCode, isRefusal } from "@attestry/core/fallback";
+import { fallbackIf, hasCode, isRefusal } from "@attestry/core/internal/fallback";
 import type { Logger } from "pino";
 import type { Access } from "../../access/access.ts";
 import { credentialRows } from "../../access/collections/credentials.ts";

@@ -4,7 +4,7 @@
  */
 
 import { AttestryError, emptyRoot, handOverKind, leafHash, type PublicKey, parseStatement } from "@attestry/core";
-import { fallbackIf, isRefusal } from "@attestry/core/fallback";
+import { fallbackIf, isRefusal } from "@attestry/core/internal/fallback";
 import { createLock } from "@attestry/core/lock";
 import { addEntry, createStateMap } from "@attestry/core/map";
 import type { EventLog } from "../map/log-state.ts";

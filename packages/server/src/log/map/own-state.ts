@@ -9,7 +9,7 @@
 
 import { hash, randomBytes } from "node:crypto";
 import { encodeHex, equalBytes, handOverKind, keyThumbprint, type PublicKey, type Statement } from "@attestry/core";
-import { fallbackIf, isRefusal } from "@attestry/core/fallback";
+import { fallbackIf, isRefusal } from "@attestry/core/internal/fallback";
 import {
   eventsKey,
   factKey,

@@ -3,7 +3,7 @@
  * an event first, and then makes the rows that it touches the expected ones; after a crash, recovery does the same again.
  */
 import type { AttestryError } from "@attestry/core";
-import { fallbackIf, hasCode } from "@attestry/core/fallback";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { Proved } from "../map/own-state.ts";
 import type { StoredItem } from "../map/stored-item.ts";
 import type { Collection, OwnEvent, Sources } from "./collection.ts";

@@ -7,7 +7,7 @@ import { closeSync, constants, fsyncSync, ftruncateSync, openSync, readFileSync,
 import { open } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError, encodeHex } from "@attestry/core";
-import { hasCode } from "@attestry/core/fallback";
+import { hasCode } from "@attestry/core/internal/fallback";
 import { syncFolderSync } from "@attestry/files";
 import type { Head } from "./log-store.ts";
 

@@ -5,7 +5,7 @@
  */
 
 import { isAttestryError } from "@attestry/core";
-import { fallbackIf, isRefusal } from "@attestry/core/fallback";
+import { fallbackIf, isRefusal } from "@attestry/core/internal/fallback";
 import type { Logger } from "pino";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { SaveEvidence } from "../../db/mending.ts";

@@ -2,7 +2,7 @@
 
 import { createHash } from "node:crypto";
 import { encodeHex, equalBytes, isAttestryError } from "@attestry/core";
-import { fallbackIf, isRefusal } from "@attestry/core/fallback";
+import { fallbackIf, isRefusal } from "@attestry/core/internal/fallback";
 import type { Finding } from "../../log/audit/finding.ts";
 import { reasonOf } from "../../log/audit/scan.ts";
 import type { ObjectFacts, StoredObject } from "../catalogue/catalogue.ts";

@@ -8,7 +8,7 @@ import {
   type Statement,
   sha256,
 } from "@attestry/core";
-import { fallbackIf, hasCode } from "@attestry/core/fallback";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { OwnState } from "../../log/map/own-state.ts";
 import type { Collection, Expected } from "../../log/state/collection.ts";
 import { fromBytes } from "../catalogue/rows.ts";
