@@ -1,6 +1,7 @@
 /** Reads the frames of a stream while it is recorded, so that they can be signed when the recording ends. */
-import { fallbackIf } from "@attestry/core/internal/fallback";
+
 import { type IndexedVideo, indexVideo, type Read } from "@attestry/core/frames";
+import { fallbackIf } from "@attestry/core/internal/fallback";
 
 export interface FrameTap {
   /** Resolves when the reader needs more bytes. */

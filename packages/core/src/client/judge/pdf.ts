@@ -130,7 +130,12 @@ function hashSeals(
   if (seals === undefined) return "too_many";
   return seals
     .filter(({ end }) => !isLastJudged || end < pdf.length)
-    .map(({ length, proof, end }) => ({ length, proof, isLast: end === pdf.length, digest: sha256(pdf.subarray(0, length)) }));
+    .map(({ length, proof, end }) => ({
+      length,
+      proof,
+      isLast: end === pdf.length,
+      digest: sha256(pdf.subarray(0, length)),
+    }));
 }
 
 function hashRevisions(pdf: Uint8Array): Beginning[] {
