@@ -1119,7 +1119,7 @@ def owner_of(proof: Proof) -> str | None:
     if (
         any(label in proof.protected for label in NOTARY_LABELS)
         or subject.startswith((skeleton("register:"), skeleton("Certificate of entry ")))
-        or subject in map(skeleton, NOTARY_SUBJECTS)
+        or proof.subject in NOTARY_SUBJECTS
         or (content_type.startswith(skeleton("application/vnd.attestry")) and proof.content_type != SCAN_TYPE)
     ):
         return "notary"
@@ -1171,7 +1171,7 @@ def who_stands_behind(entry: Entry, lists: list[Operator], trust: Trust) -> str 
     letters = ["".join(filter(str.isalnum, skeleton(name))) for name in (proof.iss, agency or "")]
     if proof.iss.startswith(KEY_URI) or (agency and not trust.names_issuers and letters[0] == letters[1]):
         return f"Signed by somebody known only by the key {proof.kid}"
-    return f"Signed by {proof.iss}"
+    return f'Signed by "{proof.iss}"'
 
 
 @dataclass
@@ -1329,7 +1329,9 @@ def judge_pdf(pdf: bytes, given: bytes | None, trust: Trust, now: int) -> Report
     proved = [leaf for proof in sound for leaf in proof.leaves]
     for seal, other in others:
         is_amended = other.verdict == "superseded" and all(ending.leaves[0] in proved for ending in other.endings)
+        is_twin = seal.ends_file and other.proof and report.proof and other.proof.iss == report.proof.iss
         counts = other.verdict in ("revoked", "superseded") and not is_amended
+        counts = counts or other.verdict == "incomplete" and not is_twin
         detail = f"the seal of the first {seal.length} bytes is {'amended' if is_amended else other.verdict}"
         result = other.verdict if counts else PASS if other.verdict == "verified" else UNKNOWN
         report.checks.append(Check("seals", result, detail))

@@ -200,7 +200,7 @@ export { hasNoOriginalPicture } from "./recording/redaction.ts";
 export { maxRenewals, type RenewalHash, type RenewalRule } from "./renewal/rule.ts";
 export { decodeSavedProof } from "./saved-proof.ts";
 export { decodeSavedText, isInCodePage } from "./saved-text.ts";
-export { namesLookAlike } from "./skeleton.ts";
+export { imitatesName } from "./skeleton.ts";
 export { checkClaims, type Relation, type StatementClaims } from "./statement/claims.ts";
 export { type Evidence, encodeEvidence, parseEvidence } from "./statement/evidence.ts";
 export { checkOperator, signOperator } from "./statement/operator.ts";

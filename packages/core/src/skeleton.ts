@@ -49,6 +49,20 @@ export function skeleton(text: string): string {
 
 /** Whether a reader could take one name for the other. Punctuation does not tell names apart. */
 export function namesLookAlike(one: string, other: string): boolean {
-  const letters = (name: string): string => skeleton(name).replace(/[^\p{L}\p{N}]/gu, "");
   return letters(one) === letters(other);
+}
+
+/**
+ * As `namesLookAlike`, and also for scripts that the table lacks: a letter of another script may stand for a Latin one,
+ * as long as half of the genuine name is left.
+ */
+export function imitatesName(name: string, genuine: string): boolean {
+  const [own, other] = [[...letters(name)], [...letters(genuine)]];
+  const differing = own.filter((letter, at) => letter !== other[at]);
+  if (own.length !== other.length || 2 * differing.length > own.length) return false;
+  return own.every((letter, at) => letter === other[at] || letter > "z" !== (other[at] as string) > "z");
+}
+
+function letters(name: string): string {
+  return skeleton(name).replace(/[^\p{L}\p{N}]/gu, "");
 }

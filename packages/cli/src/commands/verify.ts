@@ -8,7 +8,6 @@ import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
 import { excludeOption } from "../files/exclude.ts";
-import { hashStandardInput } from "../files/hash-file.ts";
 import { orExported, proofAmong } from "../files/proof.ts";
 import { type FoundFile, standardInput, walkFiles } from "../files/walk.ts";
 import { examples } from "../help.ts";
@@ -26,6 +25,7 @@ import { createInventory } from "../verify/missing.ts";
 import { patientFetch } from "../verify/patience.ts";
 import { detailLines, differenceLines, hashLines, reportJson, verdictLine } from "../verify/report-text.ts";
 import { saveRevision } from "../verify/revision.ts";
+import { readStandardInput } from "../verify/standard-input.ts";
 import { createSummary } from "../verify/summary.ts";
 import { exitOf, type FileReport, type VerifyContext } from "../verify/verification.ts";
 
@@ -92,7 +92,7 @@ async function verifyPaths({ output }: Context, options: Options, paths: readonl
     throw new AttestryError("USAGE", 'Standard input ("-") cannot be combined with other paths.');
   if (options.revision !== undefined && (!isOneFile(paths) || paths[0] === standardInput))
     throw new AttestryError("USAGE", "--revision accepts one file.");
-  if ((options.nonce ?? options.audience) !== undefined && (!isOneFile(paths) || paths[0] === standardInput))
+  if ((options.nonce ?? options.audience) !== undefined && !isOneFile(paths))
     throw new AttestryError("USAGE", "--nonce and --audience accept one file, a credential.");
   if (options.manifest && paths[0] === standardInput)
     throw new AttestryError("USAGE", "--manifest accepts folders, mails and ZIP archives.");
@@ -101,13 +101,8 @@ async function verifyPaths({ output }: Context, options: Options, paths: readonl
   verifying.reach?.(); // connects to the notary while the first file is hashed
   const cache = isOneFile(paths) ? undefined : createVerifyCache();
   if (paths[0] !== standardInput) return verifyFiles(paths, options, locateProof, { ...verifying, cache }, output);
-  const { digest } = await hashStandardInput();
-  return show(
-    standardInput,
-    await judgeFile({ path: undefined, digest }, locateProof(undefined), verifying),
-    output,
-    true,
-  );
+  const input = { ...(await readStandardInput()), path: undefined, nonce: options.nonce, audience: options.audience };
+  return show(standardInput, await judgeFile(input, locateProof(undefined), verifying), output, true);
 }
 
 /** @throws USAGE when one proof is named for several files */

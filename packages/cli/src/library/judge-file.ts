@@ -22,7 +22,7 @@ export interface ProofLocation {
   readonly folder?: string | undefined;
 }
 
-export interface HashedExhibit extends Pick<Exhibit, "nonce" | "audience"> {
+export interface HashedExhibit extends Pick<Exhibit, "nonce" | "audience" | "content"> {
   /** Undefined for content that cannot be read again. */
   readonly path: string | undefined;
   readonly digest: Uint8Array;

@@ -8,7 +8,7 @@ import { optionValue, readText } from "../settings/settings.ts";
  * @throws USAGE, USAGE_FILE
  */
 export function readTrust(path: string, label: string = `--trust ${path}`): Trust {
-  const text = readText(path, decodeTrustFile);
+  const text = optionValue(label, () => readText(path, decodeTrustFile));
   if (/^[ \t]*quorum[ \t]/m.test(text))
     throw new AttestryError("USAGE", `${path} is a policy file, not a trust file. Name it with --policy.`);
   return optionValue(label, () => parseTrustFile(text));

@@ -3,8 +3,18 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { encodeBase64Url, encodeCoseKey, encodeUtf8, type Signer, sealPdf, sha256 } from "@attestry/core";
-import { createRegisterClient, createRegisterDataClient } from "@attestry/core/client";
+import {
+  encodeBase64Url,
+  encodeCoseKey,
+  encodeProofFile,
+  encodeUtf8,
+  parseProofFile,
+  type Signer,
+  sealPdf,
+  sha256,
+  withTreeEvidence,
+} from "@attestry/core";
+import { createNotaryClient, createRegisterClient, createRegisterDataClient } from "@attestry/core/client";
 import { contentOf, type Exhibit, judgeContent, reachNotary } from "@attestry/core/client/judge";
 import {
   credentialContentType,
@@ -14,6 +24,7 @@ import {
   signedPart,
 } from "@attestry/core/credential";
 import { testPdf } from "../../../core/test-kit/pdf.ts";
+import { good, head, kept } from "../../../core/test-kit/redacted.ts";
 import { type RecordOptions, register, relationTo } from "../../../portal/test-kit/records.ts";
 import { createIssuer, startTestServer, trustIn } from "../../../server/test-kit/notary.ts";
 import { stamped } from "../../test-kit/exhibits.ts";
@@ -67,6 +78,8 @@ test("a revoked deed stays revoked under any number of stamps, sealed or with a 
   const home = temporaryHome(t);
   writeFileSync(join(home, "filed.pdf"), stamped(deed.pdf));
   writeFileSync(join(home, "filed.pdf.proof"), filed.proof.buffer);
+  const piped = await run(["verify", "-", "--server", server.url], { home, input: again.pdf });
+  assert.match(piped.stdout, /REVOKED/);
   const sealed = await run(["seal", "filed.pdf", "--server", server.url], { home });
   assert.match(sealed.stderr, /will not verify\. This PDF contains the sealed record R-1\..*revoked.*void/);
   assert.deepEqual(new Uint8Array(readFileSync(join(home, "filed.sealed.pdf"))), filed.pdf);
@@ -87,6 +100,46 @@ test("seals that are too many to check are not passed over", async (t) => {
   const closing = /%Attestry-Seal.*$/s.exec(Buffer.from(deed.pdf).toString("latin1"))?.[0] ?? "";
   const decoys = new Uint8Array(Buffer.concat([deed.pdf, encodeUtf8(closing.repeat(16))]));
   assert.equal((await judge((await seal(stamped(decoys))).pdf)).verdict, "incomplete");
+});
+
+test("offline, a stamped deed is current only as far as the deed is", async (t) => {
+  const { server, seal } = await start(t);
+  const notary = createNotaryClient({ url: server.url });
+  const refreshed = async ({ index, file, proof }: Awaited<ReturnType<typeof seal>>) => {
+    const status = await notary.statusProof(index, 0);
+    return sealPdf(
+      file.buffer,
+      withParts(proof.buffer, { evidence: { ...parseProofFile(proof.buffer).evidence, status } }),
+    );
+  };
+  const judge = async (pdf: Uint8Array, maxStatusAge?: number) => {
+    const context = { trust: { ...trustIn(server.notary), maxStatusAge }, pins: { list: () => [], add() {} } };
+    const { verdict, report } = await judgeContent({ digest: sha256(pdf), content: contentOf(pdf) }, context);
+    return [verdict, report?.currentAsOf !== undefined];
+  };
+  const deed = await seal(testPdf("deed"));
+  const filed = await refreshed(await seal(stamped(deed.pdf)));
+  assert.deepEqual(await judge(filed), ["verified", false]);
+  assert.deepEqual(await judge(filed, 3600), ["incomplete", false]);
+  assert.deepEqual(await judge(await refreshed(await seal(stamped(await refreshed(deed)))), 3600), ["verified", true]);
+});
+
+function withParts(proof: Uint8Array, parts: object): Uint8Array {
+  const parsed = parseProofFile(proof);
+  return encodeProofFile({ ...parsed, receipts: parsed.receipts.map((one) => withTreeEvidence(one, {})), ...parts });
+}
+
+test("a stolen camera's recording does not verify once somebody else has redacted it", async (t) => {
+  const { server, judge } = await start(t);
+  const camera = createIssuer();
+  const { id } = await server.notary.issuers.addKey(camera.signer.publicKey);
+  const recorded = await register(server, { issuer: camera, claims: { recording: head } });
+  const source = { bytes: withParts(recorded.proof.buffer, { recording: kept }) };
+  const proof = withParts((await register(server, { content: good })).proof.buffer, { source });
+  assert.equal((await judge(good, { proof })).verdict, "verified");
+  await server.notary.issuers.revoke(id, "stolen", Math.floor(Date.now() / 1000) - 3600);
+  const { verdict, report, ended } = await judge(good, { proof });
+  assert.deepEqual([verdict, report?.source?.verdict, ended?.reason], ["issuer_revoked", "issuer_revoked", "stolen"]);
 });
 
 async function present(text: string, signer: Signer, claims: object = {}, typ = "kb+jwt"): Promise<string> {

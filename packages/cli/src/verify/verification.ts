@@ -1,5 +1,12 @@
 /** Puts the answer of core's judge into the command's words: a summary sentence, and warnings. */
-import { type Check, defaultSubject, type Report, type SegmentsReport, type Verdict } from "@attestry/core";
+import {
+  type Check,
+  defaultSubject,
+  describeIssuer,
+  type Report,
+  type SegmentsReport,
+  type Verdict,
+} from "@attestry/core";
 import type { CameraSignature } from "@attestry/core/camera";
 import {
   type Answer,
@@ -181,6 +188,11 @@ function summaryOf({ ended, ownEntry, outcome, revisionLength, seals }: Answer, 
   return `${summary} The notary has not accepted its signer since ${ended.at.slice(0, 10)} (${ended.reason}); this was registered before, and stays good.`;
 }
 
+function signedBy({ issuedBy, statement }: Report): string {
+  const said = issuedBy === undefined ? `Signed by ${statement?.issuer}` : describeIssuer(issuedBy);
+  return said.charAt(0).toLowerCase() + said.slice(1);
+}
+
 function nameOf({ statement, entry }: Report): string {
   const isNamed = statement !== undefined && statement.subject !== defaultSubject(statement.digest);
   return isNamed ? `the sealed record ${statement.subject}` : `the sealed document of entry ${entry?.index}`;
@@ -193,7 +205,7 @@ function sealWarnings({ seals = [] }: Answer): string[] {
     .map(({ verdict, report }) =>
       report?.entry === undefined || verdict === "invalid" || verdict === "altered"
         ? "WARNING: this PDF contains an earlier seal that is damaged or forged."
-        : `This PDF was made from ${nameOf(report)} (${verdict}), which ${report.statement?.issuer} signed. That signature does not cover what was added.`,
+        : `This PDF was made from ${nameOf(report)} (${verdict}), and has been changed since. Only that record, and not this file, was ${signedBy(report)}.`,
     );
 }
 

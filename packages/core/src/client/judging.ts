@@ -31,7 +31,7 @@ export { withFolder } from "./judge/folder.ts";
 export { judgeContent } from "./judge/judge.ts";
 export { judgePdf, type ReadPdf } from "./judge/pdf.ts";
 export { judge } from "./judge/proof.ts";
-export { contentOf } from "./judge/read.ts";
+export { contentOf, mayCarryMore } from "./judge/read.ts";
 export {
   followPin,
   keysToPin,

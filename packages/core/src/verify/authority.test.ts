@@ -8,7 +8,6 @@ import {
   encodeProofFile,
   keyThumbprint,
   leafHash,
-  namesLookAlike,
   parseProofFile,
   parseTrustFile,
   type Report,
@@ -21,6 +20,7 @@ import {
   verify,
 } from "../index.ts";
 import { scanContentType } from "../row/scan.ts";
+import { namesLookAlike } from "../skeleton.ts";
 
 const time = 1_790_000_000;
 const origin = "log.example.gov/1";
@@ -219,7 +219,7 @@ test("a name comes from a trusted party, never from the document, and no issuer 
   ];
   for (const [index, given, expected] of cases)
     assert.deepEqual((await report(index, given)).issuedBy, { origin, ...expected });
-  assert.match((await report(clerk)).summary, /^Signed by Clerk\. /);
+  assert.match((await report(clerk)).summary, /^Signed by "Clerk"\. /);
   assert.match((await report(unnamed)).summary, /^Signed by a signer known only by a key\. /);
   assert.equal((await report(clerk, { trust: { acceptEnrolled: false } })).issuedBy, undefined);
   const bare = encodeProofFile({ ...parseProofFile(await log.proof(clerk)), receipts: [] });

@@ -31,5 +31,6 @@ export function issuedByOf(
 export function describeIssuer({ role, name, origin }: IssuedBy): string {
   if (role === "keeper") return "Issued by the register's keeper, as its history shows";
   if (role === "notary") return `Issued by ${name ?? `the notary ${origin}`}`;
-  return `Signed by ${name ?? "a signer known only by a key"}`;
+  // An issuer's name is quoted, so that it cannot continue the sentence.
+  return `Signed by ${name === undefined ? "a signer known only by a key" : JSON.stringify(name)}`;
 }

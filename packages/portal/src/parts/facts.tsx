@@ -3,12 +3,12 @@
 import { type Check, encodeHex, type Report } from "@attestry/core";
 import type { VNode } from "preact";
 import { isMirror } from "../mirror.ts";
+import type { verdicts } from "../words/en/verdicts.ts";
 import { Hash } from "./hash.tsx";
 import { Time } from "./time.tsx";
-import type { VerdictWords } from "./verdict.tsx";
 
 export interface FactsProps {
-  readonly words: VerdictWords["facts"];
+  readonly words: (typeof verdicts)["facts"];
   readonly report: Report;
   /** The issuer's own name for the record. */
   readonly record?: string | undefined;

@@ -1,8 +1,9 @@
 /** Shows a verdict as a sentence, a symbol and a colour. Each of the three can be understood by itself. */
-import type { VouchedBy } from "@attestry/core";
+import type { Report } from "@attestry/core";
 import type { ComponentChildren, Ref, VNode } from "preact";
 import type { Outcome } from "../verify/question.ts";
 import type { verdicts } from "../words/en/verdicts.ts";
+import { signerText } from "./facts.tsx";
 import { Icon, type IconName } from "./icons.tsx";
 
 export type VerdictWords = typeof verdicts;
@@ -34,17 +35,17 @@ export interface VerdictProps {
   /** Replaces the usual sentence where that would overstate the result. */
   readonly sentence?: string | undefined;
   readonly title?: string | undefined;
-  /** The basis of the verdict; shown if nothing is wrong. */
-  readonly vouchedBy?: VouchedBy | undefined;
+  /** If nothing is wrong, it says who stands behind the document, and who vouches for that. */
+  readonly report?: Report | undefined;
   /** Receives the focus when the verdict is new. */
   readonly heading?: Ref<HTMLHeadingElement>;
   /** Further important information. */
   readonly children?: ComponentChildren;
 }
 
-export function Verdict({ words, outcome, title, sentence, vouchedBy, heading, children }: VerdictProps): VNode {
+export function Verdict({ words, outcome, title, sentence, report, heading, children }: VerdictProps): VNode {
   const { tone: usual, icon } = looks[outcome];
-  const grade = outcome === "verified" || outcome === "registered" ? vouchedBy : undefined;
+  const grade = outcome === "verified" || outcome === "registered" ? report?.vouchedBy : undefined;
   const tone = usual === "good" && grade?.independent === false ? "fair" : usual;
   const { title: usualTitle, sentence: usualSentence } = words.outcomes[outcome];
   return (
@@ -56,6 +57,14 @@ export function Verdict({ words, outcome, title, sentence, vouchedBy, heading, c
         <h2 tabIndex={-1} {...(heading && { ref: heading })}>
           {title ?? usualTitle}
         </h2>
+        {grade !== undefined && report?.issuedBy !== undefined && (
+          <p class="verdict__issuer">
+            {report.issuedBy.role === "issuer" ? words.summary.signer : words.facts.issuedBy}:{" "}
+            <strong>
+              <bdi>{signerText(words.facts, report)}</bdi>
+            </strong>
+          </p>
+        )}
         <p>{sentence ?? usualSentence}</p>
         {grade !== undefined && (
           <ul class="verdict__grade">

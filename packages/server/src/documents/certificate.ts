@@ -124,8 +124,9 @@ const algorithms = {
   PS256: "PS256: RSA, PSS, SHA-256",
 } as const;
 
-function signerRows({ statement, certificate }: CertificateFacts, { words: { signer }, date }: Text): Row[] {
-  const { key, issuer, algorithm } = statement;
+function signerRows({ statement, certificate, agency }: CertificateFacts, { words: { signer }, date }: Text): Row[] {
+  const { key, algorithm } = statement;
+  const issuer = agency ?? statement.issuer;
   const shown = key.kind === "kid" ? thumbprintUri(key.thumbprint) : `x5t sha-256 ${encodeHex(key.thumbprint)}`;
   const rows: Row[] = [
     { label: signer.issuer, value: shortened(issuer), mono: shown === issuer },

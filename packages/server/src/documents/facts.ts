@@ -38,6 +38,8 @@ export interface CertificateFacts {
   readonly verdict: Verdict;
   /** Set if the signer's enrollment was revoked. */
   readonly ended: Withdrawal | undefined;
+  /** The agency's name, if the notary itself signed the statement. */
+  readonly agency: string | undefined;
   readonly statement: Statement;
   readonly origin: string;
   readonly index: number;
@@ -138,6 +140,7 @@ export async function gatherFacts({
   return {
     verdict,
     ended,
+    agency: report.issuedBy?.role === "notary" ? report.issuedBy.name : undefined,
     statement,
     origin,
     index,

@@ -75,7 +75,7 @@ test("the notary refuses to other keys what it or a guard owns", async (t) => {
 
   await t.test("the agency's name, at enrollment", async () => {
     const { publicKey } = createIssuer().signer;
-    for (const name of ["Kent County", "KENT C0UNTY.", "\u041aent County"])
+    for (const name of ["Kent County", "KENT C0UNTY.", "\u041aent County", "\u13e6ent Coun\ua4d4y"])
       await assert.rejects(notary.issuers.addKey(publicKey, name), refusal(refused));
     await notary.issuers.addKey(publicKey, "Kent County Sheriff");
   });

@@ -6,7 +6,7 @@ import {
   AttestryError,
   decodeBase64Url,
   guardOf,
-  namesLookAlike,
+  imitatesName,
   ownerOf,
   parseStatement,
   type Statement,
@@ -91,7 +91,7 @@ export function createEntitlement(options: EntitlementOptions): CheckEntitled {
 
   return (statement) => {
     const { issuer, isOwned, key } = statement;
-    if (agency !== undefined && issuer !== lastName && namesLookAlike(issuer, agency)) throw agencysName(issuer);
+    if (agency !== undefined && issuer !== lastName && imitatesName(issuer, agency)) throw agencysName(issuer);
     lastName = issuer;
     return isOwned || own().has(key) ? checkOwned(statement) : undefined;
   };

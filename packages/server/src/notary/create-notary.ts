@@ -314,7 +314,7 @@ function ownTrust(
   return {
     ...emptyTrust,
     logs: [log],
-    operators: [{ origin, keys, by: "log" }],
+    operators: [{ origin, name: options.agency?.name, keys, by: "log" }],
     witnesses: witnessKeysOf(options),
     quorum: quorumOf(options),
     witnessGroup: options.witnessGroup,

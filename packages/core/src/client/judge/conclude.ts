@@ -5,7 +5,7 @@ import type { Check, Report } from "../../verify/report.ts";
 import { isOpen } from "../../verify/verdict.ts";
 import type { RecordStatus, Withdrawal } from "../record-status.ts";
 import type { Answer, Outcome } from "./answer.ts";
-import { lower } from "./precedence.ts";
+import { isWorse, lower } from "./precedence.ts";
 
 interface Known extends Pick<RecordStatus, "ended" | "issuers"> {
   readonly hasFile: boolean;
@@ -30,6 +30,22 @@ export function answerOn(report: Report, beside: Beside, { hasFile, ended, issue
   }
   const summary = `It was signed and registered, but the notary has not accepted its signer since ${ended.at.slice(0, 10)}: ${ended.reason}. Ask the agency before you rely on it.`;
   return lower({ ...answer, ...(!hasFile && { reason: undefined }) }, "issuer_revoked", summary);
+}
+
+/** A redacted file is no better than its recording, whose device may have been revoked. */
+export function withSource(answer: Answer, { ended, issuers }: RecordStatus): Answer {
+  const { report, proof } = answer;
+  if (report?.source === undefined || proof === undefined || ended === undefined) return answer;
+  const source = answerOn(report.source, { ...answer, proof }, { hasFile: false, ended, issuers, isOwnProof: true });
+  const isDecisive = source.verdict === "issuer_revoked" || source.obstacle === "issuer_in_doubt";
+  if (!isDecisive || source.report === undefined || !isWorse(source.verdict, answer.verdict)) return answer;
+  const told = {
+    ...answer,
+    ended: source.ended,
+    obstacle: source.obstacle,
+    report: { ...report, source: source.report },
+  };
+  return lower(told, source.verdict, `It was made from a recording that does not verify. ${source.report.summary}`);
 }
 
 function outcomeOf(report: Report, { ownEntry }: Beside, hasFile: boolean): Outcome {

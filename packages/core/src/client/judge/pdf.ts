@@ -5,7 +5,7 @@ import { revisionLengths } from "../../document/revisions.ts";
 import { type FoundSeal, findSeal, listSeals, maxSeals } from "../../document/seal.ts";
 import type { VerifyOptions } from "../../verify/options.ts";
 import type { Answer, JudgeContext, Question } from "./answer.ts";
-import { isGenuine, isWithdrawn, isWorse, withCheck } from "./precedence.ts";
+import { isGenuine, isWorse, withCheck } from "./precedence.ts";
 import { judge as judgeHash } from "./proof.ts";
 
 /**
@@ -63,16 +63,27 @@ async function withInnerSeals(answer: Answer, read: ReadPdf, judge: JudgeHash): 
     inner.push(await judge({ proof: seal.proof, digest: seal.digest }, rehashOriginal(read, seal)));
   const others = inner.filter((one) => !isSameEntry(one, answer));
   const inFile = [answer, ...others].filter(isGenuine);
-  const decisive = others
-    .filter((one) => isWithdrawn(one) && !isAmended(one, inFile))
-    .reduce((worst, one) => (isWorse(one.verdict, worst.verdict) ? one : worst), answer);
-  // Nothing was appended to the document whose seal ends the file, so it is listed only if something is wrong with it.
+  // Nothing was appended to the document whose seal ends the file. If one issuer signed both, they are one document.
   const last = found[0]?.isLast ? inner[0] : undefined;
+  const twin = last?.report?.statement?.issuer === answer.report?.statement?.issuer ? last : undefined;
+  const counting = others.filter(
+    (one) => isGenuine(one) && !isAmended(one, inFile) && !(one === twin && !isWorse(one.verdict, "incomplete")),
+  );
+  const decisive = counting.reduce((worst, one) => (isWorse(one.verdict, worst.verdict) ? one : worst), answer);
   const seals = others
     .filter((one) => one !== last || one === decisive || !isGenuine(one))
     .map((one) => ({ verdict: one.verdict, report: one.report, decides: one === decisive }));
-  if (seals.length === 0) return answer;
-  return decisive === answer ? { ...answer, seals } : { ...decisive, isProofInside: true, seals };
+  const whole = decisive === answer ? asCurrentAs(answer, counting) : { ...decisive, isProofInside: true };
+  return seals.length === 0 ? whole : { ...whole, seals };
+}
+
+/** A file is proven current only as far as each document in it is. */
+function asCurrentAs(answer: Answer, inner: readonly Answer[]): Answer {
+  if (answer.report?.currentAsOf === undefined) return answer;
+  const { currentAsOf, ...report } = answer.report;
+  const times = inner.map((one) => one.report?.currentAsOf);
+  const isProven = times.every((time) => time !== undefined);
+  return { ...answer, report: isProven ? { ...report, currentAsOf: Math.min(currentAsOf, ...times) } : report };
 }
 
 function isSameEntry({ report: one }: Answer, { report: other }: Answer): boolean {

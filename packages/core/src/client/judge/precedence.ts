@@ -24,11 +24,6 @@ export function isGenuine({ verdict, report }: Answer): boolean {
   return report !== undefined && isWorse("not_found", verdict);
 }
 
-/** Whether it was genuine, and is no longer in force. */
-export function isWithdrawn(answer: Answer): boolean {
-  return isGenuine(answer) && isWorse(answer.verdict, "incomplete");
-}
-
 export const nothingBeside: Pick<Answer, "others" | "withdrawn" | "warnings"> = {
   others: [],
   withdrawn: [],

@@ -11,7 +11,6 @@ import type { ProofFile } from "../../statement/proof-file.ts";
 import type { Trust } from "../../trust.ts";
 import { noCache } from "../../verify/cache.ts";
 import { withNothingLater } from "../../verify/later.ts";
-import type { VerifyOptions } from "../../verify/options.ts";
 import type { Report } from "../../verify/report.ts";
 import { verify } from "../../verify/verify.ts";
 import { isInLog } from "../ask-later.ts";
@@ -27,9 +26,9 @@ import {
 import { keysBeside, type LogKeys, proofItself } from "../known-logs.ts";
 import { askLedgers } from "../ledger-nodes.ts";
 import { type Judgement, lookUp } from "../look-up.ts";
-import { askRecordStatus, type NotaryContact, ownStatus } from "../record-status.ts";
+import { askRecordStatus, type NotaryContact, ownStatus, type RecordStatus } from "../record-status.ts";
 import type { Answer, JudgeContext, Obstacle, Outcome, Question } from "./answer.ts";
-import { answerOn, isSettled } from "./conclude.ts";
+import { answerOn, isSettled, withSource } from "./conclude.ts";
 import { nothingBeside } from "./precedence.ts";
 
 /**
@@ -127,7 +126,8 @@ async function judgeProof(
     proof !== undefined && context.ownIssuers !== undefined
       ? ownStatus(proof, context.ownIssuers)
       : await askRecordStatus(proof && { proof, report: alone, trust }, notary);
-  const about = { ...given, ...news.later, source: await askSource(proof, alone, trust, notary) };
+  const source = await askSource(proof, alone, trust, notary);
+  const about = { ...given, ...news.later, source: source?.later };
   let report =
     (news.proof ?? news.inherited ?? about.status) === undefined && about.source === undefined
       ? withNothingLater(alone, about.askedForLater)
@@ -154,7 +154,8 @@ async function judgeProof(
   const ownEntry = await findOwn(report, digest, notary);
   const beside = { ...nothingBeside, contact, why, proofFrom, proof: best, ownEntry, warnings };
   const isOwnProof = proofFrom === "file" && best === bytes;
-  return answerOn(report, beside, { hasFile: digest !== undefined, ended: news.ended, issuers, isOwnProof });
+  const answer = answerOn(report, beside, { hasFile: digest !== undefined, ended: news.ended, issuers, isOwnProof });
+  return source === undefined ? answer : withSource(answer, source);
 }
 
 /**
@@ -172,15 +173,15 @@ function isByEarlierKeys(proof: ProofFile | undefined, { reached }: CheckedNotar
   return earlier.some(({ receiptKey }) => keys.includes(receiptKey));
 }
 
-/** Later statements about the recording that a redacted file was made from. */
+/** What the notary knows about the recording that a redacted file was made from. */
 async function askSource(
   proof: ProofFile | undefined,
   { source: report }: Report,
   trust: Trust,
   notary: CheckedNotary,
-): Promise<VerifyOptions["source"]> {
+): Promise<RecordStatus | undefined> {
   if (proof?.source === undefined || report === undefined) return undefined;
-  return (await askRecordStatus({ proof: proof.source.proof, report, trust }, notary)).later;
+  return askRecordStatus({ proof: proof.source.proof, report, trust }, notary);
 }
 
 /** Undefined for a damaged proof, which `verify` then reports. */

@@ -1,6 +1,7 @@
 /** Reads as much of the content as its kind needs. */
 import { createLock } from "../../async/lock.ts";
 import { maxSealedPdfLength } from "../../document/seal.ts";
+import { beginsLikePdf } from "../../document/search.ts";
 import type { Content } from "../../recording/content.ts";
 import { decodeSavedText } from "../../saved-text.ts";
 import type { VerifyOptions } from "../../verify/options.ts";
@@ -25,10 +26,18 @@ export function pdfReader({ size, read }: Content): ReadPdf {
 /** The size limit of a row's proof, which is larger than that of a credential. */
 export const maxTextLength: number = 32 * 1024 * 1024;
 
+/** Whether content with these first eight bytes may carry a proof or claims, so that its hash alone does not do. */
+export function mayCarryMore(start: Uint8Array): boolean {
+  return beginsLikePdf(start) || beginsLikeClaims(start);
+}
+
+function beginsLikeClaims(start: Uint8Array): boolean {
+  return start.length > 0 && /^\s*(\{|eyJ|ey?$|$)/.test(decodeSavedText(start, "replace"));
+}
+
 /** The content's text if it may be a credential or a row's proof, in any encoding that an editor saves. */
 export async function readText({ size, read }: Content, start: Uint8Array): Promise<string | undefined> {
-  const mayBe = start.length > 0 && /^\s*(\{|eyJ|ey?$|$)/.test(decodeSavedText(start, "replace"));
-  if (!mayBe || size > maxTextLength) return undefined;
+  if (!beginsLikeClaims(start) || size > maxTextLength) return undefined;
   return memory.run(async () => {
     const text = decodeSavedText(await read(0, size), "replace").trim();
     return text.startsWith("eyJ") || text.includes('"attestry-row/') ? text : undefined;

@@ -100,7 +100,7 @@ function Found({ words, index, state, answer, onFiles }: FoundProps): VNode | nu
   const headline = isScan && { title: words.scan.title, sentence: words.scan.sentence };
   return (
     <>
-      <Verdict words={verdicts} outcome={outcome} {...headline} vouchedBy={report?.vouchedBy} heading={heading}>
+      <Verdict words={verdicts} outcome={outcome} {...headline} report={report} heading={heading}>
         {isScan && (
           <p>
             <a href="/">{words.scan.verify}</a>

@@ -42,7 +42,7 @@ export function Result({ words, subject, answer, heading }: ResultProps): VNode 
         outcome={outcome}
         title={title}
         sentence={sentence}
-        vouchedBy={report?.vouchedBy}
+        report={report}
         heading={heading}
       >
         <Beside words={words} answer={answer} />

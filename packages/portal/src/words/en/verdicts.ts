@@ -48,7 +48,7 @@ export const verdicts = {
     untrusted: {
       title: "Not trusted",
       sentence:
-        "The proof is consistent, but nothing that you trust vouches for the log or for the signer. Anyone could have made it.",
+        "The proof is consistent, but nothing that you trust vouches for the log, or for the signer’s right to issue it. Anyone could have made it.",
     },
     invalid: {
       title: "Invalid proof",

@@ -51,7 +51,7 @@ export const verdicts: typeof en = {
     untrusted: {
       title: "Sin confianza",
       sentence:
-        "La prueba es coherente, pero nada en lo que usted confía responde por la bitácora ni por el firmante. Cualquiera podría haberla hecho.",
+        "La prueba es coherente, pero nada en lo que usted confía responde por la bitácora ni por el derecho del firmante a expedirla. Cualquiera podría haberla hecho.",
     },
     invalid: {
       title: "Prueba no válida",

@@ -13,7 +13,7 @@ export const en: CertificateWords = {
   inForce: {
     heading: "In force",
     text: (time) =>
-      `On ${time} the log held no later statement by the issuer that replaces or revokes this one. The address in the QR code says whether that is still so.`,
+      `On ${time} the log held no later statement by the issuer that replaces or revokes this one. The address in the QR code says whether that is still so. A file that was made from an earlier record falls with that record, which only verifying the file shows.`,
   },
   unconfirmed: {
     heading: "May have been revoked or replaced",

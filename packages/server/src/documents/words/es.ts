@@ -13,7 +13,7 @@ export const es: CertificateWords = {
   inForce: {
     heading: "Vigente",
     text: (time) =>
-      `El ${time} la bitácora no contenía ninguna declaración posterior del emisor que reemplace esta o la retire. La dirección del código QR dice si sigue siendo así.`,
+      `El ${time} la bitácora no contenía ninguna declaración posterior del emisor que reemplace esta o la retire. La dirección del código QR dice si sigue siendo así. Un archivo hecho a partir de un documento anterior cae con ese documento, y eso solo se ve al verificar el archivo.`,
   },
   unconfirmed: {
     heading: "Puede haber sido revocado o reemplazado",

@@ -6,9 +6,9 @@ import {
   AttestryError,
   encodeBase64Url,
   encodeCoseKey,
+  imitatesName,
   isAttestryError,
   keyThumbprint,
-  namesLookAlike,
   type PublicKey,
   parseCoseKey,
   sha256,
@@ -136,7 +136,7 @@ export async function createIssuers(store: IssuerStore, now: () => number, agenc
   }
 
   async function add(wanted: Issuer): Promise<EnrolledIssuer> {
-    if (agency !== undefined && wanted.issuer !== undefined && namesLookAlike(wanted.issuer, agency))
+    if (agency !== undefined && wanted.issuer !== undefined && imitatesName(wanted.issuer, agency))
       throw agencysName(wanted.issuer);
     const value = enrolled(wanted); // before storing the issuer, refuses one that admission could not use
     return lock.run(async () => {

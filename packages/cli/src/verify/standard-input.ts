@@ -1,0 +1,17 @@
+/** Reads standard input for the judge, which needs more than the hash of a PDF, a credential or a row's proof. */
+import { maxSealedPdfLength } from "@attestry/core";
+import { contentOf, type Exhibit, mayCarryMore } from "@attestry/core/client/judge";
+import { hashStandardInput } from "../files/hash-file.ts";
+
+/** Keeps the bytes only if the judge would read them from a file. */
+export async function readStandardInput(): Promise<Pick<Exhibit, "content"> & { readonly digest: Uint8Array }> {
+  const kept: Uint8Array[] = [];
+  let [size, isKept] = [0, true];
+  const { digest } = await hashStandardInput((piece) => {
+    if (!isKept) return;
+    kept.push(piece);
+    size += piece.length;
+    isKept = size < 8 || (size <= maxSealedPdfLength && mayCarryMore(Buffer.concat(kept.slice(0, 8), 8)));
+  });
+  return { digest, content: isKept ? contentOf(new Uint8Array(Buffer.concat(kept))) : undefined };
+}
