@@ -4,7 +4,7 @@ import { type FileHandle, open } from "node:fs/promises";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { AttestryError, fingerprintOf, type SegmentMark } from "@attestry/core";
 import { type IndexedVideo, indexVideo, type Read } from "@attestry/core/frames";
-import { createPool } from "@attestry/core/internal/threads";
+import { createPool } from "@attestry/files/internal/threads";
 import type { HashRequest } from "./hash-thread.ts";
 import { type HashedPrefixes, hashPrefixes } from "./prefixes.ts";
 import { createRing, release, take } from "./ring.ts";

@@ -1,5 +1,5 @@
 /** Reads and hashes a large file while the main thread hashes its frames. */
-import { serve } from "@attestry/core/internal/serve";
+import { serve } from "@attestry/files/internal/serve";
 import { hashPrefixes } from "./prefixes.ts";
 import { fill, type Ring } from "./ring.ts";
 

@@ -8,7 +8,7 @@
 import { statSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import type { AttestryError } from "@attestry/core";
-import { createPool } from "@attestry/core/internal/threads";
+import { createPool } from "@attestry/files/internal/threads";
 import { asAttestryError, fileError } from "../errors.ts";
 import { hashFile } from "../files/hash-file.ts";
 import type { FoundFile } from "../files/walk.ts";

@@ -6,7 +6,7 @@
 import type { KeyObject } from "node:crypto";
 import { workerData } from "node:worker_threads";
 import type { QuotedCheckpoint } from "@attestry/core";
-import { type Reply, serve } from "@attestry/core/internal/serve";
+import { type Reply, serve } from "@attestry/files/internal/serve";
 import { readAndHash } from "../files/read-and-hash.ts";
 import type { FoundFile } from "../files/walk.ts";
 import type { ProofStatus } from "./proof-status.ts";

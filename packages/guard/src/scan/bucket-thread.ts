@@ -1,5 +1,5 @@
 /** The thread that `buckets.ts` starts. It answers each bucket with its hashes. */
-import { serve } from "@attestry/core/internal/serve";
+import { serve } from "@attestry/files/internal/serve";
 import { type Bucket, hashBucket } from "./bucket.ts";
 
 serve((bucket: Bucket, { move }) => {

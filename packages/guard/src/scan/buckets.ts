@@ -5,7 +5,7 @@
  */
 
 import { setImmediate } from "node:timers/promises";
-import { createPool } from "@attestry/core/internal/threads";
+import { createPool } from "@attestry/files/internal/threads";
 import { type Bucket, type Hashed, hashBucket } from "./bucket.ts";
 
 /** The most buckets that the helper thread has at a time, and the most that are queued for both threads together. */

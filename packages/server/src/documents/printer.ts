@@ -4,7 +4,7 @@
  */
 
 import { AttestryError } from "@attestry/core";
-import { createPool } from "@attestry/core/internal/threads";
+import { createPool } from "@attestry/files/internal/threads";
 import type { BirthCertificateOptions } from "./birth-certificate.ts";
 import type { CertificateOptions } from "./certificate.ts";
 import type { ExtractOptions } from "./extract.ts";

@@ -1,5 +1,5 @@
 /** The thread that renders certificates and extracts: see `printer.ts`. */
-import { serve } from "@attestry/core/internal/serve";
+import { serve } from "@attestry/files/internal/serve";
 import { createBirthCertificate } from "./birth-certificate.ts";
 import { createCertificate } from "./certificate.ts";
 import { createExtract } from "./extract.ts";

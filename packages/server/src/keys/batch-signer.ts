@@ -2,8 +2,9 @@
  * Makes many signatures with one message to a thread. Handing a single signature to Node's thread pool takes the main
  * thread almost as long as making it.
  */
-import { createPool } from "@attestry/core/internal/threads";
+
 import type { Signer } from "@attestry/core/signing";
+import { createPool } from "@attestry/files/internal/threads";
 import { type Packed, pack, unpack } from "../system/packed.ts";
 import { digestOf, threadKey } from "./file-signer.ts";
 import type { SigningKey } from "./signing-thread.ts";

@@ -2,7 +2,7 @@
 
 import { type KeyObject, sign } from "node:crypto";
 import { workerData } from "node:worker_threads";
-import { serve } from "@attestry/core/internal/serve";
+import { serve } from "@attestry/files/internal/serve";
 import { type Packed, pack, unpack } from "../system/packed.ts";
 
 export interface SigningKey {

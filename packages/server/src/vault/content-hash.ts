@@ -4,7 +4,7 @@
  */
 
 import { createHash } from "node:crypto";
-import { createPool } from "@attestry/core/internal/threads";
+import { createPool } from "@attestry/files/internal/threads";
 import { segmentCapacity, segmentLength } from "./format/geometry.ts";
 import type { HashRequest } from "./hash-thread.ts";
 

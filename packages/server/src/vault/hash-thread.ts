@@ -4,7 +4,7 @@
 
 import { createHash, type Hash } from "node:crypto";
 import { AttestryError } from "@attestry/core/errors";
-import { serve } from "@attestry/core/internal/serve";
+import { serve } from "@attestry/files/internal/serve";
 
 /** `update` transfers a chunk's memory to the thread, and its answer transfers all of it back; `drop` has no answer. */
 export type HashRequest =

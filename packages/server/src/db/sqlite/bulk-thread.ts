@@ -3,7 +3,7 @@
 import { DatabaseSync } from "node:sqlite";
 import { pathToFileURL } from "node:url";
 import { workerData } from "node:worker_threads";
-import { serve } from "@attestry/core/internal/serve";
+import { serve } from "@attestry/files/internal/serve";
 import { unpack } from "../../system/packed.ts";
 import type { BulkFile, BulkOrder } from "./bulk.ts";
 

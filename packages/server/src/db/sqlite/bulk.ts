@@ -4,7 +4,7 @@
  */
 
 import type { SQLInputValue } from "node:sqlite";
-import { createPool } from "@attestry/core/internal/threads";
+import { createPool } from "@attestry/files/internal/threads";
 import type { CompiledQuery, DatabaseConnection, Driver, QueryResult } from "kysely";
 import { type Packed, pack } from "../../system/packed.ts";
 import { sqlite } from "../sql/dialect.ts";

@@ -6,7 +6,7 @@
 
 import { availableParallelism } from "node:os";
 import type { PublicKey } from "@attestry/core";
-import { createPool } from "@attestry/core/internal/threads";
+import { createPool } from "@attestry/files/internal/threads";
 import { type CheckedStatement, checkStatement, createKnownKeys } from "./check.ts";
 import { type LearntKey, packWork, unpackChecked } from "./pack.ts";
 

@@ -1,5 +1,5 @@
 /** A thread that checks statements: answers each message with the results, in order. */
-import { serve } from "@attestry/core/internal/serve";
+import { serve } from "@attestry/files/internal/serve";
 import { checkStatements, createKnownKeys } from "./check.ts";
 import { packChecked, unpackWork } from "./pack.ts";
 

@@ -1,7 +1,7 @@
 /** Replays the records of a register on all cores: most of the work is checking signatures. */
 
 import { availableParallelism } from "node:os";
-import { createPool } from "@attestry/core/internal/threads";
+import { createPool } from "@attestry/files/internal/threads";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { RegisterStore } from "../store.ts";
 import { type CheckedRange, type CheckRange, createRangeCheck, type RecordRange, rangeLength } from "./records.ts";

@@ -1,7 +1,7 @@
 /** A thread that replays records: answers each range of records with the inconsistencies in it. */
 
 import { workerData } from "node:worker_threads";
-import { serve } from "@attestry/core/internal/serve";
+import { serve } from "@attestry/files/internal/serve";
 import { openStorage } from "../../db/storage.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
 import { openRegisterStore } from "../store.ts";

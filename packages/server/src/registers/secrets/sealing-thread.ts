@@ -1,7 +1,7 @@
 /** The worker thread of `Secrets.sealMany`. It gets the registers' key as `workerData`. */
 
 import { workerData } from "node:worker_threads";
-import { serve } from "@attestry/core/internal/serve";
+import { serve } from "@attestry/files/internal/serve";
 import { pack } from "../../system/packed.ts";
 import { createSealer, type NewValue } from "./sealer.ts";
 

@@ -5,8 +5,8 @@
 
 import { randomBytes } from "node:crypto";
 import { decodeHex, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
-import { createPool } from "@attestry/core/internal/threads";
 import type { Hash, RecordState } from "@attestry/core/register";
+import { createPool } from "@attestry/files/internal/threads";
 import { type Packed, unpack } from "../../system/packed.ts";
 import type { Application, RegisterStore, Secret } from "../store.ts";
 import { createSealer, deriveKey, type NewValue, type Opening, type Sealed, type Sealer } from "./sealer.ts";

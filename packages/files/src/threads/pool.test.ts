@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
+import { isAttestryError } from "@attestry/core/errors";
 import type { SampleOrder } from "../../test-kit/sample-thread.ts";
-import { isAttestryError } from "../errors.ts";
 import { createPool, type Pool, type PoolOptions } from "./pool.ts";
 
 function openPool(t: TestContext, options?: PoolOptions<SampleOrder>): Pool<SampleOrder, number> {

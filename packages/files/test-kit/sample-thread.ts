@@ -1,7 +1,7 @@
 /** A thread for the tests of the pool. It answers with its id. */
 import { readFileSync } from "node:fs";
 import { threadId } from "node:worker_threads";
-import { AttestryError } from "../src/errors.ts";
+import { AttestryError } from "@attestry/core/errors";
 import { serve } from "../src/threads/serve.ts";
 
 export type SampleOrder = "name" | "refuse" | "read" | "die" | "hang";

@@ -3,7 +3,7 @@
  * pool has been idle for a while, so that they take no memory in between. Their module calls `serve` (`serve.ts`).
  */
 import type { ResourceLimits, Worker } from "node:worker_threads";
-import { AttestryError, type ErrorCode } from "../errors.ts";
+import { AttestryError, type ErrorCode } from "@attestry/core/errors";
 import type { Failure, FromThread, ToThread } from "./serve.ts";
 
 export interface PoolOptions<Order> {
