@@ -1119,7 +1119,7 @@ def owner_of(proof: Proof) -> str | None:
     if (
         any(label in proof.protected for label in NOTARY_LABELS)
         or subject.startswith((skeleton("register:"), skeleton("Certificate of entry ")))
-        or proof.subject in NOTARY_SUBJECTS
+        or proof.sub in NOTARY_SUBJECTS
         or (content_type.startswith(skeleton("application/vnd.attestry")) and proof.content_type != SCAN_TYPE)
     ):
         return "notary"

@@ -2,22 +2,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
-import { credentialContentType, discloseOnly, issueCredential, signedPart } from "@attestry/core/credential";
+import { createRegisterClient, createRegisterDataClient } from "@attestry/core/client";
+import { discloseOnly, issueCredential, readCredential, signedPart } from "@attestry/core/credential";
 import { createIssuer, startTestServer } from "../../../server/test-kit/notary.ts";
 import { register } from "../../test-kit/records.ts";
 import { judge } from "./judge.ts";
-
-const content = {
-  register: "births",
-  record: "B17",
-  version: 1,
-  issuer: "https://notary.example",
-  issuedAt: 1_780_000_000,
-  claims: [
-    { name: "name", value: "Ana Díaz" },
-    { name: "born before 2008", value: true },
-  ],
-};
 
 test("a credential's disclosed fields verify, and a credential from another signer does not", async (t) => {
   const server = await startTestServer(t);
@@ -25,16 +14,14 @@ test("a credential's disclosed fields verify, and a credential from another sign
     const hash = encodeHex(sha256(new TextEncoder().encode(text)));
     return judge({ notary: server.url, trust: { pins: [] }, hash, file: new Blob([text]) });
   };
-  const whole = await issueCredential(content, server.issuer.signer);
-  const claims = { subject: "register:births/B17", contentType: credentialContentType };
-  const registerAsKeeper = async (text: string) =>
-    server.notary.register([await server.issuer.statement({ ...claims, digest: sha256(signedPart(text)) })], {
-      isSignedHere: true,
-    });
-  await registerAsKeeper(whole);
-  const shown = await judged(await discloseOnly(whole, ["born before 2008"]));
-  assert.deepEqual([shown.outcome, shown.credential?.claims], ["verified", content.claims.slice(1)]);
-  assert.equal(shown.credential?.hidden, 1);
+  const client = { url: server.url, token: server.token };
+  const fields = { name: "Ana Díaz", "date-of-birth": "2007-03-04" };
+  await createRegisterClient(client).importRecords("births", { records: [{ number: "B17", holders: [], fields }] });
+  const { credential: whole } = await createRegisterDataClient(client).credential("births", "B17");
+  const content = await readCredential(whole);
+  const shown = await judged(await discloseOnly(whole, ["name"]));
+  assert.deepEqual([shown.outcome, shown.credential?.claims], ["verified", [{ name: "name", value: "Ana Díaz" }]]);
+  assert.equal(shown.credential?.hidden, content.claims.length - 1);
 
   const changed = await judged(whole.replace(/~(\w)/, (_, letter) => `~${letter === "W" ? "X" : "W"}`));
   assert.deepEqual([changed.outcome === "verified", changed.credential], [false, undefined]);
