@@ -8,9 +8,9 @@ import type { EvmLedger } from "./ledger.ts";
 export function parseEvmLedger(value: unknown, jsonPath: string): EvmLedger {
   const entry = object({
     kind: v.optional(v.unknown()),
-    name: text,
     chainId: wholeNumber(1),
     contract: hex(20),
+    name: text,
     validators: v.exactOptional(v.array(hex(20))),
     consensus: v.exactOptional(v.picklist(["qbft", "ibft", "istanbul"])),
     blockHashes: v.exactOptional(v.array(hex(32))),
