@@ -11,7 +11,7 @@ import { judge } from "./judge.ts";
 import { loadPins, notePin, trustInput } from "./trust-store.ts";
 
 const stored = new Map<string, string>();
-const value = { getItem: (key: string) => stored.get(key), setItem: stored.set.bind(stored) };
+const value = { getItem: (key: string) => stored.get(key) ?? null, setItem: stored.set.bind(stored) };
 Object.defineProperty(globalThis, "localStorage", { value });
 
 test("the browser's pin follows a key change, and the file is hashed again for a renewal", async (t) => {
@@ -49,4 +49,9 @@ test("the browser's pin follows a key change, and the file is hashed again for a
   const hashContent = async () => nativeHash("SHA3-512")(file.buffer);
   await renewLog({ data, status: { ...keys, treeSize: keys.index }, sealer, readProof: notary.proofFile, hashContent });
   assert.deepEqual(await ask(url, trust), ["verified"]);
+});
+
+test("a trust file that is damaged in the browser's storage is refused, and pins do not take its place", async () => {
+  stored.set("attestry.trust-file", '{"name":');
+  await assert.rejects(judge({ notary: "http://127.0.0.1:1", trust: trustInput() }), { code: "MALFORMED_TRUST_FILE" });
 });
