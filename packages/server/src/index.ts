@@ -32,6 +32,7 @@ export { noteAuditResult } from "./app/alarms/stored.ts";
 export { type AppOptions, createApp } from "./app/app.ts";
 export { type AuditDataOptions, auditData, type DataAuditSummary } from "./app/audit/data-folder.ts";
 export type { NetworkAdvice, NetworkNode, NetworkRequest, Networks } from "./app/networks.ts";
+export { parseRegisters, parseTimeZone } from "./app/office.ts";
 export { defaultRateLimits, type RunningServer, type ServerOptions, startServer } from "./app/server.ts";
 export { openNotary as createNotary } from "./app/upgrade/notary.ts";
 export { createDataFolder, type DataFolder, dataFolder } from "./folder/data-folder.ts";

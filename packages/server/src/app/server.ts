@@ -39,6 +39,7 @@ import { type AppOptions, createApp } from "./app.ts";
 import { addAuditMetrics } from "./audit/metrics.ts";
 import { openAuditing } from "./audit/schedule.ts";
 import { collections } from "./collections.ts";
+import { parseRegisters, parseTimeZone } from "./office.ts";
 import { addOperationMetrics } from "./operation-metrics.ts";
 import { openPdfSigning, type PdfSigning } from "./pdf-signing.ts";
 import { routeLimits } from "./routes/limits.ts";
@@ -83,6 +84,11 @@ export interface ServerOptions
   readonly alertNetworks?: readonly string[];
   /** Limits on the data that strangers may store in the registers; default: docs/limits.md. */
   readonly strangerLimits?: StrangerLimits;
+  /**
+   * Which of the shipped registers the office keeps; default: all three. A register that has been used, or was made
+   * from a rule file, exists whether it is listed or not.
+   */
+  readonly registers?: readonly string[] | undefined;
   /** Registers, such as "land", whose steps must also be accepted by the first ledger that is set up for registers. */
   readonly ledgerRegisters?: readonly string[] | undefined;
   /**
@@ -131,6 +137,8 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const loopback = isLoopback(host);
   checkPassphrase(options, host);
   checkFipsProvider();
+  const timeZone = options.timeZone === undefined ? undefined : parseTimeZone(options.timeZone);
+  const chosen = options.registers && parseRegisters(options.registers);
   const folder = createDataFolder(options.data);
   checkNoWitness(folder);
   if (options.isDemo !== true) checkNoDemo(folder);
@@ -140,7 +148,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   await adjustReserve(folder.folder);
   let pdfSigning: PdfSigning | undefined; // set later: PDF signing needs the time stamp authority, named after the log
   const signPdf = async (pdf: Uint8Array): Promise<Uint8Array> => pdfSigning?.sign(pdf) ?? pdf;
-  const notary = opening.adopt(await openNotary({ ...options, agency, signPdf }), (one) => one.close());
+  const notary = opening.adopt(await openNotary({ ...options, agency, timeZone, signPdf }), (one) => one.close());
   const { peers } = notary;
   const notices = await openNotices({ folder, origin: notary.origin, peers, logger, times: options.noticeTimes });
   opening.defer(notices.close);
@@ -208,6 +216,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     issuer: access.ownIssuer,
     earlierIssuers: vault.earlierIssuers,
     publicUrl,
+    chosen,
     ledgerRegisters: options.ledgerRegisters,
     // A notary that only serves changes no rules, so it ends no pending application.
     endPendingApplications: options.endPendingApplications === true || options.serveOnly === true,

@@ -77,6 +77,8 @@ export interface NotaryOptions {
   readonly serveOnly?: boolean | undefined;
   /** The agency that certificates and extracts name. */
   readonly agency?: Letterhead | undefined;
+  /** The IANA name of the agency's time zone, for pages, papers and mails. Default: UTC, and in pages the reader's. */
+  readonly timeZone?: string | undefined;
   /** Adds the agency's signature to a PDF. */
   readonly signPdf?: ((pdf: Uint8Array) => Promise<Uint8Array>) | undefined;
   readonly logger?: Logger;

@@ -38,6 +38,8 @@ export interface OpenRegistersOptions extends RegistersLocation {
   readonly earlierIssuers?: readonly EarlierIssuer[] | undefined;
   /** The notary's public address: the origin of its pages. */
   readonly publicUrl?: string | undefined;
+  /** The shipped registers that the office has chosen; default: all. */
+  readonly chosen?: readonly string[] | undefined;
   /** Registers that `connectLedger` will be asked to put on a ledger. */
   readonly ledgerRegisters?: readonly string[] | undefined;
   /** Whether to start even if a changed public address, or a register's first ledger, ends pending applications. */
@@ -70,6 +72,7 @@ export async function openRegisters({
   issuer,
   earlierIssuers = [],
   publicUrl,
+  chosen,
   ledgerRegisters = [],
   endPendingApplications = false,
   alertNetworks = [],
@@ -93,6 +96,7 @@ export async function openRegisters({
     blindingPath,
     keeper: notaryParty,
     page: passkeyPage(publicUrl),
+    chosen,
     onApplication: (register, number) => alerts.check(register, number),
     now,
   });

@@ -17,7 +17,6 @@ import {
   parseRules,
   type Rules,
   readApproval,
-  shippedRules,
   withApprovals,
   withNames,
 } from "@attestry/core/register";
@@ -254,7 +253,7 @@ async function proposeAgain(tx: Transaction, { register, text: old, time }: Prop
 }
 
 function isThere({ rules }: Pick<ReadContext, "rules">, register: string): boolean {
-  return shippedRules.has(register) || rules.all(register).length > 0;
+  return rules.all(register).length > 0 || rules.registers.includes(register);
 }
 
 function missingFor(before: Rules, { text, approvals }: Proposal): Missing[] {

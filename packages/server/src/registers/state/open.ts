@@ -25,6 +25,8 @@ export interface RegisterStateParts {
   /** The notary as a party, and the origin of the page on which people approve with passkeys. */
   readonly keeper: string;
   readonly page: string | undefined;
+  /** The shipped registers that the office has chosen; default: all. */
+  readonly chosen?: readonly string[] | undefined;
   readonly onApplication?: WriterParts["onApplication"];
   /** Whole seconds of Unix time. */
   readonly now: () => number;
@@ -56,7 +58,8 @@ export async function openRegisterState(parts: RegisterStateParts): Promise<Regi
   const ruleFiles = await readFiles((await store.listRules()).map(({ register }) => String(register)));
   const refusal = (register: string): AttestryError =>
     state.log.mismatches.report({ part: "registers", kind: "rules", register });
-  const rules = await openRuleBook({ readFiles, refusal, isShared: store.isShared }, parts.keeper, parts.page);
+  const book = { readFiles, refusal, isShared: store.isShared, chosen: parts.chosen };
+  const rules = await openRuleBook(book, parts.keeper, parts.page);
   const locks = createKeyedLock();
   let isFinishing = false;
   const logWriter = createRegisterLogWriter({

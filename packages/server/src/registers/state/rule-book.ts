@@ -63,6 +63,8 @@ export interface RuleBookParts {
   readonly readFiles: (more?: readonly string[]) => Promise<RuleFiles>;
   readonly refusal: (register: string) => AttestryError;
   readonly isShared: boolean;
+  /** The shipped registers that the office has chosen; default: all. One that the log knows exists without that. */
+  readonly chosen?: readonly string[] | undefined;
 }
 
 /** Registers a rule file in the log. */
@@ -85,10 +87,11 @@ export interface RuleWriter {
  * @param page origin of the page where passkeys approve; undefined if the notary has no address of its own
  */
 export async function openRuleBook(
-  { readFiles, refusal, isShared }: RuleBookParts,
+  { readFiles, refusal, isShared, chosen = [...shippedRules.keys()] }: RuleBookParts,
   keeper: Party,
   page?: string | undefined,
 ): Promise<RuleBook & RuleWriter> {
+  const offered = new Map([...shippedRules].filter(([register]) => chosen.includes(register)));
   const shipped = new Map<string, RuleFile>();
   const ledgers = new Map<string, LedgerAddress>();
   const frozenPages = new Set<string>();
@@ -110,9 +113,11 @@ export async function openRuleBook(
   function current(register: string): RuleFile {
     const found = all(register).at(-1) ?? shipped.get(register);
     if (found !== undefined) return found;
-    const text = shippedRules.get(register);
-    if (text === undefined)
-      throw new AttestryError("NOT_FOUND", `There is no register "${register}". There are ${names().join(", ")}.`);
+    const text = offered.get(register);
+    if (text === undefined) {
+      const others = names().length === 0 ? "This office keeps none." : `There are ${names().join(", ")}.`;
+      throw new AttestryError("NOT_FOUND", `There is no register "${register}". ${others}`);
+    }
     const appointed = appoint(withoutUsualVisibility(text), { keeper: [keeper] }, page, ledgers.get(register));
     const file = { rules: parseRules(appointed), text: appointed, entry: undefined };
     shipped.set(register, file);
@@ -125,7 +130,8 @@ export async function openRuleBook(
     return appoint(file.text, { keeper: [keeper] }, pageFor(file.rules), ledgers.get(register));
   }
 
-  const names = (): string[] => [...new Set([...shippedRules.keys(), ...files.keys()])];
+  const names = (): string[] =>
+    [...new Set([...shippedRules.keys(), ...files.keys()])].filter((name) => offered.has(name) || files.has(name));
 
   async function put(register: string, text: string, write: WriteRules): Promise<RuleFile> {
     const known = all(register).length;
@@ -177,7 +183,7 @@ export async function openRuleBook(
     },
     renewal,
     prepare(register, text) {
-      const isNew = all(register).length === 0 && !shippedRules.has(register);
+      const isNew = all(register).length === 0 && !offered.has(register);
       const version = isNew ? 1 : current(register).rules.version + 1;
       return newVersion(
         isNew || statesVisibility(current(register).text) ? text : withoutUsualVisibility(text),

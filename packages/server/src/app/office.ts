@@ -1,0 +1,36 @@
+/** What an office chooses for itself: its time zone, and which registers it keeps. */
+import { AttestryError } from "@attestry/core";
+import { shippedRules } from "@attestry/core/register";
+
+/**
+ * A name from the IANA time zone database, in its usual spelling. Offsets and abbreviations such as EST are refused:
+ * they ignore daylight saving time, or mean different zones in different countries.
+ * @throws USAGE
+ */
+export function parseTimeZone(text: string): string {
+  const name = text.trim();
+  const known = /^(UTC|[a-z]+(\/[\w+-]+)+)$/i.test(name) ? lookUpZone(name) : undefined;
+  if (known === undefined)
+    throw new AttestryError("USAGE", `"${text}" is not a time zone. Give its IANA name, such as America/Los_Angeles.`);
+  // Intl answers with the former name of a renamed zone: Asia/Calcutta for Asia/Kolkata.
+  return known.toLowerCase() === name.toLowerCase() ? known : name;
+}
+
+function lookUpZone(timeZone: string): string | undefined {
+  try {
+    return new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone;
+  } catch (error) {
+    if (error instanceof RangeError) return undefined;
+    throw error;
+  }
+}
+
+/** Names of shipped registers, each once. "none", alone, stands for the empty list. @throws USAGE */
+export function parseRegisters(names: readonly string[]): string[] {
+  if (names.length === 1 && names[0] === "none") return [];
+  const unknown = names.find((name) => !shippedRules.has(name));
+  if (unknown === undefined) return [...new Set(names)];
+  const choices = `Choose among ${[...shippedRules.keys()].join(", ")}, or "none" alone.`;
+  const own = "A register that was made from a rule file need not be listed.";
+  throw new AttestryError("USAGE", `Attestry ships no register "${unknown}". ${choices} ${own}`);
+}
