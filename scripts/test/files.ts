@@ -26,5 +26,6 @@ export function testEnvironment(tier: Tier): NodeJS.ProcessEnv {
     NODE_COMPILE_CACHE: join(process.env["XDG_CACHE_HOME"] || join(homedir(), ".cache"), "attestry"),
     ATTESTRY_TEST_RUNS: tier === "full" ? "1" : "0.05",
     ...process.env,
+    AWS_EC2_METADATA_DISABLED: "true", // no test may reach this machine's metadata service
   };
 }

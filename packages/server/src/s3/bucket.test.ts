@@ -120,7 +120,7 @@ test("throttling, an error in a 200 response and a list whose XML is cut off are
   const s3 = await startMockS3(t);
   const bucket = open(s3);
   const busy = [refuse(503, "SlowDown"), refuse(200, "InternalError"), refuse(400, "RequestTimeout"), { status: 502 }];
-  for (const answer of [...busy, refuse(409, "ConditionalRequestConflict")]) {
+  for (const answer of [...busy, refuse(409, "ConditionalRequestConflict"), refuse(400, "ThrottlingException")]) {
     answerWith(s3, answer);
     assert.ok(await bucket.put("file", bytes, { ifNoneMatch: true }));
     assert.ok(s3.files.delete("file"));
@@ -232,4 +232,35 @@ test("a web identity's token is exchanged for credentials, again when they are a
   }
   assert.deepEqual(asked, ["hush", "short", "long"]);
   assert.deepEqual(sent, ["of-short", "of-short", "of-long", "of-long", "of-long", "of-long"]);
+});
+
+test("a busy STS is asked again, and keys that have time left outlast a renewal that fails", async (t) => {
+  const [s3, sts, file] = [await startMockS3(t), await startMockS3(t), join(temporaryFolder(t), "token")];
+  writeFileSync(file, "token");
+  const expires = new Date(Date.now() + 240_000).toISOString();
+  const body = `<AccessKeyId>notary</AccessKeyId><SecretAccessKey>s</SecretAccessKey><Expiration>${expires}</Expiration>`;
+  const endpoints = { AWS_ENDPOINT_URL_S3: s3.env.AWS_ENDPOINT_URL, AWS_ENDPOINT_URL_STS: sts.env.AWS_ENDPOINT_URL };
+  const bucket = open(s3, { env: { ...endpoints, AWS_WEB_IDENTITY_TOKEN_FILE: file, AWS_ROLE_ARN: "role" } });
+  const left = answerWith(sts, { status: 503 }, refuse(400, "IDPCommunicationError"), { status: 200, body });
+  left.push(refuse(403, "AccessDenied"), refuse(403, "AccessDenied"));
+  for (const name of ["first", "failed renewal", "no renewal yet"]) assert.ok(await bucket.put(name, bytes));
+  assert.equal(left.length, 1);
+  s3.accessKeyId = "another";
+  await assert.rejects(bucket.get("first"), { message: /gave no credentials/ });
+});
+
+test("a bucket that demands encryption takes writes once it is set", async (t) => {
+  const s3 = await startMockS3(t);
+  s3.intercept = ({ method, headers }) => {
+    const asked = [headers["x-amz-server-side-encryption"], headers["x-amz-server-side-encryption-aws-kms-key-id"]];
+    // GetObject: these headers "should not be sent for GET requests".
+    return asked.join() === (method === "PUT" ? "aws:kms,alias/a" : ",") ? undefined : refuse(403, "AccessDenied");
+  };
+  await assert.rejects(open(s3).put("file", bytes), { message: /set the encryption/ });
+  for (const more of [{ kmsKey: "alias/a" }, { env: { ...s3.env, ATTESTRY_S3_KMS_KEY: "alias/a" } }]) {
+    assert.ok(await open(s3, more).put("file", bytes));
+    assert.ok(await open(s3, more).get("file"));
+  }
+  for (const wrong of [{ encryption: "yes" }, { encryption: "AES256", kmsKey: "a" }, { kmsKey: "a\nb" }])
+    assert.throws(() => open(s3, wrong), { code: "USAGE" });
 });

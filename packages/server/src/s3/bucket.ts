@@ -2,13 +2,14 @@
 import { AttestryError } from "@attestry/core";
 import { type Environment, isRegion, namedEndpoint, parseEndpoint, parseS3Address } from "./address.ts";
 import { credentialSource } from "./credentials.ts";
+import { type Encryption, encryptionHeaders } from "./encryption.ts";
 import { createListing, type Listing } from "./listing.ts";
 import { createRequests, maxFileSize, type S3Answer } from "./requests.ts";
 import { textOf } from "./xml.ts";
 
 export { isS3Address } from "./address.ts";
 
-export interface BucketOptions {
+export interface BucketOptions extends Encryption {
   /** `s3://BUCKET` or `s3://BUCKET/FOLDER` */
   readonly url: string;
   /** Default: `AWS_ENDPOINT_URL_S3`, `AWS_ENDPOINT_URL`, or Amazon's. */
@@ -57,7 +58,7 @@ export interface Bucket extends Pick<Listing, "versions"> {
   hasObjectLock(): Promise<boolean>;
 }
 
-/** Sends nothing yet, and never creates the bucket. @throws USAGE for a wrong address, endpoint or region */
+/** Sends nothing yet, and never creates the bucket. @throws USAGE for a wrong address, endpoint, region or encryption */
 export function openBucket(options: BucketOptions): Bucket {
   const { env = process.env, patience = 60_000 } = options;
   const { bucket, prefix } = parseS3Address(options.url);
@@ -65,6 +66,10 @@ export function openBucket(options: BucketOptions): Bucket {
   if (!isRegion(region)) throw new AttestryError("USAGE", "The region of S3 must be a name such as us-east-1.");
   const named = options.endpoint ?? namedEndpoint(env);
   const endpoint = named ? parseEndpoint(named) : undefined;
+  const encrypted = encryptionHeaders({
+    encryption: options.encryption ?? env["ATTESTRY_S3_ENCRYPTION"],
+    kmsKey: options.kmsKey ?? env["ATTESTRY_S3_KMS_KEY"],
+  });
   const credentials = credentialSource(env, region, options.credentialsFile);
   const requests = createRequests({ bucket, region, endpoint, credentials, patience });
   const { send, refusal } = requests;
@@ -83,7 +88,7 @@ export function openBucket(options: BucketOptions): Bucket {
     async put(name, body, { ifNoneMatch, ifMatch, contentType = "application/octet-stream", cacheControl } = {}) {
       if (body.length > maxFileSize) throw new AttestryError("USAGE", `${name} is larger than 1 GiB.`);
       const conditions = { "if-none-match": ifNoneMatch ? "*" : undefined, "if-match": ifMatch };
-      const headers = { ...conditions, "content-type": contentType, "cache-control": cacheControl };
+      const headers = { ...conditions, ...encrypted, "content-type": contentType, "cache-control": cacheControl };
       const answer = await send({ method: "PUT", key: prefix + name, headers, body });
       if (answer.isSuccess) return storedOf(answer);
       if (answer.status === 412 || (ifMatch !== undefined && isMissing(answer))) return undefined;

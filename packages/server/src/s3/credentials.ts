@@ -1,13 +1,16 @@
 /**
  * Finds the keys that sign requests to S3, under the names that Amazon's own tools use ("AWS SDKs and Tools Reference
- * Guide", standardized credential providers). Unlike those tools it never asks a machine's metadata service.
+ * Guide", standardized credential providers). Roles come from Amazon's own providers (`roles.ts`).
  */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { fallbackIf } from "@attestry/core/internal/fallback";
+import { backOff, pause } from "@attestry/core/retry";
 import { readSecretFile } from "../system/private-file.ts";
 import { systemReason } from "../system/system-reason.ts";
 import { amazonEndpoint, type Environment, parseEndpoint } from "./address.ts";
+import { findRoleKeys } from "./roles.ts";
 import { errorCodeOf, textOf } from "./xml.ts";
 
 export interface Credentials {
@@ -16,6 +19,8 @@ export interface Credentials {
   readonly sessionToken?: string | undefined;
   /** When to look up the credentials again, in milliseconds of Unix time. */
   readonly renewAt: number;
+  /** When temporary credentials end. Until then they outlast a renewal that fails. */
+  readonly expiresAt?: number;
 }
 
 export interface CredentialSource {
@@ -26,15 +31,26 @@ export interface CredentialSource {
 }
 
 const fiveMinutes = 300_000;
+/** After a renewal has failed, the next one waits this long, and keys with less time left are not used. */
+const renewalPause = 15_000;
 
 /** @param file a credentials file, which is then the only source */
 export function credentialSource(env: Environment, region: string, file: string | undefined): CredentialSource {
   let known: Credentials | undefined;
   let finding: Promise<Credentials> | undefined;
+  async function renew(): Promise<Credentials> {
+    try {
+      return await (file === undefined ? find(env, region) : requireProfile(file, "default"));
+    } catch (error) {
+      const renewAt = Date.now() + renewalPause;
+      if (known?.expiresAt === undefined || known.expiresAt < renewAt) throw error;
+      return { ...known, renewAt };
+    }
+  }
   return {
     async get() {
       if (known !== undefined && Date.now() < known.renewAt) return known;
-      finding ??= (file === undefined ? find(env, region) : readProfile(file, "default")).finally(() => {
+      finding ??= renew().finally(() => {
         finding = undefined;
       });
       known = await finding;
@@ -51,16 +67,20 @@ async function find(env: Environment, region: string): Promise<Credentials> {
   if (id || secret) return checked("AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY", id, secret, token);
   const { AWS_WEB_IDENTITY_TOKEN_FILE: tokenFile, AWS_ROLE_ARN: role } = env;
   if (tokenFile && role) return assumeRole(env, region, tokenFile, role);
-  const { AWS_SHARED_CREDENTIALS_FILE: named, AWS_PROFILE: profile } = env;
-  if (named) return readProfile(named, profile || "default");
+  const [named, profile] = [env["AWS_SHARED_CREDENTIALS_FILE"], env["AWS_PROFILE"] || "default"];
   const home = env["HOME"] || env["USERPROFILE"];
-  try {
-    if (home) return await readProfile(join(home, ".aws", "credentials"), profile || "default");
-  } catch (error) {
-    if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
+  const path = named || (home && join(home, ".aws", "credentials"));
+  const isAbsent = (error: unknown): boolean => !named && isAttestryError(error) && error.code === "NOT_FOUND";
+  const stored = path && (await readProfile(path, profile).catch(fallbackIf(isAbsent, undefined)));
+  if (stored) return stored;
+  const keys = await findRoleKeys(env, region);
+  if (keys !== undefined) {
+    const found = checked("Amazon's provider", keys.accessKeyId, keys.secretAccessKey, keys.sessionToken);
+    return keys.expiration === undefined ? found : expiring(found, keys.expiration.getTime());
   }
+  if (named) return requireProfile(named, profile);
   const message =
-    "S3 needs credentials. Set AWS_SHARED_CREDENTIALS_FILE, or AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY (docs/s3.md).";
+    "S3 needs credentials. Set AWS_SHARED_CREDENTIALS_FILE, or AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. For a role, run attestry install aws, and on EC2 set AWS_EC2_METADATA_DISABLED=false (docs/s3.md).";
   throw new AttestryError("USAGE", message);
 }
 
@@ -75,7 +95,7 @@ function checked(source: string, id = "", secret = "", token = ""): Credentials 
   return { accessKeyId, secretAccessKey, sessionToken: sessionToken || undefined, renewAt: Date.now() + fiveMinutes };
 }
 
-async function readProfile(path: string, profile: string): Promise<Credentials> {
+async function readProfile(path: string, profile: string): Promise<Credentials | undefined> {
   const values = new Map<string, string>();
   let section: string | undefined;
   for (const line of (await readSecretFile(path)).split("\n")) {
@@ -84,10 +104,18 @@ async function readProfile(path: string, profile: string): Promise<Credentials> 
     if (section === profile && name !== undefined) values.set(name.toLowerCase(), value);
   }
   const parts = ["aws_access_key_id", "aws_secret_access_key", "aws_session_token"].map((name) => values.get(name));
-  return checked(`The section [${profile}] of ${path}`, ...parts);
+  return parts[0] === undefined ? undefined : checked(`The section [${profile}] of ${path}`, ...parts);
 }
 
-/** STS's AssumeRoleWithWebIdentity, as on Kubernetes. The token's file changes, so it is read each time. */
+async function requireProfile(path: string, profile: string): Promise<Credentials> {
+  return (await readProfile(path, profile)) ?? checked(`The section [${profile}] of ${path}`);
+}
+
+function expiring(credentials: Credentials, expiresAt: number): Credentials {
+  return { ...credentials, expiresAt, renewAt: expiresAt - fiveMinutes };
+}
+
+/** STS's AssumeRoleWithWebIdentity, which needs no add-on. The token's file changes, so it is read each time. */
 async function assumeRole(env: Environment, region: string, tokenFile: string, role: string): Promise<Credentials> {
   const token = await readFile(tokenFile, "utf8").catch((cause: unknown) => {
     throw new AttestryError("USAGE_FILE", `${tokenFile} cannot be read: ${systemReason(cause)}.`, { cause });
@@ -101,9 +129,7 @@ async function assumeRole(env: Environment, region: string, tokenFile: string, r
     RoleSessionName: env["AWS_ROLE_SESSION_NAME"] || "attestry",
     WebIdentityToken: token.trim(),
   });
-  const xml = await fetch(url, { method: "POST", body, redirect: "error", signal: AbortSignal.timeout(20_000) })
-    .then((response) => response.text())
-    .catch(() => undefined); // harmless: reported
+  const xml = await askSts(url, body);
   const part = (name: string): string | undefined => textOf(xml ?? "", name);
   const expires = Date.parse(part("Expiration") ?? "");
   if (Number.isNaN(expires)) {
@@ -116,5 +142,20 @@ async function assumeRole(env: Environment, region: string, tokenFile: string, r
     part("SecretAccessKey"),
     part("SessionToken"),
   );
-  return { ...found, renewAt: expires - fiveMinutes };
+  return expiring(found, expires);
+}
+
+/** The last answer of up to three attempts. Undefined if STS cannot be reached. */
+async function askSts(url: URL, body: URLSearchParams): Promise<string | undefined> {
+  for (let attempt = 1; ; attempt++) {
+    const answer = await fetch(url, { method: "POST", body, redirect: "error", signal: AbortSignal.timeout(10_000) })
+      .then(async (response) => ({ status: response.status, xml: await response.text() }))
+      .catch(() => undefined); // harmless: reported
+    const isBusy =
+      answer === undefined ||
+      answer.status >= 429 ||
+      /^(IDPCommunicationError|Throttling)/.test(errorCodeOf(answer.xml) ?? "");
+    if (!isBusy || attempt === 3) return answer?.xml;
+    await pause(backOff(attempt, 100, 5000) * Math.random());
+  }
 }

@@ -57,6 +57,8 @@ export interface RequestOptions {
 const busyStatuses = [429, 500, 502, 503, 504];
 // Error codes that mean "try again". Amazon's PutObject reference says: "On a 409 failure you should retry the upload."
 const busyCodes = ["SlowDown", "InternalError", "RequestTimeout", "ConditionalRequestConflict", "OperationAborted"];
+// "Retry behavior" in the AWS SDKs and Tools Reference Guide. KMS throttles with the status 400.
+const throttled = /Throttl|^(TooManyRequestsException|RequestLimitExceeded|BandwidthLimitExceeded)$/;
 const keyCodes = [
   "ExpiredToken",
   "InvalidToken",
@@ -183,7 +185,7 @@ async function readAnswer({ method, key, root }: S3Request, response: Response):
 }
 
 function isBusy({ status, code = "" }: S3Answer): boolean {
-  return busyStatuses.includes(status) || busyCodes.includes(code);
+  return busyStatuses.includes(status) || busyCodes.includes(code) || throttled.test(code);
 }
 
 /** Only codes are shown: the messages of `fetch` may quote a header. */
@@ -198,6 +200,8 @@ function cureOf(answer: S3Answer): string {
   if (keyCodes.includes(code)) return "Check the credentials.";
   if (code === "RequestTimeTooSkewed") return "Set this machine's clock.";
   if (code === "InvalidObjectState") return "The file was moved to an archive class. Restore it there first.";
-  if (status === 403) return "Give the credentials the permissions that docs/s3.md lists.";
+  if (code.startsWith("KMS.") && !isBusy(answer)) return "Check the key in KMS, and the permission to use it.";
+  if (status === 403)
+    return "Give the credentials the permissions that docs/s3.md lists, and set the encryption that the bucket demands.";
   return isBusy(answer) ? "Try again later." : "Check the endpoint and the region (docs/s3.md).";
 }

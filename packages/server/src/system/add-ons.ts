@@ -5,7 +5,7 @@
 import { createRequire } from "node:module";
 import { AttestryError } from "@attestry/core";
 
-export type AddOnName = "azure" | "fabric" | "fonts" | "hsm" | "mqtt" | "postgres" | "windows";
+export type AddOnName = "aws" | "azure" | "fabric" | "fonts" | "hsm" | "mqtt" | "postgres" | "windows";
 
 export interface AddOn {
   /** The folder with its manifest and lock file, and its `node_modules` once it is installed. */
@@ -14,6 +14,7 @@ export interface AddOn {
 }
 
 export const addOns: Readonly<Record<AddOnName, AddOn>> = {
+  aws: { folder: new URL("../../add-ons/aws/", import.meta.url), about: "roles of ECS, EKS and EC2, for S3" },
   azure: { folder: new URL("../../../azure/sdk/", import.meta.url), about: "Azure's storage and keys; SQL Server" },
   fabric: {
     folder: new URL("../../add-ons/fabric/", import.meta.url),

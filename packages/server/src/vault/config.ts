@@ -88,6 +88,8 @@ const objectsForm = variant<ObjectsConfig>("kind", {
     region: v.exactOptional(textLike(/^[A-Za-z0-9-]+$/, "a name such as us-east-1")),
     endpoint: v.exactOptional(address),
     credentialsFile: optionalText,
+    encryption: optionalText,
+    kmsKey: optionalText,
   }),
 });
 

@@ -12,6 +12,8 @@ export interface S3ObjectsConfig {
   readonly endpoint?: string;
   /** Relative to the data folder. */
   readonly credentialsFile?: string;
+  readonly encryption?: string;
+  readonly kmsKey?: string;
 }
 
 export type ObjectsConfig = AzureObjectsConfig | S3ObjectsConfig;
@@ -26,9 +28,11 @@ export async function openNamedStore(config: ObjectsConfig, folder: string): Pro
 /** Opens the bucket without sending a request. @throws USAGE */
 export async function openNamedBucket(config: S3ObjectsConfig, folder: string): Promise<Bucket> {
   const { openBucket } = await import("../s3/bucket.ts");
-  // The endpoint comes only from `vault.json`: the one in the environment may be meant for backups.
+  // Endpoint and encryption come only from `vault.json`: those in the environment may be meant for backups.
   const env = { ...process.env, AWS_ENDPOINT_URL: undefined, AWS_ENDPOINT_URL_S3: undefined };
   return openBucket({
+    encryption: "",
+    kmsKey: "",
     ...config,
     env,
     credentialsFile: config.credentialsFile && resolve(folder, config.credentialsFile),
