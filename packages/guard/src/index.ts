@@ -1,6 +1,6 @@
 /** `@attestry/guard`: guards a database that an agency already has (docs/guard.md). */
 export { type AddOptions, addGuard, listGuards, releaseGuard } from "./add.ts";
-export { type Alarm, type Guard, openGuard, type ScanResult, scanGuard, summarise } from "./guard.ts";
+export { type Guard, openGuard, scanGuard } from "./guard.ts";
 export { type Issuer, loggedScan } from "./log.ts";
 export { eraseRow, proveRow } from "./prove.ts";
 export { runGuard } from "./service.ts";
@@ -9,4 +9,5 @@ export type { PostgresConnection } from "./sources/postgres-session.ts";
 export type { SqlServerSession } from "./sources/sql-server.ts";
 export { type Change, readChanges } from "./state/changes.ts";
 export { readLastScan, readScan } from "./state/scans.ts";
+export { type Alarm, type ScanResult, summarise } from "./summary.ts";
 export { type ListenOptions, listenForVouchers } from "./vouch/listen.ts";

@@ -6,8 +6,9 @@
 import { once } from "node:events";
 import { every } from "@attestry/core/internal/every";
 import { backOff } from "@attestry/core/retry";
-import { type Guard, type ScanResult, scanGuard } from "./guard.ts";
+import { type Guard, scanGuard } from "./guard.ts";
 import type { Issuer } from "./log.ts";
+import type { ScanResult } from "./summary.ts";
 
 export interface ServiceOptions {
   /** Seconds from the start of one scan to that of the next. */

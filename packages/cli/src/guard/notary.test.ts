@@ -63,6 +63,26 @@ test("an alarm shows in the status until a registrar acknowledges it", async () 
   assert.equal((await status()).code, 0);
 });
 
+test("a forgery stands out of a batch, which is acknowledged without it", async () => {
+  const guard = guardOf("batch", home, notaryArgs);
+  const rows =
+    "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 2500) SELECT i, 'Ada', 0 FROM n";
+  const source = sql("batch", `ALTER TABLE deeds ADD touched; INSERT INTO deeds ${rows}`);
+  await guard.begin(...source, "--rule", "deeds:append-only");
+  sql("batch", "UPDATE deeds SET touched = 1; UPDATE deeds SET owner = 'a thief' WHERE id = 2042");
+  const { alarms, changes, alarmCount } = await guard.scan();
+  assert.deepEqual([alarms[0].key, changes[0].key, alarms.length, alarmCount], ["2042", "2042", 1000, 2500]);
+  const { stdout } = await run(["guard", "changes", "batch", "--groups", ...notaryArgs], { home });
+  assert.match(
+    stdout,
+    /\n✗ deeds 2042 changed \(owner, touched\).*stands out\n✗ deeds: 2,499 rows changed alike .*\n$/,
+  );
+  const [, batch] = (await guard.call("status")).value.alarms;
+  await guard.call("acknowledge", String(batch.id), "--reason", "the nightly job", ...as("registrar"));
+  const status = await run(["guard", "status", "batch", ...notaryArgs], { home });
+  assert.match(status.stdout, /1 open alarm.\n.*✗.*STANDS OUT.*1 row \("owner", "touched"\).*\n.*✓.*2,499 rows/);
+});
+
 test("earlier values move to the vault, are proved as of their scan, and are erased on a court order", async () => {
   const guard = guardOf("kept", home, notaryArgs);
   const source = sql("kept", "INSERT INTO deeds VALUES (1, 'First Owner'), (2, 'Neighbor')");

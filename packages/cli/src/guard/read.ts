@@ -1,6 +1,7 @@
 /** `attestry guard prove`, `changes` and `list`: the commands that read a guard's stored state. */
 import { isAttestryError } from "@attestry/core";
-import { listGuards, loggedScan, proveRow, readChanges, readLastScan, summarise } from "@attestry/guard";
+import { createGrouper } from "@attestry/core/row";
+import { type Change, listGuards, loggedScan, proveRow, readChanges, readLastScan, summarise } from "@attestry/guard";
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { writeFileWhole } from "../files/write-file.ts";
@@ -8,7 +9,7 @@ import { examples } from "../help.ts";
 import { checkText, dataFolder, wholeNumber } from "../settings/settings.ts";
 import { plain, quoted } from "../terminal/output.ts";
 import { addGuardOptions, addTokenOption, type GuardOptions, notaryOf, vaultOf, withGuard } from "./open.ts";
-import { alarmLine, changeLine, summaryLine } from "./words.ts";
+import { alarmLine, changeLine, groupLines, summaryLine } from "./words.ts";
 
 function scanNumber(text: string | undefined, option: string): number | undefined {
   return text === undefined ? undefined : wholeNumber(text, option, 1, Number.MAX_SAFE_INTEGER);
@@ -70,12 +71,21 @@ export function configureLists(guard: Command): void {
     .argument("<name>", "the guard's name")
     .option("--from <number>", "the first scan (default: the last one)")
     .option("--to <number>", "the last scan (default: the newest)")
-    .option("--alarms", "only alarms");
-  addGuardOptions(changes, "print one JSON object for each change or alarm, each on its own line").addHelpText(
+    .option("--alarms", "only alarms")
+    .option("--groups", "many like changes in one line, and the unusual ones first");
+  addGuardOptions(changes, "print one JSON object for each change, group or alarm, each on its own line").addHelpText(
     "after",
-    examples(["attestry guard changes county --from 1 --alarms", "every alarm so far"]),
+    examples(
+      ["attestry guard changes county --groups", "what stands out in the last scan"],
+      ["attestry guard changes county --from 1 --alarms", "every alarm so far"],
+    ),
   );
-  type Options = GuardOptions & { readonly from?: string; readonly to?: string; readonly alarms?: boolean };
+  type Options = GuardOptions & {
+    readonly from?: string;
+    readonly to?: string;
+    readonly alarms?: boolean;
+    readonly groups?: boolean;
+  };
   action<Options>(changes, ({ output }, options, name) =>
     withGuard<ExitCode>(options, name, async ({ state }) => {
       const notary = await notaryOf(options);
@@ -88,10 +98,18 @@ export function configureLists(guard: Command): void {
           output.value(alarm);
           output.line(alarmLine(alarm));
         }
+        const isWanted = ({ reasons }: Pick<Change, "reasons">): boolean => !options.alarms || reasons.length > 0;
+        const grouper = createGrouper<Change>();
         for (const change of readChanges(state, scan)) {
-          if (options.alarms && change.reasons.length === 0) continue;
-          output.value(change);
-          output.line(changeLine(change));
+          if (options.groups) grouper.add(change);
+          else if (isWanted(change)) {
+            output.value(change);
+            output.line(changeLine(change));
+          }
+        }
+        for (const group of grouper.groups().filter(isWanted)) {
+          output.value(group);
+          for (const line of groupLines(group)) output.line(line);
         }
       }
       return 0;

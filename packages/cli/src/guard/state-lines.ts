@@ -1,6 +1,6 @@
 /** Formats a guard's status, as the notary reports it, for a terminal. */
 import type { GuardAlarm, GuardState } from "@attestry/core/client";
-import { describeFinding } from "@attestry/core/row";
+import { describeFinding, describeFindings } from "@attestry/core/row";
 import { plain } from "../terminal/output.ts";
 import { count } from "./words.ts";
 
@@ -8,7 +8,7 @@ const mostLines = 20;
 
 function alarmLine({ id, time, scan, entry, findings, acknowledged }: GuardAlarm): string {
   const which = scan === undefined ? `entry ${entry}` : `scan ${scan}`;
-  const text = `alarm ${id} of ${time}, ${which}: ${findings.map(describeFinding).join(". ")}.`;
+  const text = `alarm ${id} of ${time}, ${which}: ${describeFindings(findings)}`;
   return acknowledged === undefined
     ? `  ✗ ${text}`
     : `  ✓ ${text} Acknowledged by ${acknowledged.who}: ${acknowledged.reason}`;

@@ -60,7 +60,10 @@ export function configureWatch(guard: Command): void {
     .requiredOption("--reason <text>", "staff can read it; the public log has only a hash");
   addGuardOptions(addTokenOption(acknowledge, "registrar"), "print one JSON object for each alarm").addHelpText(
     "after",
-    examples(["attestry guard acknowledge county 12 --reason 'corrected under order 2026-88'", "one alarm"]),
+    examples([
+      'attestry guard acknowledge county 12 --reason "corrected under order 2026-88"',
+      "one alarm, or one group",
+    ]),
   );
   type Options = GuardOptions & { readonly all?: boolean; readonly reason: string };
   action<Options>(acknowledge, async ({ output }, options, name, numbers) => {

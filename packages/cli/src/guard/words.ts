@@ -1,5 +1,5 @@
 /** Formats the results of a scan for a terminal. */
-import { describeReason, type Finding } from "@attestry/core/row";
+import { areMany, type ChangeGroup, describeReason, type Finding } from "@attestry/core/row";
 import type { Alarm, Change, ScanResult } from "@attestry/guard";
 import { type Output, plain } from "../terminal/output.ts";
 
@@ -46,15 +46,32 @@ export function summaryLine({
   return `${guard}, scan ${scan} of ${time.slice(0, 19)}Z (${where}): ${count(rows, "row")}; ${changes}; ${alarms}.`;
 }
 
+/** A line for many like changes, and otherwise one for each. */
+export function groupLines(group: ChangeGroup<Change>): string[] {
+  const { table, kind, columns, reasons, rows, isOdd, first } = group;
+  if (!areMany(group)) return first.map((change) => `${changeLine(change)}${isOdd ? "  ← stands out" : ""}`);
+  const keys = first.slice(0, 3).map(({ key }) => key);
+  const what = `${table}: ${count(rows, "row")} ${kind} alike${kind === "changed" ? ` (${columns.join(", ")})` : ""}`;
+  const text = `${what}, such as ${keys.join(", ")}`;
+  return [plain(reasons.length === 0 ? `  ${text}` : `✗ ${text}: ${meaningOf(reasons)}`)];
+}
+
+/** The most lines about tables, about rows with an alarm, and about other rows. */
 const mostLines = 20;
 
 export function showResult(result: ScanResult, output: Output): void {
-  const { guard, scan, alarms, alarmCount, notices, changes } = result;
+  const { guard, scan, alarms, notices, changes, groups } = result;
   output.value(result);
   output.line(summaryLine(result));
-  for (const notice of notices) output.line(noticeLine(notice));
-  const lines = [...alarms.map(alarmLine), ...changes.filter(({ reasons }) => reasons.length === 0).map(changeLine)];
-  for (const line of lines.slice(0, mostLines)) output.line(line);
-  if (lines.length > mostLines || alarmCount > alarms.length)
-    output.line(`… and more. All of them: attestry guard changes ${guard} --from ${changes[0]?.scan ?? scan}`);
+  const parts = [
+    notices.map(noticeLine),
+    alarms.filter(({ key }) => key === null).map(alarmLine),
+    groups.filter(({ reasons }) => reasons.length > 0).flatMap(groupLines),
+    groups.filter(({ reasons }) => reasons.length === 0).flatMap(groupLines),
+  ];
+  for (const lines of parts) for (const line of lines.slice(0, mostLines)) output.line(line);
+  const from = changes.reduce((least, change) => Math.min(least, change.scan), scan);
+  const command = `attestry guard changes ${guard} --from ${from}`;
+  if (parts.some((lines) => lines.length > mostLines)) output.line(`… and more. All of them: ${command} --groups`);
+  else if (groups.some(areMany)) output.line(`Each row: ${command}`);
 }

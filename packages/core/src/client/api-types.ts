@@ -533,7 +533,7 @@ export interface FoundRecord {
   readonly about?: readonly string[];
 }
 
-/** What one scan found, or that a guard has stopped reporting */
+/** What a scan found, one group of it, or that a guard has stopped reporting */
 export interface GuardAlarm {
   /** The index of the alarm's own entry in the log */
   readonly id: number;
@@ -571,6 +571,12 @@ export interface GuardFinding {
   readonly columns: readonly string[];
   /** How many changes of rows it concerns */
   readonly rows: number;
+  /** For a group of like changes */
+  readonly kind?: "added" | "changed" | "removed";
+  /** Whether it has few rows, beside many like changes in its table */
+  readonly isOdd?: boolean;
+  /** If it sums up findings that a limit left out: how many */
+  readonly more?: number;
 }
 
 /** The documents of a registered scan, exactly as they were hashed. They have no key and no value of a row */
@@ -619,7 +625,7 @@ export interface GuardState {
   readonly days: readonly GuardDay[];
   /** How many alarms nobody has acknowledged */
   readonly openAlarms: number;
-  /** The oldest 1,000 open ones, then the newest 50 acknowledged ones */
+  /** 1,000 open ones, the unusual before batches and each oldest first; then the newest 50 acknowledged ones */
   readonly alarms: readonly GuardAlarm[];
 }
 

@@ -1,5 +1,7 @@
 /** The reasons of a guard's alarms and notices (docs/format/guard.md), in English. */
 
+import type { Finding } from "./report.ts";
+
 const unseen = "so a change that was undone may have gone unseen";
 
 const meanings: Readonly<Record<string, string>> = {
@@ -32,18 +34,21 @@ export function describeReason(reason: string): string {
   return (Object.hasOwn(meanings, reason) && meanings[reason]) || reason;
 }
 
-interface Described {
-  readonly reason: string;
-  readonly table?: string | null | undefined;
-  readonly columns: readonly string[];
-  readonly rows: number;
-}
+type Described = Omit<Finding, "table"> & { readonly table?: string | null | undefined };
 
 /** One line, such as: table "deeds", 1 row ("owner"): the table may only grow. */
-export function describeFinding({ reason, table, columns, rows }: Described): string {
+export function describeFinding({ reason, table, columns, rows, kind, more }: Described): string {
   const meaning = describeReason(reason).replace(/\p{C}/gu, " ");
+  const what = kind === undefined || kind === "changed" ? "" : ` ${kind}`;
+  const counted = rows === 0 ? "" : `, ${rows.toLocaleString("en-US")} ${rows === 1 ? "row" : "rows"}${what}`;
+  if (more !== undefined) return `${more} more findings${counted}: ${meaning}`;
   if (typeof table !== "string") return meaning;
-  const counted = rows === 0 ? "" : `, ${rows} ${rows === 1 ? "row" : "rows"}`;
   const named = columns.length === 0 ? "" : ` (${columns.map((name) => JSON.stringify(name)).join(", ")})`;
   return `table ${JSON.stringify(table)}${counted}${named}: ${meaning}`;
+}
+
+/** Sentences about findings, which begin by saying so if they stand out. */
+export function describeFindings(findings: readonly Described[]): string {
+  const lead = findings[0]?.isOdd ? "STANDS OUT among many like changes: " : "";
+  return `${lead}${findings.map(describeFinding).join(". ")}.`;
 }

@@ -12,6 +12,8 @@ export interface RowCounts {
   readonly removed: number;
 }
 
+export type ChangeKind = "added" | "changed" | "removed";
+
 /** Findings of one kind in one table. */
 export interface Finding {
   /** A code from docs/format/guard.md. Readers show an unknown code unchanged. */
@@ -21,6 +23,11 @@ export interface Finding {
   readonly columns: readonly string[];
   /** How many row changes it concerns. */
   readonly rows: number;
+  /** For a group of like changes: what happened to its rows, and whether it stands out among its table's changes. */
+  readonly kind?: ChangeKind;
+  readonly isOdd?: boolean;
+  /** If it sums up findings that a limit left out: how many. */
+  readonly more?: number;
 }
 
 export interface ScanReport {
@@ -42,7 +49,15 @@ export function encodeScanReport(report: ScanReport): string {
   return JSON.stringify({ format, ...report });
 }
 
-const finding = openObject({ reason: string, table: v.nullable(string), columns: v.array(string), rows: count });
+const finding = openObject({
+  reason: string,
+  table: v.nullable(string),
+  columns: v.array(string),
+  rows: count,
+  kind: v.exactOptional(v.picklist(["added", "changed", "removed"])),
+  isOdd: v.exactOptional(v.boolean()),
+  more: v.exactOptional(count),
+});
 
 /** @throws MALFORMED_PROOF_FILE */
 export const parseScanReport: (text: string) => ScanReport = documentParser(

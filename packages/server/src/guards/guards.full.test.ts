@@ -173,3 +173,25 @@ test("while an action is missing, nothing says that a guard has no alarm", async
   assert.equal((await createNotaryClient({ url }).status()).guardAlarm, true);
   assert.match(await (await fetch("/metrics")).text(), /^attestry_guard_alarm 1$/m);
 });
+
+test("the mail begins with what stands out, and no number of groups or tables pushes it out of an alarm", async (t) => {
+  const [smtp, data] = [await startMailServer(t), temporaryFolder(t)];
+  smtp.configure(data);
+  const server = await startTestServer(t, { data, noticeTimes: { gather: 1, quiet: 1, retry: 5 } });
+  const tables = Array.from({ length: 150 }, (_, at) => `table ${at}`);
+  const alarms = [
+    ...tables.map((table) => ({ reason: "key-changed", table, columns: ["id"], rows: 0 })),
+    ...tables.map((table) => ({ ...changedOwner, table, kind: "changed" as const, rows: 100 })),
+    { ...changedOwner, kind: "changed" as const, isOdd: true },
+  ];
+  const report = await inventGuard("county", server.issuer)(server, { alarms });
+  for (const _ of ["once", "again"]) await createNotaryClient({ url: server.url }).reportScans([report]);
+  await smtp.mailTo("duty@example.gov", /scan 1: STANDS OUT among many like changes: table "deeds", 1 row/);
+  const [guard] = await createGuardClient({ url: server.url, token: server.token }).list();
+  assert.deepEqual([guard?.openAlarms, guard?.alarms[0]?.findings], [12, alarms.slice(-1)]);
+  const findings = guard?.alarms.flatMap((alarm) => alarm.findings) ?? [];
+  assert.equal(
+    findings.reduce((sum, { more = 1 }) => sum + more, 0),
+    alarms.length,
+  );
+});

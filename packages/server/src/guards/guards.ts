@@ -18,9 +18,10 @@ import type { Notary } from "../notary/notary.ts";
 import type { Notices } from "../notices/notices.ts";
 import { leading } from "../peers/peers.ts";
 import { isoTime } from "../system/iso-time.ts";
-import { noticeOf } from "./notice.ts";
+import { noticesOf } from "./notice.ts";
 import { alarmFacts, deriveGuards, idOf, type KnownGuard, type NewAlarm, openAlarmsOf } from "./record.ts";
 import { checkReport, refusal, scansAfter } from "./report.ts";
+import { splitFindings, tierOfAlarm } from "./split.ts";
 import { addReport, openSummaries, type Reported, type Summary } from "./summaries.ts";
 
 export interface Guards {
@@ -65,8 +66,6 @@ const lookEvery = 60_000;
 /** The most open alarms of a guard that are listed, and that one action acknowledges. */
 export const mostAlarms = 1000;
 const mostAcknowledged = 50;
-/** At most this many findings are recorded per alarm, and this many columns per finding. The guard has them all. */
-const mostFindings = 100;
 
 /** The actor that is recorded when the notary itself adds a guard or raises an alarm. No token can have this name. */
 const watcher: Principal = { name: "notary (guards)", kind: "local", roles: new Set() };
@@ -103,11 +102,13 @@ export async function openGuards(parts: GuardParts): Promise<Guards> {
     await read();
   }
 
-  async function raise(guard: KnownGuard, alarm: NewAlarm): Promise<void> {
-    if (guard.alarms.has(alarm.cause)) return;
+  /** Raises alarms of one scan, unless they were raised before. */
+  async function raise(guard: KnownGuard, ...alarms: NewAlarm[]): Promise<void> {
+    const fresh = alarms.filter(({ cause }) => !guard.alarms.has(cause));
     // The notice is sent before the alarm is recorded, so a crash in between repeats the notice instead of losing it.
-    await notices.send(noticeOf(guard, alarm, isoTime(now())));
-    await record(watcher, "guard-alarm-raised", alarmFacts(guard, alarm), { cause: alarm.cause });
+    for (const notice of noticesOf(guard, fresh, isoTime(now()))) await notices.send(notice);
+    for (const alarm of fresh)
+      await record(watcher, "guard-alarm-raised", alarmFacts(guard, alarm), { cause: alarm.cause });
   }
 
   async function raiseUnreported(guard: KnownGuard, entry: number): Promise<void> {
@@ -134,11 +135,12 @@ export async function openGuards(parts: GuardParts): Promise<Guards> {
     // Earlier scans have no report: the guard started over, or a second copy of it ran. Their reports will never
     // arrive, so raise the alarm now.
     if (awaited[0] !== entry.index) await raiseUnreported(guard, awaited[0] as number);
-    const findings = report.alarms
-      .slice(0, mostFindings)
-      .map((finding) => ({ ...finding, columns: finding.columns.slice(0, mostFindings) }));
-    const cause = `found ${encodeHex(entry.statement.digest)}` as const;
-    if (findings.length > 0) await raise(guard, { cause, entry: entry.index, scan: scan.number, findings });
+    let part = 0;
+    const alarmOf = (findings: Finding[]): NewAlarm => {
+      const cause = `found ${encodeHex(entry.statement.digest)}${part++ === 0 ? "" : ` ${part}`}` as const;
+      return { cause, entry: entry.index, scan: scan.number, findings };
+    };
+    for (const alike of splitFindings(report.alarms)) await raise(guard, ...alike.map(alarmOf));
     // A manual scan reports no interval. Keep the interval of the guard's scheduled scans, unless an alarm was already
     // raised because they had stopped.
     const every = before === undefined || guard.alarms.has(`silent ${before.hash}`) ? null : before.every;
@@ -167,7 +169,8 @@ export async function openGuards(parts: GuardParts): Promise<Guards> {
   async function describe(guard: KnownGuard): Promise<GuardState> {
     const summary = summaries.all.get(idOf(guard));
     const { tables = [], notices = [], scans = [], days = [], every = null } = summary ?? {};
-    const open = openAlarmsOf(guard);
+    // Unacknowledged batches must not push a later forgery off the list.
+    const open = openAlarmsOf(guard).sort((one, other) => tierOfAlarm(one) - tierOfAlarm(other));
     const acknowledged = [...guard.alarms.values()].filter((alarm) => alarm.acknowledged !== undefined);
     const deadline = summary && deadlineOf(summary);
     return {

@@ -1,20 +1,31 @@
 /**
  * The notice of a guard's alarm for the people on duty. It names tables and columns, but never a row's key or values.
  */
-import { describeFinding } from "@attestry/core/row";
+import { describeFindings, limitFindings } from "@attestry/core/row";
 import type { Notice } from "../notices/notices.ts";
 import type { GuardName, NewAlarm } from "./record.ts";
 
 const acknowledge = "An officer then acknowledges it, in the portal under Guards or with attestry guard acknowledge.";
 
-export function noticeOf({ name }: GuardName, { cause, scan, entry, findings }: NewAlarm, time: string): Notice {
+const mostLines = 8;
+
+/** A line for each finding of these alarms of one scan, since a notice cuts long lines off. */
+export function noticesOf(guard: GuardName, alarms: readonly NewAlarm[], time: string): Notice[] {
+  const listed = limitFindings(
+    alarms.flatMap(({ findings }) => findings),
+    mostLines,
+  );
+  return listed.map((finding) => noticeOf(guard, { ...(alarms[0] as NewAlarm), findings: [finding] }, time));
+}
+
+function noticeOf({ name }: GuardName, { cause, scan, entry, findings }: NewAlarm, time: string): Notice {
   const which = scan === undefined ? `entry ${entry}` : `scan ${scan}`;
-  const line = `${time} Guard ${name}, ${which}: ${findings.map(describeFinding).join(". ")}.`;
+  const line = `${time} Guard ${name}, ${which}: ${describeFindings(findings)}`;
   if (cause.startsWith("found"))
     return {
       subject: "Attestry: a guard raised an alarm",
       line,
-      advice: `On the guard's machine, attestry guard changes NAME --from SCAN --alarms names the rows. ${acknowledge}`,
+      advice: `On the guard's machine, attestry guard changes NAME --from SCAN --alarms --groups names the rows. ${acknowledge}`,
     };
   return {
     subject: "Attestry: a guard has stopped reporting",

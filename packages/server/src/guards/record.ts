@@ -33,10 +33,13 @@ export function idOf({ name, issuer }: GuardName): string {
   return `${name} ${issuer}`;
 }
 
-type StoredFinding = [reason: string, table: string | null, columns: string[], rows: number];
+type StoredFinding = [reason: string, table: string | null, columns: string[], rows: number, further?: string];
 
 export function alarmFacts({ name, issuer }: GuardName, { entry, scan, findings }: NewAlarm): Facts {
-  const listed = findings.map(({ reason, table, columns, rows }): StoredFinding => [reason, table, [...columns], rows]);
+  const listed = findings.map(({ reason, table, columns, rows, ...further }) => [
+    ...[reason, table, [...columns], rows],
+    ...(Object.keys(further).length > 0 ? [JSON.stringify(further)] : []),
+  ]);
   return { name, issuer, entry, scan: scan ?? null, findings: listed };
 }
 
@@ -52,7 +55,9 @@ export function deriveGuards(actions: readonly RecordedAction[]): Map<string, Kn
     if (action === "guard-added") guard.keys.push(String(facts["key"]));
     if (action === "guard-alarm-raised") {
       const stored = facts["findings"] as StoredFinding[];
-      const findings = stored.map(([reason, table, columns, rows]) => toFinding({ reason, table, columns, rows }));
+      const findings = stored.map(([reason, table, columns, rows, further]) =>
+        toFinding({ ...(further && (JSON.parse(further) as object)), reason, table, columns, rows }),
+      );
       const scan = facts["scan"] === null ? {} : { scan: Number(facts["scan"]) };
       const alarm = { id: entryIndex, time: isoTime(time), entry: Number(facts["entry"]), ...scan, findings };
       causes.set(entryIndex, String(details["cause"]));

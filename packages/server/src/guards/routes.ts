@@ -30,15 +30,22 @@ const findingSchema = resource("GuardFinding", "Findings of one kind in one tabl
   table: Type.Optional(Type.String({ description: "Absent if it concerns the whole guard" })),
   columns: Type.Array(Type.String()),
   rows: { ...count, description: "How many changes of rows it concerns" },
+  kind: Type.Optional(Type.Enum(["added", "changed", "removed"], { description: "For a group of like changes" })),
+  isOdd: Type.Optional(Type.Boolean({ description: "Whether it has few rows, beside many like changes in its table" })),
+  more: Type.Optional({ ...count, description: "If it sums up findings that a limit left out: how many" }),
 });
-const alarmSchema = resource("GuardAlarm", "What one scan found, or that a guard has stopped reporting", {
-  id: { ...count, description: "The index of the alarm's own entry in the log" },
-  time,
-  entry,
-  scan: Type.Optional({ ...count, description: "The scan's number, if it was reported" }),
-  findings: Type.Array(findingSchema),
-  acknowledged: Type.Optional(Type.Object({ who: Type.String(), reason: Type.String(), time, entry: count })),
-});
+const alarmSchema = resource(
+  "GuardAlarm",
+  "What a scan found, one group of it, or that a guard has stopped reporting",
+  {
+    id: { ...count, description: "The index of the alarm's own entry in the log" },
+    time,
+    entry,
+    scan: Type.Optional({ ...count, description: "The scan's number, if it was reported" }),
+    findings: Type.Array(findingSchema),
+    acknowledged: Type.Optional(Type.Object({ who: Type.String(), reason: Type.String(), time, entry: count })),
+  },
+);
 const scanSchema = resource("GuardScan", "A reported scan. A first scan counts no row as added", {
   ...{ number: count, kind: Type.Enum(["scan", "stream"]), entry, time, rows: count },
   ...changes,
@@ -58,7 +65,10 @@ const guardSchema = resource("GuardState", "A guard that has reported to this no
   scans: Type.Array(scanSchema, { description: "The last 100, oldest first" }),
   days: Type.Array(daySchema, { description: "The last 90 with a scan, oldest first" }),
   openAlarms: { ...count, description: "How many alarms nobody has acknowledged" },
-  alarms: Type.Array(alarmSchema, { description: "The oldest 1,000 open ones, then the newest 50 acknowledged ones" }),
+  alarms: Type.Array(alarmSchema, {
+    description:
+      "1,000 open ones, the unusual before batches and each oldest first; then the newest 50 acknowledged ones",
+  }),
 });
 
 export async function guardRoutes(app: FastifyInstance, { guards }: GuardRouteContext): Promise<void> {

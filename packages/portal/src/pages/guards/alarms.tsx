@@ -1,5 +1,6 @@
 /** A guard's open alarms, the form that acknowledges them, and those that were acknowledged. */
 import type { GuardAlarm, GuardClient, GuardFinding, GuardState } from "@attestry/core/client";
+import { tierOf } from "@attestry/core/row";
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { Failure } from "../../parts/failure.tsx";
@@ -26,7 +27,6 @@ export function Alarms({ words, guard, acknowledge }: AlarmsProps): VNode {
     setDone(true);
     notice.current?.focus(); // the form may be gone
   };
-  const ids = open.map(({ id }) => id);
   return (
     <>
       {open.map((alarm) => (
@@ -37,7 +37,13 @@ export function Alarms({ words, guard, acknowledge }: AlarmsProps): VNode {
         (acknowledge === undefined ? (
           <p>{words.acknowledge.others}</p>
         ) : (
-          <Form key={ids.join()} words={words} ids={ids} acknowledge={acknowledge} onDone={onDone} />
+          <Form
+            key={open.map(({ id }) => id).join()}
+            words={words}
+            alarms={open}
+            acknowledge={acknowledge}
+            onDone={onDone}
+          />
         ))}
       <p class="mark mark--good guard__done" role="status" tabIndex={-1} ref={notice}>
         {isDone && words.acknowledge.done}
@@ -54,11 +60,19 @@ export function Alarms({ words, guard, acknowledge }: AlarmsProps): VNode {
   );
 }
 
+/** Says whether the alarm is a batch, or stands out of one. */
+function titleOf({ alarm: said }: GuardWords, { id, findings }: GuardAlarm, number: (value: number) => string): string {
+  const [first] = findings;
+  if (first?.kind === undefined || tierOf(first) === 1) return said.title(id);
+  const isOneGroup = findings.every(({ table, rows }) => table === first.table && rows === first.rows);
+  return `${said.title(id)}: ${first.isOdd ? said.odd : isOneGroup ? said.alike(number(first.rows)) : said.batches}`;
+}
+
 function Alarm({ words, name, alarm }: { words: GuardWords; name: string; alarm: GuardAlarm }): VNode {
-  const { id, time, entry, scan, findings, acknowledged } = alarm;
+  const { time, entry, scan, findings, acknowledged } = alarm;
   return (
     <div class="alarm" data-open={acknowledged === undefined}>
-      <h3>{words.alarm.title(id)}</h3>
+      <h3>{titleOf(words, alarm, useNumber())}</h3>
       <p>
         <a href={`/entry/${entry}`}>{scan === undefined ? words.alarm.logged : words.scan(String(scan))}</a>,{" "}
         <Time at={time} />
@@ -66,7 +80,8 @@ function Alarm({ words, name, alarm }: { words: GuardWords; name: string; alarm:
       <Findings words={words} findings={findings} />
       {findings.some(({ rows }) => rows > 0) && (
         <p>
-          {words.alarm.which} <code>{`attestry guard changes ${name} --from ${scan} --to ${scan} --alarms`}</code>
+          {words.alarm.which}{" "}
+          <code>{`attestry guard changes ${name} --from ${scan} --to ${scan} --alarms --groups`}</code>
         </p>
       )}
       {acknowledged && (
@@ -89,13 +104,15 @@ export function Findings({ words, findings }: { words: GuardWords; findings: rea
   const reasons = new Map(Object.entries(words.reasons));
   return (
     <>
-      {findings.map(({ reason, table, columns, rows }) => (
-        <p key={`${reason} ${table} ${columns}`}>
+      {findings.map(({ reason, table, columns, rows, kind, more }, at) => (
+        <p key={String(at)}>
           <strong>{reasons.get(reason) ?? reason}</strong>{" "}
+          {more !== undefined && words.alarm.further(number(more), words.rows(number(rows)))}
           {table !== undefined && (
             <>
               {words.alarm.table} <bdi>{table}</bdi>
-              {rows > 0 && `, ${words.rows(number(rows))}`}.{" "}
+              {rows > 0 && `, ${words.rows(number(rows))}`}
+              {(kind === "added" || kind === "removed") && ` (${words.changes.kinds[kind].toLowerCase()})`}.{" "}
             </>
           )}
           {columns.length > 0 && (
@@ -112,14 +129,18 @@ export function Findings({ words, findings }: { words: GuardWords; findings: rea
 interface FormProps {
   readonly words: GuardWords;
   /** The open alarms that the page shows. No other can be acknowledged here. */
-  readonly ids: readonly number[];
+  readonly alarms: readonly GuardAlarm[];
   readonly acknowledge: GuardClient["acknowledge"];
   onDone(): void;
 }
 
-function Form({ words, ids, acknowledge, onDone }: FormProps): VNode {
+function Form({ words, alarms, acknowledge, onDone }: FormProps): VNode {
+  const number = useNumber();
+  const ids = alarms.map(({ id }) => id);
   const said = words.acknowledge;
-  const [which, setWhich] = useState(String(ids[0]));
+  // A hasty click must not acknowledge what stands out, so the form begins with a batch if there is one.
+  const batch = alarms.find(({ findings: [first] }) => first?.kind !== undefined && tierOf(first) === 2);
+  const [which, setWhich] = useState(String(batch?.id ?? ids[0]));
   const [reason, setReason] = useState("");
   const [isMissing, setMissing] = useState(false);
   const { busy, error, run } = useAction();
@@ -131,7 +152,7 @@ function Form({ words, ids, acknowledge, onDone }: FormProps): VNode {
     if (!busy && (await run(() => acknowledge(which === "all" ? ids : [Number(which)], reason)))) onDone();
   }
   const options = [
-    ...ids.map((id) => [String(id), words.alarm.title(id)] as const),
+    ...alarms.map((alarm) => [String(alarm.id), titleOf(words, alarm, number)] as const),
     ["all", said.all(ids.length)] as const,
   ];
   return (

@@ -66,6 +66,27 @@ test("a registrar sees an alarm and acknowledges it; an auditor only sees it, an
   await auditor.getByRole("img", { name: /^Cambios por día.*Cambiadas: 25/ }).waitFor();
 });
 
+test("a registrar acknowledges a batch, and the change that stands out of it stays open", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  const server = await startPortal(t);
+  const group = { ...changedOwner, kind: "changed" as const };
+  const alarms = [
+    { ...group, columns: ["updated"], rows: 16_044 },
+    { ...group, isOdd: true },
+  ];
+  const report = await inventGuard("county", server.issuer)(server, { alarms });
+  await createNotaryClient({ url: server.url }).reportScans([report]);
+  const page = await openPage(t, `${server.url}/guards`, await sessionOf(server, "Ruth Chen", "registrar"));
+  assert.ok(page);
+  await page.getByLabel("Reason").fill("The nightly job");
+  const open = page.locator('.alarm[data-open="true"] h3');
+  assert.match((await open.allInnerTexts()).join(), /stands out.*16,044 like changes$/);
+  await look(page, "guards-batch");
+  await page.getByRole("button", { name: "Acknowledge" }).click();
+  await page.getByText("1 open alarm").waitFor();
+  assert.match(await open.innerText(), /stands out/);
+});
+
 test("the proof of a row verifies without the notary, and shows its columns only if it is unaltered", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const server = await startPortal(t);

@@ -37,6 +37,10 @@ export const words = {
   rows: (count: string): string => (count === "1" ? "1 row" : `${count} rows`),
   alarm: {
     title: (id: number): string => `Alarm ${id}`,
+    odd: "stands out among many like changes",
+    alike: (rows: string): string => `${rows} like changes`,
+    batches: "several groups of like changes",
+    further: (findings: string, rows: string): string => `${findings} more findings like this, with ${rows}.`,
     table: "Table",
     columns: "Columns:",
     which: "To see which rows, run this on the guard’s machine:",

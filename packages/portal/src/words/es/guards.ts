@@ -39,6 +39,10 @@ export const words: typeof en = {
   rows: (count) => (count === "1" ? "1 fila" : `${count} filas`),
   alarm: {
     title: (id) => `Alarma ${id}`,
+    odd: "destaca entre muchos cambios iguales",
+    alike: (rows) => `${rows} cambios iguales`,
+    batches: "varios grupos de cambios iguales",
+    further: (findings, rows) => `${findings} hallazgos más como este, con ${rows}.`,
     table: "Tabla",
     columns: "Columnas:",
     which: "Para ver qué filas son, ejecute esto en la máquina del vigilante:",

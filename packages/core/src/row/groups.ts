@@ -1,0 +1,102 @@
+/**
+ * Like changes as groups, so that the odd one stands out (docs/format/guard.md). The guard's report, the command, the
+ * mail and the portal all take their order from here.
+ */
+import type { ChangeKind, Finding } from "./report.ts";
+
+export interface RowChange {
+  readonly table: string;
+  readonly kind: ChangeKind;
+  readonly columns: readonly string[];
+  readonly reasons: readonly string[];
+}
+
+/** The changes of one table that are of one kind, in the same columns, and break the same rules. */
+export interface ChangeGroup<T extends RowChange> extends RowChange {
+  readonly rows: number;
+  /** Whether it has few rows, beside a group of the same table that has ten times as many. */
+  readonly isOdd: boolean;
+  /** All of its changes if they are few, and otherwise the first ones. */
+  readonly first: readonly T[];
+}
+
+export interface Grouper<T extends RowChange> {
+  add(change: T): void;
+  /** The most unusual group first. */
+  groups(): ChangeGroup<T>[];
+}
+
+const many = 10;
+
+/** Whether so many like changes are shown, and acknowledged, as one. */
+export function areMany({ rows }: { readonly rows: number }): boolean {
+  return rows >= many;
+}
+
+export function createGrouper<T extends RowChange>(): Grouper<T> {
+  const found = new Map<string, RowChange & { rows: number; first: T[] }>();
+  return {
+    add(change) {
+      const { table, kind, reasons } = change;
+      const columns = kind === "changed" ? change.columns : [];
+      const id = JSON.stringify([table, kind, columns, reasons]);
+      const group = found.get(id) ?? { table, kind, columns, reasons, rows: 0, first: [] };
+      found.set(id, group);
+      if (++group.rows < many) group.first.push(change);
+    },
+    groups() {
+      const largest = new Map<string, number>();
+      const touched = new Map<string, number>();
+      const partsOf = ({ table, kind, columns }: RowChange): string[] =>
+        (columns.length > 0 ? columns : [null]).map((column) => JSON.stringify([table, kind, column]));
+      for (const group of found.values()) {
+        largest.set(group.table, Math.max(largest.get(group.table) ?? 0, group.rows));
+        for (const part of partsOf(group)) touched.set(part, (touched.get(part) ?? 0) + group.rows);
+      }
+      const ranked = [...found.values()].map((group) => ({
+        group: { ...group, isOdd: !areMany(group) && group.rows * many <= (largest.get(group.table) ?? 0) },
+        // Among many small groups, the one with a column that hardly anybody else has changed comes first.
+        usual: Math.min(...partsOf(group).map((part) => touched.get(part) ?? 0)),
+      }));
+      return ranked
+        .sort((a, b) => tierOf(a.group) - tierOf(b.group) || a.usual - b.usual || a.group.rows - b.group.rows)
+        .map(({ group }) => group);
+    },
+  };
+}
+
+/** 0 for what stands out, 2 for many like changes, and 1 for the rest. */
+export function tierOf(one: { readonly rows: number; readonly isOdd?: boolean | undefined }): 0 | 1 | 2 {
+  return one.isOdd ? 0 : areMany(one) ? 2 : 1;
+}
+
+/** A finding for each rule that a group breaks. */
+export function findingsOf({ table, kind, columns, reasons, rows, isOdd }: ChangeGroup<RowChange>): Finding[] {
+  return reasons.map((reason) => ({ reason, table, columns, rows, kind, ...(isOdd && { isOdd }) }));
+}
+
+/**
+ * Sorts findings so that the unusual ones come first: small groups, findings about whole tables by how rare their reason
+ * is, and large groups. Groups keep their order.
+ */
+export function rankFindings(findings: readonly Finding[]): Finding[] {
+  const alike = new Map<string, number>();
+  for (const { reason, kind } of findings) if (kind === undefined) alike.set(reason, (alike.get(reason) ?? 0) + 1);
+  const rankOf = (one: Finding): number => (one.kind === undefined ? 1.5 : tierOf(one));
+  const usual = ({ kind, reason }: Finding): number => (kind === undefined ? (alike.get(reason) ?? 0) : 0);
+  return findings.toSorted((a, b) => rankOf(a) - rankOf(b) || usual(a) - usual(b));
+}
+
+/**
+ * The first `most` findings, and then one for each reason of the rest, which counts them. So a limit hides no reason and
+ * no row's count, and of ranked findings it sums up only the most usual.
+ */
+export function limitFindings(findings: readonly Finding[], most: number): Finding[] {
+  const rest = [...Map.groupBy(findings.slice(most), ({ reason }) => reason)].slice(0, most);
+  const summed = rest.flatMap(([reason, alike]): Finding[] => {
+    if (alike.length === 1) return alike;
+    const rows = alike.reduce((sum, one) => sum + one.rows, 0);
+    return [{ reason, table: null, columns: [], rows, more: alike.reduce((sum, one) => sum + (one.more ?? 1), 0) }];
+  });
+  return [...findings.slice(0, most), ...summed];
+}

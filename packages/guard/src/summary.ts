@@ -1,0 +1,67 @@
+/** What scans found, summed up for a person. */
+import { type ChangeGroup, createGrouper, type Finding, type RowCounts } from "@attestry/core/row";
+import { type Change, readChanges } from "./state/changes.ts";
+import { readScan, type StoredScan } from "./state/scans.ts";
+import type { State } from "./state/state.ts";
+
+/** A finding about a whole table or the guard. */
+type TableAlarm = Omit<Finding, "reason"> & {
+  readonly scan: number;
+  readonly key: null;
+  readonly reasons: readonly string[];
+};
+
+/** A changed row that raised an alarm, or a finding about a whole table or the guard (then `key` is null). */
+export type Alarm = Change | TableAlarm;
+
+export interface ScanResult extends RowCounts {
+  readonly guard: string;
+  /** The newest scan's number, kind, time, and index in the log. */
+  readonly scan: number;
+  readonly kind: StoredScan["kind"];
+  readonly time: string;
+  readonly entry: number | undefined;
+  /** `changes` and `alarms` each list at most a thousand rows: if there are more, the unusual ones first. */
+  readonly changes: readonly Change[];
+  readonly alarms: readonly Alarm[];
+  readonly alarmCount: number;
+  /** Like changes: those with an alarm first, and then by how unusual they are. At most a thousand. */
+  readonly groups: readonly ChangeGroup<Change>[];
+  readonly notices: readonly Finding[];
+}
+
+const mostListed = 1000;
+const reasonsOfRows = ["append-only", "fixed", "closed", "unvouched", "unstreamed"];
+
+/** Sums up the findings of the scans numbered `from` to `to`, inclusive. @throws VERIFY_AUDIT */
+export function summarise(state: State, from: number, to: number): ScanResult {
+  const counts = { added: 0, changed: 0, removed: 0, alarmCount: 0 };
+  const [changes, ofRows, ofTables, notices]: [Change[], Change[], TableAlarm[], Finding[]] = [[], [], [], []];
+  const grouper = createGrouper<Change>();
+  for (let number = from; number <= to; number++) {
+    const scan = readScan(state, number);
+    for (const table of scan.report.tables)
+      for (const kind of ["added", "changed", "removed"] as const) counts[kind] += table[kind];
+    for (const { reason, ...finding } of scan.report.alarms)
+      if (!reasonsOfRows.includes(reason)) ofTables.push({ scan: number, ...finding, key: null, reasons: [reason] });
+    notices.push(...scan.report.notices);
+    for (const change of readChanges(state, scan)) {
+      grouper.add(change);
+      if (changes.length <= mostListed) changes.push(change);
+      if (change.reasons.length > 0 && counts.alarmCount++ <= mostListed) ofRows.push(change);
+    }
+  }
+  counts.alarmCount += ofTables.length;
+  const { guard, kind, time, entry, tables } = readScan(state, to);
+  const rows = tables.reduce((sum, table) => sum + table.rows, 0);
+  const all = grouper.groups();
+  const alarming = all.filter(({ reasons }) => reasons.length > 0);
+  const groups = [...alarming, ...all.filter(({ reasons }) => reasons.length === 0)].slice(0, mostListed);
+  const lists = { alarms: [...ofTables, ...limit(ofRows, alarming)], notices, changes: limit(changes, all), groups };
+  return { guard, scan: to, kind, time, entry, rows, ...counts, ...lists };
+}
+
+function limit(first: Change[], groups: readonly ChangeGroup<Change>[]): Change[] {
+  if (first.length <= mostListed) return first;
+  return [...new Set([...groups.flatMap((group) => group.first), ...first])].slice(0, mostListed);
+}

@@ -1,0 +1,34 @@
+/** Splits a scan's findings into alarms, so that acknowledging a batch does not acknowledge what stands out of it. */
+import type { GuardAlarm } from "@attestry/core/client";
+import { type Finding, limitFindings, rankFindings, tierOf } from "@attestry/core/row";
+
+/** At most this many findings are listed per alarm, and this many columns per finding. The guard has them all. */
+const mostFindings = 100;
+/** Large groups beyond this number share the last one's alarm. */
+const mostGroups = 10;
+
+/**
+ * The findings of each alarm, in three lists: what stands out, everything else that is small, and each group of many like
+ * changes. A report of an earlier version has no groups, and stays one alarm.
+ */
+export function splitFindings(findings: readonly Finding[]): Finding[][][] {
+  const tiers = Map.groupBy(rankFindings(findings), tierOfFinding);
+  // A group that breaks two rules has two findings.
+  const idOf = ({ table, kind, columns, rows }: Finding): string => JSON.stringify([table, kind, columns, rows]);
+  const large = [...Map.groupBy(tiers.get(2) ?? [], idOf).values()];
+  const groups = [...large.slice(0, mostGroups - 1), large.slice(mostGroups - 1).flat()];
+  return [[tiers.get(0) ?? []], [tiers.get(1) ?? []], groups].map((alarms) =>
+    alarms.filter((listed) => listed.length > 0).map(limit),
+  );
+}
+
+const tierOfFinding = (one: Omit<Finding, "table">): number => (one.kind === undefined ? 1 : tierOf(one));
+
+/** Which of the three lists of `splitFindings` an alarm is from. */
+export function tierOfAlarm({ findings: [first] }: GuardAlarm): number {
+  return first === undefined ? 1 : tierOfFinding(first);
+}
+
+function limit(findings: readonly Finding[]): Finding[] {
+  return limitFindings(findings, mostFindings).map((one) => ({ ...one, columns: one.columns.slice(0, mostFindings) }));
+}
