@@ -3,10 +3,16 @@ import { join } from "node:path";
 import { commandsPage } from "./commands.ts";
 import { errorsPage } from "./errors.ts";
 import { libraryPage } from "./library.ts";
+import { settingsPage } from "./settings.ts";
 
 /** Each page's text, by its absolute path. */
 export async function referencePages(): Promise<Map<string, string>> {
-  const pages = { commands: await commandsPage(), errors: errorsPage, "library-reference": libraryPage() };
+  const pages = {
+    commands: await commandsPage(),
+    errors: errorsPage,
+    "library-reference": libraryPage(),
+    settings: settingsPage,
+  };
   return new Map(
     Object.entries(pages).map(([name, text]) => [join(import.meta.dirname, `../../docs/${name}.md`), text]),
   );

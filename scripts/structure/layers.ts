@@ -1,7 +1,7 @@
 /** The server's layers: plumbing ← the log ← features ← the app. No file may import from a higher layer. */
 import type { Import } from "./imports.ts";
 
-const plumbing = ["db", "folder", "http", "keys", "s3", "system"];
+const plumbing = ["db", "folder", "http", "keys", "s3", "settings", "system"];
 const layers = ["plumbing", "the log", "a feature", "the app"] as const;
 
 /**

@@ -1,6 +1,7 @@
 /** The interface between the program and its commands. */
 import type { Command } from "commander";
 import { untilInterrupted } from "./interrupt.ts";
+import { applyNotaryOfFolder } from "./settings/folder.ts";
 import { createOutput, type Output } from "./terminal/output.ts";
 
 /** The context that a command receives besides its own arguments. */
@@ -30,7 +31,10 @@ export function runsWith(command: Command, context: Context, onExit: (code: Exit
   for (const one of command.commands) runsWith(one, context, onExit);
 }
 
-/** Sets the command's action: `body` receives the positional arguments and options, and returns the exit code. */
+/**
+ * Sets the command's action: `body` receives the positional arguments and options, and returns the exit code.
+ * @param takesSettings false for a command that must not take the settings of the folder in `--data`, or reads them itself
+ */
 export function action<Options extends object>(
   command: Command,
   body: (
@@ -38,10 +42,12 @@ export function action<Options extends object>(
     options: Options,
     ...positional: readonly (string | readonly string[] | undefined)[]
   ) => Promise<ExitCode>,
+  takesSettings = true,
 ): void {
   command.action(async (...received: unknown[]) => {
     const positional = received.slice(0, -2) as (string | readonly string[] | undefined)[];
     const { context = { output: program.output, untilInterrupted }, onExit } = inner.get(command) ?? {};
+    if (takesSettings) await applyNotaryOfFolder(command);
     const code = await body(context, command.opts<Options>(), ...positional);
     if (onExit === undefined) process.exitCode = code;
     else onExit(code);

@@ -13,6 +13,8 @@ interface Options extends AttestOptions {
   readonly data?: string;
   readonly database?: string;
   readonly server?: string;
+  /** From the settings of the data folder: the notary is examined through its proxy. */
+  readonly publicUrl?: string;
   readonly strict?: boolean;
 }
 
@@ -67,7 +69,7 @@ async function examine(options: Options): Promise<Findings> {
   const checks = await diagnose({
     data: isOutside ? undefined : dataFolder(options.data),
     database: databaseUrl(options.database),
-    url: serverUrl(options.server),
+    url: serverUrl(options.publicUrl ?? options.server),
   });
   return { checks };
 }

@@ -2,14 +2,16 @@
 import { AttestryError } from "@attestry/core";
 import type { AuditDataOptions, Finding } from "@attestry/server";
 import type { RestoreOptions, RestoreResult } from "@attestry/server/backup";
+import { settingGroups } from "@attestry/server/internal/settings";
 import { Command, Option } from "commander";
 import { backupLocation, describeSnapshot, snapshotJson } from "../backup/location.ts";
 import { findProofs, readProofs } from "../backup/proofs.ts";
 import { printRestored, restoredJson } from "../backup/report.ts";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
-import { type AnchoringOptions, addAnchoringOptions, configureLedgers } from "../serve/anchoring.ts";
+import { type AnchoringOptions, configureLedgers } from "../serve/anchoring.ts";
 import { ownFilesOnly, withPassphrase } from "../serve/serving.ts";
+import { addSettings } from "../settings/folder.ts";
 import { openWithPassphrase } from "../settings/passphrase.ts";
 import { databaseUrl, dataFolder, serverUrl, wholeNumber } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
@@ -49,7 +51,7 @@ export function configure(command: Command): void {
     .option("--successor <origin>", "continue as a new log of this name, because entries are lost")
     .option("--witness <url...>", "ask this witness what it has seen; VKEY=URL is also accepted")
     .option("--proofs <path...>", "compare these proof files, or folders of them");
-  for (const option of addAnchoringOptions(new Command()).options)
+  for (const option of addSettings(new Command(), [settingGroups.anchoring]).options)
     if (ledgerOptions.includes(option.name())) command.option(option.flags, "a ledger to ask, as for attestry up");
   command
     .option("--keep-object-store", "keep using the object store in vault.json; the old notary must be gone")
@@ -68,13 +70,15 @@ export function configure(command: Command): void {
         ],
       )}\nExit codes: 0 restored, and no inconsistencies · 1 damaged data · 3 a witness or ledger gave no answer\n`,
     );
-  action<Options>(command, ({ output }: Context, options) => {
-    const run = (given: { readonly passphrase?: string }): Promise<ExitCode> =>
-      (options.list ? list : restore)(output, options, given.passphrase);
-    return openWithPassphrase(options.passphraseFile, (passphrase) =>
-      withPassphrase(passphrase ? { passphrase } : {}, run),
-    );
-  });
+  action<Options>(command, start, false);
+}
+
+function start({ output }: Context, options: Options): Promise<ExitCode> {
+  const run = (given: { readonly passphrase?: string }): Promise<ExitCode> =>
+    (options.list ? list : restore)(output, options, given.passphrase);
+  return openWithPassphrase(options.passphraseFile, (passphrase) =>
+    withPassphrase(passphrase ? { passphrase } : {}, run),
+  );
 }
 
 async function list(output: Output, { from, keys }: Options, passphrase: string | undefined): Promise<ExitCode> {

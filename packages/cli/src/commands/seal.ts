@@ -3,6 +3,7 @@ import { statSync } from "node:fs";
 import { join, resolve, sep } from "node:path";
 import { AttestryError, encodeHex, tidyText } from "@attestry/core";
 import { checkClock } from "@attestry/core/client";
+import { settingGroups } from "@attestry/server/internal/settings";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
@@ -16,12 +17,9 @@ import type { Connection } from "../notarize/notarize.ts";
 import { endsTheRun } from "../notarize/registration.ts";
 import { replacesInput, type Sealed, sealedName, sealFile } from "../notarize/seal.ts";
 import { contactNotary } from "../settings/contact.ts";
+import { addSettings } from "../settings/folder.ts";
 import { addIdentityOptions, type IdentityOptions, openIdentity } from "../settings/identity.ts";
-import {
-  addPdfCertificateOptions,
-  openPdfCertificate,
-  type PdfCertificateOptions,
-} from "../settings/pdf-certificate.ts";
+import { openPdfCertificate, type PdfCertificateOptions } from "../settings/pdf-certificate.ts";
 import { checkText, dataFolder, serverUrl } from "../settings/settings.ts";
 import { type Output, plain, printError } from "../terminal/output.ts";
 import { innerSealWarnings } from "../verify/inner-seals.ts";
@@ -55,7 +53,7 @@ export function configure(command: Command): void {
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--data <dir>", "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--json", "print one JSON object per file, each on its own line");
-  addPdfCertificateOptions(addIdentityOptions(command), "each PDF").addHelpText(
+  addSettings(addIdentityOptions(command), [settingGroups.pdf]).addHelpText(
     "after",
     examples(
       ["attestry seal deed.pdf --subject 2026-4711", "writes deed.sealed.pdf"],

@@ -22,6 +22,8 @@ interface Options extends AdministratorOptions {
   readonly days: string;
   readonly certificate?: string;
   readonly server?: string;
+  /** From the settings of the data folder. */
+  readonly publicUrl?: string;
 }
 
 const roles = ["reader", "creator", "custodian", "administrator", "auditor", "registrar"];
@@ -106,7 +108,8 @@ async function revokeToken(options: Options, id: string, output: Output): Promis
 }
 
 async function makeLink(options: Options, output: Output): Promise<ExitCode> {
-  const url = forBrowsers(serverUrl(options.server)) + (await asAdministrator(options).makePortalLink());
+  const url =
+    forBrowsers(serverUrl(options.publicUrl ?? options.server)) + (await asAdministrator(options).makePortalLink());
   output.value({ url });
   output.line(plain(url));
   return 0;

@@ -2,15 +2,15 @@
 
 import { existsSync } from "node:fs";
 import { flushCompileCache } from "node:module";
-import { isIP } from "node:net";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { AttestryError, parseVerifierKey } from "@attestry/core";
 import type { LedgerConfig, RunningServer, ServerOptions, WitnessOption } from "@attestry/server";
+import { ipRange, settingGroups } from "@attestry/server/internal/settings";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
-import { type AnchoringOptions, addAnchoringOptions, configureLedgers, describeLedger } from "../serve/anchoring.ts";
+import { type AnchoringOptions, configureLedgers, describeLedger } from "../serve/anchoring.ts";
 import { planNetworks } from "../serve/planning.ts";
 import { reloadOnHangUp } from "../serve/reload.ts";
 import {
@@ -23,11 +23,8 @@ import {
   withPassphrase,
 } from "../serve/serving.ts";
 import { policySettings } from "../serve/witness-files.ts";
-import {
-  addPdfCertificateOptions,
-  openPdfCertificate,
-  type PdfCertificateOptions,
-} from "../settings/pdf-certificate.ts";
+import { applySettings, openFolderSettings } from "../settings/folder.ts";
+import { openPdfCertificate, type PdfCertificateOptions } from "../settings/pdf-certificate.ts";
 import {
   databaseUrl,
   dataFolder,
@@ -45,6 +42,8 @@ interface Options extends ServingOptions, AnchoringOptions, PdfCertificateOption
   readonly database?: string;
   readonly join?: string;
   readonly origin?: string;
+  readonly timeZone?: string;
+  readonly registers?: string;
   readonly witness?: readonly string[];
   readonly quorum?: string;
   readonly witnessPolicy?: string;
@@ -64,59 +63,39 @@ const portal = fileURLToPath(new URL("../../../portal/dist/", import.meta.url));
 export function configure(command: Command): void {
   command.description(
     "Starts a notary on this machine. Its data folder is created at the first start. Ctrl-C stops it; starting it again " +
-      "continues. On a loopback address your own key is enrolled automatically; elsewhere enroll issuers with attestry issuer add.",
+      "continues. On a loopback address your own key is enrolled automatically; elsewhere enroll issuers with attestry issuer add. " +
+      "Each option can be set in settings.yaml in the data folder instead (docs/settings.md); options take precedence.",
   );
-  addAnchoringOptions(addServingOptions(command, "8080"))
-    .option(
-      "--database <url>",
-      "PostgreSQL or SQL Server for all that is stored, shared by notaries (or set ATTESTRY_DATABASE)",
-    )
-    .option("--join <file>", "take keys and settings from this file, if the folder has none (or set ATTESTRY_JOIN)")
-    .option("--origin <name>", "the log's permanent name, at its first start (default: derived from its key)")
-    .option("--witness <vkey=url...>", "request this witness's cosignatures; repeat it for each of its keys")
-    .option("--quorum <n>", "how many witnesses must cosign a checkpoint (default: more than half)")
-    .option("--witness-policy <file>", "C2SP policy file with the witnesses, their addresses and groups")
-    .option("--client-ca <file>", "PEM authorities of accepted client certificates (enroll each: attestry token add)")
-    .option("--security-log <file>", "sign-ins and refusals; - is standard error (default: DIR/security.log)")
-    .option("--audit-every <hours>", "audit everything that is stored at this interval; off: only on request", "24")
-    .option(
-      "--clock-is-right",
-      "confirm this machine's clock: after a long stop, or although the last checkpoint is from the future",
-    )
-    .option("--serve-only", "serve an older copy of the log, and register nothing (docs/restore.md)")
-    .option("--public-url <url>", "the notary's public address, behind a proxy")
-    .option("--end-pending-applications", "move registers to this address or ledger although that ends what is pending")
-    .option(
-      "--trust-proxy <addresses>",
-      "trust the X-Forwarded-For header of these proxies: IP addresses or CIDR ranges, separated by commas",
-    )
-    .option(
-      "--alerts-within <addresses>",
-      "also send alerts of registers to these private networks: IP addresses or CIDR ranges, separated by commas",
-    )
-    .addHelpText(
-      "after",
-      examples(
-        ["attestry up", "a notary for this machine, at http://127.0.0.1:8080"],
-        ["attestry up --data /srv/notary --port 9000", "another folder, another port"],
-        [
-          "attestry up --host 0.0.0.0 --tls-cert cert.pem --tls-key key.pem --passphrase-file pass",
-          "accessible to others: HTTPS, keys encrypted",
-        ],
-        [
-          "attestry up --ledger https://node.example --contract 0x5FbD…",
-          "anchored on a consortium's ledger (docs/ledgers.md)",
-        ],
-        ["attestry up --no-ledger", "without anchors"],
-        ["attestry up --database postgres://attestry@db.example/attestry", "the log in PostgreSQL (docs/databases.md)"],
-        [
-          "attestry up --witness 'w.example/1+5d…=https://w.example'",
-          "with a witness (the value is printed by `attestry witness`)",
-        ],
-      ),
-    );
-  addPdfCertificateOptions(command, "extracts and certificates");
-  action<Options>(command, up);
+  addServingOptions(command, Object.values(settingGroups)).addHelpText(
+    "after",
+    examples(
+      ["attestry up", "a notary for this machine, at http://127.0.0.1:8080"],
+      ["attestry up --data /srv/notary --port 9000", "another folder, another port"],
+      [
+        "attestry up --host 0.0.0.0 --tls-cert cert.pem --tls-key key.pem --passphrase-file pass",
+        "accessible to others: HTTPS, keys encrypted",
+      ],
+      [
+        "attestry up --ledger https://node.example --contract 0x5FbD…",
+        "anchored on a consortium's ledger (docs/ledgers.md)",
+      ],
+      ["attestry up --no-ledger", "without anchors"],
+      ["attestry up --database postgres://attestry@db.example/attestry", "the log in PostgreSQL (docs/databases.md)"],
+      [
+        "attestry up --witness 'w.example/1+5d…=https://w.example'",
+        "with a witness (the value is printed by `attestry witness`)",
+      ],
+    ),
+  );
+  action<Options>(
+    command,
+    async (context, { data }) => {
+      const { warnings, locate } = applySettings(command, await openFolderSettings(dataFolder(data)));
+      for (const warning of warnings) context.output.note(plain(warning));
+      return up(context, command.opts<Options>()).catch(locate);
+    },
+    false,
+  );
 }
 
 async function up(context: Context, options: Options): Promise<ExitCode> {
@@ -147,6 +126,7 @@ async function up(context: Context, options: Options): Promise<ExitCode> {
     ...quorum,
     ...(await policySettings(options)),
     ...origin,
+    ...(await officeSettings(options)),
     ...database,
     ...publicUrl,
     ...(options.trustProxy === undefined ? {} : { trustProxy: networks(options.trustProxy, "--trust-proxy") }),
@@ -162,7 +142,12 @@ async function up(context: Context, options: Options): Promise<ExitCode> {
   const interrupted = context.untilInterrupted();
   const starting = import("@attestry/server").then(({ startServer }) => withPassphrase(settings, startServer));
   const server = await reloadOnHangUp(starting, () => readTls(options), serving.logger);
-  welcome(server, settings.anchoring ?? [], { data, database: url, ...publicUrl }, output);
+  welcome(
+    server,
+    settings.anchoring ?? [],
+    { data, database: url, ...publicUrl, unlocking: await unlocking(options, data) },
+    output,
+  );
   flushCompileCache(); // Node saves the compile cache only at an orderly exit, which a server may never have
   await interrupted;
   output.note("Stopping: completing running requests.");
@@ -185,12 +170,22 @@ async function joined(
 }
 
 /** @throws USAGE */
+async function officeSettings({
+  timeZone,
+  registers,
+}: Options): Promise<Pick<ServerOptions, "timeZone" | "registers">> {
+  const { parseRegisters, parseTimeZone } = await import("@attestry/server");
+  return {
+    ...(timeZone !== undefined && { timeZone: parseTimeZone(timeZone) }),
+    ...(registers !== undefined && { registers: parseRegisters(registers.trim().split(/[\s,]+/)) }),
+  };
+}
+
+/** @throws USAGE */
 function networks(text: string, option: string): string[] {
   return text.split(",").map((part) => {
     const range = part.trim();
-    const [, address = "", bits = "0"] = /^([^/]+)(?:\/(\d{1,3}))?$/.exec(range) ?? [];
-    const version = isIP(address);
-    if (version !== 0 && Number(bits) <= (version === 4 ? 32 : 128)) return range;
+    if (ipRange.test(range)) return range;
     throw new AttestryError(
       "USAGE",
       `${option} takes IP addresses or CIDR ranges, separated by commas, not "${text}".`,
@@ -222,14 +217,24 @@ function quorumOf(text: string, witnesses: number): number {
   throw new AttestryError("USAGE", `--quorum takes a number from 1 to the number of witnesses, ${witnesses}.`);
 }
 
+/** The option that another command needs to open this notary's keys, unless it finds the file in the settings. */
+async function unlocking({ passphraseFile }: Options, data: string): Promise<string> {
+  const path = passphraseFile && resolve(passphraseFile);
+  const isKnown = path === undefined || path === (await openFolderSettings(data))?.value("passphraseFile");
+  return isKnown ? "" : ` --passphrase-file ${quoted(path)}`;
+}
+
+interface Started {
+  readonly data: string;
+  readonly database: string | undefined;
+  readonly publicUrl?: string;
+  readonly unlocking: string;
+}
+
 function welcome(
   { url, notary, noRegisters, warnings, makePortalLink }: RunningServer,
   targets: readonly LedgerConfig[],
-  {
-    data,
-    database,
-    publicUrl,
-  }: { readonly data: string; readonly database: string | undefined; readonly publicUrl?: string },
+  { data, database, publicUrl, unlocking }: Started,
   output: Output,
 ): void {
   const { head, trouble } = notary.status;
@@ -270,7 +275,7 @@ function welcome(
       : `
 Notarize something, in another terminal:
   echo "my first record" > record.txt
-  ${attestry} notarize record.txt${server}${folder}
+  ${attestry} notarize record.txt${server}${folder}${unlocking}
   ${attestry} verify record.txt${server}${folder}
 `;
   output.line(`${state}

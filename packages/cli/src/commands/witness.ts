@@ -2,6 +2,7 @@
 import { flushCompileCache } from "node:module";
 import { AttestryError, parseVerifierKey } from "@attestry/core";
 import type { RunningWitness, WitnessServerOptions } from "@attestry/server";
+import { settingGroups } from "@attestry/server/internal/settings";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
@@ -29,7 +30,7 @@ export function configure(command: Command): void {
     "Runs a witness (C2SP tlog-witness). It cosigns a log's checkpoints only if each extends the last one, so that nobody can " +
       "be shown another history. Run it on another machine, under other administrators than the log's, with its own data folder.",
   );
-  addServingOptions(command, "8081")
+  addServingOptions(command, [settingGroups.serving], { port: "8081" })
     .option("--log <vkey...>", "cosign for the log with this verifier key, which /v1/status shows")
     .option("--log-list <file...>", "cosign for the logs in this list of the witness network (logs/v0)")
     .option("--name <name>", "name of its keys, like a URL without scheme (default: derived from its key)")
@@ -40,7 +41,7 @@ export function configure(command: Command): void {
         "prints the options for the log's operator (attestry up --witness)",
       ]),
     );
-  action<Options>(command, witness);
+  action<Options>(command, witness, false);
 }
 
 async function witness(context: Context, options: Options): Promise<ExitCode> {

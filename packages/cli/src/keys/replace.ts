@@ -1,8 +1,10 @@
 /** `attestry key replace`: new keys, a new token or a new passphrase for a stopped notary. */
+import { resolve } from "node:path";
 import { AttestryError, keysFingerprint, keyThumbprint, thumbprintUri } from "@attestry/core";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
+import { openFolderSettings } from "../settings/folder.ts";
 import { newPassphraseFrom, openWithPassphrase } from "../settings/passphrase.ts";
 import { openPins } from "../settings/pins.ts";
 import { databaseUrl, dataFolder } from "../settings/settings.ts";
@@ -159,6 +161,12 @@ async function replacePassphrase({ output }: Context, options: Options): Promise
   output.value({ changed, left });
   for (const path of changed) output.line(plain(`✓ ${path}`));
   for (const path of left) output.line(plain(`= ${path}: unchanged, because it has another passphrase or none`));
+  const settings = await openFolderSettings(data);
+  if (settings?.names().includes("passphraseFile")) {
+    if (file !== undefined) await settings.change([["passphraseFile"], resolve(file)]);
+    const where = settings.where("passphraseFile");
+    output.line(plain(file ? `✓ ${where} now names ${file}` : `Write the new passphrase into the file in ${where}.`));
+  }
   output.line("Start with the new passphrase. Copies and backups of these files still open with the old one.");
   output.line("Give attestry backup a new location: one that was created with another passphrase refuses this one.");
   output.line("Delete the old location once the new one has a snapshot: later erasures do not reach it.");

@@ -6,7 +6,6 @@ import { AttestryError, decodeSavedText, isAttestryError } from "@attestry/core"
 import type { BridgeOptions } from "@attestry/ledger/corda";
 import type { EvmAccount } from "@attestry/ledger/evm";
 import type { LedgerConfig } from "@attestry/server";
-import type { Command } from "commander";
 import { nodeUrl, wholeNumber } from "../settings/settings.ts";
 import { readAuthority } from "../settings/time-stamp-authority.ts";
 import { readChannelFile } from "./fabric.ts";
@@ -25,37 +24,6 @@ export interface AnchoringOptions {
   readonly tsa?: readonly string[];
   readonly anchorEvery?: string;
   readonly ledgerRegisters?: readonly string[];
-}
-
-export function addAnchoringOptions(command: Command): Command {
-  return command
-    .option("--no-ledger", "anchor on no ledger (default: on a local Ethereum chain in the data folder)")
-    .option(
-      "--ledger <url...>",
-      "anchor on the ledger of this node (Ethereum, Quorum, Besu: JSON-RPC); may be repeated",
-    )
-    .option("--contract <address...>", "the AttestryAnchors contract there, one for each --ledger")
-    .option("--fabric <file...>", "anchor on the Hyperledger Fabric channel that this file describes (docs/fabric.md)")
-    .option(
-      "--corda <url=token...>",
-      "anchor through the bridge of a Corda node; token: a file with the bridge's token",
-    )
-    .option("--network <dir>", "anchor on the network in this folder, which attestry network up started")
-    .option("--member <name>", "this notary's member of that network (default: the first with its keys here)")
-    .option("--ledger-key <file>", "key of the sending account (default: keys/ledger.key in the data folder)")
-    .option(
-      "--finality <blocks>",
-      "confirmations until an anchor is final (default: the chain's own finality, which some chains lack)",
-    )
-    .option(
-      "--ledger-registers <name...>",
-      "run these registers (e.g. land) as contracts on the first ledger; a change takes effect once the contract accepts it",
-    )
-    .option("--tsa <url=roots...>", "request time stamps from this RFC 3161 authority; roots: a PEM file")
-    .option(
-      "--anchor-every <seconds>",
-      "anchor and stamp at this interval while the log grows (default: 60; 30 on the local chain)",
-    );
 }
 
 /**

@@ -1,8 +1,10 @@
 /** Options that `up` and `witness` share: address, passphrase, TLS and logs. */
 import { join } from "node:path";
 import { AttestryError, encodePemCertificates, isAttestryError } from "@attestry/core";
+import { logLevels, type SettingGroup } from "@attestry/server/internal/settings";
 import type { Command } from "commander";
 import { type Logger, pino, stdSerializers } from "pino";
+import { addSettings } from "../settings/folder.ts";
 import { loadKeys } from "../settings/load-keys.ts";
 import { passphraseOf } from "../settings/passphrase.ts";
 import { dataFolder, readCertificates, readPem, wholeNumber } from "../settings/settings.ts";
@@ -27,19 +29,14 @@ export interface ServingOptions {
  */
 export const ownFilesOnly = 0o077;
 
-const levels = ["silent", "error", "warn", "info", "debug"] as const;
-
-export function addServingOptions(command: Command, port: string): Command {
-  return command
-    .option("--data <dir>", "data folder (default: $ATTESTRY_DATA or ~/.attestry)")
-    .option("--port <n>", "port; 0 picks a free one", port)
-    .option("--host <address>", "address to listen on; 0.0.0.0 makes the server accessible to others", "127.0.0.1")
-    .option("--tls-cert <file>", "PEM certificate chain: serve HTTPS; SIGHUP reads it again")
-    .option("--tls-key <file>", "PEM key of that certificate")
-    .option("--passphrase-file <file>", "file with the passphrase of the keys (or set ATTESTRY_PASSPHRASE)")
-    .option("--no-passphrase", "leave the keys unencrypted although others can reach the address")
-    .option("--log-level <level>", `structured log on standard error: ${levels.join(", ")}`, "warn")
-    .option("--json", "print one JSON object once the server listens");
+/** Adds `--data`, `--json`, and the options of these settings. @param usual as for `addSettings` */
+export function addServingOptions(
+  command: Command,
+  groups: readonly SettingGroup[],
+  usual?: Readonly<Record<string, string>>,
+): Command {
+  command.option("--data <dir>", "data folder (default: $ATTESTRY_DATA or ~/.attestry)");
+  return addSettings(command, groups, usual).option("--json", "print one JSON object once the server listens");
 }
 
 export interface ServingSettings {
@@ -53,9 +50,9 @@ export interface ServingSettings {
 
 /** @throws USAGE, USAGE_FILE, USAGE_PASSPHRASE */
 export async function servingSettings(options: ServingOptions): Promise<ServingSettings> {
-  const level = levels.find((name) => name === options.logLevel);
+  const level = logLevels.find((name) => name === options.logLevel);
   if (level === undefined)
-    throw new AttestryError("USAGE", `--log-level takes ${levels.join(", ")}, not "${options.logLevel}".`);
+    throw new AttestryError("USAGE", `--log-level takes ${logLevels.join(", ")}, not "${options.logLevel}".`);
   const tls = readTls(options);
   const passphrase = options.passphrase ? await passphraseOfFolder(options) : undefined;
   return {

@@ -1,7 +1,6 @@
 /** The options that name the agency's certificate for PDF signatures. */
 import { AttestryError, type Signer } from "@attestry/core";
 import type { PdfCertificate } from "@attestry/server/pades";
-import type { Command } from "commander";
 import { askPassphrase } from "../terminal/prompt.ts";
 import { loadKeys } from "./load-keys.ts";
 import { newPassphraseFrom } from "./passphrase.ts";
@@ -15,17 +14,6 @@ export interface PdfCertificateOptions {
   readonly pdfPassphraseFile?: string | undefined;
   readonly pdfCrl?: readonly string[] | undefined;
   readonly pdfTsa?: string | undefined;
-}
-
-/** @param what names the documents that are signed, for the help text */
-export function addPdfCertificateOptions(command: Command, what: string): Command {
-  const another = (file: string, earlier: readonly string[] = []): string[] => [...earlier, file];
-  return command
-    .option("--pdf-certificate <file>", `sign ${what} (PAdES) with this certificate; the file also has its issuers'`)
-    .option("--pdf-key <key>", "that certificate's key: a PEM file, a pkcs11: address, or a key's address in Key Vault")
-    .option("--pdf-passphrase-file <file>", "file with that key's passphrase or PIN")
-    .option("--pdf-crl <file>", "a revocation list; may be repeated (default: ask the certificate's issuer)", another)
-    .option("--pdf-tsa <url=roots>", "the signature's time stamp authority (default: the notary's own)");
 }
 
 /**

@@ -3,9 +3,9 @@
  * Secrets are in separate files beside it.
  */
 
-import { readFileSync } from "node:fs";
-import { AttestryError, decodeSavedText } from "@attestry/core";
+import { AttestryError } from "@attestry/core";
 import { object, parseSettings, refusalOf, type Schema, table, textThat, v } from "@attestry/core/internal/schema";
+import { readSection, whereIs } from "../settings/file.ts";
 import { type Role, roles } from "./roles.ts";
 
 export interface ProviderConfig {
@@ -63,22 +63,21 @@ const reserved = new Set(["local", "logout"]);
 const fixedParameters =
   /^(client_id|response_type|response_mode|redirect_uri|scope|state|nonce|code_challenge.*|request.*)$/;
 
-/** No providers when the file does not exist. @throws USAGE, with the member that is wrong */
+const advice = "See docs/sign-in.md.";
+
+/** Reads the file, and `portal` in the settings. No providers without both. @throws USAGE, with the member that is wrong */
 export async function readSignInConfig(path: string): Promise<SignInConfig> {
-  let content: string;
-  try {
-    content = decodeSavedText(readFileSync(path), "replace");
-  } catch (cause) {
-    if ((cause as NodeJS.ErrnoException).code === "ENOENT") return { providers: [] };
-    throw new AttestryError("USAGE_FILE", `${path} cannot be read.`, { cause });
-  }
-  return parseSignInConfig(content, path);
+  const config = readSection(path, schema, advice);
+  return config === undefined ? { providers: [] } : checkProviders(config, whereIs(path, "providers"));
 }
 
 /** @throws USAGE, with the member that is wrong */
 export async function parseSignInConfig(content: string, path: string): Promise<SignInConfig> {
-  const wrong = (what: string): AttestryError => new AttestryError("USAGE", `${path}: ${what}`);
-  const config = parseSettings(content, schema, refusalOf("USAGE", path, "See docs/sign-in.md."));
+  return checkProviders(parseSettings(content, schema, refusalOf("USAGE", path, advice)), path);
+}
+
+function checkProviders(config: SignInConfig, where: string): SignInConfig {
+  const wrong = (what: string): AttestryError => new AttestryError("USAGE", `${where}: ${what}`);
   const ids = new Set<string>();
   for (const one of config.providers) {
     if (reserved.has(one.id) || ids.has(one.id)) throw wrong(`the id "${one.id}" is reserved or used twice.`);

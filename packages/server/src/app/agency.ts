@@ -1,18 +1,11 @@
-/** `DIR/agency.json`: the name, seal and contact that the portal and documents show (docs/portal.md). */
+/** `agency` in the settings, or `DIR/agency.json`: the name, seal and contact that the portal and documents show (docs/portal.md). */
 
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import { dirname, extname, resolve } from "node:path";
-import { AttestryError, decodeSavedText, isAttestryError, tidyText } from "@attestry/core";
-import {
-  object,
-  orUndefined,
-  parseSettings,
-  refusalOf,
-  type Schema,
-  textThat,
-  v,
-} from "@attestry/core/internal/schema";
+import { AttestryError, tidyText } from "@attestry/core";
+import { object, orUndefined, type Schema, textThat, v } from "@attestry/core/internal/schema";
 import { isPrintable } from "../documents/image.ts";
+import { readSection, whereIs } from "../settings/file.ts";
 
 export interface Agency {
   readonly name: string;
@@ -41,11 +34,12 @@ const agencyFile = object({
 const sealTypes: Readonly<Record<string, string>> = { ".png": "png", ".webp": "webp", ".svg": "svg+xml" };
 const maxSeal = 1024 * 1024;
 
-/** Undefined when the file does not exist. @throws USAGE with the member that is wrong, USAGE_FILE */
+/** Undefined when no agency is named. @throws USAGE with the member that is wrong, USAGE_FILE */
 export function readAgency(path: string): Agency | undefined {
-  if (!existsSync(path)) return undefined;
-  const { seal, ...agency } = parseSettings(readText(path), agencyFile, refusalOf("USAGE", path));
-  return { ...agency, seal: seal === undefined ? undefined : readSeal(resolve(dirname(path), seal)) };
+  const given = readSection(path, agencyFile);
+  if (given === undefined) return undefined;
+  const { seal, ...agency } = given;
+  return { ...agency, seal: seal === undefined ? undefined : readSeal(resolve(dirname(path), seal), path) };
 }
 
 /**
@@ -58,25 +52,17 @@ export async function sealProblem(
   if (agency?.seal === undefined || (await isPrintable(agency.seal.bytes))) return undefined;
   return [
     "Extracts and certificates are issued without the agency's seal: it is SVG, WebP, in CMYK, or damaged.",
-    'Save it as a PNG in an image editor, name that file as "seal" in agency.json, and restart the notary.',
+    'Save it as a PNG in an image editor, name that file as the agency\'s "seal" in the settings, and restart the notary.',
   ];
 }
 
-function readText(path: string): string {
-  try {
-    return decodeSavedText(readFileSync(path), "guess");
-  } catch (cause) {
-    if (isAttestryError(cause)) throw new AttestryError("USAGE", `${path}: ${cause.message}`, { cause });
-    throw new AttestryError("USAGE_FILE", `${path} cannot be read. Check its permissions.`, { cause });
-  }
-}
-
-function readSeal(path: string): Agency["seal"] {
+function readSeal(path: string, namedIn: string): Agency["seal"] {
   const type = `image/${sealTypes[extname(path).toLowerCase()] ?? "jpeg"}`;
   try {
     if (statSync(path).size <= maxSeal) return { type, bytes: readFileSync(path) };
   } catch (cause) {
-    throw new AttestryError("USAGE_FILE", `The seal ${path} cannot be read. Correct "seal" in agency.json.`, { cause });
+    const message = `The seal ${path} cannot be read. Correct "seal" in ${whereIs(namedIn, "seal")}.`;
+    throw new AttestryError("USAGE_FILE", message, { cause });
   }
   throw new AttestryError("USAGE", `The seal ${path} is larger than 1 MiB. Scale it down: 192 pixels are enough.`);
 }

@@ -1,9 +1,10 @@
-/** `DIR/notices.json`: the mail server, and where the people on duty are reached (docs/notices.md). */
+/** `notices` in the settings, or `DIR/notices.json`: the mail server, and where the people on duty are reached (docs/notices.md). */
 
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { AttestryError, decodeSavedText } from "@attestry/core";
-import { object, parsed, parseSettings, refusalOf, textThat, v } from "@attestry/core/internal/schema";
+import { object, parsed, textThat, v } from "@attestry/core/internal/schema";
+import { readSection } from "../settings/file.ts";
 import { isLoopback } from "../system/loopback.ts";
 import { readSecretFile } from "../system/private-file.ts";
 
@@ -63,16 +64,11 @@ const noticeFile = object({
 });
 
 /**
- * Returns an empty configuration if the file does not exist. Errors never quote a value from the file.
+ * Returns an empty configuration if there is none. Errors never quote a value from the file.
  * @throws USAGE, USAGE_FILE
  */
 export async function readNoticeConfig(path: string): Promise<NoticeConfig> {
-  if (!existsSync(path)) return {};
-  const { mail, ...others } = parseSettings(
-    readText(path),
-    noticeFile,
-    refusalOf("USAGE", path, "See docs/notices.md."),
-  );
+  const { mail, ...others } = readSection(path, noticeFile, "See docs/notices.md.") ?? {};
   if (mail === undefined) return others;
   const { server, from, to, user, passwordFile, caFile, alerts } = mail;
   const beside = (name: string): string => resolve(dirname(path), name);

@@ -1,11 +1,10 @@
 /**
- * `DIR/vault.json`, written by the operator, and by administrators who change a record class: the retention of each
+ * `vault` in the settings, or `DIR/vault.json`, written by the operator, and by administrators who change a record class: the retention of each
  * class, where the key-encryption keys are, and where the ciphertext is stored (docs/storage.md). Defaults without the
  * file: one class without retention, a keyring in the data folder, the local disk.
  */
 
-import { existsSync, readFileSync } from "node:fs";
-import { AttestryError, decodeSavedText } from "@attestry/core";
+import { dirname } from "node:path";
 import {
   object,
   parseSettings,
@@ -16,6 +15,7 @@ import {
   v,
   variant,
 } from "@attestry/core/internal/schema";
+import { openSettings, readJsonText, readSection } from "../settings/file.ts";
 import { replacePrivateFile } from "../system/private-file.ts";
 import type { KeyVaultConfig } from "./azure.ts";
 import type { ObjectsConfig } from "./named-store.ts";
@@ -105,23 +105,19 @@ const fileForm = object({
 });
 
 const day = 86_400;
+const advice = "See docs/storage.md.";
 
 /** @throws USAGE_FILE when it cannot be read, USAGE when it is not valid */
 export function readVaultConfig(path: string): VaultConfig {
-  let content: string;
-  try {
-    content = decodeSavedText(readFileSync(path), "guess");
-  } catch (cause) {
-    if ((cause as NodeJS.ErrnoException).code !== "ENOENT")
-      throw new AttestryError("USAGE_FILE", `${path} cannot be read.`, { cause });
-    return { recordClasses: defaultRecordClasses, keys: { kind: "keyring" }, earlierKeys: [] };
-  }
-  return parseVaultConfig(content, path);
+  return configOf(readSection(path, fileForm, advice) ?? {});
 }
 
 /** Parses the file, which gives retention in days. @throws USAGE, with a description of the problem */
 export function parseVaultConfig(content: string, path: string): VaultConfig {
-  const file = parseFile(content, path);
+  return configOf(parseFile(content, path));
+}
+
+function configOf(file: v.InferOutput<typeof fileForm>): VaultConfig {
   const { recordClasses = {}, keys = { kind: "keyring" }, earlierKeys = [], objects } = file;
   const named = Object.entries(recordClasses).map(
     ([name, days]) => [name, days === "forever" ? days : Math.round(days * day)] as const,
@@ -135,12 +131,26 @@ export function parseVaultConfig(content: string, path: string): VaultConfig {
  * @throws as `readVaultConfig`: an invalid file is not changed; UNAVAILABLE_STORAGE
  */
 export async function writeRecordClass(path: string, name: string, retention: Retention): Promise<void> {
-  const file = existsSync(path) ? parseFile(decodeSavedText(readFileSync(path), "guess"), path) : {};
+  const { recordClasses } = readSection(path, fileForm, advice) ?? {};
   const days = retention === "forever" ? retention : retention / day;
-  const changed = { ...file, recordClasses: { ...file.recordClasses, [name]: days } };
-  await replacePrivateFile(path, `${JSON.stringify(changed, undefined, 2)}\n`);
+  const settings = openSettings(dirname(path));
+  if (settings?.names("vault").includes("recordClasses"))
+    return settings.change([["vault", "recordClasses", name], String(days)]);
+  await changeJson(path, { recordClasses: { ...recordClasses, [name]: days } });
+}
+
+/** Makes the vault keep its content in the data folder or the database again. @throws as `writeRecordClass` */
+export async function removeObjectStore(path: string): Promise<void> {
+  const settings = openSettings(dirname(path));
+  if (settings?.names("vault").includes("objects")) await settings.change([["vault", "objects"], undefined]);
+  else await changeJson(path, { objects: undefined });
+}
+
+async function changeJson(path: string, members: object): Promise<void> {
+  const file = parseFile(readJsonText(path) ?? "{}", path);
+  await replacePrivateFile(path, `${JSON.stringify({ ...file, ...members }, undefined, 2)}\n`);
 }
 
 function parseFile(content: string, path: string): v.InferOutput<typeof fileForm> {
-  return parseSettings(content, fileForm, refusalOf("USAGE", path, "See docs/storage.md."));
+  return parseSettings(content, fileForm, refusalOf("USAGE", path, advice));
 }

@@ -1,15 +1,16 @@
 /** Makes a new data folder, and perhaps a database, from a backup (docs/restore.md). */
 
-import { mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdirSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { AttestryError, decodeSavedText } from "@attestry/core";
+import { AttestryError } from "@attestry/core";
 import { syncFolderSync } from "@attestry/files";
 import { createDataFolder, dataFolder } from "../../folder/data-folder.ts";
 import { restoringName, retire, retiredName, whyRetired } from "../../folder/folder-state.ts";
 import { checkOrigin } from "../../log/heads.ts";
 import { openHighWaterMark } from "../../log/store/high-water.ts";
+import { openSettings } from "../../settings/file.ts";
 import { replacePrivateFile } from "../../system/private-file.ts";
-import { readVaultConfig } from "../../vault/config.ts";
+import { readVaultConfig, removeObjectStore } from "../../vault/config.ts";
 import { importTables, prepareDatabase } from "./database/copy.ts";
 import { diskError } from "./disk-error.ts";
 import { eraseKeysAgain, eraseValuesAgain, type LaterErasure } from "./erasures.ts";
@@ -90,6 +91,9 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
   rmSync(join(data, retiredName), { force: true });
   dropUploads(data);
   const hasLeftObjectStore = await leaveObjectStore(options);
+  // The copy must not start on the database of the notary that was backed up.
+  const settings = openSettings(data);
+  if (settings?.names().includes("database")) await settings.change([["database"], undefined]);
   const { erased, problems } = await restoreRecords(repository, newest, options);
   erased.push(...eraseValuesAgain(data, newest.erased, snapshot.treeSize));
   problems.push(...snapshot.problems, ...unread);
@@ -160,8 +164,7 @@ async function leaveObjectStore({ data, keepObjectStore }: RestoreOptions): Prom
   if (keepObjectStore === true && !isNamed)
     throw new AttestryError("USAGE", "The backup's vault.json names no object store. Leave out --keep-object-store.");
   if (keepObjectStore === true || !isNamed) return false;
-  const settings: object = JSON.parse(decodeSavedText(readFileSync(vaultConfig), "guess"));
-  await replacePrivateFile(vaultConfig, `${JSON.stringify({ ...settings, objects: undefined }, undefined, 2)}\n`);
+  await removeObjectStore(vaultConfig);
   return true;
 }
 

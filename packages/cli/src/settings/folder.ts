@@ -1,0 +1,110 @@
+/** Brings a data folder's `settings.yaml` into a command's options. Precedence: option, environment, file, default. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { AttestryError, isAttestryError } from "@attestry/core/errors";
+import { type Setting, type SettingGroup, settings, settingsName } from "@attestry/server/internal/settings";
+import type { SettingsFile } from "@attestry/server/internal/settings-file";
+import { type Command, Option } from "commander";
+import { dataFolder, usualDataFolder } from "./settings.ts";
+
+/** Adds the options of these settings to a command. @param usual defaults that differ from the notary's */
+export function addSettings(
+  command: Command,
+  groups: readonly SettingGroup[],
+  usual: Readonly<Record<string, string>> = {},
+): Command {
+  for (const [name, setting] of groups.flatMap(({ rows }) => Object.entries(rows))) {
+    const { flags, description, variable, orFalse, list } = setting;
+    if (orFalse !== undefined) command.option(`--no-${name}`, orFalse);
+    const option = new Option(flags, variable === undefined ? description : `${description} (or set ${variable})`);
+    if (list === "repeated") option.argParser((item, earlier: readonly string[] = []) => [...earlier, item]);
+    command.addOption(setting.usual === undefined ? option : option.default(usual[name] ?? setting.usual));
+  }
+  return command;
+}
+
+/** Undefined if the folder has no settings file that this user can see. @throws as `openSettings` */
+export async function openFolderSettings(data: string | undefined): Promise<SettingsFile | undefined> {
+  if (data === undefined || !existsSync(join(data, settingsName))) return undefined;
+  return (await import("@attestry/server/internal/settings-file")).openSettings(data);
+}
+
+const isGiven = (command: Command, name: string): boolean =>
+  command.getOptionValueSource(name) === "cli" || Boolean(process.env[settings.get(name)?.variable ?? ""]);
+
+export interface Applied {
+  /** Warnings about the file. */
+  readonly warnings: readonly string[];
+  /** A `catch` handler, which adds their lines to an error about options or values that came from the file. */
+  locate(error: unknown): never;
+}
+
+/** Sets every option that the file has, and that neither command line nor environment gives. @throws USAGE, USAGE_FILE */
+export function applySettings(command: Command, file: SettingsFile | undefined): Applied {
+  const replaced = [...settings].flatMap(([name, { replaces = [] }]) =>
+    command.getOptionValueSource(name) === "cli" ? replaces : [],
+  );
+  const taken = Object.entries(file?.values() ?? {}).filter(
+    ([name]) => !isGiven(command, name) && !replaced.includes(name),
+  );
+  for (const [name, value] of taken) command.setOptionValueWithSource(name, value, "config");
+  const once = taken.filter(([name, value]) => value === true && settings.get(name)?.isForOneStart);
+  return {
+    warnings: once.map(([name]) => `${file?.where(name)}: "${name}" confirms every start. Remove it now.`),
+    locate(error) {
+      if (!isAttestryError(error) || file === undefined || error.message.includes(file.path)) throw error;
+      const named = taken.filter(([name, value]) => isNamedIn(error.message, settings.get(name), value));
+      if (named.length === 0) throw error;
+      const lines = named.map(([name]) => `"${name}" is set in ${file.where(name)}.`);
+      throw new AttestryError(error.code, [error.message, ...lines].join(" "), { cause: error, data: error.data });
+    },
+  };
+}
+
+function isNamedIn(message: string, setting: Setting | undefined, value: unknown): boolean {
+  const [flag = ""] = setting?.flags.split(" ") ?? [];
+  const texts = [value]
+    .flat()
+    .map((one) => String(one).replace(/^.*=/, ""))
+    .flatMap((one) => one.split(","));
+  const isQuoted = (text: string): boolean => message.includes(text.length > 5 ? text : `"${text}"`);
+  return new RegExp(`${flag}(?![\\w-])`).test(message) || texts.some(isQuoted);
+}
+
+/** Options with which a command does not work on its folder's notary, or names its own source of settings. */
+const ownSource = ["offline", "config"];
+
+/**
+ * Gives a command that takes `--data` the address, passphrase file and database of the notary in that folder. Its
+ * `publicUrl` is set as well, for links.
+ * @throws USAGE, USAGE_FILE
+ */
+export async function applyNotaryOfFolder(command: Command): Promise<void> {
+  const takes = (name: string): boolean => command.options.some((option) => option.attributeName() === name);
+  const options = command.opts();
+  const needs = ["server", "passphraseFile", "database"].filter((name) => takes(name) && !isGiven(command, name));
+  if (!takes("data") || needs.length === 0 || ownSource.some((name) => options[name] !== undefined)) return;
+  const data = options["data"] ? dataFolder(options["data"]) : usualDataFolder();
+  const file = await openFolderSettings(data);
+  if (file === undefined) return;
+  const set = (name: string, value: unknown): void => {
+    if (value !== undefined) command.setOptionValueWithSource(name, value, "config");
+  };
+  if (needs.includes("server") && !process.env["ATTESTRY_SERVER"]) {
+    set("server", addressOf(file));
+    set("publicUrl", file.value("publicUrl"));
+    set("data", data);
+  }
+  // The passphrase is that of the folder's keys. A card or a module locks itself after a few wrong PINs.
+  const isOwnKey = options["key"] === undefined && options["passphrase"] !== false;
+  if (needs.includes("passphraseFile") && isOwnKey) set("passphraseFile", file.value("passphraseFile"));
+  if (needs.includes("database")) set("database", file.value("database"));
+}
+
+/** The notary's address from its own machine. It bypasses a proxy, but a certificate is only valid for the public name. */
+function addressOf(file: SettingsFile): string {
+  const hasTls = file.value("tlsCert") !== undefined;
+  const [host, port] = [String(file.value("host") ?? "127.0.0.1"), file.value("port") ?? "8080"];
+  const reached = /^(0\.0\.0\.0|::)$/.test(host) ? "localhost" : host.includes(":") ? `[${host}]` : host;
+  return hasTls ? String(file.value("publicUrl") ?? `https://${reached}:${port}`) : `http://${reached}:${port}`;
+}

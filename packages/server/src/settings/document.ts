@@ -1,0 +1,193 @@
+/**
+ * `settings.yaml` as text (YAML 1.2, failsafe schema). Every value is text until a schema wants a number or a truth
+ * value, so `0x5FbD…`, `no` and `+16165550100` stay as they were typed. A refusal has the line, and quotes no value.
+ */
+import { readFileSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import { AttestryError, decodeSavedText } from "@attestry/core";
+import { checkJson, type Schema, sentenceOf } from "@attestry/core/internal/schema";
+import { type Document, isAlias, isMap, isScalar, isSeq, LineCounter, parseDocument, Scalar, visit } from "yaml";
+import { replacePrivateFile } from "../system/private-file.ts";
+import { systemReason } from "../system/system-reason.ts";
+
+export interface SettingsDocument {
+  readonly path: string;
+  /** The names at the top level, or in a section, that have a value. */
+  names(section?: string): string[];
+  /** "PATH, line N". @param place like `notices.mail.to[0]` */
+  where(place: string): string;
+  /** Checks the value at the top level's `name`, with `beside` as further members. @throws USAGE, USAGE_FILE */
+  read<T>(name: string, schema: Schema<T>, beside?: Beside): T;
+  /**
+   * Sets values, or removes those that are undefined. Comments stay. Durable when it resolves.
+   * @throws UNAVAILABLE_STORAGE, USAGE_FILE
+   */
+  change(...changes: readonly (readonly [place: readonly string[], value: unknown])[]): Promise<void>;
+}
+
+/** Members from elsewhere, and the error for a fault in one of them. */
+interface Beside {
+  readonly members: Readonly<Record<string, unknown>>;
+  refusal(place: string, what: string): Error;
+}
+
+const fileTag = "!file";
+const quoteIt = "Put the value into 'single quotes'.";
+const layout =
+  "Write `name: value` with a space after the colon, and indent the lines of a section equally, by spaces.";
+const cures: Readonly<Record<string, string>> = {
+  DUPLICATE_KEY: "this setting is there twice. Remove one.",
+  TAB_AS_INDENT: "it is indented with a tab. Use spaces.",
+  BAD_DQ_ESCAPE: `between double quotes, \\ has a special meaning. ${quoteIt}`,
+  BLOCK_AS_IMPLICIT_KEY: `a value has ": " in it, or the next line is indented too far. ${quoteIt} ${layout}`,
+  BAD_SCALAR_START: `a value begins with a special character. ${quoteIt}`,
+  TAG_RESOLVE_FAILED: `a value begins with "!", and only ${fileTag} is known. ${quoteIt}`,
+  MISSING_CHAR: `a colon, a quotation mark or a bracket is missing. ${layout}`,
+};
+
+/** Undefined when the file does not exist. @throws USAGE for text that is not YAML; USAGE_FILE */
+export function openDocument(path: string): SettingsDocument | undefined {
+  const text = readText(path);
+  if (text === undefined) return undefined;
+  const lines = new LineCounter();
+  const document = parseDocument(text, {
+    schema: "failsafe",
+    lineCounter: lines,
+    customTags: [{ tag: fileTag, resolve: (name: string) => name }],
+  });
+  const at = (offset: number): string => `${path}, line ${lines.linePos(offset).line}`;
+  const refuse = (where: string, what: string): AttestryError =>
+    new AttestryError("USAGE", `${where}: ${what}`, { data: { path } });
+  const fault = findFault(document, text);
+  if (fault !== undefined) throw refuse(at(fault.offset), fault.what);
+  const places = placesIn(document.contents, "");
+
+  function where(place: string): string {
+    const offset = places.get(place)?.offset;
+    if (offset !== undefined) return at(offset);
+    const parent = place.replace(/(^|\.)[^.[]*$|\[\d+\]$/, "");
+    return parent === place ? path : where(parent);
+  }
+
+  /** @param typed the values that are read as numbers or truth values */
+  function plainValue(node: unknown, typed: ReadonlySet<unknown>): unknown {
+    if (isSeq(node)) return node.items.map((item) => plainValue(item, typed));
+    if (isMap(node)) {
+      const given = node.items.filter(({ value }) => !isEmpty(value));
+      return Object.fromEntries(given.map(({ key, value }) => [String(key), plainValue(value, typed)]));
+    }
+    if (!isScalar(node)) return undefined;
+    if (node.tag === fileTag) return readNamed(resolve(dirname(path), String(node.value)), at(node.range?.[0] ?? 0));
+    return typed.has(node) ? typedValue(node) : node.value;
+  }
+
+  return {
+    path,
+    where,
+    names(section) {
+      const node = section === undefined ? document.contents : document.get(section, true);
+      return isMap(node) ? node.items.filter(({ value }) => !isEmpty(value)).map(({ key }) => String(key)) : [];
+    },
+    read(name, schema, beside) {
+      const typed = new Set<unknown>();
+      for (;;) {
+        const own = plainValue(document.get(name, true), typed);
+        const known = typed.size;
+        try {
+          return checkJson(beside ? { ...beside.members, ...(own as object) } : own, schema, (below, what) => {
+            const unknown = /^unknown member "(.*)"; allowed/.exec(what)?.[1];
+            const place = [name, below].filter(Boolean).join(".").replace(".[", "[");
+            const [member = ""] = (below || (unknown ?? "")).split(/[.[]/);
+            if (beside && Object.hasOwn(beside.members, member)) return beside.refusal(below, what);
+            const node = places.get(place)?.node;
+            if (typedValue(node) !== undefined) typed.add(node);
+            return refuse(where(unknown === undefined ? place : `${place}.${unknown}`), sentenceOf(place, what));
+          });
+        } catch (error) {
+          if (typed.size === known) throw error;
+        }
+      }
+    },
+    change(...changes) {
+      for (const [place, value] of changes)
+        if (value === undefined) removeKeepingComment(document, place);
+        else document.setIn(place, document.createNode(value));
+      const changed = document.toString({ lineWidth: 0, singleQuote: true, flowCollectionPadding: false });
+      return replacePrivateFile(path, changed);
+    },
+  };
+}
+
+function readText(path: string): string | undefined {
+  try {
+    // Text that is copied from a web page or a mail has no-break spaces, which YAML would take for letters.
+    return decodeSavedText(readFileSync(path), "guess").replace(/\r\n?/g, "\n").replaceAll("\u00a0", " ");
+  } catch (cause) {
+    if (["ENOENT", "ENOTDIR"].includes((cause as NodeJS.ErrnoException).code ?? "")) return undefined;
+    if (cause instanceof AttestryError) throw new AttestryError("USAGE", `${path}: ${cause.message}`, { cause });
+    throw new AttestryError("USAGE_FILE", `${path} cannot be read: ${systemReason(cause)}.`, { cause });
+  }
+}
+
+function readNamed(path: string, where: string): string {
+  const text = readText(path)?.trim();
+  if (text) return text;
+  throw new AttestryError("USAGE_FILE", `${where}: ${path} is missing or empty. Put the setting's value into it.`);
+}
+
+/** The first error, or the first value that YAML would silently read otherwise than its author meant. */
+function findFault(document: Document, text: string): { offset: number; what: string } | undefined {
+  const [error] = [...document.errors, ...document.warnings];
+  if (error !== undefined) return { offset: error.pos[0], what: cures[error.code] ?? `it cannot be read. ${layout}` };
+  if (!isMap(document.contents) && !isEmpty(document.contents))
+    return { offset: document.contents?.range?.[0] ?? 0, what: `it is not a setting. ${layout}` };
+  let fault: ReturnType<typeof findFault>;
+  visit(document, {
+    Node(_, node) {
+      const [offset = 0, end = 0] = node.range ?? [];
+      const source = text.slice(offset, end);
+      const isPlain = isScalar(node) && node.type === Scalar.PLAIN && source !== "";
+      const what = [
+        (isAlias(node) || node.anchor !== undefined) && `a value begins with * or &. ${quoteIt}`,
+        source.startsWith('"') && source.replace(/\\[\\"]/g, "").includes("\\") && cures["BAD_DQ_ESCAPE"],
+        isPlain && /^ #\S/.test(text.slice(end, end + 3)) && `" #" begins a comment. ${quoteIt}`,
+        isPlain && source.includes("\n") && `the value continues in the next line. ${layout}`,
+        isPlain && /^[“”„‘’].*[“”‘’]$/.test(source) && "the quotation marks are curly. Leave them out.",
+      ].find((one) => typeof one === "string");
+      if (what !== undefined) fault ??= { offset, what };
+    },
+  });
+  return fault;
+}
+
+function isEmpty(node: unknown): boolean {
+  return (
+    node === null || (isScalar(node) && (node.value === null || (node.type === Scalar.PLAIN && node.value === "")))
+  );
+}
+
+/** The number or truth value that an unquoted text spells. */
+function typedValue(node: unknown): number | boolean | undefined {
+  const text = isScalar(node) && node.type === Scalar.PLAIN ? String(node.value) : "";
+  if (/^(true|yes|false|no)$/i.test(text)) return /^[ty]/i.test(text);
+  return /^(0|[1-9]\d*)(\.\d+)?$/.test(text) ? Number(text) : undefined;
+}
+
+/** Each value below a node, by its place as `checkJson` spells it. */
+function placesIn(parent: unknown, above: string): Map<string, { node: unknown; offset: number | undefined }> {
+  const members = isMap(parent)
+    ? parent.items.map(({ key, value }) => [`${above}${above && "."}${String(key)}`, value, key] as const)
+    : (isSeq(parent) ? parent.items : []).map((item, at) => [`${above}[${at}]`, item, item] as const);
+  return new Map(
+    members.flatMap(([place, node, first]) => [
+      [place, { node, offset: (first as Partial<Scalar> | null)?.range?.[0] }] as const,
+      ...placesIn(node, place),
+    ]),
+  );
+}
+
+/** The comment above a name belongs to it, and may be many lines about other settings. So only the value is removed. */
+function removeKeepingComment(document: Document, place: readonly string[]): void {
+  const empty = Object.assign(new Scalar(""), { type: Scalar.PLAIN });
+  if (document.hasIn(place)) document.setIn(place, empty);
+}

@@ -1,0 +1,140 @@
+/** The settings that name who vouches for the log and its papers: witnesses, ledgers, authorities, the PDF certificate. */
+import { address, addressAndFile, like, number, type SettingGroup } from "./setting.ts";
+
+export const witnesses: SettingGroup = {
+  title: "Witnesses",
+  rows: {
+    witness: {
+      flags: "--witness <vkey=url...>",
+      description: "request this witness's cosignatures; repeat it for each of its keys",
+      example: "[witness.example.org+5d6e…=https://witness.example.org]",
+      form: like(/^.+=https?:\/\/.+$/, "a verifier key and an address, with = between them"),
+      replaces: ["witnessPolicy", "quorum"],
+    },
+    quorum: {
+      flags: "--quorum <n>",
+      description: "how many witnesses must cosign a checkpoint (default: more than half)",
+      example: "2",
+      form: number(1, 999),
+    },
+    witnessPolicy: {
+      flags: "--witness-policy <file>",
+      description: "C2SP policy file with the witnesses, their addresses and groups",
+      example: "witnesses.policy",
+      path: "whole",
+      replaces: ["witness", "quorum"],
+    },
+  },
+};
+
+export const anchoring: SettingGroup = {
+  title: "Ledgers and time stamps",
+  rows: {
+    ledger: {
+      flags: "--ledger <url...>",
+      description: "anchor on the ledger of this node (Ethereum, Quorum, Besu: JSON-RPC); may be repeated",
+      orFalse: "anchor on no ledger (default: on a local Ethereum chain in the data folder)",
+      example: "[https://node.example.org]",
+      form: address,
+      replaces: ["contract"],
+    },
+    contract: {
+      flags: "--contract <address...>",
+      description: "the AttestryAnchors contract there, one for each --ledger",
+      example: "[0x5FbDB2315678afecb367f032d93F642f64180aa3]",
+    },
+    fabric: {
+      flags: "--fabric <file...>",
+      description: "anchor on the Hyperledger Fabric channel that this file describes (docs/fabric.md)",
+      example: "[channel.json]",
+      path: "whole",
+    },
+    corda: {
+      flags: "--corda <url=token...>",
+      description: "anchor through the bridge of a Corda node; token: a file with the bridge's token",
+      example: "[https://bridge.example.org=corda.token]",
+      form: addressAndFile,
+      path: "after =",
+    },
+    network: {
+      flags: "--network <dir>",
+      description: "anchor on the network in this folder, which attestry network up started",
+      example: "/srv/network",
+      path: "whole",
+    },
+    member: {
+      flags: "--member <name>",
+      description: "this notary's member of that network (default: the first with its keys here)",
+      example: "kent",
+    },
+    ledgerKey: {
+      flags: "--ledger-key <file>",
+      description: "key of the sending account (default: keys/ledger.key in the data folder)",
+      example: "keys/ledger.key",
+      path: "whole",
+    },
+    finality: {
+      flags: "--finality <blocks>",
+      description: "confirmations until an anchor is final (default: the chain's own finality, which some chains lack)",
+      example: "12",
+      form: number(0, 1_000_000),
+    },
+    ledgerRegisters: {
+      flags: "--ledger-registers <name...>",
+      description:
+        "run these registers (e.g. land) as contracts on the first ledger; a change takes effect once the contract accepts it",
+      example: "[land]",
+    },
+    tsa: {
+      flags: "--tsa <url=roots...>",
+      description: "request time stamps from this RFC 3161 authority; roots: a PEM file",
+      example: "[https://tsa.example.org=tsa-roots.pem]",
+      form: addressAndFile,
+      path: "after =",
+    },
+    anchorEvery: {
+      flags: "--anchor-every <seconds>",
+      description: "anchor and stamp at this interval while the log grows (default: 60; 30 on the local chain)",
+      example: "60",
+      form: number(1, 86_400),
+    },
+  },
+};
+
+export const pdf: SettingGroup = {
+  title: "Signatures in PDFs",
+  rows: {
+    pdfCertificate: {
+      flags: "--pdf-certificate <file>",
+      description: "sign PDFs (PAdES) with this certificate; the file also has its issuers'",
+      example: "agency.pem",
+      path: "whole",
+    },
+    pdfKey: {
+      flags: "--pdf-key <key>",
+      description: "that certificate's key: a PEM file, a pkcs11: address, or a key's address in Key Vault",
+      example: "agency.key",
+      path: "whole",
+    },
+    pdfPassphraseFile: {
+      flags: "--pdf-passphrase-file <file>",
+      description: "file with that key's passphrase or PIN",
+      example: "/etc/attestry/pdf-pin",
+      path: "whole",
+    },
+    pdfCrl: {
+      flags: "--pdf-crl <file>",
+      description: "a revocation list; may be repeated (default: ask the certificate's issuer)",
+      example: "[issuer.crl]",
+      list: "repeated",
+      path: "whole",
+    },
+    pdfTsa: {
+      flags: "--pdf-tsa <url=roots>",
+      description: "the signature's time stamp authority (default: the notary's own)",
+      example: "https://tsa.example.org=tsa-roots.pem",
+      form: addressAndFile,
+      path: "after =",
+    },
+  },
+};

@@ -1,0 +1,109 @@
+/** `DIR/settings.yaml`: the options of `attestry up` at its top level, and a section for each JSON file of settings. */
+import { readFileSync } from "node:fs";
+import { basename, dirname, join, resolve } from "node:path";
+import { AttestryError, decodeSavedText } from "@attestry/core";
+import { anyObject, parseSettings, refusalOf, type Schema, textThat, v } from "@attestry/core/internal/schema";
+import { openDocument, type SettingsDocument } from "./document.ts";
+import { type Setting, sectionNames, settings, settingsName } from "./schema.ts";
+
+/** A setting's value, in the form that its option gives. */
+export type Value = string | boolean | readonly string[];
+
+export interface SettingsFile extends Pick<SettingsDocument, "path" | "where" | "change" | "names"> {
+  /** Undefined if the file does not set it. Paths are absolute. @throws USAGE with the line; USAGE_FILE */
+  value(name: string): Value | undefined;
+  /** Every value of the top level. @throws as `value`, also for a name that is no setting */
+  values(): Record<string, Value>;
+}
+
+/** Undefined when the folder has no such file. @throws USAGE for text that is not YAML; USAGE_FILE */
+export function openSettings(data: string): SettingsFile | undefined {
+  const document = openDocument(join(data, settingsName));
+  if (document === undefined) return undefined;
+  const read = (name: string): Value => {
+    const setting = settings.get(name);
+    if (setting !== undefined) return document.read(name, schemaOf(setting, data));
+    throw new AttestryError("USAGE", `${document.where(name)}: there is no setting "${name}". ${hintFor(name)}`);
+  };
+  const names = document.names().filter((name) => !sectionNames.includes(name));
+  return {
+    ...document,
+    value: (name) => (names.includes(name) ? read(name) : undefined),
+    values: () => Object.fromEntries(names.map((name) => [name, read(name)])),
+  };
+}
+
+function schemaOf({ flags, form, list, orFalse, path, example }: Setting, data: string): Schema<Value> {
+  if (!flags.includes("<")) return v.boolean();
+  const what = `${form?.what ?? "a text"}, such as ${example.replace(/^\[|\]$/g, "")}`;
+  const one = v.pipe(
+    textThat((text) => text !== "" && (form?.test(text) ?? true), what),
+    v.transform((text) => (path === undefined ? text : resolved(text, path, data))),
+  );
+  if (list === undefined && !flags.includes("...")) return one;
+  const many = v.pipe(
+    v.unknown(),
+    v.transform((given) => (list === "commas" && typeof given === "string" ? given.split(/\s*,\s*/) : [given].flat())),
+    v.array(one),
+    v.transform((items) => (list === "commas" ? items.join(",") : items)),
+  );
+  const isOff = (given: unknown): boolean => orFalse !== undefined && /^(false|no|none|off)$/i.test(String(given));
+  const off = v.pipe(
+    v.unknown(),
+    v.transform(() => false),
+  );
+  return v.lazy((given): Schema<Value> => (isOff(given) ? off : many));
+}
+
+/** "-" and addresses, such as `s3://…` and `pkcs11:…`, are no paths. A drive has one letter. */
+function resolved(text: string, path: NonNullable<Setting["path"]>, data: string): string {
+  const from = path === "whole" ? 0 : text.lastIndexOf("=") + 1;
+  return /^(-$|[a-z][a-z\d]+:)/.test(text.slice(from)) ? text : text.slice(0, from) + resolve(data, text.slice(from));
+}
+
+function hintFor(name: string): string {
+  const letters = (text: string): string => text.toLowerCase().replace(/^-*no-|[^a-z]/g, "");
+  const triples = (text: string): string[] => [...text].map((_, at) => `^${text}$`.slice(at, at + 3));
+  const typed = triples(letters(name));
+  const likeness = (known: string): number => {
+    const own = triples(letters(known));
+    return own.filter((one) => typed.includes(one)).length / Math.max(own.length, typed.length);
+  };
+  const [best = ""] = [...settings.keys(), ...sectionNames].sort((one, other) => likeness(other) - likeness(one));
+  if (likeness(best) >= 0.4) return `Did you mean "${best}"?`;
+  return "If it belongs to the section above it, indent it. docs/settings.md lists all settings.";
+}
+
+/**
+ * Reads a JSON file of settings together with the section of its name in `settings.yaml` beside it. Each member may be in
+ * one of the two. Undefined when neither exists.
+ * @param advice a sentence for the end of a refusal of the JSON file
+ * @throws USAGE, USAGE_FILE
+ */
+export function readSection<T>(path: string, schema: Schema<T>, advice?: string): T | undefined {
+  const [name, refusal, json] = [basename(path, ".json"), refusalOf("USAGE", path, advice), readJsonText(path)];
+  const document = openDocument(join(dirname(path), settingsName));
+  if (!document?.names().includes(name)) return json === undefined ? undefined : parseSettings(json, schema, refusal);
+  if (json === undefined) return document.read(name, schema);
+  const members = parseSettings(json, anyObject, refusal);
+  const twice = Object.keys(document.read(name, anyObject)).find((member) => Object.hasOwn(members, member));
+  if (twice === undefined) return document.read(name, schema, { members, refusal });
+  throw new AttestryError("USAGE", `${document.where(`${name}.${twice}`)}: ${path} also has "${twice}". Remove one.`);
+}
+
+/** Where a member of a JSON file of settings is written: in `settings.yaml`, with its line, or in that file. */
+export function whereIs(path: string, member: string): string {
+  const [name, file] = [basename(path, ".json"), openSettings(dirname(path))];
+  return file?.names(name).includes(member) ? file.where(`${name}.${member}`) : path;
+}
+
+/** Undefined when the file does not exist. @throws USAGE, USAGE_FILE */
+export function readJsonText(path: string): string | undefined {
+  try {
+    return decodeSavedText(readFileSync(path), "guess");
+  } catch (cause) {
+    if (["ENOENT", "ENOTDIR"].includes((cause as NodeJS.ErrnoException).code ?? "")) return undefined;
+    if (cause instanceof AttestryError) throw new AttestryError("USAGE", `${path}: ${cause.message}`, { cause });
+    throw new AttestryError("USAGE_FILE", `${path} cannot be read. Check its permissions.`, { cause });
+  }
+}

@@ -1,0 +1,196 @@
+/**
+ * A notary's settings, one row each. The options of `attestry up`, the top level of `settings.yaml`, the questions of
+ * `attestry init` and the reference all follow from these rows. Every command loads this module, so it imports little.
+ */
+import { anchoring, pdf, witnesses } from "./evidence.ts";
+import { address, ipRange, logLevels, number, type Setting, type SettingGroup } from "./setting.ts";
+
+export { ipRange, logLevels, type Setting, type SettingGroup };
+
+/** The settings file in a data folder. */
+export const settingsName = "settings.yaml";
+
+const office: SettingGroup = {
+  title: "The office",
+  rows: {
+    publicUrl: {
+      flags: "--public-url <url>",
+      description: "the address at which people reach the notary",
+      example: "https://notary.example.gov",
+      form: address,
+    },
+    timeZone: {
+      flags: "--time-zone <name>",
+      description: "the agency's time zone, for pages and papers",
+      example: "America/Los_Angeles",
+    },
+    registers: {
+      flags: "--registers <names>",
+      description: "the registers that the office keeps, separated by commas, or none (default: all that are shipped)",
+      example: "land, births, court-orders",
+      list: "commas",
+    },
+    origin: {
+      flags: "--origin <name>",
+      description: "the log's permanent name, at its first start (default: derived from its key)",
+      example: "notary.example.gov/log",
+    },
+  },
+};
+
+const serving: SettingGroup = {
+  title: "Listening, TLS and the passphrase",
+  rows: {
+    port: {
+      flags: "--port <n>",
+      description: "port; 0 picks a free one",
+      example: "8080",
+      usual: "8080",
+      form: number(0, 65_535),
+    },
+    host: {
+      flags: "--host <address>",
+      description: "address to listen on; 0.0.0.0 makes the server accessible to others",
+      example: "0.0.0.0",
+      usual: "127.0.0.1",
+    },
+    tlsCert: {
+      flags: "--tls-cert <file>",
+      description: "PEM certificate chain: serve HTTPS; SIGHUP reads it again",
+      example: "/etc/ssl/notary/cert.pem",
+      path: "whole",
+    },
+    tlsKey: {
+      flags: "--tls-key <file>",
+      description: "PEM key of that certificate",
+      example: "/etc/ssl/notary/key.pem",
+      path: "whole",
+    },
+    passphraseFile: {
+      flags: "--passphrase-file <file>",
+      description: "file with the passphrase of the keys",
+      example: "/etc/attestry/passphrase",
+      path: "whole",
+      variable: "ATTESTRY_PASSPHRASE",
+      replaces: ["passphrase"],
+    },
+    passphrase: {
+      flags: "--no-passphrase",
+      description: "leave the keys unencrypted although others can reach the address",
+      example: "false",
+      replaces: ["passphraseFile"],
+    },
+    logLevel: {
+      flags: "--log-level <level>",
+      description: `structured log on standard error: ${logLevels.join(", ")}`,
+      example: "info",
+      usual: "warn",
+      form: { what: `one of ${logLevels.join(", ")}`, test: (text) => logLevels.some((level) => level === text) },
+    },
+  },
+};
+
+const clients: SettingGroup = {
+  title: "Proxies and clients",
+  rows: {
+    trustProxy: {
+      flags: "--trust-proxy <addresses>",
+      description:
+        "trust the X-Forwarded-For header of these proxies: IP addresses or CIDR ranges, separated by commas",
+      example: "127.0.0.1",
+      form: ipRange,
+      list: "commas",
+    },
+    clientCa: {
+      flags: "--client-ca <file>",
+      description: "PEM authorities of accepted client certificates (enroll each: attestry token add)",
+      example: "client-ca.pem",
+      path: "whole",
+    },
+    securityLog: {
+      flags: "--security-log <file>",
+      description: "sign-ins and refusals; - is standard error (default: DIR/security.log)",
+      example: "/var/log/attestry/security.log",
+      path: "whole",
+    },
+    alertsWithin: {
+      flags: "--alerts-within <addresses>",
+      description:
+        "also send alerts of registers to these private networks: IP addresses or CIDR ranges, separated by commas",
+      example: "10.0.0.0/8",
+      form: ipRange,
+      list: "commas",
+    },
+  },
+};
+
+const storage: SettingGroup = {
+  title: "Storage and audits",
+  rows: {
+    database: {
+      flags: "--database <url>",
+      description: "PostgreSQL or SQL Server for all that is stored, shared by notaries",
+      example: "!file /etc/attestry/database",
+      variable: "ATTESTRY_DATABASE",
+    },
+    join: {
+      flags: "--join <file>",
+      description: "take keys and settings from this file, if the folder has none",
+      example: "/etc/attestry/notary.join",
+      path: "whole",
+      variable: "ATTESTRY_JOIN",
+    },
+    auditEvery: {
+      flags: "--audit-every <hours>",
+      description: "audit everything that is stored at this interval; off: only on request",
+      example: "24",
+      usual: "24",
+      form: number(1, 8760, "off"),
+    },
+  },
+};
+
+const exceptions: SettingGroup = {
+  title: "Exceptional starts",
+  rows: {
+    serveOnly: {
+      flags: "--serve-only",
+      description: "serve an older copy of the log, and register nothing (docs/restore.md)",
+      example: "true",
+    },
+    clockIsRight: {
+      flags: "--clock-is-right",
+      description:
+        "confirm this machine's clock: after a long stop, or although the last checkpoint is from the future",
+      example: "true",
+      isForOneStart: true,
+    },
+    endPendingApplications: {
+      flags: "--end-pending-applications",
+      description: "move registers to this address or ledger although that ends what is pending",
+      example: "true",
+      isForOneStart: true,
+    },
+  },
+};
+
+type GroupName = "office" | "serving" | "clients" | "witnesses" | "anchoring" | "storage" | "pdf" | "exceptions";
+
+export const settingGroups: Readonly<Record<GroupName, SettingGroup>> = {
+  office,
+  serving,
+  clients,
+  witnesses,
+  anchoring,
+  storage,
+  pdf,
+  exceptions,
+};
+
+/** Every setting, by its name in the file, which is also its name among a command's options. */
+export const settings: ReadonlyMap<string, Setting> = new Map(
+  Object.values(settingGroups).flatMap(({ rows }) => Object.entries(rows)),
+);
+
+/** The file's sections. Each holds what the JSON file of its name holds, and that file's reader checks it. */
+export const sectionNames: readonly string[] = ["agency", "notices", "portal", "vault"];
