@@ -7,7 +7,7 @@ COPY . .
 RUN npm pack --pack-destination /tmp
 WORKDIR /opt/attestry
 # Without the local ledger, which is for trying out.
-RUN npm install --omit=optional --ignore-scripts /tmp/attestry-*.tgz
+RUN npm install --omit=optional --ignore-scripts /tmp/attestry-*.tgz && node_modules/.bin/attestry --version
 
 FROM node:${NODE_VERSION}-slim
 COPY --from=build /opt/attestry/ /opt/attestry/

@@ -54,7 +54,7 @@ const config: KnipConfig = {
         "installed/start.js",
         "test-kit/command-host.ts",
       ],
-      ignoreUnresolved: ["./main.js"], // the bundle, beside installed/start.js once it is packed
+      ignoreUnresolved: ["./main.js", "./launch.mjs"], // they are beside installed/start.js once it is packed
     },
     "packages/demo": {
       entry: ["build.ts", "samples/make-video.ts", "src/page/main.tsx"],

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { type ChildProcess, execFileSync, type SpawnSyncReturns, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, readlinkSync, symlinkSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { delimiter, dirname, join } from "node:path";
 import { createInterface } from "node:readline";
@@ -24,7 +24,8 @@ suite("attestry, installed in an empty folder", { skip: offline ?? false }, () =
       "@foundry-rs",
       "attestry",
     ]);
-    await works(folder);
+    await works(folder); // its notary is the first start, through the launcher for Node
+    assert.match(readlinkSync(join(folder, "node_modules/.bin/attestry")), /dist\/attestry$/);
     checkTypes(folder);
     asksForAddOns(folder);
     await t.test("the examples run after the tutorial, and obey the proxy variables", () => runExamples(folder));

@@ -1,6 +1,7 @@
+#!/usr/bin/env node
 // Starts attestry with the current Node. If that is too old, it uses a pinned version, which npm downloads once into
 // the user's cache. This file is plain JavaScript, because it must run on old versions of Node.
-import { spawn, spawnSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import {
   copyFileSync,
   existsSync,
@@ -14,14 +15,22 @@ import {
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { becomeNode, environmentFor, optionsFor, preferShell } from "./launch.mjs";
 
 const here = dirname(fileURLToPath(import.meta.url));
 const [major, minor] = process.versions.node.split(".").map(Number);
 // In earlier versions, SQLite's binding stores some empty blobs as NULL.
 const isRecent = major >= 26 || (major === 25 && minor >= 9) || (major === 24 && minor >= 15);
 
-if (isRecent) await import("./main.js");
-else runOn(pinnedNode());
+const args = process.argv.slice(2);
+const options = optionsFor(args[0]);
+
+preferShell(process.argv[1], join(here, "attestry"));
+if (isRecent && options.every((option) => process.execArgv.includes(option))) await import("./main.js");
+else {
+  const node = isRecent ? process.execPath : pinnedNode();
+  becomeNode(node, [...options, join(here, "main.js"), ...args], environmentFor(args[0]));
+}
 
 function pinnedNode() {
   const version = readFileSync(join(here, "runtime/version"), "utf8").trim();
@@ -62,19 +71,4 @@ function install(cache, folder) {
   } finally {
     rmSync(work, { recursive: true, force: true });
   }
-}
-
-function runOn(node) {
-  const args = process.argv.slice(2);
-  const isLong = ["up", "record", "demo", "guard"].includes(args[0]);
-  const options = isLong
-    ? readFileSync(join(here, `${args[0]}.options`), "utf8")
-        .trim()
-        .split(" ")
-    : [];
-  // The IPC channel lets a server notice that this parent process has ended, for whatever reason.
-  const stdio = ["inherit", "inherit", "inherit", "ipc"];
-  const child = spawn(node, [...options, join(here, "main.js"), ...args], { stdio });
-  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => child.kill(signal));
-  child.on("exit", (code, signal) => process.exit(code ?? (signal === "SIGINT" ? 130 : 1)));
 }
