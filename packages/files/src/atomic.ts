@@ -3,15 +3,17 @@
  * see the old content or the new, never a part.
  */
 import { randomBytes } from "node:crypto";
-import { closeSync, fsyncSync, linkSync, openSync, renameSync, unlinkSync, writeFileSync } from "node:fs";
-import { type FileHandle, open, rename, unlink, writeFile } from "node:fs/promises";
+import { closeSync, fsyncSync, linkSync, openSync, unlinkSync, writeFileSync } from "node:fs";
+import { type FileHandle, open, unlink, writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { makeFolder, syncFolder, syncFolderSync } from "./folder.ts";
+import { renameFile, renameFileSync, whileHeld, whileHeldSync } from "./held.ts";
+import { protectNew } from "./private.ts";
 
 type Content = string | Uint8Array;
 
 export interface AtomicOptions {
-  /** The file's permissions, as for `fs.open`. Default 0o666. */
+  /** The file's permissions, as for `fs.open`. Default 0o666. On Windows, one for the owner alone sets an access list. */
   readonly mode?: number | undefined;
   /** Missing folders are created with this mode. Without it, a missing folder is an error. */
   readonly folderMode?: number;
@@ -40,7 +42,7 @@ export async function writeAtomically(
   options: AtomicOptions = {},
 ): Promise<void> {
   const temporary = temporaryPath(path, options);
-  const remove = (): Promise<void> => unlink(temporary).catch(() => {}); // harmless: clean-up
+  const remove = (): Promise<void> => whileHeld(temporary, () => unlink(temporary)).catch(() => {}); // harmless: clean-up
   const create = (): Promise<FileHandle> => open(temporary, "wx", options.mode);
   if (options.soleWriter) await remove();
   try {
@@ -49,11 +51,12 @@ export async function writeAtomically(
         makeMissingFolder(path, error, options);
         return create();
       });
+      protectNew(temporary, options.mode);
       await writeFile(file, content);
       if (options.sync) await file.sync();
     }
     if (options.exclusive) nameExclusively(temporary, path);
-    else await rename(temporary, path);
+    else await renameFile(temporary, path);
   } catch (error) {
     await remove();
     throw error;
@@ -73,13 +76,14 @@ export function writeAtomicallySync(
   try {
     const descriptor = createSync(temporary, options);
     try {
+      protectNew(temporary, options.mode);
       if (typeof content === "function") content((piece) => writeFileSync(descriptor, piece));
       else writeFileSync(descriptor, content);
       if (options.sync) fsyncSync(descriptor);
     } finally {
       closeSync(descriptor);
     }
-    (options.exclusive ? nameExclusively : renameSync)(temporary, path);
+    (options.exclusive ? nameExclusively : renameFileSync)(temporary, path);
   } catch (error) {
     removeSync(temporary);
     throw error;
@@ -97,12 +101,12 @@ const withoutLinks = ["ENOSYS", "EPERM", "ENOTSUP"];
  */
 function nameExclusively(temporary: string, path: string): void {
   try {
-    linkSync(temporary, path);
+    whileHeldSync(path, () => linkSync(temporary, path), ["EBUSY"]);
   } catch (error) {
     if (!withoutLinks.includes((error as NodeJS.ErrnoException).code ?? "")) throw error;
     closeSync(openSync(path, "wx", 0o600));
     try {
-      renameSync(temporary, path);
+      renameFileSync(temporary, path);
     } catch (cause) {
       removeSync(path);
       throw cause;
@@ -142,7 +146,7 @@ function makeMissingFolder(path: string, error: unknown, { folderMode }: AtomicO
 
 function removeSync(path: string): void {
   try {
-    unlinkSync(path);
+    whileHeldSync(path, () => unlinkSync(path));
   } catch {
     // harmless: clean-up
     // The temporary file may never have been created, and a failure here must not hide the write's own error.

@@ -2,10 +2,12 @@
 import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, statSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { dirname } from "node:path";
+import { protectNew } from "./private.ts";
 
 /**
  * Creates a folder and its missing parents. Node's own option (`recursive`) loops forever on a file system that refuses
  * a new folder with ENOENT (missing parent), as /proc does.
+ * @param mode on Windows, one for the owner alone sets an access list, which all that is put into the folder inherits
  * @throws the system's error
  */
 export function makeFolder(path: string, mode = 0o777): void {
@@ -16,7 +18,9 @@ export function makeFolder(path: string, mode = 0o777): void {
     if ((error as NodeJS.ErrnoException).code !== "ENOENT" || existsSync(dirname(path))) throw error;
     makeFolder(dirname(path), mode);
     makeFolder(path, mode);
+    return;
   }
+  protectNew(path, mode);
 }
 
 /** Windows has no operation that syncs a folder, and refuses to open one. */

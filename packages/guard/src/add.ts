@@ -3,10 +3,10 @@
  * database has been checked.
  */
 import { hash, randomBytes } from "node:crypto";
-import { mkdtempSync, readdirSync, renameSync, rmSync } from "node:fs";
+import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
-import { makeFolder } from "@attestry/files";
+import { makeFolder, renameFileSync } from "@attestry/files";
 import type { Guard } from "./guard.ts";
 import { type Issuer, newestInLog } from "./log.ts";
 import { parseRule, type Settings, splitTable, type TableSettings, usage } from "./settings.ts";
@@ -142,7 +142,7 @@ async function setAside(folder: string, drivers: Drivers): Promise<void> {
     }
     if (settings?.publication !== undefined) await dropSlot(settings, drivers);
   });
-  renameSync(folder, `${folder}.${Date.now()}`);
+  renameFileSync(folder, `${folder}.${Date.now()}`);
 }
 
 /** Drops the guard's replication slot, if it has one. Its state stays, so rows can still be proved. */

@@ -1,6 +1,6 @@
 /** Runs `attestry record`: a device for each source, one connection to the notary, and one upload queue. */
 
-import { existsSync, renameSync } from "node:fs";
+import { existsSync } from "node:fs";
 import {
   type Attester,
   type Device,
@@ -22,6 +22,7 @@ import type { AttestryError } from "@attestry/core";
 import { createVaultClient } from "@attestry/core/client";
 import { every } from "@attestry/core/internal/every";
 import { pause } from "@attestry/core/retry";
+import { renameFileSync } from "@attestry/files";
 import type { ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
 import { type Output, plain } from "../terminal/output.ts";
@@ -136,7 +137,7 @@ function openOrRecover(openIt: () => Device, output: Output): Device {
     const path = data["path"];
     if (code !== "FATAL_CORRUPT" || typeof path !== "string") throw error;
     const movedTo = `${path}.damaged-${Date.now()}`;
-    for (const part of ["", "-wal", "-shm"]) if (existsSync(path + part)) renameSync(path + part, movedTo + part);
+    for (const part of ["", "-wal", "-shm"]) if (existsSync(path + part)) renameFileSync(path + part, movedTo + part);
     output.note(`${plain(message)} It is now ${plain(movedTo)}, and recording continues.`);
     return openIt();
   }

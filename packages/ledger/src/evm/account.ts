@@ -2,9 +2,11 @@
  * The account that sends anchors: a secp256k1 key in a file of 64 hexadecimal digits that only its owner can read. The
  * key never leaves this module, and appears in no error or log.
  */
+
 import { randomBytes } from "node:crypto";
-import { open, readFile, stat } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { AttestryError, decodeHex } from "@attestry/core";
+import { checkPrivate, writeAtomically } from "@attestry/files";
 import { type PrivateKeyAccount, privateKeyToAccount } from "viem/accounts";
 
 /** Signs transactions; exposes its `address`, but not its key. */
@@ -28,13 +30,7 @@ export async function createAccountFile(path: string): Promise<EvmAccount> {
   const key = randomBytes(32);
   const account = createAccount(key);
   try {
-    const file = await open(path, "wx", 0o600);
-    try {
-      await file.writeFile(`${key.toString("hex")}\n`);
-      await file.sync();
-    } finally {
-      await file.close();
-    }
+    await writeAtomically(path, `${key.toString("hex")}\n`, { mode: 0o600, sync: "content", exclusive: true });
   } catch (error) {
     throw fileError(error, path);
   }
@@ -45,13 +41,7 @@ export async function createAccountFile(path: string): Promise<EvmAccount> {
 export async function openAccountFile(path: string): Promise<EvmAccount> {
   let text: string;
   try {
-    const { mode } = await stat(path);
-    if (process.platform !== "win32" && (mode & 0o077) !== 0) {
-      throw new AttestryError(
-        "USAGE_FILE",
-        `Others can read or change ${path}. Restrict it to yourself: chmod 600 ${path}`,
-      );
-    }
+    checkPrivate(path);
     text = (await readFile(path, "utf8")).trim();
   } catch (error) {
     throw fileError(error, path);

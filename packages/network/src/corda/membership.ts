@@ -3,9 +3,10 @@
  * has accepted. An anchor needs more than half of the members, so a newcomer can anchor once that many have accepted
  * it.
  */
+
 import { sign, verify } from "node:crypto";
-import { rename } from "node:fs/promises";
 import { AttestryError, decodeBase64, encodeBase64 } from "@attestry/core";
+import { renameFile } from "@attestry/files";
 import { createFolder, type NetworkFolder, pathsOf } from "../folder.ts";
 import type { Membership } from "../kind.ts";
 import { type Card, notaryOf, parseCard, readCards } from "./cards.ts";
@@ -34,7 +35,7 @@ export const membership: Membership = {
     // A founder that left rejoins with new keys. Its old keys in this folder are moved aside, so that no node starts
     // with them.
     const keys = pathsOf(network.path).keys(member.name);
-    if (known === undefined && isHere(network.path, member.name)) await rename(keys, `${keys}.left-${Date.now()}`);
+    if (known === undefined && isHere(network.path, member.name)) await renameFile(keys, `${keys}.left-${Date.now()}`);
     await writeCard(network.path, card);
     return { decided: true, next: `${member.name} is on your network map. ${whatFollows(network, member.name)}` };
   },

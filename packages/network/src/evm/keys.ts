@@ -1,9 +1,11 @@
 /** Makes a member's keys, on its own machine, and its card: the public data that the other members get. */
+
 import { createECDH } from "node:crypto";
 import { existsSync } from "node:fs";
-import { mkdir, readFile, rename } from "node:fs/promises";
+import { mkdir, readFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { AttestryError } from "@attestry/core";
+import { renameFile } from "@attestry/files";
 import { createAccountFile } from "@attestry/ledger/evm";
 import { pathsOf, readJson, writeJson } from "../folder.ts";
 import type { Member } from "../plan.ts";
@@ -34,7 +36,7 @@ export async function replaceNodeKey(folder: string, member: string, name: strin
       `The keys of ${member} are not here. Run the command on the machine that has them.`,
     );
   }
-  if (existsSync(file)) await rename(file, `${file}.${Date.now()}.old`);
+  if (existsSync(file)) await renameFile(file, `${file}.${Date.now()}.old`);
   const node = await createNodeKey(file, name);
   const nodes = card.nodes.map((one) => (one.name === name ? node : one));
   const former = card.nodes.filter((one) => one.name === name).map(({ validator }) => validator);

@@ -1,11 +1,13 @@
 /** Programs in the user's cache. Each folder there appears whole, by one rename, or not at all. */
+
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
-import { mkdir, mkdtemp, rename, rm } from "node:fs/promises";
+import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { homedir } from "node:os";
 import { basename, join, resolve } from "node:path";
 import { promisify } from "node:util";
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { renameFile } from "@attestry/files";
 import { type DownloadOptions, download } from "./download.ts";
 import type { Release } from "./releases.ts";
 
@@ -31,7 +33,7 @@ export async function installFolder(
     scratch = await mkdtemp(join(cacheFolder(), ".installing-"));
     await mkdir(join(scratch, "new"));
     await make(join(scratch, "new"), scratch);
-    await rename(join(scratch, "new"), folder);
+    await renameFile(join(scratch, "new"), folder);
   } catch (cause) {
     // Another command may have installed it meanwhile.
     if (!existsSync(folder)) throw isAttestryError(cause) ? cause : explain(what.name, cause);

@@ -1,10 +1,12 @@
 /** Fetches a release and checks it. An interrupted download is kept, and continued the next time. */
+
 import { createHash } from "node:crypto";
 import { createReadStream, createWriteStream } from "node:fs";
-import { copyFile, readFile, rename, rm, stat } from "node:fs/promises";
+import { copyFile, readFile, rm, stat } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { AttestryError } from "@attestry/core";
+import { renameFile } from "@attestry/files";
 import type { Release } from "./releases.ts";
 
 export interface DownloadOptions {
@@ -50,7 +52,7 @@ export async function download(
   const expected = await findChecksum(release, source, from !== undefined);
   if (isUrl(source)) {
     await receive(source, partial, options);
-    await rename(partial, target);
+    await renameFile(partial, target);
   } else await copyFile(source, target).catch(explainMissing(source, `Put ${release.url} there.`));
   const hash = createHash(expected.algorithm);
   await pipeline(createReadStream(target), hash);

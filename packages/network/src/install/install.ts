@@ -1,8 +1,10 @@
 /** Installs the programs that trial networks run (`attestry install`), and finds the installed ones. */
+
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
-import { copyFile, mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";
+import { copyFile, mkdir, readdir, rm, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
+import { renameFile } from "@attestry/files";
 import { readCordapp } from "@attestry/ledger/corda";
 import { folderOf, installFolder, installRelease, runIn, untar } from "./cache.ts";
 import type { DownloadOptions } from "./download.ts";
@@ -92,7 +94,7 @@ async function installCorda(options: DownloadOptions): Promise<string> {
       await runIn(folder, tool("jar"), ["-xf", jar]);
       for (const own of (await readdir(folder)).filter((name) => name.startsWith("quasar-core-")))
         await rm(join(folder, own));
-      const newer = await installRelease(quasar, (file, to) => rename(file, join(to, "quasar.jar")), options);
+      const newer = await installRelease(quasar, (file, to) => renameFile(file, join(to, "quasar.jar")), options);
       await copyFile(join(newer, "quasar.jar"), join(folder, "quasar.jar"));
     },
     options,

@@ -1,10 +1,10 @@
 /** The data folder: the path of each file in it, and the administrator's token. */
 
 import { randomBytes } from "node:crypto";
-import { existsSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError, encodeBase64Url, isAttestryError } from "@attestry/core";
-import { makeFolder } from "@attestry/files";
+import { makeFolder, protect } from "@attestry/files";
 import { readPrivateFile, replacePrivateFile, writePrivateFile } from "../system/private-file.ts";
 import { systemReason } from "../system/system-reason.ts";
 import { databasePath } from "./database-path.ts";
@@ -120,6 +120,9 @@ export function dataFolder(folder: string): DataFolder {
 export function createDataFolder(folder: string): DataFolder {
   try {
     makeFolder(folder, 0o700);
+    // Windows has no umask, so files are private only if their folder is. One that holds other things is left alone.
+    if (process.platform === "win32" && (existsSync(join(folder, "keys")) || readdirSync(folder).length === 0))
+      protect(folder);
   } catch (cause) {
     const message = `The data folder ${folder} cannot be created: ${systemReason(cause)}. Name another: --data DIR.`;
     throw new AttestryError("USAGE_FILE", message, { cause });

@@ -1,8 +1,8 @@
 /** Files that nobody else may read: written atomically, and refused when others could have read or changed them. */
 
-import { readFile, stat } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { AttestryError, decodeSavedText } from "@attestry/core/signing";
-import { writeAtomically } from "@attestry/files";
+import { checkPrivate, writeAtomically } from "@attestry/files";
 import { systemReason } from "./system-reason.ts";
 
 const privately = { mode: 0o600, sync: "content-and-name" } as const;
@@ -46,13 +46,7 @@ export async function readSecretFile(path: string): Promise<string> {
 
 async function readPrivateBytes(path: string): Promise<Buffer> {
   try {
-    const { mode } = await stat(path);
-    if (process.platform !== "win32" && (mode & 0o077) !== 0) {
-      throw new AttestryError(
-        "USAGE_FILE",
-        `Others can read or change ${path}. Restrict it to yourself: chmod 600 ${path}`,
-      );
-    }
+    checkPrivate(path);
     return await readFile(path);
   } catch (error) {
     throw fileError(error, path, "read");

@@ -1,8 +1,10 @@
 /** Adds a snapshot of a notary, running or not, to its backup (docs/restore.md). */
-import { existsSync, mkdirSync, realpathSync, rmSync } from "node:fs";
+
+import { existsSync, realpathSync, rmSync } from "node:fs";
 import { basename, dirname, join, resolve, sep } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { AttestryError, decodeHex, encodeHex } from "@attestry/core";
+import { makeFolder } from "@attestry/files";
 import { dataFolder } from "../../folder/data-folder.ts";
 import { checkRestored, retire, retiredName, whyRetired } from "../../folder/folder-state.ts";
 import { noteBackup } from "../../folder/last-backup.ts";
@@ -73,7 +75,7 @@ export async function backUp(options: BackupOptions): Promise<BackupResult> {
   using held = new DisposableStack();
   if (isFinal) held.defer(lock(data, "The notary is running. Stop it before the final backup."));
   const scratch = join(options.scratch ?? data, "backup.tmp");
-  mkdirSync(scratch, { recursive: true, mode: 0o700 });
+  makeFolder(scratch, 0o700);
   held.defer(lock(scratch, `Another backup is using ${scratch}. Wait until it finishes.`));
   const copy = join(scratch, "copy");
   held.defer(() => rmSync(copy, { recursive: true, force: true }));

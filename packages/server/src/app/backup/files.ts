@@ -1,10 +1,10 @@
 /** Selects the files of a data folder that belong in a backup, and stores and restores them in chunks. */
 
-import { existsSync, mkdirSync, readdirSync, statSync } from "node:fs";
+import { existsSync, readdirSync, statSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { AttestryError } from "@attestry/core";
-import { syncFolderSync } from "@attestry/files";
+import { makeFolder, syncFolderSync } from "@attestry/files";
 import { lastBackupName } from "../../folder/last-backup.ts";
 import { readUpTo } from "../../vault/objects/fs-file.ts";
 import type { Repository } from "./repository/repository.ts";
@@ -55,7 +55,7 @@ export function isDatabase(folder: string, path: string): boolean {
 
 /** Creates the folders above a file, and returns its path. */
 export function preparePath(folder: string, path: string): string {
-  mkdirSync(dirname(join(folder, path)), { recursive: true, mode: 0o700 });
+  makeFolder(dirname(join(folder, path)), 0o700);
   return join(folder, path);
 }
 

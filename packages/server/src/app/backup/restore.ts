@@ -1,9 +1,9 @@
 /** Makes a new data folder, and perhaps a database, from a backup (docs/restore.md). */
 
-import { mkdirSync, readdirSync, rmSync } from "node:fs";
+import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
-import { syncFolderSync } from "@attestry/files";
+import { makeFolder, syncFolderSync } from "@attestry/files";
 import { createDataFolder, dataFolder } from "../../folder/data-folder.ts";
 import { restoringName, retire, retiredName, whyRetired } from "../../folder/folder-state.ts";
 import { checkOrigin } from "../../log/heads.ts";
@@ -147,7 +147,7 @@ function claimFolder(data: string, held: DisposableStack): void {
       "CONFLICT_EXISTS",
       `${data} is not empty, and a restore never overwrites files. Choose a new folder.`,
     );
-  mkdirSync(join(data, restoringName), { recursive: true, mode: 0o700 });
+  makeFolder(join(data, restoringName), 0o700);
   syncFolderSync(data);
   held.defer(lock(join(data, restoringName), `Another restore is writing to ${data}.`));
   for (const name of names)

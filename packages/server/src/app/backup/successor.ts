@@ -3,7 +3,8 @@
  * a fork of the old log. It has the same entries at the same indexes, so that vault objects, registers and
  * administrative actions stay valid.
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from "node:fs";
+
+import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import {
@@ -16,6 +17,7 @@ import {
   sha256,
   signStatement,
 } from "@attestry/core";
+import { renameFileSync } from "@attestry/files";
 import { actionSubject } from "../../access/action-event.ts";
 import { type NotaryIssuer, openNotaryIssuer } from "../../access/notary-issuer.ts";
 import { encodeMark, encodeMarkFile, markContentType, readNotaryMark } from "../../access/notary-mark.ts";
@@ -63,7 +65,7 @@ export async function beginSuccessor(
       "The snapshot's entries are damaged. Restore an earlier one: --snapshot N.",
     );
   for (const path of ofOrigin.map((name) => join(data, name)))
-    if (existsSync(path)) renameSync(path, join(archive, basename(path)));
+    if (existsSync(path)) renameFileSync(path, join(archive, basename(path)));
   await signAgain(data, archive, old, origin, await openLogKeys(folder.keys, { passphrase, create: false }));
 
   await using opened = new AsyncDisposableStack();

@@ -4,6 +4,7 @@ import { X509Certificate } from "node:crypto";
 import fs from "node:fs";
 import { basename, join } from "node:path";
 import { isAttestryError } from "@attestry/core";
+import { exposureOf } from "@attestry/files";
 import { readSignInConfig } from "../../access/sign-in-config.ts";
 import { openAccessStore } from "../../access/sql-store.ts";
 import { writeAheadFiles } from "../../db/sqlite/write-ahead.ts";
@@ -29,19 +30,25 @@ import { type Checks, checkExpiry, daysUntil, fail, pass, type Result, warn } fr
 
 export const folderChecks: Checks<DataFolder> = {
   permissions({ folder, keys, adminToken }) {
-    if (process.platform === "win32") throw new Error("Windows uses access control lists. Review them yourself.");
     const inside = (path: string): string[] => fs.readdirSync(path).map((name) => join(path, name));
     const factsOf = (path: string) => fs.statSync(path, { throwIfNoEntry: false });
-    const open = [adminToken, ...inside(keys)].filter((path) => ((factsOf(path)?.mode ?? 0) & 0o077) !== 0);
+    // On Windows the databases have the folder's access list.
+    const secrets = [...(process.platform === "win32" ? [folder] : []), adminToken, ...inside(keys)];
+    const exposures = secrets.filter(fs.existsSync).map((path) => ({ path, ...exposureOf(path) }));
     const owner = fs.statSync(keys).uid;
     const own = inside(folder).filter((path) => /\.(db(-wal|-shm)?|mark|log|time)$/.test(path));
     const foreign = [...own, ...inside(keys)].filter((path) => (factsOf(path)?.uid ?? owner) !== owner);
     const results = [
-      ...open.map((path) => fail(`Others can read or change ${path}.`, "Restrict it with chmod go=.")),
+      ...exposures.flatMap((one) =>
+        one.state === "open" ? [fail(`Others can read or change ${one.path}.`, `Restrict it: ${one.cure}`)] : [],
+      ),
       ...foreign.map((path) =>
         fail(`${path} belongs to another user.`, `Fix it with chown ${owner}, and run commands as that user.`),
       ),
     ];
+    const unknown = exposures.find(({ state }) => state === "unknown");
+    if (results.length === 0 && unknown !== undefined)
+      throw new Error(`The access list of ${unknown.path} cannot be read. Review it yourself.`);
     return results.length > 0 ? results : pass("Only the notary's user can read the keys.");
   },
 

@@ -4,7 +4,7 @@
  */
 
 import { existsSync } from "node:fs";
-import { rename, rm } from "node:fs/promises";
+import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import {
   AttestryError,
@@ -19,6 +19,7 @@ import {
   signStatement,
   thumbprintUri,
 } from "@attestry/core";
+import { renameFile } from "@attestry/files";
 import { type DataFolder, dataFolder } from "../../folder/data-folder.ts";
 import { whyRetired } from "../../folder/folder-state.ts";
 import { listKeyFiles, openOrCreateSigner } from "../../keys/file-signer.ts";
@@ -152,6 +153,6 @@ async function forgetStolen({ missingCheckpoint }: DataFolder, previousKey: stri
   await rm(previousKey, { force: true });
   if (!existsSync(missingCheckpoint)) return undefined;
   const movedTo = `${missingCheckpoint}.by-stolen-keys`;
-  await rename(missingCheckpoint, movedTo);
+  await renameFile(missingCheckpoint, movedTo);
   return movedTo;
 }

@@ -4,9 +4,10 @@
  */
 
 import { existsSync } from "node:fs";
-import { readFile, rename, rm } from "node:fs/promises";
+import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError, isAttestryError, type PublicKey } from "@attestry/core";
+import { renameFile } from "@attestry/files";
 import { adminTokenEnding } from "../../access/admin-token.ts";
 import { readLateEndings, writeLateEndings } from "../../access/late-endings.ts";
 import { localPrincipal } from "../../access/roles.ts";
@@ -64,7 +65,7 @@ export async function retireTimeStampKeys(data: string): Promise<string> {
     throw new AttestryError("NOT_FOUND", "The notary's time stamp authority has no keys yet: it has made no stamp.");
   for (const name of ["tsa.pem", "tsa-root.pem"]) await rm(join(folder.keys, name), { force: true });
   const movedTo = join(folder.keys, `tsa-until-${new Date().toISOString().replace(/[-:]|\.\d+/g, "")}.crt`);
-  await rename(certificates, movedTo); // last, so that an interrupted call can be repeated
+  await renameFile(certificates, movedTo); // last, so that an interrupted call can be repeated
   return movedTo;
 }
 

@@ -1,12 +1,11 @@
 /**
  * A repair saves what it replaces in `evidence/` of the data folder: rows as JSON lines, and whole files beside them.
  */
-import { renameSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { encodeHex } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
-import { makeFolder, syncFolder } from "@attestry/files";
+import { makeFolder, renameFileSync, syncFolder } from "@attestry/files";
 import type { SaveEvidence } from "../../db/mending.ts";
 
 export interface Evidence {
@@ -55,7 +54,7 @@ export function createEvidence(data: string): Evidence {
       const name = relative(data, file);
       const target = `${stem}-${name.replace(/[\\/]/g, "-")}`;
       await saveRow("files", { file: name, keptAs: relative(data, target) });
-      renameSync(file, target);
+      renameFileSync(file, target);
       await syncFolder(folder);
     },
   };

@@ -4,10 +4,10 @@
  * `.part` and `.map` appended (see `fs-draft.ts`); a rename completes it. Only the owner can access the files.
  */
 
-import { mkdir, open, readdir, rename, stat, unlink } from "node:fs/promises";
+import { mkdir, open, readdir, stat, unlink } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
-import { syncFolder } from "@attestry/files";
+import { renameFile, syncFolder } from "@attestry/files";
 import { createDrafts, type DraftPaths, newAlignedMemory, readDraft } from "./fs-draft.ts";
 import { readUpTo } from "./fs-file.ts";
 import { readMap } from "./fs-map.ts";
@@ -118,7 +118,7 @@ async function makeWhole(id: string, paths: ObjectPaths, segments: number): Prom
   }
   await whereThereIs(async () => {
     await cutTo(paths.part, size);
-    await rename(paths.part, paths.whole);
+    await renameFile(paths.part, paths.whole);
   });
 }
 

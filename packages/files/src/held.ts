@@ -1,0 +1,53 @@
+/**
+ * Files that another program holds open. On Windows a virus scanner, the indexer or a backup opens each new file for a
+ * moment, and until it lets go the file cannot be renamed, replaced or deleted.
+ */
+import { renameSync } from "node:fs";
+import { rename } from "node:fs/promises";
+import { backOff, retry } from "@attestry/core/retry";
+
+/** Windows reports a held file with the same codes as a missing permission. */
+const heldCodes: readonly string[] = ["EPERM", "EACCES", "EBUSY"];
+/** The waits between so many attempts add up to five seconds. */
+const attempts = 26;
+/** Paths that were still held after the last wait. A server that writes one often must not stall each time. */
+const givenUp = new Set<string>();
+
+function waitAfter(path: string, error: unknown, failures: number, codes: readonly string[]): number | undefined {
+  const isHeld = process.platform === "win32" && codes.includes((error as NodeJS.ErrnoException).code ?? "");
+  if (!isHeld || givenUp.has(path)) return undefined;
+  if (failures < attempts) return backOff(failures, 5, 250);
+  givenUp.add(path);
+  return undefined;
+}
+
+/** Calls `change` again, for up to five seconds, while Windows says that a file is in use. @throws its last error */
+export async function whileHeld(path: string, change: () => Promise<void>): Promise<void> {
+  await retry(change, (error, failures) => waitAfter(path, error, failures, heldCodes));
+  givenUp.delete(path);
+}
+
+/** The synchronous form of `whileHeld`. @param codes the errors that mean "in use" */
+export function whileHeldSync(path: string, change: () => void, codes: readonly string[] = heldCodes): void {
+  for (let failures = 1; ; failures++) {
+    try {
+      change();
+      givenUp.delete(path);
+      return;
+    } catch (error) {
+      const wait = waitAfter(path, error, failures, codes);
+      if (wait === undefined) throw error;
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, wait);
+    }
+  }
+}
+
+/** Renames a file or folder, and waits as `whileHeld` does. @throws the system's error */
+export function renameFile(from: string, to: string): Promise<void> {
+  return whileHeld(to, () => rename(from, to));
+}
+
+/** The synchronous form of `renameFile`. */
+export function renameFileSync(from: string, to: string): void {
+  whileHeldSync(to, () => renameSync(from, to));
+}
