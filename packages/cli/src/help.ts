@@ -31,6 +31,8 @@ Settings (options take precedence):
 
 /** The examples under a command's help: pairs of a command line and what it does. */
 export function examples(...pairs: readonly (readonly [command: string, meaning: string])[]): string {
-  const lines = pairs.map(([command, meaning]) => `  ${command}\n      ${meaning}`);
+  // Double quotes work in every shell; cmd does not know single ones.
+  const portable = (command: string): string => command.replace(/(?<= )'([^']*)'(?= |$)/g, '"$1"');
+  const lines = pairs.map(([command, meaning]) => `  ${portable(command)}\n      ${meaning}`);
   return `\nExamples:\n${lines.join("\n")}\n`;
 }

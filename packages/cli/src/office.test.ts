@@ -1,7 +1,7 @@
 /** Tests a clerk's daily tasks: input from typical office folders and lists, and output for a case file. */
 import assert from "node:assert/strict";
 import { hash } from "node:crypto";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { parseTrustFile, verify as verifyProof } from "@attestry/core";
@@ -71,6 +71,40 @@ test("in a folder, .git and exclusions are skipped and listed, and the output ca
   assert.deepEqual([refreshed.code, refreshed.values.map(({ proof }) => proof)], [0, ["s/a.proof", "s/in/b.proof"]]);
   const watched = await runJson(["watch", "s", "--once", "--settle", "1", ...exclude, ...notaryArgs], here);
   assert.deepEqual([watched.code, watched.values.filter(({ status }) => status === "notarized")], [0, []]);
+});
+
+test("an exclusion may be a full path, and one that skips nothing is reported", async () => {
+  const here = folder("full [1]", ["fin/a", "fin/temporary/t", "fin/old/b.tmp", "fin/in/temporary/kept", "c"]);
+  const link = join(here.home, "link");
+  symlinkSync(here.home, link);
+  const patterns = [`${link}/fin/temporary/`, join(here.home, "fin/old/*.tmp"), join(here.home, "a"), "*.bak"];
+  const exclude = patterns.flatMap((pattern) => ["--exclude", pattern]);
+  const made = await runJson(["notarize", "fin", "fin/temporary/t", ...exclude, ...notaryArgs], here);
+  assert.deepEqual(
+    made.values.map(({ file }) => file),
+    ["fin/a", "fin/in/temporary/kept"],
+  );
+  const reported = (text: string): string[] => text.match(/(?<=--exclude ").*(?=" matches nothing)/g) ?? [];
+  assert.deepEqual([made.code, reported(made.stderr)], [0, patterns.slice(2)]);
+  const relative = ["--exclude", "./fin/temporary", "--exclude", "fin/old", "--exclude", "*.bak"];
+  const checked = await run(["verify", join(here.home, "fin"), "--offline", ...relative], here);
+  assert.deepEqual([checked.code, reported(checked.stderr)], [0, ["*.bak"]]);
+});
+
+test("a value in single quotes, as cmd passes it on, is refused before anything is registered", async () => {
+  const here = folder("quotes", ["s/a", "s/draft.tmp"]);
+  const before = await treeSize();
+  for (const [args, cure] of [
+    [["notarize", "s", "--exclude", "'*.tmp'"], '"*.tmp"'],
+    [["notarize", "s/a", "--subject='2026-17'"], '"2026-17"'],
+    [["notarize", "s/a", "'s/my", "own", "file'"], '"s/my own file"'],
+    [["register", "apply", "births", "new", "declare", "--set", "name='Ana", "O'Neil'"], `"Ana O'Neil"`],
+  ] as const) {
+    const { code, stderr } = await run([...args, ...notaryArgs], here);
+    assert.deepEqual([code, stderr.endsWith(`Use double quotes: ${cure}\n`)], [2, true], stderr);
+  }
+  assert.equal(await treeSize(), before);
+  assert.equal((await run(["notarize", "s/a", "--subject", "'t Hooft's 'a'", ...notaryArgs], here)).code, 0);
 });
 
 test("--list gives each file its record number, from a table as a spreadsheet saves it", async () => {

@@ -2,6 +2,7 @@
  * Runs commands: finds the requested one, loads only its module, and maps its result to an exit code: 0 done or
  * verified, 1 a negative verdict, 2 usage, 3 unknown.
  */
+
 import { AttestryError } from "@attestry/core/errors";
 import { Command, CommanderError, Help } from "commander";
 import packageJson from "../package.json" with { type: "json" };
@@ -11,6 +12,7 @@ import { tour } from "./help.ts";
 import { interrupt } from "./interrupt.ts";
 import { useProxyFromEnvironment } from "./settings/proxy.ts";
 import { createOutput, plain, printError, writeOut } from "./terminal/output.ts";
+import { refuseSingleQuotes } from "./terminal/single-quotes.ts";
 
 interface Entry {
   readonly name: string;
@@ -101,6 +103,7 @@ async function run(args: readonly string[]): Promise<number> {
     const name = args.find((arg) => !arg.startsWith("-"));
     if (args.length === 0) return await run(["--help"]);
     if (args[0] === "help") return await run([...args.slice(1), "--help"]);
+    refuseSingleQuotes(args);
     const entry = commands.find((command) => command.name === name || (name !== undefined && command.alias === name));
     const program = createProgram();
     for (const command of commands) if (command !== entry) program.command(command.name).summary(command.summary);

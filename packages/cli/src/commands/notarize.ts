@@ -1,4 +1,5 @@
 /** `attestry notarize`: hashes and signs files, registers the statements, and writes each proof. */
+
 import { basename, join } from "node:path";
 import { AttestryError, encodeHex, manifestName, type Relation, tidyText } from "@attestry/core";
 import type { Command } from "commander";
@@ -6,6 +7,7 @@ import { action, type Context, type ExitCode } from "../command.ts";
 import { excludeOption } from "../files/exclude.ts";
 import { hashStandardInput } from "../files/hash-file.ts";
 import { readProof, relationTo } from "../files/proof.ts";
+import { reportUnmatched } from "../files/unmatched.ts";
 import { type FoundFile, standardInput, type WalkEvents, walkFiles } from "../files/walk.ts";
 import { checkWritable } from "../files/writable.ts";
 import { writeFileWhole } from "../files/write-file.ts";
@@ -107,7 +109,7 @@ export function configure(command: Command): void {
         "attestry notarize --store video/ --record-class bodycam --purpose 'case 2026-1187'",
         "also stores the files in the vault; run it again after an interruption",
       ],
-      ["cat deed.pdf | attestry notarize - > deed.pdf.proof", "from standard input; the proof goes to standard output"],
+      ["attestry notarize - < deed.pdf > deed.pdf.proof", "from standard input; the proof goes to standard output"],
     ),
   );
   action<Options>(command, (context, options, paths) => notarize(context, options, paths as readonly string[]));
@@ -122,6 +124,7 @@ async function notarize(context: Context, options: Options, paths: readonly stri
   const manifests = options.manifest ? await import("../notarize/manifest.ts") : undefined;
   manifests?.checkManifestFolder(paths[0] ?? "");
   if (paths[0] === standardInput && options.out !== undefined) checkWritable(join(options.out, inputProof));
+  await reportUnmatched(paths, options.exclude, output);
   const { supersedes, reason = "" } = options;
   const earlier = supersedes === undefined ? undefined : readProof(supersedes);
   const relation = earlier && relationTo(earlier, "supersedes", reason);

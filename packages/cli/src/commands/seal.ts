@@ -1,4 +1,5 @@
 /** `attestry seal`: notarizes PDFs, and writes a copy of each with its proof inside. */
+
 import { statSync } from "node:fs";
 import { join, resolve, sep } from "node:path";
 import { AttestryError, encodeHex, tidyText } from "@attestry/core";
@@ -9,6 +10,7 @@ import { action, type Context, type ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
 import { excludeOption } from "../files/exclude.ts";
 import { readSealedPdf } from "../files/pdf.ts";
+import { reportUnmatched } from "../files/unmatched.ts";
 import { type FoundFile, walkFiles } from "../files/walk.ts";
 import { fileIdentity } from "../files/write-file.ts";
 import { examples } from "../help.ts";
@@ -72,6 +74,7 @@ async function seal({ output }: Context, options: Options, paths: readonly strin
     if (output.json) output.value({ file, status: "failed", error: { code: error.code, message: error.message } });
     else printError(error, output);
   };
+  await reportUnmatched(paths, options.exclude, output);
   // The list is complete before anything is written, since the copies may go into the same folders.
   const found = await Array.fromAsync(
     walkFiles(paths, { onProblem: fail, onSkipped() {} }, undefined, options.exclude),

@@ -9,6 +9,7 @@ import { action, type Context, type ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
 import { excludeOption } from "../files/exclude.ts";
 import { orExported, proofAmong } from "../files/proof.ts";
+import { reportUnmatched } from "../files/unmatched.ts";
 import { type FoundFile, standardInput, walkFiles } from "../files/walk.ts";
 import { examples } from "../help.ts";
 import { type HashedExhibit, judgeFile, type ProofLocation } from "../library/judge-file.ts";
@@ -79,7 +80,7 @@ export function configure(command: Command): void {
       ["attestry verify deed.pdf", "with deed.pdf.proof; asks the notary for later statements"],
       ["attestry verify deed.pdf --offline --trust court.json", "for a court's expert: no network, and agreed trust"],
       ["attestry verify scans/ --proof proofs --json", "a whole folder; JSON for a script"],
-      ["cat deed.pdf | attestry verify - --proof deed.pdf.proof", "from standard input"],
+      ["attestry verify - --proof deed.pdf.proof < deed.pdf", "from standard input"],
     )}\nExit codes: 0 all verified · 1 a negative verdict · 2 wrong usage or an unreadable file · 3 unknown\n`,
   );
   action<Options>(command, (context, options, paths) => verifyPaths(context, options, paths as readonly string[]));
@@ -154,6 +155,7 @@ async function verifyFiles(
   verifying: VerifyContext,
   output: Output,
 ): Promise<ExitCode> {
+  await reportUnmatched(paths, exclude, output);
   const inDetail = isOneFile(paths);
   const progress = createProgress("Verifying", !output.json);
   const summary = createSummary(verifying.trust !== undefined);

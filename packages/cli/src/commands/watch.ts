@@ -1,4 +1,5 @@
 /** `attestry watch`: notarizes new files in a folder. */
+
 import { statSync } from "node:fs";
 import { AttestryError } from "@attestry/core";
 import { checkClock } from "@attestry/core/client";
@@ -6,6 +7,7 @@ import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { fileError } from "../errors.ts";
 import { excludeOption } from "../files/exclude.ts";
+import { reportUnmatched } from "../files/unmatched.ts";
 import { examples } from "../help.ts";
 import type { Connection } from "../notarize/notarize.ts";
 import { createRunSummary } from "../notarize/output.ts";
@@ -54,6 +56,7 @@ export function configure(command: Command): void {
 async function watch(context: Context, options: Options, folder: string): Promise<ExitCode> {
   const { output } = context;
   checkFolder(folder);
+  await reportUnmatched([folder], options.exclude, output);
   const quiet = wholeNumber(options.settle, "--settle", 1, 3600) * 1000;
   const server = serverUrl(options.server);
   const data = dataFolder(options.data);

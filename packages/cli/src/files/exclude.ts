@@ -1,26 +1,57 @@
 /** The option `--exclude`: patterns of files and folders to skip when folders are searched. */
-import { basename, dirname, matchesGlob, normalize } from "node:path";
+import { existsSync, realpathSync } from "node:fs";
+import { basename, dirname, isAbsolute, join, matchesGlob, normalize, relative, resolve, sep } from "node:path";
 
 export const excludeOption: readonly [string, string, (pattern: string, before?: readonly string[]) => string[]] = [
   "--exclude <pattern>",
-  "skip files and folders with this name or path, such as '*.tmp'; may be repeated",
+  'skip files and folders with this name or path, such as "*.tmp"; may be repeated',
   (pattern, before = []) => [...before, pattern],
 ];
 
-/** Whether a pattern matches the path or its base name, ignoring case and Unicode normalization. */
-export function isExcluded(path: string, patterns: readonly string[]): boolean {
-  return patterns.some((pattern) => [path, basename(path)].some((one) => matchesGlob(folded(one), folded(pattern))));
+/**
+ * The patterns that match a path, its name, or the place that it leads to, ignoring case and Unicode normalization.
+ * @param below the same path, from the folder that is searched
+ */
+export function excluding(path: string, patterns: readonly string[], below: string = path): string[] {
+  return patterns.filter(
+    (pattern) => [path, below, basename(path)].some((one) => matches(one, pattern)) || leadsTo(pattern, path),
+  );
 }
 
-/** Whether the path, or one of the folders that contain it, is excluded (see `isExcluded`). */
-export function isInExcluded(path: string, patterns: readonly string[]): boolean {
-  return dirname(path) !== path && (isExcluded(path, patterns) || isInExcluded(dirname(path), patterns));
+/** As `excluding`, for the path and each folder in it. */
+export function excludingFolders(path: string, patterns: readonly string[]): string[] {
+  return dirname(path) === path ? [] : [...excluding(path, patterns), ...excludingFolders(dirname(path), patterns)];
+}
+
+/** A name that contains brackets also matches itself. */
+function matches(path: string, pattern: string): boolean {
+  return folded(path) === folded(pattern) || matchesGlob(folded(path), folded(pattern));
+}
+
+/** Whether a pattern that is a path names this item or a folder above it, however either of them is spelled. */
+function leadsTo(pattern: string, path: string): boolean {
+  if (basename(pattern) === pattern.replace(/[\\/]$/, "")) return false;
+  // The folders that exist are compared as they are, since their names may look like patterns.
+  const [folder, rest] = splitAtExisting(resolve(pattern));
+  // From the current folder, "**/old" would also match the folders above the one that is searched.
+  if (!isAbsolute(pattern) && pattern.startsWith("*")) return false;
+  const inside = relative(folded(folder), folded(join(...splitAtExisting(resolve(path)))));
+  if (inside.startsWith("..") || isAbsolute(inside)) return false;
+  const parts = inside.split(sep);
+  return inside !== "" && parts.some((_, at) => matches(parts.slice(0, at + 1).join(sep), rest));
+}
+
+/** The nearest existing folder above a full path, without links, and the rest of the path. */
+function splitAtExisting(path: string): [folder: string, rest: string] {
+  let folder = dirname(path);
+  while (!existsSync(folder) && dirname(folder) !== folder) folder = dirname(folder);
+  return [existsSync(folder) ? realpathSync.native(folder) : folder, relative(folder, path)];
 }
 
 /** Normalizes a name, and replaces its dots with a look-alike, since `*` does not match a leading dot. */
 function folded(path: string): string {
   return normalize(path)
-    .replace(/[\\/]$/, "")
+    .replace(/(?<=[^:])[\\/]$/, "")
     .normalize("NFC")
     .toLowerCase()
     .replaceAll(".", "\u2024");

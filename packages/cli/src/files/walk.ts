@@ -13,7 +13,7 @@ import { AttestryError, decodeSavedText, isProofFileName, whyLitter } from "@att
 import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import { fileError } from "../errors.ts";
 import { inBagProofs, outOfBagProofs } from "./bag.ts";
-import { isExcluded, isInExcluded } from "./exclude.ts";
+import { excluding, excludingFolders } from "./exclude.ts";
 import { proofLocations } from "./proof-location.ts";
 
 export interface FoundFile {
@@ -32,6 +32,8 @@ export interface WalkEvents {
   onProblem(path: string, error: AttestryError): void;
   /** Called for a path that is skipped on purpose. */
   onSkipped(path: string, why: string): void;
+  /** Called with the patterns of `exclude` that skip a path. */
+  onExcluded?(patterns: readonly string[]): void;
   /** Called for each proof in a folder, including earlier ones such as FILE.proof.1. */
   onProof?(proof: string): void;
   /** Called for each item inside a folder that is skipped because of its name, unless `exclude` matches it. */
@@ -153,7 +155,7 @@ function* oneFile(path: string, found: Stats, events: Search): Generator<FoundFi
   if (!found.isFile()) events.onProblem(path, notRegular(path));
   else if (unfinished.test(basename(path)) || isProof(path, (name) => existsSync(join(dirname(path), name))))
     events.onSkipped(path, "it is a proof file");
-  else if (isInExcluded(path, events.exclude)) events.onSkipped(path, excluded);
+  else if (isExcluded(excludingFolders(path, events.exclude), events)) events.onSkipped(path, excluded);
   else yield { path, relative: basename(path) };
 }
 
@@ -173,7 +175,7 @@ async function* walkFolder(root: string, below: string, events: Search): AsyncGe
   const names = new Set(files.map(({ name }) => name.normalize("NFC")));
   const isThere = (name: string): boolean => names.has(name.normalize("NFC"));
   const isUnwanted = (relative: string): boolean =>
-    events.exclude.length > 0 && [relative, join(root, relative)].some((path) => isExcluded(path, events.exclude));
+    events.exclude.length > 0 && isExcluded(excluding(join(root, relative), events.exclude, relative), events);
   const tellOfProof = (relative: string): void => {
     const [path, file] = [join(root, relative), fileOf(relative)];
     events.onProof?.(path);
@@ -195,6 +197,11 @@ async function* walkFolder(root: string, below: string, events: Search): AsyncGe
     else if (!isProof(path, isThere)) yield { path, relative };
     else tellOfProof(relative);
   }
+}
+
+function isExcluded(patterns: readonly string[], events: WalkEvents): boolean {
+  if (patterns.length > 0) events.onExcluded?.(patterns);
+  return patterns.length > 0;
 }
 
 function sharedFixture(path: string): AttestryError {

@@ -1,7 +1,9 @@
 /** A command's output: answers on standard output, notes and progress on standard error, or JSON on request. */
+
 import { writeSync } from "node:fs";
 import { stripVTControlCharacters, styleText } from "node:util";
 import type { AttestryError } from "@attestry/core";
+import { quoteWord } from "@attestry/files/internal/quote";
 import { fileError } from "../errors.ts";
 
 type Style = Parameters<typeof styleText>[0];
@@ -68,10 +70,9 @@ export function plain(text: string): string {
   return stripVTControlCharacters(text).replace(/[\p{Cc}\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu, "\ufffd");
 }
 
-/** A path quoted for a shell, for suggested commands. */
+/** A path quoted for this system's shells, for suggested commands. */
 export function quoted(path: string): string {
-  if (path.startsWith("-")) return quoted(`./${path}`);
-  return /^[\w@%+=:,./-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`;
+  return quoteWord(path.startsWith("-") ? `./${path}` : path);
 }
 
 export function printError(error: AttestryError, output: Output): void {

@@ -3,7 +3,7 @@ import { globSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { encodeHex, isAttestryError, type ProofFile } from "@attestry/core";
 import { outOfBagProofs } from "../files/bag.ts";
-import { isInExcluded } from "../files/exclude.ts";
+import { excludingFolders } from "../files/exclude.ts";
 import { readProof } from "../files/proof.ts";
 import type { FileReport } from "./verification.ts";
 
@@ -24,7 +24,7 @@ export function createInventory(proofs: string | undefined, exclude: readonly st
   const contents = new Set<string>();
   const used = new Set<string>();
   const lone = new Set<string>();
-  const isWanted = (proof: string): boolean => !isInExcluded(proof.slice(0, -".proof".length), exclude);
+  const isWanted = (proof: string): boolean => excludingFolders(proof.slice(0, -".proof".length), exclude).length === 0;
   return {
     addFile(proof, digest) {
       if (proofs !== undefined) used.add(resolve(proof));
