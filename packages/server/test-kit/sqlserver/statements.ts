@@ -12,6 +12,7 @@ import { sharedSchemas } from "../../src/app/schemas.ts";
 import { prepareTables, sharedTables } from "../../src/db/shared/tables.ts";
 import type { AnyTables, Sql } from "../../src/db/sql/schema.ts";
 import { rollback } from "../../src/db/sqlserver/database.ts";
+import { plantedQueries } from "../../src/db/sqlserver/planted.ts";
 import { issuersSchema } from "../../src/log/issuers/schema.ts";
 import { issuerStore } from "../../src/log/issuers/sql-store.ts";
 import { apply } from "../../src/log/state/repair.ts";
@@ -37,7 +38,7 @@ import { recordingDatabase } from "./recorder.ts";
 import { registerStatements } from "./register-statements.ts";
 
 export async function allStatements(): Promise<NamedStatement[]> {
-  const fixed = { log: logSql, transaction: { rollback } };
+  const fixed = { log: logSql, transaction: { rollback }, planted: plantedQueries };
   const named = Object.entries(fixed).flatMap(([part, statements]) =>
     Object.entries(statements).flatMap(([name, text]) =>
       typeof text === "string" ? [{ name: `${part} ${name}`, text }] : [],

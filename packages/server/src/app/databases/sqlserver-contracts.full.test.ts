@@ -3,6 +3,7 @@
  * packages/server/src/app/databases/sqlserver-contracts.full.test.ts`. All in one file, since its tests share one
  * database and must run one at a time.
  */
+import assert from "node:assert/strict";
 import { test } from "node:test";
 import { testIssuerStore } from "../../../test-kit/issuers/issuer-store.contract.ts";
 import { testLogStore } from "../../../test-kit/log/log-store.contract.ts";
@@ -16,6 +17,7 @@ import { testCatalogue } from "../../../test-kit/vault/catalogue.contract.ts";
 import { testObjectStore } from "../../../test-kit/vault/object-store.contract.ts";
 import { createProxy } from "../../../test-kit/vault/proxy.ts";
 import { testTampering } from "../../../test-kit/vault/tampering.contract.ts";
+import { describePlanted, findPlanted, removePlanted } from "../../db/planted.ts";
 import { sharedTables } from "../../db/shared/tables.ts";
 import { openDatabase } from "../../db/sqlserver/database.ts";
 import { openIssuerStore } from "../../log/issuers/sql-store.ts";
@@ -70,6 +72,24 @@ testObjectStore(
 
 testNotaries(name, emptyDatabase, skip);
 testSharedRegisters(name, emptyDatabase, skip);
+
+test("SQL Server: triggers and their like are named and removed", { skip: skip ?? false }, async (t) => {
+  const url = await emptyDatabase();
+  await (await openIn(url, openCatalogue)).close();
+  const database = await openDatabase(url);
+  t.after(() => database.close());
+  assert.deepEqual(await findPlanted(database), []);
+  await sql(
+    "CREATE TRIGGER attestry.[ke]]ep] ON attestry.vault_label INSTEAD OF DELETE AS RETURN",
+    "CREATE VIEW attestry.peek AS SELECT id FROM attestry.vault_object",
+    "CREATE SYNONYM attestry.alias FOR attestry.vault_object",
+  );
+  const found = await findPlanted(database);
+  const named = ['the trigger "ke]ep" on the table vault_label', 'the view "peek"', 'the synonym "alias"'];
+  assert.deepEqual(found.map(describePlanted), named);
+  for (const planted of found) await removePlanted(database, planted);
+  assert.deepEqual(await findPlanted(database), []);
+});
 
 if (skip !== undefined) test("SQL Server: the catalogue, and the audit over it", { skip }, () => {});
 else {

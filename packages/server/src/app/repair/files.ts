@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { equalBytes } from "@attestry/core";
 import { writeAtomically } from "@attestry/files";
-import { describePlanted, findPlanted, removePlanted, replacesTable } from "../../db/postgres/planted.ts";
+import { describePlanted, findPlanted, removePlanted, replacesTable } from "../../db/planted.ts";
 import type { Storage } from "../../db/storage.ts";
 import { openTables } from "../../db/tables.ts";
 import { checkFiles } from "../../log/audit/files.ts";
@@ -31,10 +31,10 @@ export async function dropPlantedCode(
   const found = await checkFiles(storage, schemas);
   const damaged = new Set(found.filter(({ problem }) => problem !== "extra").map(({ at }) => String(at["file"])));
   const mended: string[] = [];
-  if (storage.database?.kind === "postgres")
+  if (storage.database !== undefined)
     for (const planted of await findPlanted(storage.database)) {
       if (replacesTable(planted, schemas)) continue;
-      await saveRow("pg_catalog", planted);
+      await saveRow(storage.database.kind === "postgres" ? "pg_catalog" : "sys", planted);
       await removePlanted(storage.database, planted);
       mended.push(`${describePlanted(planted)}, which is removed`);
     }

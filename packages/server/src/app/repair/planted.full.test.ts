@@ -1,9 +1,17 @@
-// Whatever can change or hide a write in PostgreSQL is named by the audit, and removed by the repair.
+// Whatever can change or hide a write in a shared database is named by the audit, and removed by the repair.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { findingsOf, startFullNotary } from "../../../test-kit/backup.ts";
+import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { postgresForTests } from "../../../test-kit/postgres/server.ts";
+import { recordingDatabase } from "../../../test-kit/sqlserver/recorder.ts";
+import { storageOf } from "../../db/storage.ts";
+import { createDataFolder } from "../../folder/data-folder.ts";
+import { checkFiles } from "../../log/audit/files.ts";
+import { schemas } from "../schemas.ts";
+import { createEvidence } from "./evidence.ts";
+import { dropPlantedCode } from "./files.ts";
 import { repair } from "./repair.ts";
 
 const postgres = postgresForTests();
@@ -59,4 +67,22 @@ test("triggers, rules, policies and their like are named and removed", { skip: p
   await plant("CREATE VIEW foreign_view AS SELECT 1; CREATE FUNCTION theirs() RETURNS int LANGUAGE sql AS 'SELECT 1'");
   // The owner of the schema may remove what others have put there.
   assert.equal((await repair(where)).ok, true);
+});
+
+test("a trigger that SQL Server lists is named, kept as evidence and dropped", async (t) => {
+  const removal = "DROP TRIGGER attestry.[keep]";
+  const trigger = { type: "trigger", name: "keep", table: "register_secret", definition: "AS RETURN", removal };
+  const sent = new Map();
+  const database = await recordingDatabase("planted", sent, (text) => (text.includes("sys.triggers") ? [trigger] : []));
+  t.after(() => database.close());
+  const data = temporaryFolder(t);
+  const [storage, evidence] = [storageOf(createDataFolder(data), database), createEvidence(data)];
+  const named = 'the trigger "keep" on the table register_secret';
+  assert.deepEqual(
+    (await checkFiles(storage, schemas)).map(({ message }) => message),
+    [`The database has ${named}, which the notary did not create. Run attestry repair.`],
+  );
+  assert.deepEqual((await dropPlantedCode(storage, evidence)).mended, [`${named}, which is removed`]);
+  assert.ok(sent.has(removal));
+  assert.match(readFileSync(evidence.path ?? "", "utf8"), /AS RETURN/);
 });

@@ -1,23 +1,8 @@
 /**
- * Finds what can change or hide the reads and writes of the notary's tables in PostgreSQL (PostgreSQL 18, §52: system
- * catalogs). The notary creates none of these things.
+ * What can change or hide the reads and writes of the notary's tables in PostgreSQL (PostgreSQL 18, §52: system
+ * catalogs), in rows as `findPlanted` reads them.
  */
-import { AttestryError, isAttestryError } from "@attestry/core";
-import type { Database } from "../shared/database.ts";
-import type { Schema } from "../sql/schema.ts";
-
-export interface Planted {
-  /** Such as "trigger", "rule" or "policy". */
-  readonly type: string;
-  readonly name: string;
-  /** The table or view that it belongs to; empty for a function or operator. */
-  readonly table: string;
-  readonly definition: string;
-  /** The statement that removes it. It takes the table's owner. */
-  readonly removal: string;
-}
-
-const query = `
+export const plantedQuery = `
   WITH home AS (SELECT oid FROM pg_catalog.pg_namespace WHERE nspname = 'attestry'),
   own AS (SELECT c.*, c.relname::text AS "table", format('attestry.%I', c.relname) AS path
     FROM pg_catalog.pg_class c WHERE relnamespace = (SELECT oid FROM home) AND relkind IN ('r', 'p', 'v', 'm', 'f')),
@@ -56,31 +41,3 @@ const query = `
       format('DROP ROUTINE IF EXISTS attestry.%I(%s) CASCADE', proname, pg_get_function_identity_arguments(oid))
     FROM pg_catalog.pg_proc WHERE pronamespace = (SELECT oid FROM home) AND oid NOT IN (SELECT objid FROM of_extension)
   ORDER BY 1, 4, 3`;
-
-/** In an order in which they can be removed. Any user may ask. @throws UNAVAILABLE_STORAGE */
-export async function findPlanted(database: Database): Promise<Planted[]> {
-  return (await database.read(query)).map((row) => {
-    const [, type = "", name = "", table = "", definition = "", removal = ""] = row.map(String);
-    return { type, name, table, definition, removal };
-  });
-}
-
-/** "the trigger "x" on the table y" */
-export function describePlanted({ type, name, table }: Planted): string {
-  return `the ${type} "${name}"${table === "" || type === "view" ? "" : ` on the table ${table}`}`;
-}
-
-/** Whether it is a view under the name of one of the notary's tables. Removing that would leave no table. */
-export function replacesTable({ type, name }: Planted, schemas: readonly Schema[]): boolean {
-  const tables = schemas.flatMap(({ tables }) => Object.entries(tables));
-  return type === "view" && tables.some(([own, { sharedName = own }]) => sharedName === name);
-}
-
-/** @throws USAGE when the user is not the owner; UNAVAILABLE_STORAGE */
-export async function removePlanted(database: Database, planted: Planted): Promise<void> {
-  await database.query(planted.removal).catch((cause: unknown) => {
-    if (!isAttestryError(cause) || cause.data["sqlState"] !== "42501") throw cause;
-    const message = `Only its owner can remove ${describePlanted(planted)}. Run this as the database's administrator, then repair again: ${planted.removal}`;
-    throw new AttestryError("USAGE", message, { cause });
-  });
-}

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { isAttestryError } from "@attestry/core";
-import { describePlanted, findPlanted, replacesTable } from "../../db/postgres/planted.ts";
+import { describePlanted, findPlanted, replacesTable } from "../../db/planted.ts";
 import { migrate, readVersion } from "../../db/sql/migrate.ts";
 import type { Schema } from "../../db/sql/schema.ts";
 import { toStorageError } from "../../db/sqlite/database.ts";
@@ -20,14 +20,14 @@ export interface DatabaseFile {
 }
 
 /**
- * Checks PostgreSQL, and each SQLite file that exists. A missing file is reported by the part of the audit that needs it.
+ * Checks a shared database, and each SQLite file that exists. A missing file is reported by the part of the audit that needs it.
  * @throws UNAVAILABLE_STORAGE
  */
 export async function checkFiles(
   { folder: { folder }, isShared, database }: Storage,
   schemas: readonly Schema[],
 ): Promise<Finding[]> {
-  const planted = database?.kind === "postgres" ? await findPlanted(database) : [];
+  const planted = database === undefined ? [] : await findPlanted(database);
   const found = planted.map((one): Finding => {
     const { type, name, table } = one;
     const cure = replacesTable(one, schemas) ? "Put the table back, or restore a backup." : "Run attestry repair.";
