@@ -80,7 +80,7 @@ async function loadDrivers(user = "vault.json uses"): Promise<AzureDrivers> {
     return (await import(import.meta.resolve("@attestry/azure"))) as AzureDrivers;
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code !== "ERR_MODULE_NOT_FOUND") throw cause;
-    const message = `${user} Azure, but @attestry/azure is not installed: npm install @attestry/azure`;
+    const message = `${user} Azure, but this installation lacks @attestry/azure. Install Attestry again.`;
     throw new AttestryError("USAGE", message, { cause });
   }
 }

@@ -56,7 +56,7 @@ export async function loadDriver(): Promise<ConnectSqlServer<StreamingConnection
     return azure.connectSqlServer;
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code !== "ERR_MODULE_NOT_FOUND") throw cause;
-    const message = "SQL Server needs the package @attestry/azure, which is not installed: npm install @attestry/azure";
+    const message = "SQL Server needs @attestry/azure, which this installation lacks. Install Attestry again.";
     throw new AttestryError("USAGE", message, { cause });
   }
 }
