@@ -7,15 +7,14 @@ import { isAttestryError } from "@attestry/core";
 import type { Logger } from "pino";
 import type { Tables } from "../db/sql/schema.ts";
 import type { DataFolder } from "../folder/data-folder.ts";
-import { readKeyIds, readOwnKeys } from "../keys/own-keys.ts";
+import { readOwnKeys } from "../keys/own-keys.ts";
 import { createSealCheck } from "../keys/seal.ts";
-import { localUserName } from "../log/issuers/issuers.ts";
 import type { Collection, OwnEvent } from "../log/state/collection.ts";
 import { tablesIn } from "../log/state/rows.ts";
 import { applyEvent } from "../log/state/store.ts";
 import type { Notary } from "../notary/notary.ts";
 import { leading } from "../peers/peers.ts";
-import type { RecordedAction } from "./action-event.ts";
+import { type RecordedAction, startPrincipal } from "./action-event.ts";
 import { openAdminTokens } from "./admin-token.ts";
 import { type CookieJar, createCookie, type PublicAddress } from "./browser.ts";
 import type { AccessSources, RunningSources } from "./collections/recorded.ts";
@@ -29,13 +28,13 @@ import { startMarkWriter } from "./mark-writer.ts";
 import { type NotaryIssuer, openNotaryIssuer } from "./notary-issuer.ts";
 import { openProvider } from "./provider.ts";
 import { type ActionLog, createActionLog } from "./record-action.ts";
-import { completeAction, findInterrupted, findUnderWay } from "./recovery.ts";
 import { type AccessTables, accessSchema } from "./schema.ts";
 import { createSessions, type Sessions } from "./sessions.ts";
 import { checkOwnKey, createAbandonedTest, createBehindCheck, followHistory } from "./sharing.ts";
 import { createSignIn, type SignIn } from "./sign-in.ts";
 import { readSignInConfig } from "./sign-in-config.ts";
 import { accessStore } from "./sql-store.ts";
+import { stateEnding } from "./state/endings.ts";
 import { type History, readHistory } from "./state/history.ts";
 
 export interface Access {
@@ -117,12 +116,11 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
     known = next;
     return next;
   }
-  const common = { store, issuer: ownIssuer, history, isShared, now };
   const sources: RunningSources = {
     ...{ tables, storage, history, origin: notary.origin, seal: ownIssuer.seal, isSealed: ownIssuer.isSealed },
     isSealedNow: createSealCheck([ownIssuer.publicKey]),
     isWhole: async () => true, // a row that no known action explains is refused in any case
-    underWay: () => findUnderWay(store, history),
+    underWay: () => actions.underWay(),
     get own() {
       return ownIssuer.state;
     },
@@ -130,8 +128,20 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
       return markWriter.mark;
     },
   };
-  const writeRows = (action: OwnEvent): Promise<void> => applyEvent(parts.collections, sources, action);
-  const actions = createActionLog({ ...common, writeRows, kept: () => markWriter.mark });
+  async function writeRows(action: OwnEvent): Promise<void> {
+    await applyEvent(parts.collections, sources, action);
+    if (action.action.startsWith("issuer-")) await notary.issuers.changed(String(action.facts["id"]));
+  }
+  /** A token that was recorded but not stored was never returned to anybody, so it is revoked. */
+  async function onInterrupted({ action, facts }: RecordedAction): Promise<void> {
+    const [id, { kind = null, name = null }] = [String(facts["id"]), facts];
+    if (action !== "token-added" || (await history()).expected.tokens.get(id)?.revokedBy !== undefined) return;
+    if ((await store.listCredentials()).some((token) => token.id === id)) return;
+    const states = [stateEnding(`token ${id}`, now())];
+    await actions.perform(startPrincipal, { action: "token-revoked", facts: { id, kind, name }, states });
+  }
+  const kept = () => markWriter.mark;
+  const actions = createActionLog({ store, issuer: ownIssuer, history, isShared, now, writeRows, onInterrupted, kept });
   const checkCurrent = isShared ? createBehindCheck(notary, serveOnly ? now() : undefined) : undefined;
   const first = await history().catch((err: unknown) => {
     if (!isAttestryError(err) || err.code !== "FATAL_CORRUPT") throw err;
@@ -143,32 +153,15 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
   // reach the log would lose its event for good.
   const isOver: typeof isAbandoned = (pending, isLogged) =>
     peers === undefined || (isLogged && peers.status().running === 1) || isAbandoned(pending, isLogged);
-  const interrupted = first ? await findInterrupted(store, history, isOver) : [];
-  const guardParts = {
-    ...common,
-    readOwnIds: () => readKeyIds(folder),
-    ownName: localUserName(notary.origin),
-    issuers: notary.issuers,
-    mark: () => markWriter.mark,
-    noteEnrollments: markWriter.noteEnrollments,
-    logger,
-  };
-  const revoked = new Set(revokedIssuers(interrupted));
-  opening.defer(await guardIssuers(guardParts, revoked));
-  const complete = async (action: RecordedAction): Promise<void> =>
-    completeAction({ store, history: await history(), actions, writeRows, now }, action);
-  for (const action of interrupted) await complete(action);
+  const { issuers } = notary;
+  opening.defer(await guardIssuers({ issuers, sources, noteEnrollments: markWriter.noteEnrollments, logger }));
+  if (first) await actions.recover(isOver);
   const late = await openLateEndings({ path: folder.unloggedEndings, actions, issuer: ownIssuer, peers, logger });
   opening.defer(late.close);
   // The leader completes the actions of a notary that has died, since that notary may never start again.
   peers?.onBeat(async () => {
     await history();
-    if (!peers.has(leading)) return;
-    for (const action of await findInterrupted(store, history, isAbandoned)) {
-      for (const id of revokedIssuers([action])) revoked.add(id);
-      await notary.issuers.reload();
-      await complete(action);
-    }
+    if (peers.has(leading)) await actions.recover(isAbandoned);
   });
   const adminFile = { path: folder.adminToken, token: adminToken };
   const admin = await openAdminTokens({ ...adminFile, issuer: ownIssuer, late, catchUp: history, peers, logger });
@@ -185,7 +178,7 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
     sessions: { sessions, cookie: sessionCookie },
   });
   const opened = opening.move();
-  const enrollment = createEnrollment(guardParts, actions);
+  const enrollment = createEnrollment({ issuers, sources, actions, now });
   notary.nameIssuers(enrollment.list);
   return {
     identify,
@@ -206,10 +199,6 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
     warnings: admin.warnings,
     close: () => opened.disposeAsync(),
   };
-}
-
-function revokedIssuers(actions: readonly RecordedAction[]): string[] {
-  return actions.flatMap(({ action, facts }) => (action === "issuer-revoked" ? [String(facts["id"])] : []));
 }
 
 /** Calls `read` once and caches the result. A failure is not cached. */

@@ -43,7 +43,7 @@ export const actionSubject = "administration";
 /**
  * The actor that is recorded when the notary completes an interrupted action at start-up. No token can have this name.
  */
-export const startName = "notary (start)";
+export const startPrincipal: Principal = { name: "notary (start)", kind: "local", roles: new Set(["administrator"]) };
 
 /** An action as it was recorded. */
 export interface RecordedAction {

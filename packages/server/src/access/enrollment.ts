@@ -3,20 +3,22 @@
  * against the log.
  */
 
-import { AttestryError, encodeBase64Url, isAttestryError, keyThumbprint, type PublicKey, sha256 } from "@attestry/core";
+import { isAttestryError, type PublicKey } from "@attestry/core";
 import { every } from "@attestry/core/internal/every";
 import { createLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
 import { type Issuer, notEnrolled } from "../log/issuers/issuer-store.ts";
 import type { EnrolledIssuer, IssuerGuard, Issuers } from "../log/issuers/issuers.ts";
+import { fromIssuer, toIssuer } from "../log/issuers/sql-store.ts";
 import type { Proved } from "../log/map/own-state.ts";
+import { openStore } from "../log/state/store.ts";
 import { actionContentType, actionSubject } from "./action-event.ts";
-import type { NotaryIssuer } from "./notary-issuer.ts";
+import { issuers as issuerRows } from "./collections/issuers.ts";
+import type { RunningSources } from "./collections/recorded.ts";
 import type { ActionLog } from "./record-action.ts";
 import type { Principal } from "./roles.ts";
 import { stateEnding } from "./state/endings.ts";
-import type { History } from "./state/history.ts";
-import { type IssuerProofParts, issuerContent, loggedRevocation, proveIssuer } from "./state/issuers.ts";
+import { issuerContent, loggedRevocation, unknownReason } from "./state/issuers.ts";
 
 export type ListedIssuer = Omit<Issuer, "material">;
 
@@ -29,16 +31,11 @@ export interface Enrollment {
   list(): Promise<readonly ListedIssuer[]>;
 }
 
-export interface GuardParts extends Omit<IssuerProofParts, "issuer" | "history" | "mark" | "ownIds"> {
+export interface GuardParts {
   readonly issuers: Issuers;
-  readonly issuer: NotaryIssuer;
-  readonly history: () => Promise<History>;
-  readonly readOwnIds: () => Promise<ReadonlySet<string>>;
-  readonly mark: () => IssuerProofParts["mark"];
+  readonly sources: RunningSources;
   /** Records in `notary.mark` when these issuers were enrolled. Their rows must be proved. */
   readonly noteEnrollments: (issuers: readonly Issuer[]) => Promise<void>;
-  /** Whole seconds of Unix time. */
-  readonly now: () => number;
   readonly logger: Logger;
 }
 
@@ -51,55 +48,42 @@ const interval = 1000;
 /**
  * Makes the notary accept statements only from issuers that are proved against the log. While the log is too damaged to
  * prove anything, no issuer is accepted. Returns a function that stops the polling.
- * @param interrupted ids of issuers whose revocation is in the log but, because of a crash, not in their rows
  */
-export async function guardIssuers(parts: GuardParts, interrupted: Set<string>): Promise<() => void> {
-  const { issuers, issuer, now, logger } = parts;
-  const proofParts = async (): Promise<IssuerProofParts> => ({
-    ...parts,
-    history: await parts.history(),
-    mark: parts.mark(),
-    ownIds: await parts.readOwnIds(),
-  });
-  const seal: IssuerGuard["seal"] = (row) => issuer.seal(issuerContent(row));
-
-  async function prove(rows: readonly Issuer[], replace: (row: Issuer) => Promise<void>): Promise<Proved<Issuer>[]> {
-    const { mismatches } = issuer.state.log;
-    await issuer.state.log.refresh(); // read after the rows, since an action is in the log before its row changes
-    const known = await proofParts();
-    const all: Proved<Issuer>[] = [];
-    const intact: Issuer[] = [];
-    for (const stored of rows) {
-      const proof = await proveIssuer(known, stored, now());
-      const { proved } = proof;
-      const row = proof.row === "edited" && interrupted.delete(stored.id) ? "unsealed" : proof.row;
-      if (row === "edited") mismatches.report({ part: "access", kind: "issuer", id: stored.id });
-      else mismatches.clear({ part: "access", kind: "issuer", id: stored.id });
-      if (proved === undefined) continue;
-      all.push(proved);
-      if (row !== "edited") intact.push(proved);
-      // Adds a missing seal, since other notaries of the database can prove this enrollment only by its seal. A failed
-      // write is only logged: a full disk must not prevent the start.
-      if (row === "unsealed") await replace({ ...proved, seal: await seal(proved) }).catch(warn);
-    }
-    await parts.noteEnrollments(intact);
-    const ids = new Set(rows.map(({ id }) => id));
-    for (const id of known.mark?.issuers.keys() ?? [])
-      if (!ids.has(id)) mismatches.report({ part: "access", kind: "issuer", id });
-    return all;
-  }
-
+export async function guardIssuers({ issuers, sources, noteEnrollments, logger }: GuardParts): Promise<() => void> {
+  const { check } = openStore(issuerRows, sources);
   const warn = (err: unknown): void => logger.error({ err }, "the issuers could not be checked against the log");
-  const isRevoked: IssuerGuard["isRevoked"] = async (id) =>
-    parts.mark()?.issuers.get(id)?.isRevoked === true || (await loggedRevocation(await proofParts(), id)) !== undefined;
-  await issuers.guardWith({ prove, seal, isRevoked }).catch((error: unknown) => {
+
+  const prove: IssuerGuard["prove"] = async (rows, replace) => {
+    await sources.own.log.refresh(); // read after the rows, since an action is in the log before its row changes
+    const [all, intact]: [Proved<Issuer>[], Issuer[]] = [[], []];
+    for (const stored of rows) {
+      const { row, refusal } = await check(fromIssuer(stored));
+      if (row === undefined) continue;
+      const proved = toIssuer(row) as Proved<Issuer>;
+      all.push(proved);
+      if (refusal !== undefined) continue;
+      intact.push(proved);
+      // Other notaries of the database can prove some enrollments only by their seals. A failed write is only logged: a
+      // full disk must not prevent the start.
+      if (proved.seal !== stored.seal) await replace(proved).catch(warn);
+    }
+    await noteEnrollments(intact);
+    for (const id of new Set(sources.mark?.issuers.keys()).difference(new Set(rows.map(({ id }) => id))))
+      sources.own.log.mismatches.report({ part: "access", kind: "issuer", id });
+    return all;
+  };
+  const seal: IssuerGuard["seal"] = (row) => sources.seal(issuerContent(row));
+  const revocationOf: IssuerGuard["revocationOf"] = async (id) =>
+    (await loggedRevocation(sources, id)) ??
+    (sources.mark?.issuers.get(id)?.isRevoked ? { at: 0, reason: unknownReason } : undefined);
+  await issuers.guardWith({ prove, seal, revocationOf }).catch((error: unknown) => {
     if (!isAttestryError(error) || error.code !== "FATAL_CORRUPT") throw error;
     warn(error);
   });
-  if (!parts.isShared) return () => {};
+  if (!sources.storage.isShared) return () => {};
   let seen: number | undefined;
   const follow = async (): Promise<void> => {
-    const { length } = await issuer.state.indexesOf(actionContentType, actionSubject);
+    const { length } = await sources.own.indexesOf(actionContentType, actionSubject);
     if (length !== seen) await issuers.reload();
     seen = length;
   };
@@ -107,39 +91,35 @@ export async function guardIssuers(parts: GuardParts, interrupted: Set<string>):
   return () => void following.stop();
 }
 
-export function createEnrollment(parts: GuardParts, actions: ActionLog): Enrollment {
-  const { issuers, history, now } = parts;
-  const lock = createLock();
+export interface EnrollmentParts extends Pick<GuardParts, "issuers" | "sources"> {
+  readonly actions: ActionLog;
+  /** Whole seconds of Unix time. */
+  readonly now: () => number;
+}
 
-  function add(who: Principal, wanted: Pick<Issuer, "id" | "kind" | "issuer">, apply: () => Promise<EnrolledIssuer>) {
-    const { id, kind, issuer } = wanted;
-    return lock.run(async () => {
-      // An issuer that is already enrolled needs no new action in the log: `apply` returns it or throws.
-      if (issuers.find(id) !== undefined) return apply();
-      if ((await loggedRevocation({ ...parts, history: await history() }, id)) !== undefined)
-        throw new AttestryError("CONFLICT_EXISTS", "This issuer was revoked; use a new key or certificate.");
-      const facts = { id, kind, ...(issuer === undefined ? {} : { issuer }) };
-      return actions.perform(who, { action: "issuer-added", facts, details: { sealed: true } }, apply);
-    });
-  }
+export function createEnrollment({ issuers, sources, actions, now }: EnrollmentParts): Enrollment {
+  const { history, storage } = sources;
+  const lock = createLock();
+  const add = (who: Principal, issuer: string | undefined, { id, kind, material, addedAt: time }: Issuer) => {
+    const facts = { id, kind, ...(issuer === undefined ? {} : { issuer }) };
+    return actions.perform(who, { action: "issuer-added", facts, details: { sealed: true, material }, time });
+  };
 
   return {
-    addKey: (who, key, issuer) =>
-      add(who, { id: encodeBase64Url(keyThumbprint(key)), kind: "key", issuer }, () => issuers.addKey(key, issuer)),
-    addRoot: (who, root, issuer) =>
-      add(who, { id: encodeBase64Url(sha256(root)), kind: "root", issuer }, () => issuers.addRoot(root, issuer)),
+    addKey: (who, key, issuer) => lock.run(() => issuers.addKey(key, issuer, (row) => add(who, issuer, row))),
+    addRoot: (who, root, issuer) => lock.run(() => issuers.addRoot(root, issuer, (row) => add(who, issuer, row))),
 
     revoke: (who, id, reason, since) =>
       lock.run(async () => {
-        if (parts.isShared) await issuers.reload();
+        if (storage.isShared) await issuers.reload();
         const known = issuers.find(id);
         if (known === undefined || known.revoked !== undefined) throw notEnrolled();
         const named = known.issuer === undefined ? {} : { issuer: known.issuer };
         const facts = { id, reason, ...named, ...(since !== undefined && { since }) };
         const time = now();
         const states = [stateEnding(`issuer ${id}`, since ?? time, reason)];
-        const revoke = (): Promise<EnrolledIssuer> => issuers.revoke(id, reason, since ?? time);
-        return actions.perform(who, { action: "issuer-revoked", facts, states, time }, revoke);
+        await actions.perform(who, { action: "issuer-revoked", facts, states, time });
+        return { ...known, revoked: { at: since ?? time, reason } };
       }),
 
     async list() {

@@ -3,17 +3,19 @@
  * event is in the log, signed by the notary's own key. The events' bytes are in the access store.
  */
 
-import { AttestryError } from "@attestry/core";
+import { equalBytes } from "@attestry/core";
 import type { StatedFact } from "@attestry/core/map";
 import type { Listing } from "../log/map/incomplete.ts";
 import { padFacts } from "../log/map/own-state.ts";
 import type { OwnEvent } from "../log/state/collection.ts";
+import { openJournal, type Pending } from "../log/state/journal.ts";
 import {
   type ActionName,
   actionContentType,
   actionSubject,
   encodeAction,
   type Facts,
+  parseAction,
   type RecordedAction,
 } from "./action-event.ts";
 import type { NotaryIssuer } from "./notary-issuer.ts";
@@ -21,7 +23,7 @@ import type { MarkCounts } from "./notary-mark.ts";
 import type { Principal } from "./roles.ts";
 import { sharedEnding, stateEnding } from "./state/endings.ts";
 import type { History } from "./state/history.ts";
-import type { AccessStore } from "./store.ts";
+import type { AccessStore, Action } from "./store.ts";
 
 export interface WantedAction {
   readonly action: ActionName;
@@ -47,7 +49,7 @@ export interface ActionLog {
   record(who: Principal, action: ActionName, facts: Facts, details?: Facts): Promise<void>;
   /**
    * Records an action, writes the rows that it changes in any collection, and then calls `apply`. If that is
-   * interrupted, `recovery.ts` later completes or cancels the action.
+   * interrupted, `recover` later completes or cancels the action.
    * @throws as `record`; CONFLICT_EXISTS if what it revokes or ends has already ended
    */
   perform<T = void>(who: Principal, wanted: WantedAction, apply?: () => Promise<T>): Promise<T>;
@@ -59,12 +61,25 @@ export interface ActionLog {
   list(before: number | undefined, limit: number): Promise<RecordedAction[]>;
 }
 
+/** What a crash leaves: actions whose rows may not be written yet. Such a difference from the log is not tampering. */
+export interface PendingActions {
+  /** The pending actions that are in the log. */
+  underWay(): Promise<RecordedAction[]>;
+  /**
+   * Writes the rows of pending actions that are in the log, and drops the others.
+   * @param isAbandoned tells interrupted actions from those that a running notary is still carrying out
+   */
+  recover(isAbandoned: (pending: Action, isLogged: boolean) => boolean): Promise<void>;
+}
+
 export interface ActionLogParts {
   readonly store: AccessStore;
   readonly issuer: NotaryIssuer;
   readonly history: () => Promise<History>;
   /** Writes the rows that an action changes. */
   readonly writeRows?: (action: OwnEvent) => Promise<void>;
+  /** Called before the rows of an interrupted action are written. */
+  readonly onInterrupted?: (action: RecordedAction) => Promise<void>;
   /** Whether the store is in a shared database. */
   readonly isShared: boolean;
   /** Whole seconds of Unix time. */
@@ -73,32 +88,68 @@ export interface ActionLogParts {
   readonly kept: () => MarkCounts;
 }
 
-export function createActionLog({ store, issuer, history, writeRows, isShared, now, kept }: ActionLogParts): ActionLog {
+/** An action's statement is not stored: one that has failed must not take effect later. */
+interface PendingAction extends Pending {
+  readonly sequence: number;
+  /** Carries out the rest of the action. Undefined if it was interrupted. */
+  readonly finish?: () => Promise<void>;
+}
+
+export function createActionLog(parts: ActionLogParts): ActionLog & PendingActions {
+  const { store, issuer, history, isShared, now, kept } = parts;
+  const findLogged = async (body: Uint8Array) =>
+    (await history()).actions.findLast(({ event }) => equalBytes(event, body));
+  const unsigned = ({ sequence, event }: Action): PendingAction => ({
+    sequence,
+    body: event,
+    statement: new Uint8Array(),
+  });
+  const journal = openJournal<PendingAction>({
+    issuer,
+    find: async ({ body }) => (await findLogged(body))?.entryIndex,
+    async withdraw(refused) {
+      for (const { sequence } of refused) await store.removeAction(sequence);
+    },
+    async apply(taken, indexes) {
+      for (const [at, { sequence, body: event, finish }] of taken.entries()) {
+        const row = { sequence, event, entryIndex: indexes[at] as number };
+        const [known, action] = [await history(), parseAction(row)];
+        // A shared history reads the action itself, in the order of the log: other notaries register actions too.
+        if (finish === undefined) await parts.onInterrupted?.(action);
+        else if (!isShared) known.add(row);
+        await parts.writeRows?.(action);
+        await finish?.();
+        await store.setActionEntry(sequence, row.entryIndex);
+      }
+    },
+  });
+
   async function perform<T>(who: Principal, wanted: WantedAction, apply?: () => Promise<T>): Promise<T> {
     const { action, facts, details = {}, states = [], time = now() } = wanted;
-    const known = await history();
-    const event = encodeAction({ action, who, time, facts, details, kept: kept() });
-    const sequence = await store.addAction(event);
-    const stated = isShared ? [...states, stateEnding(sharedEnding(event), time)] : states;
-    // State at least one fact, a random one if need be. The first releases stated none, so an entry without facts may
-    // have revoked anything. An entry with facts shows all its revocations, even if its event is lost.
+    await history(); // nothing is recorded in a log that cannot be read
+    const body = encodeAction({ action, who, time, facts, details, kept: kept() });
+    const stated = isShared ? [...states, stateEnding(sharedEnding(body), time)] : states;
+    // With at least one fact, a random one if need be, an entry shows all its revocations even if its event is lost.
     const about = { contentType: actionContentType, subject: actionSubject, facts: padFacts(stated, 1) };
-    const { index } = await issuer.register(event, about);
-    if (states.length > 0 && !(await issuer.state.indexesOf(actionContentType, actionSubject)).includes(index)) {
-      await store.setActionEntry(sequence, index);
-      throw new AttestryError("CONFLICT_EXISTS", "Another request did this at the same time.");
-    }
-    // Other notaries may have registered actions meanwhile, and actions must be applied in the order of the log.
-    if (isShared) await history();
-    else known.add({ sequence, event, entryIndex: index });
-    await writeRows?.({ action, facts, details, entryIndex: index });
-    const result = (await apply?.()) as T;
-    await store.setActionEntry(sequence, index);
-    return result;
+    const statement = await issuer.sign(body, about);
+    let result: T | undefined;
+    const finish = async (): Promise<void> => {
+      result = await apply?.();
+    };
+    await journal.record({ sequence: await store.addAction(body), body, statement, facts: about.facts, finish });
+    return result as T;
   }
 
   return {
     perform,
+    async underWay() {
+      const logged = await Array.fromAsync(await store.listPendingActions(), ({ event }) => findLogged(event));
+      return logged.filter((action) => action !== undefined);
+    },
+    async recover(isAbandoned) {
+      for (const row of await store.listPendingActions())
+        if (isAbandoned(row, (await findLogged(row.event)) !== undefined)) await journal.resume(unsigned(row));
+    },
     record: (who, action, facts, details = {}) => perform(who, { action, facts, details }),
     count: async () => (await history()).actions.length,
     async all() {

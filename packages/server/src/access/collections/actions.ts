@@ -30,7 +30,7 @@ export const actions: Collection<Row, AccessSources> = {
       if (named !== null) return { is: "present", row: { entry_index: index } };
       // A crash leaves a row without its entry, and the next start completes that action. With a single notary, only
       // the newest action needs that.
-      const isLeft = recorded.isShared || index === recorded.history.actions.at(-1)?.entryIndex;
+      const isLeft = sources.storage.isShared || index === recorded.history.actions.at(-1)?.entryIndex;
       return isLeft ? { is: "any" } : { is: "present", row: { entry_index: index }, isTolerated: true };
     }
     if (named === null) return { is: "absent", isTolerated: true }; // it has not reached the log

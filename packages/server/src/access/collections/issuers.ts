@@ -1,15 +1,14 @@
 /** The enrolled issuers, by the same proof as admission, and the certificate chains that their entries need. */
 import { decodeHex, encodeHex } from "@attestry/core";
-import type { Selectable } from "kysely";
 import { describeChain, isValidChain, unlessInvalid } from "../../log/issuers/chains.ts";
 import type { Issuer } from "../../log/issuers/issuer-store.ts";
 import { type IssuerTables, issuersSchema } from "../../log/issuers/schema.ts";
 import { fromIssuer, issuerStore, toChain, toIssuer } from "../../log/issuers/sql-store.ts";
 import { type Collection, once, type TablesOf } from "../../log/state/collection.ts";
 import { idOf, issuerContent, proveIssuer } from "../state/issuers.ts";
-import { type AccessSources, readRecorded } from "./recorded.ts";
+import type { AccessSources } from "./recorded.ts";
 
-type IssuerRow = Selectable<IssuerTables["issuers"]>;
+type IssuerRow = Omit<IssuerTables["issuers"], "place">;
 
 async function listIssuers(tablesOf: TablesOf | undefined): Promise<Issuer[]> {
   const tables = await tablesOf?.(issuersSchema);
@@ -17,17 +16,15 @@ async function listIssuers(tablesOf: TablesOf | undefined): Promise<Issuer[]> {
 }
 
 /** The issuers that an action or `notary.mark` knows, by their ids. */
-const readEnrolled = once(async (sources: AccessSources) => {
-  const { history, mark } = await readRecorded(sources);
-  return new Map<string, Pick<Issuer, "issuer">>([...(mark?.issuers ?? []), ...history.expected.issuers]);
-});
+async function readEnrolled({ history, mark }: AccessSources): Promise<Map<string, Pick<Issuer, "issuer">>> {
+  return new Map<string, Pick<Issuer, "issuer">>([...(mark?.issuers ?? []), ...(await history()).expected.issuers]);
+}
 
 /** Whether an enrollment that nothing records may be an earlier version's. Once one row has a seal, all must have one. */
 const mayBeUnrecorded = once(async (sources: AccessSources) => {
-  const { isShared, isWhole, mark } = await readRecorded(sources);
   for (const row of await listIssuers(sources.tables))
     if (await sources.isSealed(issuerContent(row), row.seal)) return false;
-  return isShared || !isWhole || mark?.isWhole !== true;
+  return sources.storage.isShared || !(await sources.isWhole()) || sources.mark?.isWhole !== true;
 });
 
 export const issuers: Collection<IssuerRow, AccessSources> = {
@@ -38,6 +35,8 @@ export const issuers: Collection<IssuerRow, AccessSources> = {
   record: "issuer",
   name: ({ id, issuer }) => `the issuer ${issuer ?? id}`,
   at: ({ id = "", issuer }) => ({ issuer: id, name: issuer ?? id }),
+  item: (_expected, { id = "" }) => ({ part: "access", kind: "issuer", id }),
+  touchedBy: ({ action, facts }) => (/^issuer-(added|revoked)$/.test(action) ? [{ id: String(facts["id"]) }] : []),
   fields: { issuer: "name", material: "key", revoked_at: "revoked" },
   secondary: ["reason", "seal"],
 
@@ -47,29 +46,31 @@ export const issuers: Collection<IssuerRow, AccessSources> = {
   },
 
   async expect({ id = "" }, { stored, older }, sources) {
-    const recorded = await readRecorded(sources);
-    const prove = (row: IssuerRow | undefined) => row && proveIssuer(recorded, toIssuer(row), Number.POSITIVE_INFINITY);
-    const own = await prove(stored);
-    if (own !== undefined && own.row !== "edited") return { is: "any" };
-    const earlier = await prove(older);
+    const [{ expected, unknownAt }, isRunning] = [await sources.history(), sources.underWay !== undefined];
+    const { kind = "key", issuer, material, addedAt = 0, addedBy, revoked } = expected.issuers.get(id) ?? {};
+    const own = stored && (await proveIssuer(sources, toIssuer(stored)));
+    const isToSeal = own?.row === "unsealed" && isRunning;
+    if (own !== undefined && own.row !== "edited" && !isToSeal) return { is: "any" };
+    const carried = material && { id, kind, issuer, material, addedAt, revoked: undefined };
+    const copy = older && (await proveIssuer(sources, toIssuer(older)));
+    const earlier = copy?.proved || !carried ? copy : await proveIssuer(sources, carried);
     // Only a sealed row proves the exact time of an enrollment, so that time is taken from the backup's row.
     const time = earlier?.row === "sealed" && older !== undefined ? { addedAt: older.added_at } : {};
     const proved = own?.proved ? { ...own.proved, ...time } : earlier?.proved;
-    const { addedBy, revoked } = recorded.history.expected.issuers.get(id) ?? {};
     const entry = revoked?.by ?? addedBy;
     const at = entry === undefined ? {} : { entry };
     if (proved !== undefined) {
       const seal = (await sources.seal?.(issuerContent(proved))) ?? "";
-      return { is: "present", row: fromIssuer({ ...proved, seal }), at };
+      return { is: "present", row: fromIssuer({ ...proved, seal }), at, isTolerated: isToSeal };
     }
     if (!(await readEnrolled(sources)).has(id)) {
       const finding = { problem: "extra", says: "has a row, but no administrator enrolled it" } as const;
-      return { is: "absent", finding, isTolerated: !stored?.seal && (await mayBeUnrecorded(sources)) };
+      return { is: "absent", finding, isTolerated: !isRunning && !stored?.seal && (await mayBeUnrecorded(sources)) };
     }
     if (stored === undefined) return { is: "lost", at };
     if (idOf(toIssuer(stored)) !== id) return { is: "lost", row: {}, unfit: ["material"], at };
     // An action that is not known may have revoked it.
-    return { is: "lost", at, isTolerated: !stored.seal && recorded.history.unknownAt >= 0 };
+    return { is: "lost", at, isTolerated: !isRunning && !stored.seal && unknownAt >= 0 };
   },
 };
 

@@ -1,16 +1,12 @@
 /** What the log and the data folder say about access, read once for an audit or a repair. */
 import { encodeHex, equalBytes, isAttestryError, sha256 } from "@attestry/core";
-import type { Storage } from "../../db/storage.ts";
-import { readKeyIds } from "../../keys/own-keys.ts";
-import { localUserName } from "../../log/issuers/issuers.ts";
 import type { OwnState } from "../../log/map/own-state.ts";
 import { once, type Sources, type TablesOf } from "../../log/state/collection.ts";
 import { actionContentType, actionSubject } from "../action-event.ts";
-import type { NotaryMark } from "../notary-mark.ts";
 import { accessSchema } from "../schema.ts";
 import { accessStore } from "../sql-store.ts";
 import { allActions, type History, readHistory, wasStoredWith } from "../state/history.ts";
-import type { IssuerProofParts } from "../state/issuers.ts";
+import type { IssuerSources } from "../state/issuers.ts";
 import type { Action } from "../store.ts";
 
 export interface HistorySources extends Sources {
@@ -19,11 +15,7 @@ export interface HistorySources extends Sources {
   isWhole(): Promise<boolean>;
 }
 
-export interface AccessSources extends HistorySources {
-  readonly storage: Storage;
-  /** The log's origin. */
-  readonly origin: string;
-  readonly mark: NotaryMark | undefined;
+export interface AccessSources extends HistorySources, IssuerSources {
   /** The hashes of the certificates that entries name without their chains, in hexadecimal. */
   readonly certificates?: ReadonlySet<string>;
 }
@@ -40,7 +32,8 @@ export function withHistory(given: Omit<AccessSources, "history" | "isWhole">): 
   return sources;
 }
 
-export interface Recorded extends IssuerProofParts {
+export interface Recorded {
+  readonly history: History;
   /** For each action of the log, by its entry: the row that has its event, if any has. */
   readonly rows: ReadonlyMap<number, Action | undefined>;
   /** The entries of the actions, by the hashes of their events in hexadecimal. */
@@ -55,7 +48,7 @@ export interface Recorded extends IssuerProofParts {
 }
 
 export const readRecorded: (sources: AccessSources) => Promise<Recorded> = once(async (sources) => {
-  const { own, isSealed, storage, origin, mark } = sources;
+  const { own, storage, mark } = sources;
   const { isShared } = storage;
   const indexes = await own.indexesOf(actionContentType, actionSubject);
   const [stored, older] = [await listActions(sources.tables), await listActions(sources.older)];
@@ -76,9 +69,8 @@ export const readRecorded: (sources: AccessSources) => Promise<Recorded> = once(
   const lost = new Set(
     isOwnFile ? unknown.filter((index) => wasStoredWith(history.actions, mark?.heads, index)) : history.lost,
   );
-  const ids = { ownIds: await readKeyIds(storage.folder), ownName: localUserName(origin) };
   const counts = { foreign, elsewhere: unknown.length - lost.size, isWhole: unknown.length + foreign === 0 };
-  return { issuer: { state: own, isSealed }, history, mark, isShared, rows, entries, lost, ...ids, ...counts };
+  return { history, rows, entries, lost, ...counts };
 });
 
 async function listActions(tablesOf: TablesOf | undefined): Promise<Action[]> {

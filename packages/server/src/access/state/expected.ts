@@ -1,6 +1,6 @@
 /** The settings that result from all administrative actions: issuers, credentials, retention periods. */
 import type { CborValue } from "@attestry/core";
-import { type RecordedAction, startName } from "../action-event.ts";
+import { type RecordedAction, startPrincipal } from "../action-event.ts";
 
 /** The index of the log entry that records an action; undefined when only `notary.mark` records it. */
 type Entry = number | undefined;
@@ -13,6 +13,8 @@ export interface ExpectedIssuer {
   readonly issuer: string | undefined;
   readonly addedBy: Entry;
   readonly kind?: "key" | "root";
+  /** Its key or certificate, if the action carries it. */
+  readonly material?: Uint8Array;
   /** The time of the action that enrolled the issuer. */
   readonly addedAt?: number;
   /** Whether the enrolling action says that the issuer's row is sealed. If so, a row without a seal was edited. */
@@ -70,7 +72,9 @@ export function applyAction({ issuers, tokens, classes }: Expected, act: Recorde
     const kind = facts["kind"] === "key" ? "key" : "root";
     const issuer = textOf(facts["issuer"]) ?? (kind === "key" ? nameOfKey(id) : undefined);
     const isSealed = details["sealed"] === true;
-    issuers.set(id, { issuer, kind, addedBy: entry, addedAt: time, isSealed, revoked: issuers.get(id)?.revoked });
+    const carried = details["material"] instanceof Uint8Array && { material: details["material"] };
+    const { revoked } = issuers.get(id) ?? {};
+    issuers.set(id, { issuer, kind, ...carried, addedBy: entry, addedAt: time, isSealed, revoked });
   } else if (action === "issuer-revoked") {
     const known = issuers.get(id) ?? { issuer: textOf(facts["issuer"]), addedBy: undefined, revoked: undefined };
     const at = typeof facts["since"] === "number" ? facts["since"] : time;
@@ -94,7 +98,7 @@ export function applyAction({ issuers, tokens, classes }: Expected, act: Recorde
   } else if (action === "token-revoked") {
     const known = tokens.get(id);
     if (known !== undefined && known.revokedBy === undefined)
-      tokens.set(id, { ...known, revokedBy: entry, revokedAt: time, hasNoRow: act.who === startName });
+      tokens.set(id, { ...known, revokedBy: entry, revokedAt: time, hasNoRow: act.who === startPrincipal.name });
   } else if (action === "class-added" || action === "class-changed") {
     const { name, retention } = facts;
     const isSet = typeof name === "string" && (typeof retention === "number" || retention === "forever");

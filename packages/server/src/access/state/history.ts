@@ -27,7 +27,7 @@ export interface History {
    * even if it may still be in another notary's folder.
    */
   readonly unknownAt: number;
-  /** Adds an action that this process has registered. */
+  /** Adds an action that this process has registered, unless it is known. */
   add(action: Action): void;
   /**
    * Adds the actions that were logged since the last read. Resolves to false if the whole history must be read again.
@@ -65,7 +65,9 @@ export async function readHistory(
 
   function add(row: Action): void {
     const action = parseAction(row) as Proved<RecordedAction>;
-    actions.splice(actions.findLastIndex(({ entryIndex }) => entryIndex < action.entryIndex) + 1, 0, action);
+    const place = actions.findLastIndex(({ entryIndex }) => entryIndex < action.entryIndex) + 1;
+    if (actions[place]?.entryIndex === action.entryIndex) return;
+    actions.splice(place, 0, action);
     applyAction(expected, action);
     addWrites(written, action);
   }

@@ -4,56 +4,50 @@
  * log overrides all of them.
  */
 import { encodeBase64Url, keyThumbprint, parseCoseKey, sha256 } from "@attestry/core";
+import type { Storage } from "../../db/storage.ts";
+import { readKeyIds } from "../../keys/own-keys.ts";
 import type { SealedContent } from "../../keys/seal.ts";
 import type { Issuer, Revocation } from "../../log/issuers/issuer-store.ts";
+import { localUserName } from "../../log/issuers/issuers.ts";
 import type { Proved } from "../../log/map/own-state.ts";
-import type { NotaryIssuer } from "../notary-issuer.ts";
+import type { Sources } from "../../log/state/collection.ts";
 import type { NotaryMark } from "../notary-mark.ts";
 import { readEnding } from "./endings.ts";
 import { nameOfKey } from "./expected.ts";
 import type { History } from "./history.ts";
 
-export interface IssuerProofParts {
-  readonly issuer: Pick<NotaryIssuer, "state" | "isSealed">;
-  readonly history: History;
+export interface IssuerSources extends Sources {
+  history(): Promise<History>;
+  readonly storage: Storage;
+  /** The log's origin. */
+  readonly origin: string;
   readonly mark: NotaryMark | undefined;
-  /** Ids of the keys in the notary's own folder. `ownName` is the issuer name of the local user's key. */
-  readonly ownIds: ReadonlySet<string>;
-  readonly ownName: string;
-  readonly isShared: boolean;
 }
 
 export interface IssuerProof {
   /** The correct content of the row; undefined if nothing proves the enrollment. */
   readonly proved: Proved<Issuer> | undefined;
-  /**
-   * The state of the stored row. `unsealed`: a correct row from the first releases, which had no seals. `believed`:
-   * such a row with a revocation that only the row records. `behind`: the row lacks a revocation that may be in
-   * progress.
-   */
-  readonly row: "sealed" | "unsealed" | "believed" | "behind" | "edited";
+  /** `unsealed`: right, but without a seal. `believed`: such a row with a revocation that only the row records. */
+  readonly row: "sealed" | "unsealed" | "believed" | "edited";
 }
 
 /** The maximum number of seconds between an action and the change to its row. */
 const actionDelay = 60;
-const unknownReason = "unknown";
+export const unknownReason = "unknown";
 
-/**
- * @param now whole seconds of Unix time
- * @throws as `LogState.read`
- */
-export async function proveIssuer(parts: IssuerProofParts, row: Issuer, now: number): Promise<IssuerProof> {
-  const { issuer, history, mark, ownIds, ownName, isShared } = parts;
-  const { id } = row;
-  const isSealed = await issuer.isSealed(issuerContent(row), row.seal);
+/** @throws as `LogState.read` */
+export async function proveIssuer(sources: IssuerSources, row: Issuer): Promise<IssuerProof> {
+  const [{ mark, storage, origin }, history, { id }] = [sources, await sources.history(), row];
+  const isSealed = await sources.isSealed(issuerContent(row), row.seal);
   const act = history.expected.issuers.get(id);
   const marked = mark?.issuers.get(id);
-  const own = ownIds.has(id) ? { issuer: row.issuer === ownName ? ownName : nameOfKey(id) } : undefined;
+  const isOwn = !isSealed && (await readKeyIds(storage.folder)).has(id);
+  const own = isOwn ? { issuer: row.issuer === localUserName(origin) ? row.issuer : nameOfKey(id) } : undefined;
   const enrolled = act?.addedBy !== undefined ? act : isSealed ? row : (marked ?? own);
   if (enrolled === undefined || idOf(row) !== id) return { proved: undefined, row: "edited" };
 
-  const logged = await loggedRevocation(parts, id, row.revoked);
-  const isComplete = act?.isSealed === true || (!isShared && history.unknownAt < 0 && mark?.isWhole === true);
+  const logged = await loggedRevocation(sources, id, row.revoked);
+  const isComplete = act?.isSealed === true || (!storage.isShared && history.unknownAt < 0 && mark?.isWhole === true);
   const isBelieved = !isSealed && logged === undefined && !isComplete && row.revoked !== undefined;
   const stored = isSealed || isBelieved || marked?.isRevoked ? row.revoked : undefined;
   const revoked = logged ?? stored ?? (marked?.isRevoked ? { at: row.addedAt, reason: unknownReason } : undefined);
@@ -70,8 +64,7 @@ export async function proveIssuer(parts: IssuerProofParts, row: Issuer, now: num
     row.revoked?.reason === revoked?.reason;
   if (isSame && (isSealed || !row.seal))
     return { proved, row: isSealed ? "sealed" : isBelieved ? "believed" : "unsealed" };
-  const isBehind = isShared && isSealed && row.revoked === undefined && (await isRecent(parts, id, now));
-  return { proved, row: isBehind ? "behind" : "edited" };
+  return { proved, row: "edited" };
 }
 
 /**
@@ -80,25 +73,18 @@ export async function proveIssuer(parts: IssuerProofParts, row: Issuer, now: num
  * @param stored the row's revocation, which may add details
  */
 export async function loggedRevocation(
-  { issuer, history }: Pick<IssuerProofParts, "issuer" | "history">,
+  { own, history }: IssuerSources,
   id: string,
   stored?: Revocation,
 ): Promise<Revocation | undefined> {
-  const act = history.expected.issuers.get(id)?.revoked;
-  const ending = await readEnding(issuer.state, `issuer ${id}`);
+  const act = (await history()).expected.issuers.get(id)?.revoked;
+  const ending = await readEnding(own, `issuer ${id}`);
   if (ending !== undefined) {
     const reason = [act?.reason, stored?.reason].find((one) => one !== undefined && ending.hasReason(one));
     return { at: ending.at, reason: reason ?? unknownReason };
   }
   if (act?.at === undefined) return undefined;
   return { at: near(stored?.at ?? act.at, act.at), reason: act.reason ?? unknownReason };
-}
-
-async function isRecent({ issuer }: IssuerProofParts, id: string, now: number): Promise<boolean> {
-  const ending = await readEnding(issuer.state, `issuer ${id}`);
-  if (ending === undefined) return false;
-  const { issuedAt = 0 } = (await issuer.state.log.entry(ending.index)).statement;
-  return now - issuedAt <= actionDelay;
 }
 
 /**

@@ -16,7 +16,7 @@ import {
 } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
 import type { Proved } from "../map/own-state.ts";
-import { type Issuer, type IssuerStore, notEnrolled } from "./issuer-store.ts";
+import { type Issuer, type IssuerStore, notEnrolled, type Revocation } from "./issuer-store.ts";
 
 /** An issuer with its parsed key or certificate. */
 export type EnrolledIssuer =
@@ -31,9 +31,12 @@ export interface IssuerGuard {
    */
   prove(rows: readonly Issuer[], replace: IssuerStore["replace"]): Promise<Proved<Issuer>[]>;
   seal(issuer: Issuer): Promise<string>;
-  /** Whether the issuer was revoked, even if its row is gone. */
-  isRevoked(id: string): Promise<boolean>;
+  /** The issuer's revocation, even if its row is gone. */
+  revocationOf(id: string): Promise<Revocation | undefined>;
 }
+
+/** Enrolls a new issuer by a recorded action, which writes its row. */
+type Enroll = (issuer: Issuer) => Promise<void>;
 
 export interface Issuers {
   /**
@@ -43,6 +46,8 @@ export interface Issuers {
   guardWith(guard: IssuerGuard): Promise<void>;
   /** Reads and proves the rows again. */
   reload(): Promise<void>;
+  /** As `reload`, after a recorded action has enrolled or revoked that issuer. It tells the listeners. */
+  changed(id: string): Promise<void>;
   /** As `reload`, but only if another notary of the database has changed the rows. Never rejects. */
   catchUp(): Promise<void>;
 
@@ -65,10 +70,10 @@ export interface Issuers {
    * Enrolls a raw key; `issuer` defaults to its thumbprint URI. Repeating it with the same issuer is not an error.
    * @throws CONFLICT_EXISTS when it is enrolled for another issuer, or was revoked; POLICY_AUTHORITY for the agency's name
    */
-  addKey(key: PublicKey, issuer?: string): Promise<EnrolledIssuer>;
+  addKey(key: PublicKey, issuer?: string, enroll?: Enroll): Promise<EnrolledIssuer>;
 
   /** Enrolls the certificates under an X.509 root (DER). @throws MALFORMED_CERTIFICATE, CONFLICT_EXISTS as `addKey` */
-  addRoot(certificate: Uint8Array, issuer?: string): Promise<EnrolledIssuer>;
+  addRoot(certificate: Uint8Array, issuer?: string, enroll?: Enroll): Promise<EnrolledIssuer>;
 
   /**
    * Revokes an issuer, which can then no longer register.
@@ -128,21 +133,29 @@ export async function createIssuers(store: IssuerStore, now: () => number, agenc
   /** Reloads the issuers. One that this process has seen revoked stays revoked, whatever its row says later. */
   async function load(): Promise<void> {
     const rows = await store.list();
+    const unproved = new Map(byId);
     for (const issuer of guard === undefined ? rows : await guard.prove(rows, store.replace)) {
+      unproved.delete(issuer.id);
       const value = enrolledIfValid(issuer);
       if (value !== undefined && (value.revoked !== undefined || byId.get(issuer.id)?.revoked === undefined))
         remember(value);
     }
+    for (const known of unproved.values())
+      remember({ ...known, revoked: known.revoked ?? (await guard?.revocationOf(known.id)) });
   }
 
-  async function add(wanted: Issuer): Promise<EnrolledIssuer> {
+  async function add(wanted: Issuer, enroll: Enroll | undefined): Promise<EnrolledIssuer> {
     if (agency !== undefined && wanted.issuer !== undefined && imitatesName(wanted.issuer, agency))
       throw agencysName(wanted.issuer);
     const value = enrolled(wanted); // before storing the issuer, refuses one that admission could not use
+    if (!byId.has(wanted.id)) {
+      const revoked = await guard?.revocationOf(wanted.id);
+      if (revoked !== undefined) return sameOrRefuse({ ...value, revoked }, wanted);
+      await enroll?.(wanted);
+    }
     return lock.run(async () => {
       const known = byId.get(wanted.id);
       if (known !== undefined) return sameOrRefuse(known, wanted);
-      if (await guard?.isRevoked(wanted.id)) return sameOrRefuse({ ...value, revoked: { at: 0, reason: "" } }, wanted);
       const row = await sealed(wanted);
       try {
         await store.add(row);
@@ -168,6 +181,11 @@ export async function createIssuers(store: IssuerStore, now: () => number, agenc
         return load();
       }),
     reload: () => lock.run(load),
+    changed: (id) =>
+      lock.run(async () => {
+        await load();
+        if (byId.has(id)) await change(byId.get(id) as EnrolledIssuer);
+      }),
     catchUp: async () => look?.().catch(() => {}), // harmless: tried again
     publicKey: (thumbprint) => keys.get(encodeBase64Url(thumbprint)),
     list: () => [...byId.values()],
@@ -178,29 +196,17 @@ export async function createIssuers(store: IssuerStore, now: () => number, agenc
       return found?.kind === "key" ? found : undefined;
     },
 
-    addKey(key: PublicKey, issuer?: string): Promise<EnrolledIssuer> {
-      const thumbprint = keyThumbprint(key);
-      return add({
-        id: encodeBase64Url(thumbprint),
-        kind: "key",
-        issuer: issuer ?? thumbprintUri(thumbprint),
-        material: encodeCoseKey(key),
-        addedAt: now(),
-        revoked: undefined,
-      });
+    addKey(key, named, enroll) {
+      const [thumbprint, material] = [keyThumbprint(key), encodeCoseKey(key)];
+      const [id, issuer] = [encodeBase64Url(thumbprint), named ?? thumbprintUri(thumbprint)];
+      return add({ id, kind: "key", issuer, material, addedAt: now(), revoked: undefined }, enroll);
     },
 
-    async addRoot(certificate: Uint8Array, issuer?: string): Promise<EnrolledIssuer> {
+    async addRoot(material, issuer, enroll) {
       const { parseCertificate } = await import("@attestry/core/x509");
-      parseCertificate(certificate);
-      return add({
-        id: encodeBase64Url(sha256(certificate)),
-        kind: "root",
-        issuer,
-        material: certificate,
-        addedAt: now(),
-        revoked: undefined,
-      });
+      parseCertificate(material);
+      const id = encodeBase64Url(sha256(material));
+      return add({ id, kind: "root", issuer, material, addedAt: now(), revoked: undefined }, enroll);
     },
 
     revoke: (id, reason, since) =>
@@ -210,11 +216,7 @@ export async function createIssuers(store: IssuerStore, now: () => number, agenc
         if (known === undefined) throw notEnrolled();
         const revoked = { at: since ?? now(), reason };
         const row = await sealed({ ...known, revoked });
-        await store.revoke(id, revoked, row.seal).catch(async (error: unknown) => {
-          if (!isAttestryError(error) || error.code !== "NOT_FOUND" || guard === undefined) throw error;
-          if (known.revoked !== undefined) throw error;
-          await store.replace(row); // the row is gone or edited, which must not prevent a revocation
-        });
+        await store.revoke(id, revoked, row.seal);
         return change({ ...known, revoked });
       }),
 

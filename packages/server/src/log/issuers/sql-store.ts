@@ -3,7 +3,6 @@
 import { statSync } from "node:fs";
 import { AttestryError, decodeCbor, encodeCbor, isAttestryError } from "@attestry/core";
 import { every } from "@attestry/core/internal/every";
-import type { Selectable } from "kysely";
 import { addMissingRows } from "../../db/sql/rows.ts";
 import type { OpenOptions, Tables } from "../../db/sql/schema.ts";
 import type { Storage } from "../../db/storage.ts";
@@ -113,16 +112,8 @@ export function fromIssuer(one: Issuer): Omit<IssuerTables["issuers"], "place"> 
   };
 }
 
-export function toIssuer({
-  id,
-  kind,
-  issuer,
-  material,
-  added_at,
-  revoked_at,
-  reason,
-  seal,
-}: Selectable<IssuerTables["issuers"]>): Issuer {
+export function toIssuer(row: Omit<IssuerTables["issuers"], "place">): Issuer {
+  const { id, kind, issuer, material, added_at, revoked_at, reason, seal } = row;
   return {
     id,
     kind: kind === "root" ? "root" : "key",

@@ -49,7 +49,7 @@ export interface Declared<Row extends object> {
   /** A row's location in findings. Default: the table and the key. */
   at?(row: Partial<Row>): Finding["at"];
   /** A row's name in alarms, from its expected values if it has any. Default: the table and the key. */
-  item?(expected: Partial<Row> | undefined): Omit<StoredItem, "part">;
+  item?(expected: Partial<Row> | undefined, wanted: Partial<Row>): Omit<StoredItem, "part"> & Partial<StoredItem>;
   /** The names of columns in findings. Default: the column's own, in camel case. */
   readonly fields?: Readonly<Record<string, string>>;
   /** Columns that most edits of others change too. The first that differs is named only if no other column does. */

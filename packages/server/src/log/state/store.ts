@@ -77,6 +77,6 @@ export async function applyEvent<Given extends Sources>(
 }
 
 function itemOf<Given extends Sources>(of: Collection<object, Given>, { wanted, expected }: Comparison): StoredItem {
-  const item = of.item?.(expected.row) ?? { kind: of.table, id: Object.values(keyOf(of, wanted)).join(" ") };
+  const item = of.item?.(expected.row, wanted) ?? { kind: of.table, id: Object.values(keyOf(of, wanted)).join(" ") };
   return { part: of.schema.name, ...item };
 }

@@ -1,0 +1,148 @@
+/**
+ * The one way in which the notary changes its stored state. An event is stored as pending, then registered in the log,
+ * and only then are its rows written. After a crash the remaining steps are run: the same statement gets the same entry.
+ * Nothing pending is ever signed again, since anybody who can write the database could have put it there.
+ */
+import { AttestryError, equalBytes, isAttestryError, parseStatement, type Statement, sha256 } from "@attestry/core";
+import type { StatedFact } from "@attestry/core/map";
+import type { OwnState } from "../map/own-state.ts";
+
+/** An event that waits for the log. */
+export interface Pending {
+  readonly body: Uint8Array;
+  /** The notary's signed statement about the body. If it was not stored, the event cannot be submitted again. */
+  readonly statement: Uint8Array;
+  /** The statement's facts, if they are at hand. */
+  readonly facts?: readonly StatedFact[];
+}
+
+/** The notary's own key. */
+export interface JournalIssuer {
+  readonly name: string;
+  readonly state: OwnState;
+  submitAll(statements: readonly Uint8Array[]): Promise<readonly ({ index: number } | { error: unknown })[]>;
+}
+
+/** Where a feature keeps its pending events. */
+export interface JournalParts<P extends Pending> {
+  readonly issuer: JournalIssuer;
+  /** Writes the rows of events that are in the log, which then are no longer pending. Durable, and safe to repeat. */
+  apply(taken: readonly P[], indexes: readonly number[]): Promise<void>;
+  /** Removes pending events that will never count. */
+  withdraw(refused: readonly P[]): Promise<void>;
+  /** In place of `withdraw`, for stored events that cannot be submitted. */
+  discard?(unfit: readonly P[]): Promise<void>;
+  /** The entry in which the event counts. Default: that of its statement. */
+  find?(pending: P): Promise<number | undefined>;
+  /** Set if recovery runs before the log hears that a key was replaced, so that the earlier key's events still count. */
+  readonly precedesHandOver?: true;
+}
+
+/** All methods throw PUSHBACK, UNAVAILABLE_* and FATAL_*, after which the events stay pending. */
+export interface Journal<P extends Pending> {
+  /**
+   * Registers stored events and writes their rows.
+   * @returns for each its entry, or the reason why it was withdrawn: CONFLICT_EXISTS if another event came first
+   */
+  settle(batch: readonly P[]): Promise<(number | AttestryError)[]>;
+  /** As `settle`, for an event that was never submitted: it is also withdrawn if the log takes no entries at all. */
+  record(pending: P): Promise<number>;
+  /** Those of the stored events that are in the log or can still count. The others are discarded. */
+  leftOver(stored: readonly P[]): Promise<P[]>;
+  find(pending: P): Promise<number | undefined>;
+  /** Finishes or discards an event that an earlier run or another notary left. Resolves to its entry, if it has one. */
+  resume(pending: P): Promise<number | undefined>;
+}
+
+export function openJournal<P extends Pending>(parts: JournalParts<P>): Journal<P> {
+  const { issuer, discard = parts.withdraw, find = findSigned } = parts;
+
+  async function findSigned(pending: P): Promise<number | undefined> {
+    const statement = parseOwn(issuer.state, pending);
+    return statement && issuer.state.findEvent(statement);
+  }
+
+  /** Not if a replaced key signed it, or if another entry has stated its facts since. */
+  async function canCount(pending: P): Promise<boolean> {
+    const statement = parseOwn(issuer.state, pending);
+    if (statement === undefined) return false;
+    const isInForce = parts.precedesHandOver && (await issuer.state.isInForce(statement.key.thumbprint));
+    if (statement.issuer !== issuer.name && !isInForce) return false;
+    return (await issuer.state.hasStated(statement.facts ?? [])) !== "others";
+  }
+
+  /** An earlier attempt, or another notary, may have registered the event although this attempt did not. */
+  async function entryOf(pending: P, outcome: { index: number } | { error: unknown }): Promise<number | AttestryError> {
+    let refusal: AttestryError | undefined;
+    if ("index" in outcome) {
+      const { index } = outcome;
+      const facts = pending.facts ?? parseStatement(pending.statement).facts ?? [];
+      if (facts.length === 0 || (await issuer.state.counts({ index, statement: { facts } }))) return index;
+    } else if (isFinal(outcome.error)) refusal = outcome.error;
+    else throw outcome.error;
+    await issuer.state.log.refresh();
+    const twin = await issuer.state.findEvent(parseStatement(pending.statement));
+    const overtaken = "Another change came first, so this one was not made. Try again.";
+    return twin ?? refusal ?? new AttestryError("CONFLICT_EXISTS", overtaken);
+  }
+
+  async function register(batch: readonly P[]): Promise<(number | AttestryError)[]> {
+    const outcomes = await issuer.submitAll(batch.map(({ statement }) => statement));
+    return Array.fromAsync(outcomes, (outcome, at) => entryOf(batch[at] as P, outcome));
+  }
+
+  async function finish(batch: readonly P[], results: (number | AttestryError)[]): Promise<typeof results> {
+    const taken = batch.filter((_, at) => typeof results[at] === "number");
+    const indexes = results.filter((result) => typeof result === "number");
+    if (taken.length > 0) await parts.apply(taken, indexes);
+    if (taken.length < batch.length) await parts.withdraw(batch.filter((_, at) => typeof results[at] !== "number"));
+    return results;
+  }
+
+  const settle = async (batch: readonly P[]) => finish(batch, await register(batch));
+
+  return {
+    settle,
+    find,
+    async record(pending) {
+      const results = await register([pending]).catch((error: unknown) => {
+        if (isAttestryError(error) && (error.code === "UNAVAILABLE_LOG" || error.code === "FATAL_CLOCK"))
+          return [error];
+        throw error;
+      });
+      const [result] = await finish([pending], results);
+      if (typeof result !== "number") throw result;
+      return result;
+    },
+    async leftOver(stored) {
+      const [fit, unfit]: [P[], P[]] = [[], []];
+      for (const pending of stored)
+        ((await find(pending)) !== undefined || (await canCount(pending)) ? fit : unfit).push(pending);
+      if (unfit.length > 0) await discard(unfit);
+      return fit;
+    },
+    async resume(pending) {
+      const index = await find(pending);
+      if (index === undefined && !(await canCount(pending))) return void (await discard([pending]));
+      const [result] = await (index === undefined ? settle([pending]) : finish([pending], [index]));
+      return typeof result === "number" ? result : undefined;
+    },
+  };
+}
+
+/** The statement, if it is the notary's and about that body. The log checks the signature. */
+export function parseOwn({ isOwnKey }: OwnState, { statement: bytes, body }: Pending): Statement | undefined {
+  try {
+    const statement = parseStatement(bytes);
+    const isOfBody = equalBytes(statement.digest, sha256(statement.relation?.target ?? body));
+    return isOfBody && isOwnKey(statement.key.thumbprint) ? statement : undefined;
+  } catch (error) {
+    if (isAttestryError(error)) return undefined;
+    throw error;
+  }
+}
+
+/** Whether the log refused the statement for good. */
+function isFinal(error: unknown): error is AttestryError {
+  return isAttestryError(error) && /^(MALFORMED|POLICY|VERIFY)_/.test(error.code) && !error.facts.retry;
+}
