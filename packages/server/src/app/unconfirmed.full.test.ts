@@ -1,7 +1,7 @@
 // Needs a process of its own: it replaces the clock.
 // Nothing that cannot be undone happens on a date, or on a volume, that nothing confirms.
 import assert from "node:assert/strict";
-import { mkdirSync, readdirSync, renameSync, rmSync } from "node:fs";
+import { mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { sha256 } from "@attestry/core";
@@ -10,6 +10,7 @@ import { findingsOf } from "../../test-kit/backup.ts";
 import { sale } from "../../test-kit/insider/scene.ts";
 import { startTestServer, type TestServer, temporaryFolder } from "../../test-kit/notary.ts";
 import { hashOf, person, startRegister } from "../../test-kit/register.ts";
+import { startMockS3 } from "../../test-kit/s3/mock.ts";
 import { diagnose } from "./doctor/doctor.ts";
 import type { ServerOptions } from "./server.ts";
 
@@ -128,4 +129,50 @@ test("a volume without a marker counts if it has the notary's records, or if the
   rmSync(objects, { recursive: true });
   renameSync(join(data, "away"), objects);
   await store(server);
+});
+
+test("nothing is stored or removed in a bucket that is empty or another notary's", async (t) => {
+  const s3 = await startMockS3(t);
+  const refused = { code: "UNAVAILABLE_STORAGE", message: /object store lacks this notary's records/ };
+  const start = (data: string, folder: string) => {
+    const keys = `[default]\naws_access_key_id=${s3.env.AWS_ACCESS_KEY_ID}\naws_secret_access_key=${s3.env.AWS_SECRET_ACCESS_KEY}\n`;
+    writeFileSync(join(data, "keys.ini"), keys, { mode: 0o600 });
+    const objects = {
+      kind: "s3",
+      url: `${s3.url}/${folder}`,
+      endpoint: s3.env.AWS_ENDPOINT_URL,
+      credentialsFile: "keys.ini",
+    };
+    writeFileSync(join(data, "vault.json"), JSON.stringify({ objects }));
+    return startTestServer(t, { data });
+  };
+  const [data, fresh] = [temporaryFolder(t), temporaryFolder(t)];
+  const first = await start(data, "ours");
+  const id = await store(first);
+  await first.close();
+  const before = [...s3.files.keys()];
+  let marker = "";
+  for (const [folder, place] of [
+    [fresh, "ours"],
+    [data, "mistyped"],
+  ] as const) {
+    const server = await start(folder, place);
+    assert.match(String(server.warnings), refused.message);
+    marker = /objects\/store-\w+/.exec(String(server.warnings))?.[0] ?? "";
+    assert.equal(
+      (await diagnose({ data: folder, url: server.url })).find(({ check }) => check === "objects")?.result,
+      "fail",
+    );
+    await assert.rejects(store(server), refused);
+    await assert.rejects(vaultOf(server).sweep(), refused);
+    await assert.rejects(vaultOf(server).erase(id, "order 1", "over"), refused);
+    await server.close();
+  }
+  assert.deepEqual([...s3.files.keys()], before);
+  const right = await start(data, "ours");
+  assert.doesNotMatch(String(right.warnings), refused.message);
+  await store(right);
+  await right.close();
+  mkdirSync(join(data, marker), { recursive: true });
+  await store(await start(data, "mistyped"));
 });

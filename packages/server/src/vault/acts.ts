@@ -26,7 +26,7 @@ export interface ActParts {
 }
 
 export function createActs(parts: ActParts): Pick<Vault, "hold" | "release" | "erase" | "reclassify"> {
-  const { recorder, lookUp, objects, recordClasses, now } = parts;
+  const { recorder, lookUp, recordClasses, now } = parts;
 
   /** Records an action on an object. Does nothing if `decide` returns no action. */
   async function act(
@@ -78,10 +78,8 @@ export function createActs(parts: ActParts): Pick<Vault, "hold" | "release" | "e
         checkErasable(before, now(), parts.unconfirmedSeconds());
         return { action: "erased", order };
       });
-      // The storage may retain the ciphertext, but nobody can read it, since its key is destroyed.
-      const isGone = await discard(objects, (await lookUp.latest(object.id)).storageId);
-      // The erasure has happened, and the label's key is destroyed with it. If removing the label fails, erasing again
-      // removes it.
+      // Erasing again also removes what was put back. The storage may retain the ciphertext, but its key is destroyed.
+      const isGone = await discard(parts.objects, (await lookUp.latest(object.id)).storageId);
       await parts.catalogue
         .removeLabel(object.id)
         .catch((err: unknown) => parts.logger.warn({ err, id: object.id }, "an erased object's label was not removed"));

@@ -31,12 +31,13 @@ export async function createVault(options: VaultOptions): Promise<Vault> {
   const { clock = Date.now, uploadLife = defaultUploadLife, logger = pino({ level: "silent" }) } = options;
   const now = (): number => Math.floor(clock() / 1000);
   const reader = createReader({ catalogue, issuer });
-  const recorder = createRecorder({ catalogue, reader, issuer, now, logger });
+  const guarded = guardObjects(objects, reader, options.checkStore);
+  const recorder = createRecorder({ catalogue, reader, objects: guarded, issuer, now, logger });
   const uploadReader = createUploadReader(catalogue, issuer, reader);
   const lookUp = createLookUp(reader, options.notary);
   const parts = {
     ...options,
-    objects: guardObjects(objects, reader),
+    objects: guarded,
     reader,
     uploadReader,
     recorder,
@@ -52,7 +53,7 @@ export async function createVault(options: VaultOptions): Promise<Vault> {
   const housekeeping = createHousekeeping({ ...parts, abandon });
   const rotation = createRotation({ ...parts, rewrap: housekeeping.rewrap });
   const { searchTerms, ...labels } = createLabels(parts);
-  await housekeeping.recover();
+  await recorder.recover();
   return {
     recordClasses,
     setRecordClass(name, retention): Promise<void> {
@@ -67,6 +68,8 @@ export async function createVault(options: VaultOptions): Promise<Vault> {
     ...createActs(parts),
     ...labels,
     ...housekeeping,
+    recover: recorder.recover,
+    finishLogged: recorder.finishLogged,
     custodyIssuer: issuer.name,
     rotate: rotation.rotate,
     keyState: rotation.keyState,

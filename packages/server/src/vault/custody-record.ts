@@ -6,6 +6,4 @@ export interface CustodyRecord {
   /** The event's bytes: their SHA-256 is the digest of the entry. */
   readonly bytes: Uint8Array;
   readonly entryIndex: number;
-  /** Always true: an event that was edited is refused. */
-  readonly isInLog: boolean;
 }

@@ -99,10 +99,10 @@ test("after any failed storage call a retry succeeds, and nothing is left over",
 test("an action waits for an unreachable log, and is completed later", async (t) => {
   const vault = await openTestVault(t);
   const { id } = await vault.store(sampleContent(1000));
-  const { submit } = vault.issuer;
+  const { submitAll } = vault.issuer;
   const away = (when: "before" | "after") => {
-    (vault.issuer as { submit: typeof submit }).submit = async (statement) => {
-      if (when === "after") await submit(statement);
+    (vault.issuer as { submitAll: typeof submitAll }).submitAll = async (statements) => {
+      if (when === "after") await submitAll(statements);
       throw new AttestryError("UNAVAILABLE_STOPPING");
     };
   };
@@ -112,13 +112,13 @@ test("an action waits for an unreachable log, and is completed later", async (t)
     assert.deepEqual((await vault.catalogue.readObject(id))?.holds, round === 0 ? [] : ["case 0"]);
     assert.equal((await vault.catalogue.listPending(10)).length, 1);
     assert.deepEqual(await problems(vault), [], "an act under way is no finding");
-    (vault.issuer as { submit: typeof submit }).submit = submit;
+    (vault.issuer as { submitAll: typeof submitAll }).submitAll = submitAll;
     await vault.sweep();
     assert.deepEqual((await vault.object(id)).holds, round === 0 ? ["case 0"] : ["case 0", "case 1"]);
   }
   away("before");
   await assert.rejects(vault.hold(id, "case 2", access), { code: "UNAVAILABLE_STOPPING" });
-  (vault.issuer as { submit: typeof submit }).submit = submit;
+  (vault.issuer as { submitAll: typeof submitAll }).submitAll = submitAll;
   await vault.hold(id, "case 3", access); // the next action completes the previous one
   assert.deepEqual((await vault.object(id)).holds, ["case 0", "case 1", "case 2", "case 3"]);
   assert.deepEqual(await problems(vault), []);
@@ -129,14 +129,14 @@ test("if two processes complete the same action, it is recorded once", async (t)
   const { id } = await vault.store(sampleContent(1000));
   const { catalogue, objects, keys, notary, issuer } = vault;
   const other = await createVault({ catalogue, objects, keys, notary, issuer: { ...issuer } });
-  const { submit } = issuer;
-  (issuer as { submit: typeof submit }).submit = async (statement) => {
-    const registered = await submit(statement);
+  const { submitAll } = issuer;
+  (issuer as { submitAll: typeof submitAll }).submitAll = async (statements) => {
+    const registered = await submitAll(statements);
     await other.sweep(); // the other process finds the event half done, and finishes it
     return registered;
   };
   assert.deepEqual((await vault.hold(id, "case 1", access)).holds, ["case 1"]);
-  (issuer as { submit: typeof submit }).submit = submit;
+  (issuer as { submitAll: typeof submitAll }).submitAll = submitAll;
   const orders = Array.from({ length: 10 }, (_, i) => `case ${10 + i}`);
   await Promise.all(orders.map((order, at) => (at % 2 === 0 ? vault : other).hold(id, order, access)));
   assert.deepEqual((await vault.object(id)).holds, ["case 1", ...orders]);
@@ -150,9 +150,9 @@ test("interrupted actions are completed at the next start", async (t) => {
   const remove: ObjectStore["remove"] = async () => {
     throw new AttestryError("UNAVAILABLE_STORAGE");
   };
-  const { submit } = first.issuer;
-  (first.issuer as { submit: typeof submit }).submit = async (statement) => {
-    await submit(statement);
+  const { submitAll } = first.issuer;
+  (first.issuer as { submitAll: typeof submitAll }).submitAll = async (statements) => {
+    await submitAll(statements);
     throw new AttestryError("UNAVAILABLE_STOPPING");
   };
   await assert.rejects(first.erase(id, "order 99", access), { code: "UNAVAILABLE_STOPPING" });
@@ -166,7 +166,9 @@ test("interrupted actions are completed at the next start", async (t) => {
   await assert.rejects(second.erase(other, "order 99", access), { code: "UNAVAILABLE_STORAGE" });
   (second.objects as { remove: ObjectStore["remove"] }).remove = real;
   assert.equal((await problems(second)).length, 1, "an erased object whose segments are left is named");
-  assert.equal((await second.sweep()).orphans, 1);
+  assert.equal((await second.catalogue.readObject(other))?.wrappedKey.length, 0, "its key is destroyed all the same");
+  await second.finishLogged(); // as a notary does every few seconds
+  assert.equal(await second.objects.stat(other), undefined);
   assert.deepEqual(await problems(second), []);
 });
 

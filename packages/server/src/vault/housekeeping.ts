@@ -1,4 +1,4 @@
-/** Maintenance of the vault: recovery after a crash, clean-up, and re-wrapping keys. */
+/** Maintenance of the vault: clean-up, and re-wrapping keys. */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { Logger } from "pino";
 import type { WrappedKey } from "./catalogue/catalogue.ts";
@@ -23,14 +23,8 @@ export interface HousekeepingParts extends Pick<VaultOptions, "objects" | "keys"
 
 const pageSize = 500;
 
-export function createHousekeeping(parts: HousekeepingParts): Pick<Vault, "recover" | "sweep" | "rewrap"> {
+export function createHousekeeping(parts: HousekeepingParts): Pick<Vault, "sweep" | "rewrap"> {
   const { catalogue, objects, recorder, abandon, clock, uploadLife } = parts;
-
-  async function recover(): Promise<void> {
-    for (const { storageId, state } of await recorder.recover()) {
-      if (state === "erased") await discard(objects, storageId).catch(unlessInUse);
-    }
-  }
 
   async function sweepUploads(): Promise<number> {
     let count = 0;
@@ -52,9 +46,8 @@ export function createHousekeeping(parts: HousekeepingParts): Pick<Vault, "recov
   }
 
   return {
-    recover,
     async sweep(): Promise<SweepSummary> {
-      await recover();
+      await recorder.recover();
       return { uploads: await sweepUploads(), orphans: await sweepObjects() };
     },
     rewrap: (onProgress, signal) => rewrap(parts, onProgress ?? (() => {}), signal),

@@ -1,6 +1,5 @@
 /** Opens a notary's vault over its data folder or its database. */
 
-import { rm } from "node:fs/promises";
 import { every } from "@attestry/core/internal/every";
 import type { Logger } from "pino";
 import { handOver } from "../access/hand-over.ts";
@@ -21,7 +20,7 @@ import { openObjectStore } from "./objects/open.ts";
 import { openKeys } from "./open-keys.ts";
 import type { RecordClasses, Retention } from "./retention.ts";
 import type { Vault } from "./vault.ts";
-import { openVolume } from "./volume.ts";
+import { openOtherStore, openVolume } from "./volume.ts";
 
 export interface VaultLocation {
   readonly folder: DataFolder;
@@ -64,9 +63,11 @@ export async function openVault({
   opening.defer(() => catalogue.close());
   opening.defer(() => objects.close());
   const wrapper = await openKeys(location, await catalogue.listWrappers(), logger);
-  const isOnVolume = !storage.isShared && readVaultConfig(vaultConfig).objects === undefined;
-  if (!isOnVolume) await rm(location.folder.volumeNote, { force: true });
-  const checkVolume = isOnVolume ? await openVolume(location.folder, notary.origin, { catalogue, objects }) : undefined;
+  const named = readVaultConfig(vaultConfig).objects;
+  const checkStore =
+    storage.isShared || named !== undefined
+      ? await openOtherStore(location.folder, JSON.stringify(named ?? null), { catalogue, objects, own: issuer.state })
+      : await openVolume(location.folder, notary.origin, { catalogue, objects });
   const parts = {
     catalogue,
     objects,
@@ -75,6 +76,7 @@ export async function openVault({
     notary,
     issuer,
     recordClasses,
+    checkStore,
     logger,
   };
   const saveRecordClass = (name: string, retention: Retention): Promise<void> =>
@@ -87,7 +89,7 @@ export async function openVault({
     ...(peers && { loggedClasses }),
     ...(notary.unconfirmedSeconds && { unconfirmedSeconds: notary.unconfirmedSeconds }),
   });
-  const vault = checkVolume === undefined ? unchecked : checkingFirst(unchecked, checkVolume);
+  const vault = checkingFirst(unchecked, checkStore);
   // `vault.json` is kept in step with the log, since a backup of this folder may be restored without a database.
   const saved = new Map(stored);
   peers?.onBeat(async () => {
@@ -102,11 +104,14 @@ export async function openVault({
   };
   const sweeping = every("cleaning up the vault", 24 * 3_600_000, sweep, { logger });
   sweeping.wake(60_000);
+  const finish = () => peers?.has(leading) !== false && vault.finishLogged();
+  const finishing = every("completing interrupted custody events", 2000, finish, { logger });
   return {
     ...vault,
     earlierIssuers,
     close(): Promise<void> {
       void sweeping.stop();
+      void finishing.stop();
       return vault.close();
     },
   };

@@ -1,9 +1,4 @@
-/**
- * Records custody events in three steps: the catalogue stores the event with its signed statement; the statement is
- * registered in the log; the catalogue stores the entry and the object's new state. If a crash or another process has
- * left an event half done, the remaining steps are run. That is safe, because registering the same statement again
- * returns the same entry.
- */
+/** Records custody events through the journal, and carries out what follows from them. */
 import { randomBytes } from "node:crypto";
 import {
   AttestryError,
@@ -13,14 +8,18 @@ import {
   checkCustodyText,
   custodyContentType,
   encodeCustodyEvent,
-  isAttestryError,
-  parseCustodyEvent,
+  equalBytes,
+  sha256,
 } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { createKeyedLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
+import { openJournal, type Pending } from "../log/state/journal.ts";
 import type { CustodyRow } from "./catalogue/catalogue.ts";
-import { isOwnEvent } from "./state/pending.ts";
+import { parseIfEvent } from "./collections/derived.ts";
+import { discard, type ObjectStore } from "./objects/object-store.ts";
+import { maxPending } from "./state/history.ts";
 import type { CatalogueWriter, ProvedObject, Reader } from "./state/reader.ts";
 import { type Ciphertext, stateEvent, stateLabel } from "./state/stated.ts";
 import type { Actor } from "./vault.ts";
@@ -42,21 +41,51 @@ export interface Recorder {
     actor: Actor,
     actAt: (time: number) => CustodyAct,
   ): Promise<ProvedObject>;
-  /** Completes the events that a crash left half done. Returns the objects' new states. */
-  recover(): Promise<ProvedObject[]>;
+  /** Completes the events that a crash or a failure left half done. One that fails is logged, and stays pending. */
+  recover(): Promise<void>;
+  /** As `recover`, but leaves the events that are not in the log, and rejects at the end if one has failed. */
+  finishLogged(): Promise<void>;
 }
 
 export interface RecorderParts {
   readonly catalogue: CatalogueWriter;
   readonly reader: Reader;
+  readonly objects: ObjectStore;
   readonly issuer: NotaryIssuer;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
   readonly logger: Logger;
 }
 
-export function createRecorder({ catalogue, reader, issuer, now, logger }: RecorderParts): Recorder {
+type PendingEvent = Pending & Pick<CustodyRow, "objectId" | "sequence">;
+
+const toPending = (row: Omit<CustodyRow, "entryIndex">): PendingEvent => ({ ...row, body: row.event });
+
+export function createRecorder({ catalogue, reader, objects, issuer, now, logger }: RecorderParts): Recorder {
   const lock = createKeyedLock();
+  const historyOf = async ({ objectId, body }: PendingEvent) => {
+    const { subject } = parseIfEvent(body) ?? {};
+    return subject === undefined
+      ? undefined
+      : (await reader.histories.asFarAsKnown(subject, body)).objects.get(objectId);
+  };
+  const journal = openJournal<PendingEvent>({
+    issuer,
+    precedesHandOver: true,
+    async find(pending) {
+      const index = (await historyOf(pending))?.entries[pending.sequence];
+      const entry = index === undefined ? undefined : await issuer.state.log.entry(index);
+      return entry && equalBytes(entry.statement.digest, sha256(pending.body)) ? index : undefined;
+    },
+    async apply(taken, indexes) {
+      for (const [at, pending] of taken.entries()) await apply(pending, indexes[at] as number);
+    },
+    async withdraw(refused) {
+      for (const { objectId, sequence } of refused) await catalogue.withdrawEvent(objectId, sequence);
+    },
+    // The row is kept for the audit and the repair.
+    discard: async (unfit) => void unfit.map(({ objectId }) => reader.mismatch(objectId)),
+  });
 
   async function existing(objectId: string): Promise<ProvedObject> {
     const object = await reader.object(objectId);
@@ -64,26 +93,34 @@ export function createRecorder({ catalogue, reader, issuer, now, logger }: Recor
     return object;
   }
 
-  /** Registers a stored event, and saves in the catalogue what the log then says about its object. */
-  async function settle(row: Omit<CustodyRow, "entryIndex">, isNew: boolean): Promise<ProvedObject> {
-    const { objectId, sequence } = row;
-    if (!isNew && !isOwnEvent(row, issuer.state.isOwnKey)) throw reader.mismatch(objectId);
-    const { index } = await issuer.submit(row.statement).catch(async (error: unknown) => {
-      // Only a new event is withdrawn: an older one may already be in the log from an earlier attempt.
-      if (isNew && isRefusal(error)) await catalogue.withdrawEvent(objectId, sequence);
-      throw error;
-    });
-    await issuer.state.log.refresh(); // another notary may have registered the event
-    const history = await reader.histories.ofObject(parseCustodyEvent(row.event).subject, objectId, row.event);
-    if (history?.entries[sequence] !== index) throw reader.mismatch(objectId); // the log has another event at this sequence number
-    if (history.facts.events === sequence + 1) await catalogue.settleEvent(objectId, sequence, index, history.facts);
-    return existing(objectId);
+  async function apply(pending: PendingEvent, index: number): Promise<void> {
+    const { objectId, sequence } = pending;
+    const { facts, entries } = (await historyOf(pending)) ?? {};
+    if (facts === undefined || entries?.[sequence] !== index) throw reader.mismatch(objectId);
+    if (facts.events > sequence + 1) return; // whoever recorded the next event has settled this one
+    if (facts.state === "erased") {
+      // The key goes first, whatever the object store does. The event stays pending until the content is gone too.
+      await catalogue.settleEvent(objectId, sequence, null, facts);
+      await discard(objects, (await existing(objectId)).storageId);
+      // harmless: tried again; the label's key is destroyed, so the erasure has succeeded
+      if (
+        !(await catalogue.removeLabel(objectId).then(
+          () => true,
+          () => false,
+        ))
+      )
+        return;
+    }
+    await catalogue.settleEvent(objectId, sequence, index, facts);
   }
 
-  /**
-   * Stores the event and settles it. If another event already has its sequence number, settles that event instead and
-   * returns undefined.
-   */
+  /** Completes the object's pending event, if that is among its first `count`. */
+  async function resume(objectId: string, count: number): Promise<void> {
+    const [row] = await catalogue.listPending(1, objectId);
+    if (row !== undefined && row.sequence < count) await journal.resume(toPending(row));
+  }
+
+  /** Records the event. If another event already has its place, completes that one instead and returns undefined. */
   async function add(event: CustodyEvent, ciphertext?: Ciphertext): Promise<ProvedObject | undefined> {
     const { objectId, sequence, subject } = event;
     const bytes = encodeCustodyEvent(event);
@@ -91,21 +128,17 @@ export function createRecorder({ catalogue, reader, issuer, now, logger }: Recor
     if (sequence === 0 && (await catalogue.readLabel(objectId, "file")).length > 0) facts.push(stateLabel(objectId));
     const statement = await issuer.sign(bytes, { contentType: custodyContentType, subject, facts });
     const row = { objectId, sequence, event: bytes, statement };
-    try {
-      await catalogue.addEvent(row);
-    } catch (error) {
-      if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error;
-      await settleOther(objectId, sequence);
-      return undefined;
+    if (await catalogue.addEvent(row).then(() => true, fallbackIf(hasCode("CONFLICT_EXISTS"), false))) {
+      await journal.record({ ...toPending(row), facts });
+      return existing(objectId);
     }
-    return settle(row, true);
-  }
-
-  async function settleOther(objectId: string, sequence: number): Promise<void> {
-    const other = (await catalogue.readEvents(objectId)).find((row) => row.sequence === sequence);
-    if (other === undefined) return; // the other event was withdrawn
-    const object = other.entryIndex === undefined ? await settle(other, false) : await reader.object(objectId);
-    if ((object?.events ?? 0) <= sequence) throw reader.mismatch(objectId); // the log does not know that event
+    await issuer.state.log.refresh();
+    const other = (await catalogue.readEvents(objectId)).find((one) => one.sequence === sequence);
+    const index = other && (await journal.resume(toPending(other)));
+    const isKept = async ({ event }: CustodyRow) =>
+      (await catalogue.readEvents(objectId)).some((one) => equalBytes(one.event, event));
+    if (other !== undefined && index === undefined && (await isKept(other))) throw reader.mismatch(objectId);
+    return undefined;
   }
 
   const common = ({ who, purpose }: Actor) => ({ who, purpose, time: now(), salt: new Uint8Array(randomBytes(16)) });
@@ -116,6 +149,7 @@ export function createRecorder({ catalogue, reader, issuer, now, logger }: Recor
         for (;;) {
           await issuer.state.log.refresh();
           const object = await existing(objectId);
+          await resume(objectId, object.events);
           const act = decide(object);
           if (act === undefined) return object;
           const { contentHash, subject, events: sequence } = object;
@@ -131,25 +165,21 @@ export function createRecorder({ catalogue, reader, issuer, now, logger }: Recor
         return (await add({ ...of, sequence: 0, ...event, ...actAt(event.time) }, ciphertext)) ?? existing(of.objectId);
       }),
 
-    async recover(): Promise<ProvedObject[]> {
-      const recovered: ProvedObject[] = [];
-      const stuck = new Set<string>();
-      for (;;) {
-        const pending = (await catalogue.listPending(stuck.size + 100)).filter(({ objectId }) => !stuck.has(objectId));
-        if (pending.length === 0) return recovered;
-        for (const row of pending) {
-          try {
-            const object = await lock.run([row.objectId], () => settle(row, false));
-            // A row that is still pending after later events must have been restored from an old copy. It is marked as
-            // stuck, or this loop would list it forever.
-            if (object.events > row.sequence + 1) stuck.add(row.objectId);
-            recovered.push(object);
-          } catch (error) {
-            stuck.add(row.objectId);
-            logger.error({ err: error, objectId: row.objectId }, "a custody event could not be completed");
-          }
-        }
+    async recover() {
+      for (const { objectId, sequence } of await catalogue.listPending(maxPending))
+        await lock
+          .run([objectId], () => resume(objectId, sequence + 1))
+          .catch((err: unknown) => logger.error({ err, objectId }, "a custody event could not be completed"));
+    },
+
+    async finishLogged() {
+      const failures: unknown[] = [];
+      for (const row of await catalogue.listPending(maxPending)) {
+        const finish = async () =>
+          (await journal.find(toPending(row))) !== undefined && resume(row.objectId, row.sequence + 1);
+        await lock.run([row.objectId], finish).catch((error: unknown) => failures.push(error));
       }
+      if (failures.length > 0) throw failures[0];
     },
   };
 }
@@ -158,11 +188,4 @@ export function createRecorder({ catalogue, reader, issuer, now, logger }: Recor
 export function checkActor({ who, purpose }: Actor): void {
   checkCustodyText(who, "name");
   checkCustodyText(purpose, "purpose");
-}
-
-/** Whether the log refused the statement for good, or accepts no entries at all. Either way, nothing was written. */
-function isRefusal(error: unknown): boolean {
-  if (!isAttestryError(error)) return false;
-  if (error.code === "UNAVAILABLE_LOG" || error.code === "FATAL_CLOCK") return true;
-  return /^(MALFORMED|POLICY|VERIFY)_/.test(error.code) && !error.facts.retry;
 }

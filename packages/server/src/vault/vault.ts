@@ -195,6 +195,8 @@ export interface Vault extends Labels {
 
   /** Completes the events that a crash or a full disk interrupted, and applies their effects. */
   recover(): Promise<void>;
+  /** As `recover`, for the events that are in the log. It is cheap, and safe at any time. */
+  finishLogged(): Promise<void>;
   /**
    * Completes what a crash interrupted, and removes abandoned uploads and unused segments, such as those of an object
    * whose key was destroyed just before a crash. To be run after each start, and daily.
@@ -228,6 +230,8 @@ export interface VaultOptions {
   readonly keys: KeyWrapper;
   /** Whether other notaries use the catalogue too, and may rotate the key. */
   readonly isShared?: boolean;
+  /** Rejects while the object store is not known to be this notary's. */
+  readonly checkStore?: () => Promise<void>;
   /** As `Notary.unconfirmedSeconds`. Default: none. */
   readonly unconfirmedSeconds?: () => number;
   readonly notary: Pick<Notary, "register" | "entry" | "find" | "state">;

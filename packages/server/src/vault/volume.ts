@@ -1,24 +1,30 @@
 /**
- * Confirms that `objects/` is the volume with this notary's records, and not the empty folder on which that volume should
- * be mounted, or another notary's. The volume has a marker, and the data folder notes its name. The marker is an empty
- * folder, so that every file on the volume is an object's.
+ * Confirms that the object store is the one with this notary's records: not the empty folder on which a volume should be
+ * mounted, a mistyped bucket, or another notary's. The data folder notes the name of a marker, without which nothing is
+ * stored or removed. The marker is an empty folder in `objects/`, so that every file there is an object's.
  */
 import { hash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { makeFolder, syncFolder } from "@attestry/files";
+import { take } from "../db/sql/dialect.ts";
 import type { DataFolder } from "../folder/data-folder.ts";
+import type { OwnState } from "../log/map/own-state.ts";
 import { replacePrivateFile } from "../system/private-file.ts";
 import type { Catalogue } from "./catalogue/catalogue.ts";
-import type { ObjectStore } from "./objects/object-store.ts";
+import { isObjectId, type ObjectStore } from "./objects/object-store.ts";
+import { findStated } from "./state/stated.ts";
 
 export interface VolumeParts {
-  readonly objects: Pick<ObjectStore, "list">;
-  readonly catalogue: Pick<Catalogue, "findObjects" | "usesStorageId">;
+  readonly objects: Pick<ObjectStore, "list" | "stat">;
+  readonly catalogue: Pick<Catalogue, "tables" | "findObjects" | "usesStorageId">;
 }
 
-const prefix = "volume-";
+const [prefix, otherPrefix] = ["volume-", "store-"];
+/** How many objects are looked at to tell whose store it is. */
+const sample = 100;
 
 /**
  * Marks the volume if the vault is new, or if the volume has this notary's records, as after an upgrade or a restore.
@@ -37,14 +43,14 @@ export async function openVolume(folder: DataFolder, origin: string, parts: Volu
 
   async function hasOwnRecords(): Promise<boolean> {
     if (!existsSync(folder.objects)) return false;
-    for (const id of await objects.list(undefined, 100)) if (await catalogue.usesStorageId(id)) return true;
+    for (const id of await objects.list(undefined, sample)) if (await catalogue.usesStorageId(id)) return true;
     return false;
   }
 
   if (notedMarker(folder) !== name) {
     const isForeign = readdirSync(folder.objects).some((one) => one.startsWith(prefix));
     const hasRecords = (await catalogue.findObjects({ state: "whole", limit: 1 })).length > 0;
-    if (!hasRecords && !isForeign && notedMarker(folder) === undefined) await mark();
+    if (!hasRecords && !isForeign && !notedMarker(folder)?.startsWith(prefix)) await mark();
     await replacePrivateFile(folder.volumeNote, `${name}\n`);
   }
   async function confirm(): Promise<boolean> {
@@ -52,6 +58,55 @@ export async function openVolume(folder: DataFolder, origin: string, parts: Volu
     return existsSync(marker);
   }
   await confirm();
+  return refusingUnless(confirm, name);
+}
+
+/**
+ * As `openVolume`, for a bucket, a container or a database, which hold nothing but objects. Such a store is confirmed by
+ * its content, once in each run. Only an operator who overrules that makes its marker.
+ * @param address the store's settings, from which the marker's name is derived
+ */
+export async function openOtherStore(
+  folder: DataFolder,
+  address: string,
+  parts: VolumeParts & { readonly own: OwnState },
+): Promise<() => Promise<void>> {
+  const name = otherPrefix + hash("sha256", address).slice(0, 16);
+  let isConfirmed = false;
+  async function confirm(): Promise<boolean> {
+    if (isConfirmed) return true;
+    isConfirmed = existsSync(join(folder.objects, name)) || (await isOwnStore(parts));
+    if (isConfirmed) await rm(folder.volumeNote, { force: true });
+    else if (notedMarker(folder) !== name) await replacePrivateFile(folder.volumeNote, `${name}\n`);
+    return isConfirmed;
+  }
+  await confirm();
+  return refusingUnless(confirm, name);
+}
+
+/** Whether the store has one of the newest records or, while there are none, no complete object of somebody else. */
+async function isOwnStore({ catalogue, objects, own }: VolumeParts & { readonly own: OwnState }): Promise<boolean> {
+  const { db, dialect } = catalogue.tables;
+  const rows = db.selectFrom("vault_object").select(["id", "place"]);
+  const newest = await take(
+    dialect,
+    rows.where("state", "=", "whole").orderBy("stored_index", "desc"),
+    sample,
+  ).execute();
+  for (const id of newest.map(({ id, place }) => place ?? id))
+    if (isObjectId(id) && (await objects.stat(id)) !== undefined) return true;
+  if (newest.length > 0) return false;
+  let isForeign = false;
+  for (const id of await objects.list(undefined, sample)) {
+    const isErased =
+      (await findStated(own, id)).storage !== undefined || (await rows.where("id", "=", id).execute()).length > 0;
+    if (isErased || (await catalogue.usesStorageId(id))) return true;
+    isForeign ||= (await objects.stat(id))?.sealed !== undefined;
+  }
+  return !isForeign;
+}
+
+function refusingUnless(confirm: () => Promise<boolean>, name: string): () => Promise<void> {
   return async () => {
     if (await confirm()) return;
     throw new AttestryError("UNAVAILABLE_STORAGE", missingVolume(name), { data: { reason: missingVolume(name) } });
@@ -69,5 +124,7 @@ function notedMarker({ volumeNote }: DataFolder): string | undefined {
 }
 
 function missingVolume(name: string): string {
+  if (name.startsWith(otherPrefix))
+    return `The object store lacks this notary's records, or has only another's, so nothing is stored or erased. Correct "objects" in the vault's settings, and restart. If the records are lost, run attestry repair --from a backup; to use this store as it is, which removes what else is in it, create the folder objects/${name} in the data folder.`;
   return `The data folder's objects/ is not the volume with this notary's records, so nothing is stored or erased. Mount that volume. If it is lost, run attestry repair --from a backup; to go on without its records, create the folder objects/${name}.`;
 }

@@ -83,8 +83,6 @@ async function checkAll(world: World, tables: Tables, where: AuditDataOptions): 
   world.trace.push("everything is checked");
   world.advance(pause);
   for (const [at, item] of world.items.entries()) await item.check(world.members[at % 3]?.contact as Contact, false);
-  // The daily clean-up removes the ciphertext that an interrupted erasure has left.
-  await createVaultClient(world.members[0].contact as Contact).sweep();
   // The leader completes an interrupted action at a heartbeat, once it has seen it pending for 20 seconds.
   for (let seconds = 0; ; seconds += 30) {
     world.advance(30);

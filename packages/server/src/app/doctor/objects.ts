@@ -9,7 +9,7 @@ export const objectChecks: Checks<DataFolder> = {
   async objects(data) {
     const { folder, vaultConfig } = data;
     const config = namedStore(vaultConfig);
-    const problem = config === undefined ? findVolumeProblem(data) : undefined;
+    const problem = findVolumeProblem(data);
     if (problem !== undefined) return fail(problem, "No record can be stored until this is fixed (docs/storage.md).");
     if (config?.kind !== "s3") return [];
     try {

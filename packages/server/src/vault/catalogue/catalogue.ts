@@ -197,12 +197,13 @@ export interface Catalogue {
   /**
    * Records that the event is in the log: stores its entry, and the object's new state. The first event turns the
    * upload into the object, with its key and header; erasure overwrites the wrapped key. Safe to repeat.
+   * @param entryIndex null leaves the event pending, since more is to be done
    */
-  settleEvent(objectId: string, sequence: number, entryIndex: number, after: ObjectFacts): Promise<void>;
+  settleEvent(objectId: string, sequence: number, entryIndex: number | null, after: ObjectFacts): Promise<void>;
   /** The events of one object, in order. */
   readEvents(objectId: string): Promise<CustodyRow[]>;
   /** Events whose entry is not known yet: the first of each object that has one. */
-  listPending(limit: number): Promise<CustodyRow[]>;
+  listPending(limit: number, objectId?: string): Promise<CustodyRow[]>;
   /** Settled events in the order of the log, after the given index. */
   scanEvents(after: number, limit: number): Promise<SettledEvent[]>;
 

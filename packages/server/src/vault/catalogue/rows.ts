@@ -93,6 +93,11 @@ export function fromFacts(facts: ObjectFacts): Omit<ObjectTable, "header" | "wra
   };
 }
 
+export function fromObject(object: StoredObject): ObjectTable {
+  const { id, header, wrappedKey: wrapped_key, wrapperId: wrapper_id, storageId } = object;
+  return { ...fromFacts(object), header, wrapped_key, wrapper_id, place: storageId === id ? null : storageId };
+}
+
 export function toUpload(row: UploadTable): UploadRow {
   return {
     id: row.id,

@@ -13,11 +13,16 @@ type CustodyMethods = Pick<
 >;
 
 export function sqlCustody({ db, dialect, transaction, purge }: Tables<CatalogueTables>): CustodyMethods {
-  async function settle(objectId: string, sequence: number, entryIndex: number, after: ObjectFacts): Promise<void> {
+  async function settle(
+    objectId: string,
+    sequence: number,
+    entryIndex: number | null,
+    after: ObjectFacts,
+  ): Promise<void> {
     await transaction(async ({ db }) => {
       await db
         .updateTable("vault_custody")
-        .set({ entry_index: entryIndex, statement: fromBytes(new Uint8Array()) })
+        .set({ entry_index: entryIndex, ...(entryIndex !== null && { statement: fromBytes(new Uint8Array()) }) })
         .where("object_id", "=", objectId)
         .where("sequence", "=", sequence)
         .where("entry_index", "is", null)
@@ -38,7 +43,7 @@ export function sqlCustody({ db, dialect, transaction, purge }: Tables<Catalogue
       await query.where("entry_index", "is", null).execute();
     },
 
-    async settleEvent(objectId: string, sequence: number, entryIndex: number, after: ObjectFacts): Promise<void> {
+    async settleEvent(objectId, sequence, entryIndex, after): Promise<void> {
       try {
         await settle(objectId, sequence, entryIndex, after);
       } catch (error) {
@@ -53,8 +58,9 @@ export function sqlCustody({ db, dialect, transaction, purge }: Tables<Catalogue
       return (await query.execute()).map(toCustody);
     },
 
-    async listPending(limit: number): Promise<CustodyRow[]> {
-      const query = db.selectFrom("vault_custody").selectAll().where("entry_index", "is", null);
+    async listPending(limit, objectId): Promise<CustodyRow[]> {
+      const all = db.selectFrom("vault_custody").selectAll().where("entry_index", "is", null);
+      const query = objectId === undefined ? all : all.where("object_id", "=", objectId);
       const rows = await take(dialect, query.orderBy("object_id").orderBy("sequence"), limit).execute();
       return rows.filter(({ object_id }, at) => object_id !== rows[at - 1]?.object_id).map(toCustody);
     },

@@ -1,4 +1,4 @@
-/** The vault's objects as the log describes them, for an audit or a repair. Events count wherever they are stored. */
+/** The vault's objects as the log describes them. For an audit or a repair, events count wherever they are stored. */
 import { type CustodyEvent, encodeHex, isAttestryError, parseCustodyEvent, sha256 } from "@attestry/core";
 import type { Tables } from "../../db/sql/schema.ts";
 import { once, type Sources } from "../../log/state/collection.ts";
@@ -11,6 +11,7 @@ import {
   createHistories,
   type FindEvent,
   findEventIn,
+  type Histories,
   mayLack,
   type ObjectHistory,
   type SubjectHistory,
@@ -18,12 +19,15 @@ import {
 import { findStated } from "../state/stated.ts";
 
 export interface VaultSources extends Sources {
+  /** In a running notary, where an event counts only in its place and nothing damaged is remembered. */
+  readonly running?: Pick<Derived, "catalogue" | "histories">;
   /** Without these keys, data keys and labels are not checked. */
   readonly keys?: Pick<KeyWrapper, "unwrap"> | undefined;
 }
 
 export interface Derived {
   readonly catalogue: Catalogue;
+  readonly histories: Histories;
   /** The catalogue's tables, then the backup's. */
   readonly copies: readonly Tables<CatalogueTables>[];
   /** The bytes of the event in that entry; undefined if no copy has them. */
@@ -53,86 +57,87 @@ export const eventsOf = (subject: string): string => `the custody events of ${JS
 /** How many objects' entries are cached. */
 const cacheSize = 1000;
 
-export const derive: (sources: VaultSources) => Promise<Derived> = once(
-  async ({ own, tables, older }): Promise<Derived> => {
-    const copies = [await tables(catalogueSchema), await older?.(catalogueSchema)].filter((one) => one !== undefined);
-    const catalogue = sqlCatalogue(copies[0] as Tables<CatalogueTables>);
-    const findInPlace = findEventIn(catalogue);
-    // All events are read into memory only if one is not where it belongs.
-    const readAll = once(indexEvents);
-    const findEvent: FindEvent = async (index, digest) =>
-      (await findInPlace(index, digest)) ?? (await readAll(copies)).events.get(encodeHex(digest));
-    const eventAt: Derived["eventAt"] = async (index) =>
-      findEvent(index, (await own.log.entry(index)).statement.digest);
-    const histories = createHistories({ state: own }, findEvent);
-    const damaged = new Map<string, SubjectHistory>();
-    const entries = new Map<string, readonly number[]>();
+export const derive: (sources: VaultSources) => Promise<Derived> = once(async (sources): Promise<Derived> => {
+  const { tables, older, running } = sources;
+  const copies = [await tables(catalogueSchema), await older?.(catalogueSchema)].filter((one) => one !== undefined);
+  const catalogue = running?.catalogue ?? sqlCatalogue(copies[0] as Tables<CatalogueTables>);
+  const findInPlace = findEventIn(catalogue);
+  // All events are read into memory only if one is not where it belongs.
+  const [readAll, searched] = [once(indexEvents), running ? [] : copies];
+  const findEvent: FindEvent = async (index, digest) =>
+    (await findInPlace(index, digest)) ?? (await readAll(searched)).events.get(encodeHex(digest));
+  const eventAt: Derived["eventAt"] = async (index) =>
+    findEvent(index, (await sources.own.log.entry(index)).statement.digest);
+  const histories = running?.histories ?? createHistories({ state: sources.own }, findEvent);
+  const damaged = new Map<string, SubjectHistory>();
+  const entries = new Map<string, readonly number[]>();
 
-    async function ofSubject(subject: string): Promise<SubjectHistory> {
-      const history = damaged.get(subject) ?? (await histories.asFarAsKnown(subject));
-      if (history.lost.length > 0) damaged.set(subject, history);
-      return history;
+  async function ofSubject(subject: string): Promise<SubjectHistory> {
+    const history = damaged.get(subject) ?? (await histories.asFarAsKnown(subject));
+    if (history.lost.length > 0 && !running) damaged.set(subject, history);
+    return history;
+  }
+
+  /** The first releases stated no facts, so only the stored events tell the subject of their objects. */
+  async function* subjectsOf(id: string, claimed: string | undefined): AsyncGenerator<string> {
+    if (claimed !== undefined && (await ofSubject(claimed)).objects.has(id)) return yield claimed;
+    const { object: index } = await findStated(sources.own, id);
+    if (index !== undefined) return yield (await sources.own.log.entry(index)).statement.subject;
+    for (const event of await storedEvents(id)) yield* [parseIfEvent(event)?.subject ?? []].flat();
+    yield* (await readAll(searched)).subjects.get(id) ?? [];
+    if (claimed !== undefined) yield claimed;
+  }
+
+  const rowsOf = (id: string) => catalogue.tables.db.selectFrom("vault_custody").where("object_id", "=", id);
+  const storedEvents = async (id: string): Promise<Uint8Array[]> =>
+    (await rowsOf(id).select("event").execute()).map(({ event }) => event);
+
+  async function ofObject(id: string, claimed?: string): Promise<Found> {
+    let found: Found = { history: undefined };
+    for await (const subject of subjectsOf(id, claimed)) {
+      const known = await ofSubject(subject);
+      const history = known.objects.get(id);
+      if (mayLack(known, id)) found = { history, lacking: subject };
+      else if (history !== undefined) found = { history };
+      if (history !== undefined) break;
     }
+    return found;
+  }
 
-    /** The first releases stated no facts, so only the stored events tell the subject of their objects. */
-    async function* subjectsOf(id: string, claimed: string | undefined): AsyncGenerator<string> {
-      const { object: index } = await findStated(own, id);
-      if (index !== undefined) return yield (await own.log.entry(index)).statement.subject;
-      for (const event of await storedEvents(id)) yield* [parseIfEvent(event)?.subject ?? []].flat();
-      yield* (await readAll(copies)).subjects.get(id) ?? [];
-      if (claimed !== undefined) yield claimed;
-    }
-
-    const rowsOf = (id: string) => catalogue.tables.db.selectFrom("vault_custody").where("object_id", "=", id);
-    const storedEvents = async (id: string): Promise<Uint8Array[]> =>
-      (await rowsOf(id).where("sequence", "=", 0).select("event").execute()).map(({ event }) => event);
-
-    async function ofObject(id: string, claimed?: string): Promise<Found> {
-      let found: Found = { history: undefined };
-      for await (const subject of subjectsOf(id, claimed)) {
-        const known = await ofSubject(subject);
-        const history = known.objects.get(id);
-        if (mayLack(known, id)) found = { history, lacking: subject };
-        else if (history !== undefined) found = { history };
-        if (history !== undefined) break;
+  return {
+    catalogue,
+    histories,
+    copies,
+    eventAt,
+    ofSubject,
+    ofObject,
+    async entryOf(id, sequence) {
+      if (entries.size > cacheSize) entries.clear();
+      if (entries.get(id)?.[sequence] === undefined) entries.set(id, (await ofObject(id)).history?.entries ?? []);
+      return entries.get(id)?.[sequence];
+    },
+    async factsAt(history, count) {
+      let facts: ObjectFacts | undefined;
+      for (const index of history.entries.slice(0, Math.max(0, count))) {
+        const event = await eventAt(index);
+        if (event === undefined) return undefined;
+        facts = factsAfter(facts, parseCustodyEvent(event), index);
       }
-      return found;
-    }
-
-    return {
-      catalogue,
-      copies,
-      eventAt,
-      ofSubject,
-      ofObject,
-      async entryOf(id, sequence) {
-        if (entries.size > cacheSize) entries.clear();
-        if (entries.get(id)?.[sequence] === undefined) entries.set(id, (await ofObject(id)).history?.entries ?? []);
-        return entries.get(id)?.[sequence];
-      },
-      async factsAt(history, count) {
-        let facts: ObjectFacts | undefined;
-        for (const index of history.entries.slice(0, Math.max(0, count))) {
-          const event = await eventAt(index);
-          if (event === undefined) return undefined;
-          facts = factsAfter(facts, parseCustodyEvent(event), index);
-        }
-        return facts;
-      },
-      async isPending({ facts: { id, events } }) {
-        const newest = rowsOf(id).where("sequence", "=", events - 1);
-        return (await newest.select("entry_index").executeTakeFirst())?.entry_index === null;
-      },
-      async *ids() {
-        for (let ids = await catalogue.listIds(undefined, 500); ids.length > 0; ) {
-          await own.log.refresh();
-          yield* ids;
-          ids = await catalogue.listIds(ids.at(-1), 500);
-        }
-      },
-    };
-  },
-);
+      return facts;
+    },
+    async isPending({ facts: { id, events } }) {
+      const newest = rowsOf(id).where("sequence", "=", events - 1);
+      return (await newest.select("entry_index").executeTakeFirst())?.entry_index === null;
+    },
+    async *ids() {
+      for (let ids = await catalogue.listIds(undefined, 500); ids.length > 0; ) {
+        await sources.own.log.refresh();
+        yield* ids;
+        ids = await catalogue.listIds(ids.at(-1), 500);
+      }
+    },
+  };
+});
 
 /** Every stored event by its hash in hexadecimal, and the subjects that the events name for each object. */
 async function indexEvents(copies: Derived["copies"]) {

@@ -11,9 +11,9 @@ import {
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { OwnState } from "../../log/map/own-state.ts";
 import type { Collection, Expected } from "../../log/state/collection.ts";
+import { parseOwn } from "../../log/state/journal.ts";
 import { fromBytes } from "../catalogue/rows.ts";
 import { type CustodyTable, catalogueSchema } from "../catalogue/schema.ts";
-import { isOwnEvent } from "../state/pending.ts";
 import { isPlaceStated } from "../state/stated.ts";
 import { type Derived, derive, eventsOf, parseIfEvent, type VaultSources } from "./derived.ts";
 
@@ -37,16 +37,20 @@ export const events: Collection<CustodyTable, VaultSources> = {
     const { own } = sources;
     const derived = await derive(sources);
     if (objectId === undefined) return missing(named as number, derived, own);
-    const isPending = stored?.entry_index === null && isOwnEvent({ ...stored, objectId }, own.isOwnKey);
+    const waiting =
+      stored?.entry_index === null && parseOwn(own, { ...stored, body: stored.event }) ? stored : undefined;
+    const pending = waiting && parseIfEvent(waiting.event);
+    const isPending = pending?.objectId === objectId && pending.sequence === sequence;
     const entry = await derived.entryOf(objectId, sequence);
     if (entry === undefined) return stored === undefined || isPending ? { is: "any" } : unplaced(stored, derived, own);
     const event = fromBytes((await derived.eventAt(entry)) as Uint8Array);
     const row = { object_id: objectId, sequence, event, statement: fromBytes(new Uint8Array()), entry_index: entry };
     const at = { subject: (await own.log.entry(entry)).statement.subject, entry };
     const finding = stored === undefined ? undefined : replacement(stored);
-    // The object's row changes in the same transaction that settles the event.
+    // The object's row changes in the same transaction that settles the event, but before it for an erasure.
     const object = derived.catalogue.tables.db.selectFrom("vault_object").select("events").where("id", "=", objectId);
-    const isTolerated = isPending && ((await object.executeTakeFirst())?.events ?? 0) <= sequence;
+    const isTolerated =
+      isPending && (pending.action === "erased" || ((await object.executeTakeFirst())?.events ?? 0) <= sequence);
     return { is: "present", row, at, isTolerated, finding };
   },
 };

@@ -23,6 +23,7 @@ export const objects: Collection<ObjectTable, VaultSources> = {
   record: "row",
   name: ({ id, subject }) => `the stored record ${id} (${subject})`,
   at: ({ id = "", subject }) => ({ object: id, ...(subject !== undefined && { subject }) }),
+  item: (_expected, { id = "" }) => ({ kind: "object", id }),
   secrets: ["wrapped_key"],
 
   async *required(sources) {

@@ -20,8 +20,7 @@ export const uploads: Collection<UploadTable, VaultSources> = {
   secrets: ["wrapped_key"],
 
   async expect({ id = "" }, { stored }, sources) {
-    // An upload without a seal is from the first releases, and counts as removed.
-    if (!stored?.seal) return { is: "absent", isTolerated: true };
+    if (!stored?.seal) return { is: "absent", isTolerated: true }; // it counts as removed
     const isWhole = async (): Promise<boolean> => isUploadWhole(toUpload(stored), sources.isSealed, sources.keys);
     if (!(await isWhole().catch(unlessDamaged)))
       return { is: "absent", finding: { problem: "changed", says: "was inserted or edited" } };

@@ -221,7 +221,7 @@ export function toUploadJson({ id, offset, size, content, recordClass }: Upload)
   };
 }
 
-export function toCustodyJson({ event, bytes, entryIndex, isInLog }: CustodyRecord): ObjectJson {
+export function toCustodyJson({ event, bytes, entryIndex }: CustodyRecord): ObjectJson {
   const { contentHash, salt, time: at, ...facts } = event;
   const retained = "retainUntil" in event ? { retainUntil: isoTime(event.retainUntil) } : {};
   const stored = event.action === "stored" ? { statementIndex: event.entryIndex } : {};
@@ -231,7 +231,7 @@ export function toCustodyJson({ event, bytes, entryIndex, isInLog }: CustodyReco
     ...stored,
     time: isoTime(at),
     entryIndex,
-    inLog: isInLog,
+    inLog: true, // an event that differs from the log is refused
     event: encodeBase64(bytes),
   };
 }

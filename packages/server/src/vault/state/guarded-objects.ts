@@ -2,9 +2,17 @@
 import type { ObjectStore } from "../objects/object-store.ts";
 import type { Reader } from "./reader.ts";
 
-/** Wraps the store so that `remove` throws UNAVAILABLE_MISMATCH for the ciphertext of an object that is not erased. */
-export function guardObjects(objects: ObjectStore, reader: Pick<Reader, "isNeeded" | "mismatch">): ObjectStore {
+/**
+ * Wraps the store so that `remove` throws UNAVAILABLE_MISMATCH for the ciphertext of an object that is not erased.
+ * @param checkStore rejects if the store is not this notary's, where a removal would seem to succeed
+ */
+export function guardObjects(
+  objects: ObjectStore,
+  reader: Pick<Reader, "isNeeded" | "mismatch">,
+  checkStore?: () => Promise<void>,
+): ObjectStore {
   const remove: ObjectStore["remove"] = async (id) => {
+    await checkStore?.();
     if (await reader.isNeeded(id)) throw reader.mismatch(id);
     return objects.remove(id);
   };

@@ -28,8 +28,12 @@ export interface SubjectHistory {
 }
 
 export interface Histories {
-  /** For the audit and the repair, which report lost events themselves. @throws as `LogState.read` */
-  asFarAsKnown(subject: string): Promise<SubjectHistory>;
+  /**
+   * Reports lost events, but does not refuse.
+   * @param known the bytes of an event that may be among the newest, so that it need not be looked up
+   * @throws as `LogState.read`
+   */
+  asFarAsKnown(subject: string, known?: Uint8Array): Promise<SubjectHistory>;
   /**
    * By the objects' ids.
    * @throws UNAVAILABLE_MISMATCH when an event is missing or changed; as `LogState.read`
@@ -37,10 +41,9 @@ export interface Histories {
   of(subject: string): Promise<ReadonlyMap<string, ObjectHistory>>;
   /**
    * Undefined when that subject has no such object.
-   * @param known the bytes of an event that may be among the newest, so that it need not be looked up
    * @throws UNAVAILABLE_MISMATCH if an event that may belong to this object is missing or changed; as `LogState.read`
    */
-  ofObject(subject: string, id: string, known?: Uint8Array): Promise<ObjectHistory | undefined>;
+  ofObject(subject: string, id: string): Promise<ObjectHistory | undefined>;
 }
 
 /** The bytes of the event that has this hash in this entry; undefined if they are lost. */
@@ -56,7 +59,7 @@ interface Folded {
 /** How many objects are cached in memory, at about 2 kB each. */
 const cacheSize = 20_000;
 /** The most pending events that are read; far more than are ever recorded at once. */
-const maxPending = 10_000;
+export const maxPending = 10_000;
 
 export function findEventIn(catalogue: Pick<Catalogue, "scanEvents" | "listPending">): FindEvent {
   return async (index, digest) => {
@@ -121,26 +124,26 @@ export function createHistories(issuer: { readonly state: OwnState }, findEvent:
       folded.last = index;
     }
     if (lost.length === 0) cacheHistory(subject, folded);
+    issuer.state.log.mismatches[lost.length === 0 ? "clear" : "report"](itemOf(subject));
     return { objects: folded.objects, lost };
   }
 
-  /** Reports the subject if an event is lost, and refuses if that matters to the caller. */
-  function checked(subject: string, matters: (history: SubjectHistory) => boolean, known?: Uint8Array) {
-    return lock.run([subject], async () => {
-      const [history, { mismatches }] = [await fold(subject, known), issuer.state.log];
-      const item = { part: "vault", kind: "custody", id: subject };
-      const refusal = history.lost.length > 0 ? mismatches.report(item) : mismatches.clear(item);
-      if (refusal && matters(history)) throw refusal;
-      return history.objects;
-    });
+  const asFarAsKnown: Histories["asFarAsKnown"] = (subject, known) => lock.run([subject], () => fold(subject, known));
+
+  async function checked(subject: string, matters: (history: SubjectHistory) => boolean) {
+    const history = await asFarAsKnown(subject);
+    if (history.lost.length > 0 && matters(history)) throw issuer.state.log.mismatches.report(itemOf(subject));
+    return history.objects;
   }
 
   return {
-    asFarAsKnown: (subject) => lock.run([subject], () => fold(subject)),
+    asFarAsKnown,
     of: (subject) => checked(subject, () => true),
-    ofObject: async (subject, id, known) => (await checked(subject, (history) => mayLack(history, id), known)).get(id),
+    ofObject: async (subject, id) => (await checked(subject, (history) => mayLack(history, id))).get(id),
   };
 }
+
+const itemOf = (subject: string) => ({ part: "vault", kind: "custody", id: subject });
 
 /** Whether one of the subject's lost events may be the next event of that object. */
 export function mayLack({ objects, lost }: SubjectHistory, id: string): boolean {

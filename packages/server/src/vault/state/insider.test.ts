@@ -123,13 +123,14 @@ test("labels that were swapped are refused, and an erased object stays erased", 
 
 test("an event that reached the log before a crash counts at once, and is not a mismatch", async (t) => {
   const { vault, other } = await setScene(t);
-  const { submit } = vault.issuer;
-  (vault.issuer as { submit: typeof submit }).submit = async (statement) => {
-    await submit(statement);
+  const { submitAll } = vault.issuer;
+  (vault.issuer as { submitAll: typeof submitAll }).submitAll = async (statements) => {
+    await submitAll(statements);
     throw new AttestryError("UNAVAILABLE_STOPPING");
   };
   await assert.rejects(vault.hold(other.id, "case 9", access), { code: "UNAVAILABLE_STOPPING" });
   assert.deepEqual((await vault.object(other.id)).holds, ["case 9"]);
+  await vault.finishLogged();
   assert.deepEqual([await vault.catalogue.listPending(9), vault.notary.state.mismatches.list()], [[], []]);
 });
 

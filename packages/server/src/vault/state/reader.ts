@@ -2,14 +2,18 @@
  * The rest of the vault reads the catalogue's rows only through this module. An object is returned only if its row
  * matches its events in the log; otherwise that object alone is refused with UNAVAILABLE_MISMATCH.
  */
-import { type AttestryError, equalBytes, isAttestryError, parseCustodyEvent, sha256 } from "@attestry/core";
-import type { OwnState, Proved } from "../../log/map/own-state.ts";
-import { differingColumns } from "../../log/state/rows.ts";
-import type { Catalogue, CustodyRow, ObjectQuery, StoredObject } from "../catalogue/catalogue.ts";
-import { fromFacts } from "../catalogue/rows.ts";
+import { type AttestryError, equalBytes, parseCustodyEvent, sha256 } from "@attestry/core";
+import type { NotaryIssuer } from "../../access/notary-issuer.ts";
+import type { Tables } from "../../db/sql/schema.ts";
+import type { Proved } from "../../log/map/own-state.ts";
+import { openStore } from "../../log/state/store.ts";
+import type { Catalogue, ObjectQuery, StoredObject } from "../catalogue/catalogue.ts";
+import { fromObject, toObject } from "../catalogue/rows.ts";
+import type { VaultSources } from "../collections/derived.ts";
+import { objects as objectRows } from "../collections/objects.ts";
 import type { CustodyRecord } from "../custody-record.ts";
-import { createHistories, findEventIn, type Histories, type ObjectHistory, unlessDamaged } from "./history.ts";
-import { findStated, isCiphertextStated } from "./stated.ts";
+import { createHistories, findEventIn, type Histories } from "./history.ts";
+import { findStated } from "./stated.ts";
 
 export type ProvedObject = Proved<StoredObject>;
 
@@ -30,7 +34,7 @@ export interface FoundPage {
 
 export interface Reader {
   readonly histories: Histories;
-  /** Undefined when there is none. An event that is in the log but not yet in the row is completed first. */
+  /** Undefined when there is none. An event counts once it is in the log, also if it is not in the row yet. */
   object(id: string): Promise<ProvedObject | undefined>;
   find(query: ObjectQuery): Promise<FoundPage>;
   /** All events of the object, oldest first. */
@@ -43,7 +47,7 @@ export interface Reader {
 
 export interface ReaderParts {
   readonly catalogue: Catalogue;
-  readonly issuer: { readonly state: OwnState };
+  readonly issuer: Pick<NotaryIssuer, "state" | "isSealed">;
 }
 
 export function createReader({ catalogue, issuer }: ReaderParts): Reader {
@@ -52,51 +56,19 @@ export function createReader({ catalogue, issuer }: ReaderParts): Reader {
     issuer.state.log.mismatches.report({ part: "vault", kind: part ?? "object", id });
   const subjectAt = async (index: number): Promise<string> => (await issuer.state.log.entry(index)).statement.subject;
 
-  /** Checks the row against the log. Undefined if it does not match the object's current state. */
-  async function prove(row: StoredObject): Promise<ProvedObject | undefined> {
-    const history = await histories.ofObject(row.subject, row.id);
-    if (history === undefined || !isCurrent(row, history)) return undefined;
-    issuer.state.log.mismatches.clear({ part: "vault", kind: "object", id: row.id });
-    return row as ProvedObject;
-  }
-
-  /** The object's history, derived without trusting its row. */
-  async function historyOf(id: string, events: readonly CustodyRow[]): Promise<ObjectHistory | undefined> {
-    const { object: index } = await findStated(issuer.state, id);
-    const subject = index === undefined ? subjectOf(events) : await subjectAt(index);
-    return subject === undefined ? undefined : histories.ofObject(subject, id);
-  }
-
-  /**
-   * Reads an object again after its row did not match the log. The cause may be a write that is running or was
-   * interrupted, so a mismatch is reported only if two attempts in a row find the same state.
-   */
-  async function examine(id: string): Promise<ProvedObject | undefined> {
-    for (let seen = ""; ; ) {
-      const row = await catalogue.readObject(id).catch((error: unknown) => unlessDamaged(error) ?? "damaged");
-      const events = await catalogue.readEvents(id);
-      await issuer.state.log.refresh();
-      const proved = typeof row === "object" ? await prove(row) : undefined;
-      if (proved !== undefined) return proved;
-      const history = await historyOf(id, events);
-      const isPending = ({ entryIndex }: CustodyRow): boolean => entryIndex === undefined;
-      if (row === undefined && history === undefined && events.every(isPending)) return undefined;
-      const state = String([typeof row === "object" && row.events, history?.facts.events]);
-      if (state === seen) throw mismatch(id);
-      seen = state;
-      if (history !== undefined) await complete(history, events.filter(isPending));
-    }
-  }
-
-  async function complete({ facts, entries }: ObjectHistory, pending: readonly CustodyRow[]): Promise<void> {
-    const sequence = facts.events - 1;
-    if (!pending.some((event) => event.sequence === sequence)) return;
-    await catalogue.settleEvent(facts.id, sequence, entries[sequence] as number, facts).catch(unlessDamaged);
-  }
+  const sources: VaultSources = {
+    running: { catalogue, histories },
+    tables: async <DB>() => catalogue.tables as unknown as Tables<DB>,
+    isSealed: issuer.isSealed,
+    get own() {
+      return issuer.state;
+    },
+  };
+  const store = openStore(objectRows, sources);
 
   async function object(id: string): Promise<ProvedObject | undefined> {
-    const row = await catalogue.readObject(id).catch(unlessDamaged);
-    return (row && (await prove(row))) ?? examine(id);
+    const row = await store.read({ id });
+    return row && (toObject(row) as ProvedObject);
   }
 
   return {
@@ -108,14 +80,11 @@ export function createReader({ catalogue, issuer }: ReaderParts): Reader {
       const rows = await catalogue.findObjects(query);
       const objects: ProvedObject[] = [];
       const refusals: AttestryError[] = [];
-      for (const row of rows) {
-        try {
-          const proved = (await prove(row)) ?? (await examine(row.id));
-          if (proved !== undefined && matches(proved, query)) objects.push(proved);
-        } catch (error) {
-          if (!isAttestryError(error) || error.code !== "UNAVAILABLE_MISMATCH") throw error;
-          refusals.push(error);
-        }
+      for (const stored of rows) {
+        const { row, refusal } = await store.check(fromObject(stored));
+        const proved = row && (toObject(row) as ProvedObject);
+        if (refusal !== undefined) refusals.push(refusal);
+        else if (proved !== undefined && matches(proved, query)) objects.push(proved);
       }
       return { objects, refusals, next: rows.length < query.limit ? undefined : rows.at(-1)?.storedIndex };
     },
@@ -128,7 +97,7 @@ export function createReader({ catalogue, issuer }: ReaderParts): Reader {
         const bytes = rows.get(sequence);
         const { statement } = await issuer.state.log.entry(entryIndex);
         if (bytes === undefined || !equalBytes(sha256(bytes), statement.digest)) throw mismatch(id);
-        records.push({ event: parseCustodyEvent(bytes), bytes, entryIndex, isInLog: true });
+        records.push({ event: parseCustodyEvent(bytes), bytes, entryIndex });
       }
       return records;
     },
@@ -142,24 +111,6 @@ export function createReader({ catalogue, issuer }: ReaderParts): Reader {
       return objects.some(({ facts }) => facts.storedIndex === stated.storage && facts.state === "whole");
     },
   };
-}
-
-/** Whether a row matches the object's events, and names the ciphertext that the object was stored with. */
-function isCurrent(row: StoredObject, { facts, stated }: ObjectHistory): boolean {
-  if (facts.state === "erased" && row.wrappedKey.length > 0) return false;
-  return differingColumns(fromFacts(row), fromFacts(facts)).length === 0 && isCiphertextStated(row.id, row, stated);
-}
-
-/** The subject that the first readable event names. */
-function subjectOf(events: readonly CustodyRow[]): string | undefined {
-  for (const { event } of events) {
-    try {
-      return parseCustodyEvent(event).subject;
-    } catch (error) {
-      if (!isAttestryError(error)) throw error;
-    }
-  }
-  return undefined;
 }
 
 /** Checks the object against the query, since a database index may have been tampered with too. */

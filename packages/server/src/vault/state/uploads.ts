@@ -14,7 +14,7 @@ import type { Reader } from "./reader.ts";
 
 export type ProvedUpload = Proved<UploadRow>;
 
-/** An upload of the first releases has no seal, and is treated as missing, so its client starts it again. */
+/** An upload without a seal is treated as missing, so its client starts it again. */
 export interface UploadReader {
   /** @throws UNAVAILABLE_MISMATCH */
   find(id: string): Promise<ProvedUpload | undefined>;
@@ -30,7 +30,7 @@ export function createUploadReader(
 ): UploadReader {
   async function prove<Row extends UploadRow>(row: Row): Promise<Proved<Row>> {
     if (row.seal === undefined) throw new AttestryError("NOT_FOUND", "There is no such upload.");
-    if (!(await isUploadSealed(issuer.isSealed, row))) throw mismatch(row.id, "upload");
+    if (!(await issuer.isSealed(uploadContent(row), row.seal))) throw mismatch(row.id, "upload");
     return row as Proved<Row>;
   }
 
@@ -46,19 +46,10 @@ export function createUploadReader(
 
 /** What an upload's seal covers. Its key and tail are authenticated by their encryption. */
 function uploadContent(row: UploadRow): SealedContent {
-  const content = earlierContent(row);
-  return row.content === undefined ? [...content, row.storageId, row.header] : content;
-}
-
-/** An earlier version sealed the storage id and the header only once the content was complete. */
-function earlierContent(row: UploadRow): SealedContent {
-  const { id, who, recordClass, contentType, declaredSize, metadata, createdAt, content } = row;
-  const complete = content && [content.hash, content.size, content.segments, row.storageId, row.header];
-  return ["upload", id, who, recordClass, contentType, declaredSize, metadata, createdAt, complete];
-}
-
-async function isUploadSealed(isSealed: IsSealed, row: UploadRow): Promise<boolean> {
-  return (await isSealed(uploadContent(row), row.seal)) || isSealed(earlierContent(row), row.seal);
+  const { id, who, recordClass, contentType, declaredSize, metadata, createdAt, content, storageId, header } = row;
+  const common = ["upload", id, who, recordClass, contentType, declaredSize, metadata, createdAt] as const;
+  if (content === undefined) return [...common, undefined, storageId, header];
+  return [...common, [content.hash, content.size, content.segments, storageId, header]];
 }
 
 /**
@@ -71,7 +62,7 @@ export async function isUploadWhole(
   keys: Pick<KeyWrapper, "unwrap"> | undefined,
 ): Promise<boolean> {
   const { id, wrappedKey, wrapperId, tail } = row;
-  if (!(await isUploadSealed(isSealed, row))) return false;
+  if (!(await isSealed(uploadContent(row), row.seal))) return false;
   let dataKey: Uint8Array | undefined;
   try {
     if (wrapperIdOf(wrappedKey) !== wrapperId) return false;
