@@ -127,7 +127,7 @@ const groups: readonly (readonly Tampering[])[] = [
     {
       what: "an issuer deleted",
       tamper: (data) => edit(data, "issuers.db", "DELETE FROM issuers WHERE issuer = 'https://clerk.example'"),
-      expected: ["issuer", "missing", /clerk\.example is missing.*repair --from BACKUP/],
+      expected: ["issuer", "missing", /clerk\.example is missing.*Run attestry repair\.$/],
     },
   ],
   [
