@@ -43,7 +43,7 @@ const tamperings: Readonly<Record<string, readonly Tampering[]>> = {
     ["UPDATE issuers SET issuer = 'judge' WHERE issuer = 'clerk'", /clerk .* edited: name is "judge", not "clerk"/],
     ["UPDATE issuers SET material = (SELECT material FROM issuers WHERE issuer = 'former')", /clerk .* edited: key is/],
     ["UPDATE issuers SET added_at = 1 WHERE issuer = 'clerk'", /clerk .* edited: addedAt is 1970-/],
-    ["UPDATE issuers SET kind = 'root' WHERE issuer = 'clerk'", /clerk .* edited: key is/],
+    ["UPDATE issuers SET kind = 'root' WHERE issuer = 'clerk'", /clerk .* edited: kind is "root", not "key"/],
     ["UPDATE issuers SET revoked_at = NULL, reason = NULL", /former .* edited: revoked is none, not 2/],
     ["UPDATE issuers SET revoked_at = revoked_at + 86400", /former .* edited: revoked is 2\S+, not 2/],
     ["UPDATE issuers SET reason = 'retired' WHERE issuer = 'former'", /former .* edited: reason is "retired", not "/],
