@@ -1,5 +1,6 @@
 /** `attestry audit`: derives everything that a notary stores from its entries again, and reports each difference. */
 import { AttestryError, encodeHex, isAttestryError } from "@attestry/core";
+import { iso } from "@attestry/core/internal/report";
 import type { DataAuditSummary, Finding } from "@attestry/server";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
@@ -8,7 +9,6 @@ import { passphraseOfFolder } from "../serve/serving.ts";
 import { databaseUrl, dataFolder } from "../settings/settings.ts";
 import { type Output, plain, writeOut } from "../terminal/output.ts";
 import { count, counted, createProgress } from "../terminal/progress.ts";
-import { iso } from "../verify/report-text.ts";
 
 interface Options {
   readonly data?: string;

@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { extname, resolve } from "node:path";
 import { AttestryError, hasNoOriginalPicture, type ProofFile, type Span } from "@attestry/core";
 import { type Clip, type ClipChoice, clipRecording, durationOf } from "@attestry/core/frames";
+import { describeRedacted, spanText } from "@attestry/core/internal/report";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { withContent } from "../files/content.ts";
@@ -15,7 +16,6 @@ import { type Release, writeRelease } from "../recording/redact/release.ts";
 import { type Position, parsePosition } from "../recording/size.ts";
 import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
 import { type Output, plain } from "../terminal/output.ts";
-import { describeRedacted, spanText } from "../verify/segments.ts";
 
 interface Options extends IdentityOptions {
   readonly from?: string;

@@ -2,6 +2,7 @@
 
 import { type CheckedEvent, type CustodyProblem, checkCustody, emptyTrust, encodeHex } from "@attestry/core";
 import { createVaultClient, trustedLog } from "@attestry/core/client";
+import { iso } from "@attestry/core/internal/report";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
@@ -11,7 +12,6 @@ import { contactNotary } from "../settings/contact.ts";
 import { objectRef } from "../settings/object-ref.ts";
 import { dataFolder, serverUrl } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
-import { iso } from "../verify/report-text.ts";
 
 interface Options {
   readonly server?: string;

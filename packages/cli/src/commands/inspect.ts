@@ -16,12 +16,13 @@ import {
   readAnchor,
   thumbprintUri,
 } from "@attestry/core";
+import { iso } from "@attestry/core/internal/report";
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { readProof } from "../files/proof.ts";
 import { examples } from "../help.ts";
 import { type Output, plain } from "../terminal/output.ts";
-import { iso, when } from "../verify/report-text.ts";
+import { when } from "../verify/report-text.ts";
 
 export function configure(command: Command): void {
   command

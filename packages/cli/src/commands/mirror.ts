@@ -1,6 +1,7 @@
 /** `attestry mirror`: copies a log into static files that answer without the notary. */
 import { fileURLToPath } from "node:url";
 import { AttestryError } from "@attestry/core";
+import { iso } from "@attestry/core/internal/report";
 import { type MirrorOptions, mirrorLog } from "@attestry/core/mirror";
 import { pause } from "@attestry/core/retry";
 import type { Command } from "commander";
@@ -13,7 +14,7 @@ import { serverUrl, wholeNumber } from "../settings/settings.ts";
 import { type Output, plain, printError } from "../terminal/output.ts";
 import { count } from "../terminal/progress.ts";
 import { readTrust } from "../trust/read.ts";
-import { iso, when } from "../verify/report-text.ts";
+import { when } from "../verify/report-text.ts";
 
 interface Options {
   readonly server?: string;

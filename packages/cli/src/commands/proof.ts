@@ -23,6 +23,7 @@ import {
   reachNotary,
   withinRate,
 } from "@attestry/core/client";
+import { describeMirror, iso } from "@attestry/core/internal/report";
 import { type Command, Option } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
@@ -38,8 +39,7 @@ import { dataFolder, serverUrl, wholeNumber } from "../settings/settings.ts";
 import { plain, printError } from "../terminal/output.ts";
 import { type AbsenceOptions, proveAbsence } from "../verify/absence.ts";
 import { addStatus, type WithStatus } from "../verify/add-status.ts";
-import { describeMirror } from "../verify/mirror-age.ts";
-import { iso, when } from "../verify/report-text.ts";
+import { when } from "../verify/report-text.ts";
 import { asTlogProof, type CheckOptions, checkProof, type ExportOptions, exportProof } from "../verify/tlog-proof.ts";
 
 interface Options {

@@ -10,6 +10,7 @@ import {
   reachNotary,
   type WitnessSummary,
 } from "@attestry/core/client";
+import { describeMirror } from "@attestry/core/internal/report";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { guardLines } from "../guard/state-lines.ts";
@@ -19,7 +20,6 @@ import { optionalToken } from "../settings/optional-token.ts";
 import { isLoopback, serverUrl } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { count } from "../terminal/progress.ts";
-import { describeMirror } from "../verify/mirror-age.ts";
 
 interface Options extends AdministratorOptions {
   readonly server?: string;

@@ -2,8 +2,8 @@
 import { rmSync } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
 import { AttestryError, isAttestryError, type SegmentsReport } from "@attestry/core";
+import { spanText } from "@attestry/core/internal/report";
 import { fileError } from "../errors.ts";
-import { spanText } from "../verify/segments.ts";
 
 /** Removes the partial file if it fails. @throws any error of `content`, USAGE_FILE, UNAVAILABLE_STORAGE */
 export async function writeNewFile(out: string, content: AsyncIterable<Uint8Array>): Promise<void> {

@@ -6,13 +6,13 @@ import { existsSync } from "node:fs";
 import { encodeBase64Url, encodeCoseKey } from "@attestry/core";
 import { createRegisterDataClient } from "@attestry/core/client";
 import { discloseOnly, readCredential } from "@attestry/core/credential";
+import { describeValue } from "@attestry/core/internal/report";
 import type { ExitCode } from "../command.ts";
 import { writeFileWhole, writeWithProof } from "../files/write-file.ts";
 import { type AdministratorOptions, bearerToken } from "../settings/administrator.ts";
 import { publicKeyFrom } from "../settings/public-key.ts";
 import { readBytes, readText, serverUrl } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
-import { describeValue } from "../verify/claims.ts";
 
 export interface CredentialOptions extends AdministratorOptions {
   readonly server?: string;

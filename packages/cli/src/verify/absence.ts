@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { AttestryError, type Verdict, verifyRecordStatus } from "@attestry/core";
 import { checkNotary, reachNotary } from "@attestry/core/client/judge";
+import { iso } from "@attestry/core/internal/report";
 import type { RecordName } from "@attestry/core/map";
 import type { ExitCode } from "../command.ts";
 import { fileError } from "../errors.ts";
@@ -10,7 +11,6 @@ import { openPins } from "../settings/pins.ts";
 import { dataFolder, serverUrl } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { readTrust } from "../trust/read.ts";
-import { iso } from "./report-text.ts";
 import { exitOf } from "./verification.ts";
 
 export interface AbsenceOptions {

@@ -1,13 +1,6 @@
-/** Formats a verdict as text for a terminal, and as JSON. */
-import {
-  type Check,
-  defaultSubject,
-  encodeHex,
-  type Report,
-  thumbprintUri,
-  type Verdict,
-  type VouchedBy,
-} from "@attestry/core";
+/** Formats a verdict as text for a terminal. */
+import { defaultSubject, encodeHex, type Verdict, type VouchedBy } from "@attestry/core";
+import { iso } from "@attestry/core/internal/report";
 import { type Output, plain } from "../terminal/output.ts";
 import { listDifferences } from "./manifests.ts";
 import type { FileReport } from "./verification.ts";
@@ -97,7 +90,7 @@ function factsOf(report: FileReport): [string, string][] {
   const facts: [string, string][] = [];
   if (statement !== undefined) {
     const name = issuedBy?.role === "notary" ? (issuedBy.name ?? `the notary ${issuedBy.origin}`) : statement.issuer;
-    facts.push(["signed by", name]);
+    facts.push(["signed by", issuedBy?.isKeyHeld ? `the notary for ${name}` : name]);
     if (statement.subject !== defaultSubject(statement.digest)) facts.push(["record", statement.subject]);
     if (statement.issuedAt !== undefined)
       facts.push(["signed at", `${when(statement.issuedAt)}, by the signer's own clock`]);
@@ -120,84 +113,6 @@ function factsOf(report: FileReport): [string, string][] {
   if (camera !== undefined) facts.push(["camera's own", `${camera.standard}: ${camera.detail}`]);
   if (proof !== undefined) facts.push(["proof from", proof]);
   return facts;
-}
-
-/** The report as `--json` prints it: bytes as hexadecimal, times as ISO 8601. */
-export function reportJson(file: string, report: FileReport): object {
-  const { verdict, summary, vouchedBy, checks, statement, entry, notAfter, notBefore, later, warnings } = report;
-  const { proof, ended, ownEntry, ownProof, segments, source, credential, camera } = report;
-  return {
-    file,
-    hash: report.hash && encodeHex(report.hash),
-    verdict,
-    summary,
-    issuedBy: report.issuedBy,
-    unanswered: report.unanswered,
-    vouchedBy,
-    currentAsOf: report.currentAsOf === undefined ? undefined : iso(report.currentAsOf),
-    mirrorAsOf: report.mirrorAsOf === undefined ? undefined : iso(report.mirrorAsOf),
-    unsignedSearch: report.unsignedSearch,
-    ended,
-    ownEntry,
-    ownProof,
-    revisionLength: report.revisionLength,
-    seals: report.seals?.map(({ verdict, decides, report: seal }) => ({
-      ...(seal && sourceJson(seal)),
-      verdict,
-      decides,
-    })),
-    segments,
-    ...(source && { source: sourceJson(source) }),
-    manifest: report.manifest,
-    credential,
-    row: report.row,
-    camera,
-    checks: checks.map(checkJson),
-    ...(statement && { statement: statementJson(statement) }),
-    ...(entry && { entry: { ...entry, leafHash: encodeHex(entry.leafHash) } }),
-    ...(notAfter && { notAfter: { ...notAfter, time: iso(notAfter.time) } }),
-    ...(notBefore && { notBefore: { ...notBefore, time: iso(notBefore.time) } }),
-    later: later.map((one) => ({ ...one, issuedAt: iso(one.issuedAt) })),
-    ...(proof === undefined ? {} : { proof }),
-    warnings,
-  };
-}
-
-/** What a file was made from: the recording of a redacted file, or a sealed document inside a PDF. */
-function sourceJson({ verdict, vouchedBy, statement, entry, notAfter, notBefore, checks }: Report): object {
-  return {
-    verdict,
-    vouchedBy,
-    ...(statement && { statement: statementJson(statement) }),
-    ...(entry && { entry: { ...entry, leafHash: encodeHex(entry.leafHash) } }),
-    ...(notAfter && { notAfter: { ...notAfter, time: iso(notAfter.time) } }),
-    ...(notBefore && { notBefore: { ...notBefore, time: iso(notBefore.time) } }),
-    checks: checks.map(checkJson),
-  };
-}
-
-function statementJson(statement: NonNullable<Report["statement"]>): object {
-  const { digest, keyThumbprint, relation, after, redaction, issuedAt, ...rest } = statement;
-  return {
-    ...rest,
-    ...(issuedAt !== undefined && { issuedAt: iso(issuedAt) }),
-    hash: encodeHex(digest),
-    key: thumbprintUri(keyThumbprint),
-    ...(relation && { relation: { ...relation, target: encodeHex(relation.target) } }),
-    ...(redaction && { redaction: { ...redaction, source: encodeHex(redaction.source) } }),
-    ...(after && { after: { ...after, rootHash: encodeHex(after.rootHash) } }),
-  };
-}
-
-function checkJson(check: Omit<Check, "name"> & { name: string }): object {
-  const { evidence, ...rest } = check;
-  return evidence === undefined || Object.keys(evidence).length === 0 ? rest : { ...rest, evidence };
-}
-
-/** Formats a time as ISO 8601. A time outside the range of `Date` is printed as a number. */
-export function iso(seconds: number): string {
-  const date = new Date(seconds * 1000);
-  return Number.isNaN(date.getTime()) ? `second ${seconds}` : date.toISOString();
 }
 
 /** Formats a time like "2026-11-22 10:41:03 UTC". */

@@ -1,9 +1,10 @@
 /**
  * The closing lines of a run of `verify`. Clerks copy these lines into case files, so the caveats are repeated there.
  */
+
+import { describeMirror } from "@attestry/core/internal/report";
 import type { ExitCode } from "../command.ts";
 import { count } from "../terminal/progress.ts";
-import { describeMirror } from "./mirror-age.ts";
 import { notChecked, when } from "./report-text.ts";
 import type { FileReport } from "./verification.ts";
 

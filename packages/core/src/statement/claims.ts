@@ -35,6 +35,8 @@ export interface StatementClaims {
   readonly frames?: RecordingHead;
   /** For a redacted file: the recording that it was made from, and why. */
   readonly redaction?: Redaction;
+  /** Set if a notary holds the key, and signed for a program. It tells that program's request from others. */
+  readonly request?: Uint8Array;
   /** For an event: the facts that it adds to the map of current state (`map/`). */
   readonly facts?: readonly StatedFact[];
   /** For an event: further subjects that the map lists it under. */

@@ -31,6 +31,11 @@ export const label = {
   after: "attestry/after",
   /** For an extract from a register: [register, record, version, hash of the last registered step]. Attestry's own. */
   extract: "attestry/extract",
+  /**
+   * Says that a notary holds the signing key, and signed at a program's request: a byte string that tells the request
+   * from others. Attestry's own; see docs/format/README.md.
+   */
+  request: "attestry/request",
   /** For an event: names and values for the map of current state, and further subjects; see docs/format/map.md. */
   facts: "attestry/facts",
   also: "attestry/also",

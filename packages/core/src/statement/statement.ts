@@ -12,7 +12,7 @@ import { AttestryError } from "../errors.ts";
 import { quotedFromCbor, quotedToCbor } from "../note/quoted.ts";
 import { recordingHeadFromCbor } from "../recording/head.ts";
 import { redactionFromCbor, redactionToCbor } from "../recording/redaction.ts";
-import { checkClaims, type ParsedClaims, parseExtract, parseRelation, type StatementClaims } from "./claims.ts";
+import { checkClaims, type ParsedClaims, parseExtract, parseRelation } from "./claims.ts";
 import { type Evidence, encodeEvidence } from "./evidence.ts";
 import { encodeFacts, parseFacts, parseFurtherSubjects } from "./facts.ts";
 import { claim, label, sha256Algorithm } from "./labels.ts";
@@ -52,7 +52,7 @@ export function defaultSubject(digest: Uint8Array): string {
  * @throws MALFORMED_STATEMENT when a claim is out of bounds
  */
 export async function signStatement(
-  claims: StatementClaims,
+  claims: ParsedClaims,
   signer: Signer,
   options: { readonly chain?: readonly Uint8Array[] } = {},
 ): Promise<Uint8Array> {
@@ -61,16 +61,14 @@ export async function signStatement(
   if (algorithm === "ML-DSA-44")
     throw new AttestryError("VERIFY_ALGORITHM", "Statements are signed with ES256, ES384, EdDSA or RSA.");
   const leaf = options.chain?.[0];
+  const cwt = new Map<number, CborValue>([
+    [claim.iss, claims.issuer],
+    [claim.sub, claims.subject],
+  ]);
+  if (claims.issuedAt !== undefined) cwt.set(claim.iat, claims.issuedAt);
   const header: CborMap = new Map<number | string, CborValue>([
     [label.alg, coseAlgorithm[algorithm]],
-    [
-      label.cwtClaims,
-      new Map<number, CborValue>([
-        [claim.iss, claims.issuer],
-        [claim.sub, claims.subject],
-        [claim.iat, claims.issuedAt],
-      ]),
-    ],
+    [label.cwtClaims, cwt],
     [label.payloadHashAlg, sha256Algorithm],
   ]);
   if (leaf === undefined) header.set(label.kid, keyThumbprint(signer.publicKey));
@@ -87,6 +85,7 @@ export async function signStatement(
   if (claims.recording !== undefined) header.set(label.recording, [claims.recording.size, claims.recording.rootHash]);
   if (claims.frames !== undefined) header.set(label.frames, [claims.frames.size, claims.frames.rootHash]);
   if (claims.redaction !== undefined) header.set(label.redaction, redactionToCbor(claims.redaction));
+  if (claims.request !== undefined) header.set(label.request, claims.request);
   if (claims.facts !== undefined) header.set(label.facts, encodeFacts(claims.facts));
   if (claims.also !== undefined) header.set(label.also, [...claims.also]);
   if (claims.mapRoot !== undefined) header.set(label.mapRoot, encodeMapRootClaim(claims.mapRoot));
@@ -135,6 +134,7 @@ export function statementFromSign1(sign1: Sign1): Statement {
   const extract = header.get(label.extract);
   const recording = header.get(label.recording);
   const [frames, redaction] = [header.get(label.frames), header.get(label.redaction)];
+  const request = header.get(label.request);
   const facts = parseFacts(header.get(label.facts));
   const also = parseFurtherSubjects(header.get(label.also));
   const mapRoot = parseMapRootClaim(header.get(label.mapRoot), header.get(label.revokedIssuers));
@@ -155,6 +155,7 @@ export function statementFromSign1(sign1: Sign1): Statement {
   if (recording !== undefined) claims.recording = recordingHeadFromCbor(recording, code);
   if (frames !== undefined) claims.frames = recordingHeadFromCbor(frames, code);
   if (redaction !== undefined) claims.redaction = redactionFromCbor(redaction);
+  if (request instanceof Uint8Array) claims.request = request;
   if (facts !== undefined) claims.facts = facts;
   if (also !== undefined) claims.also = also;
   if (mapRoot !== undefined) claims.mapRoot = mapRoot;

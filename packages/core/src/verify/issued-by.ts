@@ -17,7 +17,8 @@ export function issuedByOf(
   if (find("authority")?.facts?.["by"] === "history") return { role: "keeper", origin };
   const agency = operators.lists.find(({ name }) => name !== undefined);
   const isNotary = whoNamesOwnKey(statement, operators) !== undefined;
-  const unnamed = { role: isNotary ? "notary" : "issuer", origin } as const;
+  const held = statement.request !== undefined && ({ isKeyHeld: true } as const);
+  const unnamed = { role: isNotary ? "notary" : "issuer", ...held, origin } as const;
   if (signer === "nobody") return unnamed;
   if (isNotary) return agency?.name === undefined ? unnamed : { ...unnamed, name: agency.name, namedBy: agency.by };
   const name = statement.issuer;
@@ -28,9 +29,9 @@ export function issuedByOf(
 }
 
 /** The first line of a verdict, such as "Issued by Kent County". Only the notary issues; everybody else signs. */
-export function describeIssuer({ role, name, origin }: IssuedBy): string {
+export function describeIssuer({ role, name, origin, isKeyHeld }: IssuedBy): string {
   if (role === "keeper") return "Issued by the register's keeper, as its history shows";
   if (role === "notary") return `Issued by ${name ?? `the notary ${origin}`}`;
   // An issuer's name is quoted, so that it cannot continue the sentence.
-  return `Signed by ${name === undefined ? "a signer known only by a key" : JSON.stringify(name)}`;
+  return `Signed by ${isKeyHeld ? "the notary for " : ""}${name === undefined ? "a signer known only by a key" : JSON.stringify(name)}`;
 }

@@ -113,6 +113,8 @@ export interface IssuedBy {
   /** Absent if no trusted party names the signer. It is never taken from the document alone. */
   readonly name?: string;
   readonly namedBy?: "trust_file" | "certificate" | "log";
+  /** Set if the notary holds the issuer's key, and signed at its request. The notary could have done so unasked. */
+  readonly isKeyHeld?: true;
   /** The log that has the entry. */
   readonly origin: string;
 }

@@ -149,7 +149,7 @@ async function conclude(
     ...laterChecks,
   ];
   const verdict = verdictOf(checks, later, isLaterOpen, proof.statement.relation);
-  const vouchedBy = gradeOf(examined.checks, examined.notAfter);
+  const vouchedBy = gradeOf(examined.checks, examined.notAfter, proof.statement.request !== undefined);
   const origin = tree?.included && verdict !== "invalid" ? tree.origin : undefined;
   const issuedBy = issuedByOf(proof.statement, { checks, signer: vouchedBy.signer, origin }, operators);
   return {

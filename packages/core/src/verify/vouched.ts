@@ -1,14 +1,15 @@
 /** Grades a verdict: who confirms the signer's identity, and whose clock confirms the time. */
 import type { Check, TimeBound, VouchedBy } from "./report.ts";
 
-export function gradeOf(checks: readonly Check[], notAfter: TimeBound | undefined): VouchedBy {
+/** @param isKeyHeld whether the notary holds the signer's key; nothing is then independent of its operator */
+export function gradeOf(checks: readonly Check[], notAfter: TimeBound | undefined, isKeyHeld = false): VouchedBy {
   const passed = (name: Check["name"]): Check | undefined =>
     checks.find((check) => check.name === name && check.status === "pass");
   // A forger can also invent a log, so log keys that are known only from the proof itself prove nothing.
   const isLogNamed = passed("log") !== undefined && passed("log")?.facts?.["by"] !== "proof";
   const signer = signerOf(passed("issuer"), isLogNamed);
   const time = notAfter === undefined || (notAfter.source === "log" && !isLogNamed) ? "nobody" : notAfter.source;
-  return { signer, time, independent: signer === "trust_file" && notAfter?.independent === true };
+  return { signer, time, independent: !isKeyHeld && signer === "trust_file" && notAfter?.independent === true };
 }
 
 function signerOf(issuer: Check | undefined, isLogNamed: boolean): VouchedBy["signer"] {

@@ -29,7 +29,8 @@ export function signerText(words: FactsProps["words"], { issuedBy, statement }: 
   if (issuedBy?.role === "keeper") return words.keeper;
   if (issuedBy?.role === "notary") return issuedBy.name ?? words.ownNotary(issuedBy.origin);
   const name = issuedBy === undefined ? statement?.issuer : issuedBy.name;
-  return name === undefined || isKeyName(name) ? words.namedByKey : name;
+  const signer = name === undefined || isKeyName(name) ? words.namedByKey : name;
+  return issuedBy?.isKeyHeld ? words.notaryFor(signer) : signer;
 }
 
 /** Whether an issuer's name is only its key's thumbprint (RFC 9679). */

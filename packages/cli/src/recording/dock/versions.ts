@@ -3,10 +3,10 @@ import { createHash } from "node:crypto";
 import { createReadStream, existsSync } from "node:fs";
 import { proofPathOf } from "@attestry/agent";
 import { compareContent, equalBytes, isAttestryError, type ProofFile } from "@attestry/core";
+import { describeSegments } from "@attestry/core/internal/report";
 import { withContent } from "../../files/content.ts";
 import { hashFile } from "../../files/hash-file.ts";
 import { readProof } from "../../files/proof.ts";
-import { describeSegments } from "../../verify/segments.ts";
 import type { DockedFile } from "./scan.ts";
 
 export type Comparison =

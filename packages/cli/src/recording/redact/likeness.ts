@@ -3,7 +3,7 @@
  * catches a wrong file, and a forgotten range if the change is large. It is an aid, not a proof.
  */
 import { AttestryError, type Span } from "@attestry/core";
-import { spanText } from "../../verify/segments.ts";
+import { spanText } from "@attestry/core/internal/report";
 import { outputOf, startFfmpeg } from "./ffmpeg.ts";
 
 interface Picture {

@@ -1,5 +1,5 @@
 /** Words for what a credential or the proof of a row says. */
-import type { Answer } from "@attestry/core/client/judge";
+import type { Answer } from "../judge/answer.ts";
 
 /** Adds the claims to the summary, if they are genuine. */
 export function describeClaims(summary: string, { verdict, credential, row, report }: Answer): string {

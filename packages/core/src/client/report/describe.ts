@@ -1,0 +1,214 @@
+/** Puts the judge's answer into words: a summary sentence, and warnings. */
+import type { SegmentsReport } from "../../recording/differences.ts";
+import { defaultSubject } from "../../statement/statement.ts";
+import { describeIssuer } from "../../verify/issued-by.ts";
+import type { Check, Report, Verdict } from "../../verify/report.ts";
+import type { Reached, Warning } from "../check-notary.ts";
+import type { Answer } from "../judge/answer.ts";
+import type { Pin } from "../known-logs.ts";
+import { maxLookedUp } from "../look-up.ts";
+import { describeClaims } from "./claims.ts";
+import type { FileReport } from "./file-report.ts";
+import { describeMirror } from "./mirror-age.ts";
+import { describeExtent, describeRedacted, describeSegments } from "./segments.ts";
+
+export interface Where {
+  /** The notary that was asked. */
+  readonly reached: Reached | undefined;
+  /** Where the given proof came from. */
+  readonly source?: string | undefined;
+  /** Where a proof was expected, if not beside the file. */
+  readonly sought?: string | undefined;
+  /** The warning when a log's keys are not the pinned ones, with its cure. */
+  changedKeys?(pin: Pin): string;
+}
+
+export function describeAnswer(answer: Answer, where: Where): FileReport {
+  const { reached } = where;
+  const report = withUnsignedSearch(describeFindings(answer, where), answer);
+  const mirrorAsOf = reached !== undefined && "status" in reached ? reached.mirror?.asOf : undefined;
+  if (mirrorAsOf === undefined) return report;
+  return {
+    ...report,
+    mirrorAsOf,
+    summary: `${report.summary.replace(/[^.!?]$/, "$&.")} ${describeMirror(mirrorAsOf)}`,
+  };
+}
+
+function withUnsignedSearch(report: FileReport, { isSearchUnsigned }: Answer): FileReport {
+  if (!isSearchUnsigned) return report;
+  const caveat =
+    "The log did not sign the search that found this entry, so an earlier one of the same content, perhaps revoked, may be left out. The file's own proof settles that.";
+  const summary = report.verdict === "verified" ? `${report.summary} ${caveat}` : report.summary;
+  return { ...report, summary, unsignedSearch: true };
+}
+
+function describeFindings(answer: Answer, { reached, source, sought, ...words }: Where): FileReport {
+  const who = `the ${reached !== undefined && "status" in reached && reached.mirror ? "mirror" : "notary"} at ${reached?.url}`;
+  const warnings = [
+    ...answer.warnings.map((one) => warningText(one, words)),
+    ...besideWarnings(answer),
+    ...sealWarnings(answer),
+  ];
+  const { verdict, report, ended, ownEntry, revisionLength, segments, seals, credential, row } = answer;
+  if (report === undefined) {
+    const treeSize = reached !== undefined && "status" in reached ? reached.status.treeSize : 0;
+    return { ...withoutProof(answer, who, treeSize, sought), warnings };
+  }
+  const checks = report.checks.map((check) =>
+    check.name === "later" || check.name === "status" ? explainLater(check, answer.why) : check,
+  );
+  const summary = describeClaims(withSegments(summaryOf(answer, report, who), verdict, segments, report), answer);
+  const proof = answer.isProofInside ? "the file itself" : (source ?? who);
+  const found = { revisionLength, segments, seals, ...(row && { row }), ...(credential && shownOf(credential)) };
+  const told = { ...report, summary, checks, proof, ended, ownEntry, ...found, warnings };
+  if (verdict !== "verified" || !isUnanswered(answer, report)) return told;
+  const caveat = `It may have been revoked or replaced since. ${answer.why ?? ""}`.trimEnd();
+  return { ...told, summary: `${summary} ${caveat}`, unanswered: true };
+}
+
+function shownOf(credential: NonNullable<Answer["credential"]>): Pick<FileReport, "credential"> {
+  const { register, record, version, claims, hidden, binding } = credential;
+  return { credential: { register, record, version, shown: claims, hidden, binding } };
+}
+
+function isUnanswered({ contact }: Answer, { checks }: Report): boolean {
+  return contact !== "not_asked" && checks.some(({ name, status }) => name === "later" && status === "unknown");
+}
+
+/** Adds to the summary which parts of a recording the file holds, or which parts differ. */
+function withSegments(
+  summary: string,
+  verdict: Verdict,
+  segments: SegmentsReport | undefined,
+  { statement, source }: Report,
+): string {
+  if (segments === undefined) return summary;
+  if (source !== undefined) {
+    const [name, signer] = [source.statement?.subject ?? "it", statement?.issuer ?? "its signer"];
+    const isTold = verdict === "verified" || (verdict === "incomplete" && segments.channels !== undefined);
+    return isTold ? `${summary} ${describeRedacted(segments, name, signer, statement?.redaction?.reason)}` : summary;
+  }
+  if (verdict === "verified")
+    return `${summary} ${describeExtent(segments, statement?.subject ?? "it", statement?.contentType)}`.trimEnd();
+  const differences = verdict === "altered" ? describeSegments(segments) : undefined;
+  if (differences === undefined) return summary;
+  return `This is not ${segments.isRemux ? "the file that was" : "the recording as it was"} signed. ${differences}`;
+}
+
+function summaryOf({ ended, ownEntry, outcome, revisionLength, seals }: Answer, report: Report, who: string): string {
+  const { summary } = report;
+  if (seals?.some(({ decides }) => decides)) return `This PDF contains ${nameOf(report)}. ${summary}`;
+  if (revisionLength !== undefined)
+    return `Something was added to this PDF after it was registered, which may change what it shows. Its first ${revisionLength} bytes are the registered revision: save them with --revision FILE, and read that.`;
+  if (outcome === "other_file")
+    return `The proof belongs to another file. This file has its own entry at ${who}: ${ownEntry}.`;
+  if (ended === undefined || outcome !== "verified") return summary;
+  return `${summary} The notary has not accepted its signer since ${ended.at.slice(0, 10)} (${ended.reason}); this was registered before, and stays good.`;
+}
+
+function signedBy({ issuedBy, statement }: Report): string {
+  const said = issuedBy === undefined ? `Signed by ${statement?.issuer}` : describeIssuer(issuedBy);
+  return said.charAt(0).toLowerCase() + said.slice(1);
+}
+
+function nameOf({ statement, entry }: Report): string {
+  const isNamed = statement !== undefined && statement.subject !== defaultSubject(statement.digest);
+  return isNamed ? `the sealed record ${statement.subject}` : `the sealed document of entry ${entry?.index}`;
+}
+
+/** The signer of a PDF vouches for what was appended to a sealed document; that document's own signer does not. */
+function sealWarnings({ seals = [] }: Answer): string[] {
+  return seals
+    .filter(({ decides }) => !decides)
+    .map(({ verdict, report }) =>
+      report?.entry === undefined || verdict === "invalid" || verdict === "altered"
+        ? "WARNING: this PDF contains an earlier seal that is damaged or forged."
+        : `This PDF was made from ${nameOf(report)} (${verdict}), and has been changed since. Only that record, and not this file, was ${signedBy(report)}.`,
+    );
+}
+
+function explainLater(check: Check, why: string | undefined): Check {
+  return check.status !== "unknown" || why === undefined ? check : { ...check, detail: `${check.detail} ${why}` };
+}
+
+const saysNothing = "This says nothing about the file.";
+const nextStep =
+  "Ask the agency for the proof or for the original file: a scan, a photo or a messenger's copy never matches.";
+
+function withoutProof(
+  { outcome, obstacle, why, isSearchUnsigned }: Answer,
+  who: string,
+  treeSize: number,
+  sought: string | undefined,
+): Omit<FileReport, "warnings"> {
+  const missing = `There is no proof ${sought === undefined ? "beside the file" : `at ${sought}`}`;
+  const open = (detail: string, trust = "nothing"): Omit<FileReport, "warnings"> =>
+    noProof("incomplete", "unknown", detail, trust);
+  switch (obstacle) {
+    case "not_asked":
+      return open(`${missing}, and no notary was asked (--offline).`);
+    case "other_keys":
+      return open(`${missing}, and ${who} shows other keys than the trusted ones. ${saysNothing}`);
+    case "behind":
+      return open(
+        `${missing}, and ${who} has no such entry, but its copy of the log may be old. ${why} ${saysNothing}`,
+      );
+    case "too_many": {
+      const many = `${who} has more than ${maxLookedUp} entries of this content, too many to search for the first`;
+      return open(`${many}. Verify it with a proof file.`, who);
+    }
+    case "damaged_copy":
+      return open(`${who} has this content, but its copy of the proof is not valid: ${why} ${saysNothing}`);
+    default:
+  }
+  if (outcome !== "not_found") return open(`${missing}, and none could be fetched: ${why} ${saysNothing}`);
+  const none = `${sought === undefined ? "" : `${missing}, and `}${who} ${isSearchUnsigned ? "lists" : "has"} no entry with this hash (log size ${treeSize})`;
+  const causes = "it was never registered there, or was changed since, perhaps by a single letter";
+  const meaning = isSearchUnsigned
+    ? `That is the server's word, which the log did not sign. Do not rely on the file yet: the server left its entry out, or ${causes}`
+    : `Do not rely on it yet: ${causes}`;
+  return noProof("not_found", "fail", `${none}. ${meaning}. ${nextStep}`, who);
+}
+
+function noProof(
+  verdict: Verdict,
+  status: Check["status"],
+  detail: string,
+  trust: string,
+): Omit<FileReport, "warnings"> {
+  const summary = detail.charAt(0).toUpperCase() + detail.slice(1);
+  return { verdict, summary, checks: [{ name: "proof", status, detail: summary, trust }], later: [] };
+}
+
+function warningText(warning: Warning, { changedKeys }: Pick<Where, "changedKeys">): string {
+  switch (warning.kind) {
+    case "keys_changed":
+      return (
+        changedKeys?.(warning.pin) ?? `WARNING: the keys of the log ${warning.pin.origin} are not the pinned ones.`
+      );
+    case "entry_lost": {
+      const fact = `entry ${warning.index} of this log is proven, but the notary at ${warning.url} no longer has it`;
+      return `WARNING: ${fact}: the log was rewritten, or restored from an old copy. Keep the proof: it is the evidence.`;
+    }
+    case "not_noted":
+      return `The log's keys could not be pinned. ${warning.detail}`;
+    default:
+      return warning.detail;
+  }
+}
+
+/** Warnings about other entries of the same content, which somebody could present in place of this one. */
+function besideWarnings({ report, others, withdrawn }: Answer): string[] {
+  const warnings = withdrawn.map(({ entry, verdict, later }) => {
+    const fact = `the same issuer registered this content again, as entry ${entry?.index}, and that is ${verdict}`;
+    return `WARNING: ${fact}: ${later[0]?.reason ?? ""}. Ask the issuer whether this record is affected too.`;
+  });
+  if (others.length === 0) return warnings;
+  const names = [...others.slice(0, 5), ...(others.length > 5 ? [`${others.length - 5} more`] : [])].join(", ");
+  const fact = `the same content was also registered by ${names}, and that is still valid`;
+  return [
+    `WARNING: ${fact}. The verdict is about the first registration, by ${report?.statement?.issuer}.`,
+    ...warnings,
+  ];
+}

@@ -1,0 +1,54 @@
+/** A verdict in words, as the command, the library and the notary's route give it. */
+import type { ManifestReport } from "../../document/manifest.ts";
+import type { CameraSignature } from "../../recording/camera/index.ts";
+import type { SegmentsReport } from "../../recording/differences.ts";
+import type { Binding } from "../../register/credential/binding.ts";
+import type { ShownCredential } from "../../register/credential/credential.ts";
+import type { ReadRowProof } from "../../row/proof.ts";
+import type { Check, Report } from "../../verify/report.ts";
+import type { InnerSeal } from "../judge/answer.ts";
+import type { Withdrawal } from "../record-status.ts";
+
+/** One of the checks in core's report, or the check "proof", which says whether a proof exists. */
+export type FileCheck = Omit<Check, "name"> & { readonly name: Check["name"] | "proof" };
+
+export interface FileReport extends Omit<Report, "checks"> {
+  readonly checks: readonly FileCheck[];
+  /** SHA-256 of the file, as it was read. */
+  readonly hash?: Uint8Array | undefined;
+  /** Source of the proof: its path, or the notary. */
+  readonly proof?: string;
+  /** When and why the signer's enrollment was revoked. */
+  readonly ended?: Withdrawal | undefined;
+  /** The file's own entry, when the proof belongs to another file. */
+  readonly ownEntry?: number | undefined;
+  /** For a PDF that was appended to after its registration: the length in bytes of the registered revision. */
+  readonly revisionLength?: number | undefined;
+  /** The sealed documents that a PDF was made from. */
+  readonly seals?: readonly InnerSeal[] | undefined;
+  /** The parts of a recording in the file. */
+  readonly segments?: SegmentsReport | undefined;
+  /** The claims that a register's credential discloses. */
+  readonly credential?: Pick<ShownCredential, "register" | "record" | "version" | "hidden"> & {
+    readonly shown: ShownCredential["claims"];
+    readonly binding: Binding;
+  };
+  /** What the proof of a guarded row shows, if it is verified. */
+  readonly row?: ReadRowProof["row"];
+  /** If the file is a manifest: how its folder differs from it. */
+  readonly manifest?: ManifestReport | undefined;
+  /** For a mail or ZIP archive without a proof: the documents in it. */
+  readonly contents?: readonly (FileReport & { readonly path: string })[] | undefined;
+  /** The camera's own signature in a video. */
+  readonly camera?: CameraSignature | undefined;
+  /** Path of the file's own proof, if the proof at the expected path belongs to another file. */
+  readonly ownProof?: string | undefined;
+  /** The file is verified, but the notary did not answer whether its entry was revoked or replaced. */
+  readonly unanswered?: true | undefined;
+  /** If a mirror answered: the time of its copy, in whole seconds since 1970. */
+  readonly mirrorAsOf?: number | undefined;
+  /** The verdict rests on a search that the log did not sign, so the server may have left out an entry. */
+  readonly unsignedSearch?: true | undefined;
+  /** Shown to the user whatever the verdict. */
+  readonly warnings: readonly string[];
+}
