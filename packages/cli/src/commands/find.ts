@@ -165,6 +165,7 @@ async function digestOf(what: string): Promise<Uint8Array> {
 function printEntry(entry: EntrySummary, output: Output): void {
   output.line(output.style("bold", `entry ${entry.index}, registered ${entry.registeredAt}`));
   const facts: [string, string | undefined][] = [
+    ["status", entry.status?.replace("_", " ")],
     ["hash", entry.hash],
     ["signed by", entry.issuer],
     ["signed at", entry.issuedAt === undefined ? "not stated" : `${entry.issuedAt} (signer's clock)`],

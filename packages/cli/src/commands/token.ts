@@ -26,7 +26,7 @@ interface Options extends AdministratorOptions {
   readonly publicUrl?: string;
 }
 
-const roles = ["reader", "creator", "custodian", "administrator", "auditor", "registrar"];
+const roles = ["reader", "creator", "custodian", "administrator", "auditor", "registrar", "issuer"];
 const day = 24 * 60 * 60 * 1000;
 
 export function configure(command: Command): void {
@@ -37,6 +37,7 @@ export function configure(command: Command): void {
   command.addHelpText(
     "after",
     examples(
+      ['attestry token add "Permit system" --role issuer', "lets a program notarize with JSON (docs/vendors.md)"],
       ["attestry token add 'camera 7' --role creator", "creates a token, and shows it once"],
       [
         "attestry token add gateway --role reader --certificate 'CN=gateway,O=Kent County'",

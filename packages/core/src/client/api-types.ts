@@ -460,6 +460,10 @@ export interface EntrySummary {
   readonly issuedAt?: string;
   /** ISO 8601, by the log's clock */
   readonly registeredAt: string;
+  /** Whether `status` is `in_force`. Mirrors leave both out. */
+  readonly inForce?: boolean;
+  /** The notary's word on this entry. A `revocation` has the hash of the file that it revokes. */
+  readonly status?: "in_force" | "superseded" | "revoked" | "revocation" | "issuer_revoked" | "unknown";
   readonly contentType?: string;
   readonly relation?: {
     readonly kind: "supersedes" | "revokes";

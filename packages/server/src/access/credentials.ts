@@ -3,11 +3,13 @@
  * token is returned only when it is created; only its hash is stored.
  */
 
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { AttestryError } from "@attestry/core";
 import { certificateName, isOfForm, tokenName } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { createLock } from "@attestry/core/lock";
-import type { Proved } from "../log/map/own-state.ts";
+import { retry } from "@attestry/core/retry";
+import { type Fact, nextFact, type Proved } from "../log/map/own-state.ts";
 import { openStore } from "../log/state/store.ts";
 import { credentialRows, loggedCredential } from "./collections/credentials.ts";
 import type { HistorySources } from "./collections/recorded.ts";
@@ -55,6 +57,8 @@ export interface Credentials {
 }
 
 const tokenForm = /^atk_[A-Za-z0-9_-]{43}$/;
+const noSecret = new Uint8Array();
+const mostAttempts = 10;
 
 export interface CredentialsParts {
   readonly store: AccessStore;
@@ -100,25 +104,60 @@ export function createCredentials({ store, sources, checkCurrent, actions, now }
     return { name, kind, roles: new Set(roles) };
   }
 
+  const readVersion = async (): Promise<Fact> => (await sources.own.facts(noSecret).read(["tokens"]))[0] as Fact;
+
+  /**
+   * Each addition states the next version of the fact `tokens`, so two notaries cannot both give out one name.
+   * @throws CONFLICT_SIZE if another addition came first
+   */
+  async function add(...[who, wanted, invitation]: Parameters<Credentials["add"]>): ReturnType<Credentials["add"]> {
+    const time = now();
+    checkWanted(wanted, time);
+    const token = wanted.certificate === undefined ? `atk_${newSecret()}` : undefined;
+    const credential = newCredential(wanted, token, time);
+    const { id, kind, key, name, roles, expiresAt } = credential;
+    await sources.own.log.refresh();
+    const before = await readVersion();
+    const others = (await list()).filter(({ revokedAt }) => revokedAt === undefined);
+    if (others.some((other) => other.name === name || (other.kind === kind && other.key === key))) {
+      throw new AttestryError("CONFLICT_EXISTS", "The name or certificate is in use. Revoke that one first.");
+    }
+    const certificate = wanted.certificate ?? null;
+    const facts = { id, kind, name, roles: [...roles], expiresAt: expiresAt ?? null, certificate };
+    const used = invitation === undefined ? [] : [stateEnding(`code ${invitation.key}`, time)];
+    const states = [...used, nextFact(noSecret, before, new Uint8Array(32))];
+    try {
+      await actions.perform(who, { action: "token-added", facts, details: { key }, states, time });
+    } catch (cause) {
+      if (!hasCode("CONFLICT_EXISTS")(cause) || (await readVersion()).version === before.version) throw cause;
+      throw new AttestryError("CONFLICT_SIZE", "Another token was added at the same time. Try again.", { cause });
+    }
+    return { credential, token };
+  }
+
+  /**
+   * Requests that arrive with one token in one turn of the event loop share a look-up. It begins after the last of them,
+   * so it sees every revocation that came before.
+   */
+  const gathering = new Map<string, Promise<Principal>>();
+
+  async function lookUpToken(token: string): Promise<Principal> {
+    await nextTurn();
+    gathering.delete(token);
+    // The token is looked up by its hash, so the timing of comparisons reveals nothing about it.
+    const found = tokenForm.test(token) ? await find("token", hashSecret(token)) : undefined;
+    if (found === undefined) throw refused("unknown token");
+    return principalOf(found);
+  }
+
   return {
     add: (who, wanted, invitation) =>
-      lock.run(async () => {
-        const time = now();
-        checkWanted(wanted, time);
-        const token = wanted.certificate === undefined ? `atk_${newSecret()}` : undefined;
-        const credential = newCredential(wanted, token, time);
-        const { id, kind, key, name, roles, expiresAt } = credential;
-        const others = (await list()).filter(({ revokedAt }) => revokedAt === undefined);
-        if (others.some((other) => other.name === name || (other.kind === kind && other.key === key))) {
-          throw new AttestryError("CONFLICT_EXISTS", "The name or certificate is in use. Revoke that one first.");
-        }
-        const certificate = wanted.certificate ?? null;
-        const facts = { id, kind, name, roles: [...roles], expiresAt: expiresAt ?? null, certificate };
-        const states = invitation === undefined ? [] : [stateEnding(`code ${invitation.key}`, time)];
-        const action = { action: "token-added", facts, details: { key }, states, time } as const;
-        await actions.perform(who, action);
-        return { credential, token };
-      }),
+      lock.run(() =>
+        retry(
+          () => add(who, wanted, invitation),
+          (error, failures) => (failures < mostAttempts && hasCode("CONFLICT_SIZE")(error) ? 0 : undefined),
+        ),
+      ),
 
     list,
 
@@ -136,11 +175,10 @@ export function createCredentials({ store, sources, checkCurrent, actions, now }
         return { ...found, revokedAt: time };
       }),
 
-    async findToken(token: string): Promise<Principal> {
-      // The token is looked up by its hash, so the timing of comparisons reveals nothing about it.
-      const found = tokenForm.test(token) ? await find("token", hashSecret(token)) : undefined;
-      if (found === undefined) throw refused("unknown token");
-      return principalOf(found);
+    findToken(token: string): Promise<Principal> {
+      const found = gathering.get(token) ?? lookUpToken(token);
+      gathering.set(token, found);
+      return found;
     },
 
     async findCertificate(names: readonly string[]): Promise<Principal | undefined> {
@@ -168,7 +206,9 @@ function newCredential(wanted: NewCredential, token: string | undefined, at: num
 }
 
 function refused(why: string): AttestryError {
-  return new AttestryError("POLICY_UNAUTHORISED", undefined, { data: { why } });
+  const message =
+    "This token or certificate is unknown, has expired, or was revoked. Ask an administrator for a new one.";
+  return new AttestryError("POLICY_UNAUTHORISED", message, { data: { why } });
 }
 
 function checkWanted({ name, roles, expiresAt, certificate }: NewCredential, at: number): void {

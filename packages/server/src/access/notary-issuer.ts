@@ -15,6 +15,7 @@ import {
   thumbprintUri,
 } from "@attestry/core";
 import { withSigningThread } from "../keys/batch-signer.ts";
+import { deriveSecret } from "../keys/derived-keys.ts";
 import { openOrCreateSigner } from "../keys/file-signer.ts";
 import { readOwnKeys } from "../keys/own-keys.ts";
 import { createSeal, createSealCheck, type IsSealed, type SealedContent } from "../keys/seal.ts";
@@ -33,6 +34,8 @@ export interface NotaryIssuer {
   /** Returns a seal (the notary's signature) for a database row that has no entry in the log. */
   seal(content: SealedContent): Promise<string>;
   readonly isSealed: IsSealed;
+  /** As `deriveSecret`. The secrets change when the key is replaced. */
+  derive(purpose: string): Uint8Array;
   /** Reloads the list of the notary's earlier keys. */
   reloadKeys(): Promise<void>;
   /**
@@ -86,7 +89,8 @@ export interface NotaryIssuerParts {
  */
 export async function openNotaryIssuer(parts: NotaryIssuerParts): Promise<NotaryIssuer> {
   const { notary, path, passphrase, now } = parts;
-  const signer = withSigningThread(await openOrCreateSigner(path, { passphrase }));
+  const filed = await openOrCreateSigner(path, { passphrase });
+  const signer = withSigningThread(filed);
   const { publicKey } = signer;
   const readKeys = (): Promise<PublicKey[]> => readOwnKeys({ keys: dirname(path) });
   const keys = await readKeys();
@@ -132,6 +136,7 @@ export async function openNotaryIssuer(parts: NotaryIssuerParts): Promise<Notary
     },
     seal: (content) => createSeal(signer, content),
     isSealed: createSealCheck(keys),
+    derive: (purpose) => deriveSecret(filed, purpose),
     sign,
     submit,
     submitAll,

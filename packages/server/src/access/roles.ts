@@ -3,7 +3,16 @@
  * something.
  */
 
-export const roles = ["reader", "creator", "custodian", "administrator", "auditor", "registrar", "device"] as const;
+export const roles = [
+  "reader",
+  "creator",
+  "custodian",
+  "administrator",
+  "auditor",
+  "registrar",
+  "device",
+  "issuer",
+] as const;
 export type Role = (typeof roles)[number];
 
 export const permissions = [
@@ -27,6 +36,7 @@ export const permissions = [
   "device:report",
   "guard:read",
   "guard:acknowledge",
+  "entry:notarize",
 ] as const;
 export type Permission = (typeof permissions)[number];
 
@@ -69,6 +79,7 @@ const allowed: Readonly<Record<Role, ReadonlySet<Permission>>> = {
   ]),
   registrar: new Set(["register:read", "register:decide", "guard:read", "guard:acknowledge"]),
   device: new Set(["object:store", "class:read", "device:report"]),
+  issuer: new Set(["entry:notarize"]),
 };
 
 /** Who makes a request. */

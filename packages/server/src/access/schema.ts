@@ -24,6 +24,16 @@ export interface AccessTables {
     seen_at: number;
     seal: string | null;
   };
+  programs: { name: string; salt: string; key: string };
+  webhooks: { program: string; id: string; url: string; events: string; since: number };
+  webhook_progress: {
+    id: string;
+    ended: number;
+    anchored: number;
+    failed_at: number | null;
+    failed_with: number | null;
+    seal: string | null;
+  };
   actions: { sequence: Generated<number>; event: Uint8Array; entry_index: number | null };
   invitations: { key: string; name: string; by: string; kind: string; expires_at: number; seal: string | null };
 }
@@ -104,6 +114,25 @@ async function allowSameNames({ db, dialect, createIndex }: Migrator): Promise<v
   await createIndex("actions", ["entry_index"]);
 }
 
+async function addPrograms({ createTable }: Migrator): Promise<void> {
+  await createTable("programs", { columns: { name: "name", salt: "name", key: "name" }, key: ["name"] });
+  await createTable("webhooks", {
+    columns: { program: "name", id: "id", url: "text", events: "text", since: "integer" },
+    key: ["program"],
+  });
+  await createTable("webhook_progress", {
+    columns: {
+      id: "id",
+      ended: "integer",
+      anchored: "integer",
+      "failed_at?": "integer",
+      "failed_with?": "integer",
+      "seal?": "text",
+    },
+    key: ["id"],
+  });
+}
+
 const may = ["UPDATE", "DELETE"] as const;
 
 export const accessSchema: Schema<AccessTables> = {
@@ -116,11 +145,15 @@ export const accessSchema: Schema<AccessTables> = {
     sessions: { may, sharedName: "access_session" },
     actions: { may, sharedName: "access_action", isNumbered: true },
     invitations: { may: ["DELETE"], sharedName: "access_invitation" },
+    programs: { may, sharedName: "access_program" },
+    webhooks: { may, sharedName: "access_webhook" },
+    webhook_progress: { may, sharedName: "access_webhook_progress" },
   },
   migrations: [
     { up: createTables },
     { up: addInvitations },
     { up: addSeals },
     { up: allowSameNames, isOptionalForReaders: true },
+    { up: addPrograms, isOptionalForReaders: true },
   ],
 };

@@ -30,6 +30,10 @@ import { statusRoutes } from "../notary/routes/status.ts";
 import { statusProofRoutes } from "../notary/routes/status-proofs.ts";
 import type { Notices } from "../notices/notices.ts";
 import { noticeRoutes } from "../notices/routes.ts";
+import type { Programs } from "../programs/programs.ts";
+import { notarizeRoutes } from "../programs/routes/notarize.ts";
+import { verifyRoutes } from "../programs/routes/verify.ts";
+import { webhookRoutes } from "../programs/routes/webhook.ts";
 import type { Registers } from "../registers/registers.ts";
 import { registerRoutes } from "../registers/routes/routes.ts";
 import type { OpenedAuthority } from "../tsa/open.ts";
@@ -71,6 +75,8 @@ export interface AppOptions extends HttpOptions {
   readonly alarms?: Alarms;
   /** The guards that report to this notary; without it their routes do not exist. */
   readonly guards?: Guards;
+  /** The programs that the notary signs for; without it their routes do not exist. */
+  readonly programs?: Programs;
   /** Mail and webhook; without it the test notice's route does not exist. */
   readonly notices?: Notices;
   /** A token that allows everything; for an application without `access`. */
@@ -97,6 +103,9 @@ export interface AppOptions extends HttpOptions {
 }
 
 const groups = [
+  notarizeRoutes,
+  verifyRoutes,
+  webhookRoutes,
   batchRoutes,
   statementRoutes,
   entryRoutes,
@@ -151,6 +160,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     auditing: options.auditing,
     notices: options.notices,
     guards: options.guards,
+    programs: options.programs,
     alarmsFor: ({ principal }) => ({
       ...options.alarms?.show(principal),
       ...(options.guards?.hasOpenAlarm() && { guardAlarm: true }),

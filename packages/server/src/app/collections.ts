@@ -6,5 +6,12 @@ import { accessCollections } from "../access/collections/index.ts";
 import type { AccessSources } from "../access/collections/recorded.ts";
 import type { Collection } from "../log/state/collection.ts";
 import { peerCollections } from "../peers/collections.ts";
+import { programRows, progressRows, webhookRows } from "../programs/collections.ts";
 
-export const collections: readonly Collection<object, AccessSources>[] = [...accessCollections, ...peerCollections];
+export const collections: readonly Collection<object, AccessSources>[] = [
+  ...accessCollections,
+  programRows,
+  webhookRows,
+  progressRows,
+  ...peerCollections,
+];

@@ -26,6 +26,7 @@ import { openNotices } from "../notices/notices.ts";
 import type { OutboxTimes } from "../notices/outbox.ts";
 import type { PdfCertificate } from "../pades/index.ts";
 import { leading } from "../peers/peers.ts";
+import { openPrograms } from "../programs/programs.ts";
 import { openRegisters } from "../registers/open.ts";
 import type { Registers } from "../registers/registers.ts";
 import type { StrangerLimits } from "../registers/state/allowance.ts";
@@ -63,6 +64,7 @@ export interface ServerOptions
       | "auditing"
       | "alarms"
       | "guards"
+      | "programs"
       | "notices"
       | "securityLog"
     > {
@@ -194,6 +196,15 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const upgradeAccess = await findAccessUpgrade({ access, notary, moved: copied, now, logger });
   const guards = await openGuards({ path: folder.guardReports, notary, access, notices, serveOnly, now, logger });
   opening.defer(guards.close);
+  const programs = openPrograms({
+    notary,
+    access,
+    agency: agency?.name,
+    own: options.alertNetworks ?? [],
+    now,
+    logger,
+  });
+  opening.defer(programs.close);
   if (loopback) await enrolLocalUser(notary, folder.issuerKey, passphrase, logger);
   const { clock, database } = options;
   await adoptFirstSigner(notary, access.ownIssuer);
@@ -265,6 +276,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     auditing,
     alarms,
     guards,
+    programs,
     notices,
     logger,
     ...(rateLimits && { rateLimits }),
@@ -287,7 +299,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const startWork = async (): Promise<void> => {
     notary.startAnchoring();
     await upgradeAccess?.();
-    await access.start();
+    await Promise.all([access.start(), serveOnly || programs.start()]);
   };
   // Ledger drivers load slowly, so this is normally deferred until the server can answer its first request.
   if (access.hasUnrecorded || upgradeAccess !== undefined) await startWork();

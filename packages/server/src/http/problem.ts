@@ -38,12 +38,13 @@ const inward: ReadonlySet<ErrorCode> = new Set(["USAGE", "USAGE_FILE", "USAGE_PA
 
 export function toProblem(error: unknown): Problem {
   if (isAttestryError(error)) return fromAttestry(error);
-  const { statusCode = 500, message, validation } = (error ?? {}) as Partial<FastifyError>;
-  if (statusCode === 413) return describe("POLICY_TOO_LARGE");
+  const { statusCode = 500, code, message, validation } = (error ?? {}) as Partial<FastifyError>;
+  if (statusCode === 413)
+    return describe("POLICY_TOO_LARGE", "The body is larger than this route accepts. Send less at a time.");
   if (statusCode === 503) return describe("UNAVAILABLE_STOPPING");
   if (statusCode >= 400 && statusCode < 500) {
     // Fastify's own refusals. Their message is passed on only for a schema error, where `invalidRequest` wrote it.
-    const detail = validation === undefined ? reasonOf(statusCode) : message;
+    const detail = validation === undefined ? reasonOf(statusCode, code) : message;
     return describe("MALFORMED_REQUEST", detail, statusCode);
   }
   return describe("FATAL_INTERNAL");
@@ -51,7 +52,7 @@ export function toProblem(error: unknown): Problem {
 
 /** Answers with the error; the server's own faults are also logged. */
 export function sendProblem(error: unknown, request: FastifyRequest, reply: FastifyReply): FastifyReply {
-  const problem = toProblem(error);
+  const problem = withAcceptedTypes(toProblem(error), request);
   if (problem.status >= 500 && problem.code !== "PUSHBACK")
     request.log.error({ err: error, code: problem.code }, "request failed");
   if (problem.retryAfter !== undefined) reply.header("retry-after", String(problem.retryAfter));
@@ -60,7 +61,7 @@ export function sendProblem(error: unknown, request: FastifyRequest, reply: Fast
   if (scrapiPath.test(request.url)) {
     // RFC 9290 §2: -1 title, -2 detail. -4 is left out: it is a code of CoAP, not of HTTP.
     const members = new Map<number | string, CborValue>([
-      [-1, problem.title],
+      [-1, scrapiTitle(problem, request.url)],
       [-2, problem.detail],
       [problemKey, new Map([["code", problem.code]])],
     ]);
@@ -72,6 +73,15 @@ export function sendProblem(error: unknown, request: FastifyRequest, reply: Fast
   const { status, code, title, detail, data } = problem;
   const body = { status, code, title, detail, ...(data && { data }) };
   return reply.type("application/problem+json").serializer(JSON.stringify).send(body);
+}
+
+/** The titles that SCRAPI gives to the errors that it defines. */
+function scrapiTitle({ code, status, title }: Problem, url: string): string {
+  if (code === "VERIFY_ALGORITHM") return "Bad Signature Algorithm";
+  if (code.startsWith("MALFORMED_")) return "Malformed request";
+  if (status === 404) return url.startsWith("/entries") ? "Not Found" : "No such key";
+  if (status === 429) return "Too Many Requests";
+  return /^(POLICY|VERIFY)_/.test(code) ? "Rejected" : title;
 }
 
 /** The refusal of one statement in a batch. It has no HTTP status, since the whole batch gets a single one. */
@@ -102,7 +112,15 @@ function describe(code: ErrorCode, detail?: string, status?: number): Problem {
   return { status: answered, code, title: facts.meaning, detail: detail ?? facts.meaning, retryAfter };
 }
 
-function reasonOf(status: number): string {
+function withAcceptedTypes(problem: Problem, { routeOptions }: FastifyRequest): Problem {
+  if (problem.status !== 415) return problem;
+  const types = routeOptions.schema?.consumes ?? ["application/json"];
+  return { ...problem, detail: `${problem.detail} Send the header "Content-Type: ${types.join('" or "')}".` };
+}
+
+function reasonOf(status: number, code: string | undefined): string {
+  if (code?.endsWith("_JSON_BODY"))
+    return "The body is not valid JSON. Send one object in UTF-8, with double quotes around names and texts.";
   if (status === 415) return "This route does not accept a body of that content type.";
   if (status === 408) return "The request did not arrive in time.";
   return errorCatalogue.MALFORMED_REQUEST.meaning;

@@ -26,6 +26,8 @@ export interface EntitlementOptions {
   /** The agency's name. */
   readonly name: string | undefined;
   own(): OwnKeys;
+  /** Whether the notary holds that key for the program of that name. */
+  holds(name: string, thumbprint: Uint8Array): Promise<boolean>;
   find(query: EntryQuery): Promise<FoundPage>;
 }
 
@@ -83,7 +85,9 @@ export function createEntitlement(options: EntitlementOptions): CheckEntitled {
       throw refusal("This is a replaced key of the notary, or a key of its log. It cannot register statements.");
     }
     const statement = parseStatement(entry);
-    if (ownerOf(statement) === "guard") return lock.run(() => checkGuard(statement));
+    const isHeld = statement.request === undefined || (await options.holds(statement.issuer, key.thumbprint));
+    if (isHeld && ownerOf(statement) === undefined) return;
+    if (isHeld && ownerOf(statement) === "guard") return lock.run(() => checkGuard(statement));
     throw refusal(
       `Only the notary itself may sign this: its subject (${statement.subject}), its content type or one of its claims is reserved. Use another subject.`,
     );

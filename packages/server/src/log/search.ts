@@ -88,18 +88,22 @@ async function checkRow(store: LogStore, { index, statement }: FoundEntry, misma
   if (rows.length === 0) mismatches.report({ part: "log", kind: "search-index" });
 }
 
-/** The newest matching entry. Follows `next` past empty pages, which are not the end of the search. */
-export async function findNewest(
-  { find }: { find(query: EntryQuery): Promise<FoundPage> },
-  query: Omit<EntryQuery, "limit" | "below">,
-): Promise<FoundEntry | undefined> {
-  let below: number | undefined;
+type Finder = { find(query: EntryQuery): Promise<FoundPage> };
+
+/** The newest matching entries. Follows `next` past empty pages, which are not the end of the search. */
+export async function findAll({ find }: Finder, query: Omit<EntryQuery, "limit">, most: number): Promise<FoundEntry[]> {
+  const found: FoundEntry[] = [];
+  let { below } = query;
   do {
-    const { entries, next } = await find({ ...query, limit: 1, below });
-    if (entries[0] !== undefined) return entries[0];
+    const { entries, next } = await find({ ...query, limit: most - found.length, below });
+    found.push(...entries);
     below = next;
-  } while (below !== undefined);
-  return undefined;
+  } while (below !== undefined && found.length < most);
+  return found;
+}
+
+export async function findNewest(finder: Finder, query: Omit<EntryQuery, "limit">): Promise<FoundEntry | undefined> {
+  return (await findAll(finder, query, 1))[0];
 }
 
 /** One entry, or undefined when the log is shorter. @throws FATAL_CORRUPT when the stored entry is damaged */

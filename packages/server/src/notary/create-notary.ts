@@ -14,8 +14,9 @@ import { createAdmission, withOthersIssuers } from "../log/admission.ts";
 import { makeCorrection } from "../log/clock-correction.ts";
 import { createContinuity, hasSignedHead } from "../log/continuity.ts";
 import { createCurrency } from "../log/currency.ts";
-import { createEntitlement } from "../log/entitlement.ts";
+import { createEntitlement, type EntitlementOptions } from "../log/entitlement.ts";
 import { createEntries } from "../log/entries.ts";
+import { readStatuses } from "../log/entry-status.ts";
 import { type HeadRun, joinRuns } from "../log/head-run.ts";
 import { checkOrigin, type HeadSigner } from "../log/heads.ts";
 import { createIssuers, localUserName } from "../log/issuers/issuers.ts";
@@ -195,7 +196,10 @@ async function compose(
   const checks = createCheckPool(options.signatureThreads);
   opening.defer(() => checks.close());
   const find: Notary["find"] = (query) => findEntries(store, sequencer.head.size, query, search);
-  const checkEntitled = createEntitlement({ issuers, state, name: agency?.name, own, find });
+  let isHeld: EntitlementOptions["holds"] = async () => false;
+  const holds: typeof isHeld = (name, key) => isHeld(name, key);
+  const checkEntitled = createEntitlement({ issuers, state, name: agency?.name, own, holds, find });
+  const trust = async (): Promise<Trust> => ownTrust(signer, await currency.ownKeys(), options);
   const admission = createAdmission({ issuers, now, checks, checkEntitled, localUser: localUserName(signer.origin) });
   const latency = openLatency(folder.latency, clock);
   opening.defer(() => latency.close());
@@ -218,6 +222,9 @@ async function compose(
     },
     nameIssuers(list) {
       listIssuers = list;
+    },
+    nameHeldKeys(next) {
+      isHeld = next;
     },
     async nameOwnKeys(keys, current) {
       ownKeys = await signOwnKeys(operator, keys, current);
@@ -264,6 +271,8 @@ async function compose(
     compareCheckpoint: (note) => continuity.checkNote(note, "A client"),
     withRenewal: createRenewer(folder.folder, logger),
     find,
+    statusesOf: (found) => readStatuses({ entries, currency, issuers, listIssuers, own }, found),
+    ownTrust: trust,
     entry: entries.read,
     certificate: async (index, wanted, stranger) => {
       const [proof, { registeredAt }] = await Promise.all([prover.proofFile(index), entries.read(index)]);
@@ -276,7 +285,7 @@ async function compose(
           proof,
           revokedIssuers,
           registeredAt,
-          trust: ownTrust(signer, await currency.ownKeys(), options),
+          trust: await trust(),
           now: now(),
           agency,
         },

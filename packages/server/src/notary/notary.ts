@@ -1,6 +1,6 @@
 /** The notary without HTTP, as the rest of the server uses it. */
 
-import type { AttestryError, KeyChange, PublicKey, Signer, TileAddress } from "@attestry/core";
+import type { AttestryError, KeyChange, PublicKey, Signer, TileAddress, Trust } from "@attestry/core";
 import type { HistorySpan } from "@attestry/core/client";
 import type { WitnessGroup } from "@attestry/core/tlog";
 import type { Logger } from "pino";
@@ -13,6 +13,8 @@ import type { ExtractOptions } from "../documents/extract.ts";
 import type { Letterhead } from "../documents/opening.ts";
 import type { Origin } from "../log/admission.ts";
 import type { LedgerDoubts } from "../log/currency.ts";
+import type { EntitlementOptions } from "../log/entitlement.ts";
+import type { EntryStatus } from "../log/entry-status.ts";
 import type { HeadRun } from "../log/head-run.ts";
 import type { Issuers } from "../log/issuers/issuers.ts";
 import type { LogState } from "../log/map/log-state.ts";
@@ -136,6 +138,8 @@ export interface Notary
   nameRegisters(list: () => Promise<readonly string[]>): void;
   /** Sets the function that lists the issuers. Statements of the map's root include a hash of the revoked ones. */
   nameIssuers(list: RootsOptions["issuers"]): void;
+  /** Sets the function that tells the keys which the notary holds for programs. Default: there are none. */
+  nameHeldKeys(holds: EntitlementOptions["holds"]): void;
   /** Sets the ledger checks that run before an extract or a record is reported as current. Default: none. */
   askLedgers(doubts: LedgerDoubts): void;
   /** Registers the map's root if it has changed, as the notary does every ten minutes. */
@@ -170,6 +174,10 @@ export interface Notary
   /** Adds the renewal of the entry at `index` to its proof, if the entry has been renewed. */
   withRenewal(proof: Uint8Array, index: number): Promise<Uint8Array>;
   find(query: EntryQuery): Promise<FoundPage>;
+  /** Whether each entry is in force. @throws UNAVAILABLE_STORAGE */
+  statusesOf(entries: readonly FoundEntry[]): Promise<EntryStatus[]>;
+  /** The trust that the notary verifies with: its own keys, and those of its witnesses. */
+  ownTrust(): Promise<Trust>;
   /** @throws NOT_FOUND */
   entry(index: number): Promise<FoundEntry>;
   /**

@@ -3,10 +3,13 @@
  * registered together, since a registration costs the main thread about the same for one statement as for many.
  */
 import { isAttestryError } from "@attestry/core";
+import type { Origin } from "../log/admission.ts";
 import type { Notary } from "./notary.ts";
 
 export interface Receipted {
   readonly index: number;
+  /** False if the log had the statement already. */
+  readonly isNew: boolean;
   /** The receipt, including the checkpoint and the log's keys. */
   readonly receipt: Uint8Array;
 }
@@ -26,26 +29,24 @@ const maxGroup = 64;
 /** The returned function rejects if the statement is refused, and with the errors of `Notary.register`. */
 export function groupStatements(
   notary: Pick<Notary, "register" | "wholeReceipts">,
+  origin: Origin = {},
 ): (statement: Uint8Array) => Promise<Receipted> {
   const waiting: Request[] = [];
 
   async function answer(group: readonly Request[]): Promise<void> {
     const statements = group.map(({ statement }) => statement);
-    const { outcomes, head } = await notary.register(statements, { requests: group.length });
-    const accepted: Request[] = [];
-    const indexes: number[] = [];
+    const { outcomes, head } = await notary.register(statements, { ...origin, requests: group.length });
+    const accepted: (Omit<Receipted, "receipt"> & Pick<Request, "resolve">)[] = [];
     for (const [at, outcome] of outcomes.entries()) {
-      const request = group[at] as Request;
-      if ("error" in outcome) request.reject(outcome.error);
-      else {
-        accepted.push(request);
-        indexes.push(outcome.index);
-      }
+      const { resolve, reject } = group[at] as Request;
+      if ("error" in outcome) reject(outcome.error);
+      else accepted.push({ index: outcome.index, isNew: outcome.isNew, resolve });
     }
     if (accepted.length === 0) return;
+    const indexes = accepted.map(({ index }) => index);
     const receipts = await notary.wholeReceipts(indexes, head);
-    for (const [at, { resolve }] of accepted.entries())
-      resolve({ index: indexes[at] as number, receipt: receipts[at] as Uint8Array });
+    for (const [at, { index, isNew, resolve }] of accepted.entries())
+      resolve({ index, isNew, receipt: receipts[at] as Uint8Array });
   }
 
   function start(group: readonly Request[]): void {

@@ -161,6 +161,7 @@ export const words: typeof en = {
       name: "Administrador",
       may: "decide quién puede entrar y registrar, y cuida las claves de la custodia; no lee documentos",
     },
+    issuer: { name: "Emisor", may: "es un programa que registra archivos; el servicio firma en su nombre" },
     auditor: { name: "Auditor", may: "lee la custodia y el historial de acciones y hace auditorías; no cambia nada" },
     registrar: {
       name: "Registrador",
@@ -337,6 +338,9 @@ export const words: typeof en = {
       "session-ended": "Sesión cerrada por un administrador",
       "issuer-added": "Emisor inscrito",
       "issuer-revoked": "Emisor retirado",
+      "program-key-set": "Clave de firma creada para un programa",
+      "webhook-set": "Webhook de un programa establecido",
+      "webhook-ended": "Webhook de un programa terminado",
       "keys-rotated": "Claves de la custodia rotadas",
       "keys-not-rotated": "Rotación de las claves de la custodia rechazada",
       "vault-swept": "Limpieza de la custodia",

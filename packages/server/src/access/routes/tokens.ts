@@ -7,6 +7,7 @@ import { failures } from "../../http/schemas.ts";
 import { isoTime, parseIsoTime } from "../../system/iso-time.ts";
 import type { Access } from "../access.ts";
 import { principalOf } from "../hook.ts";
+import type { Principal } from "../roles.ts";
 import { hashSecret } from "../secrets.ts";
 import type { Credential, Session } from "../store.ts";
 import { showAction } from "./action-view.ts";
@@ -35,15 +36,23 @@ const tags = ["access"];
 const config = { permission: "access:manage" } as const;
 const security = [{ administrator: [] }];
 
-export async function accessRoutes(app: FastifyInstance, { access }: AccessRouteContext): Promise<void> {
+/** Where a program with the role `issuer` gets its signing key. */
+interface SigningKeys {
+  checkName(name: string): Promise<void>;
+  provide(who: Principal, name: string): Promise<void>;
+}
+
+type Context = AccessRouteContext & { readonly programs: { readonly keys: SigningKeys } | undefined };
+
+export async function accessRoutes(app: FastifyInstance, { access, programs }: Context): Promise<void> {
   if (access === undefined) return;
   forbidCaching(app);
-  addTokens(app, access);
+  addTokens(app, access, programs?.keys);
   addSessions(app, access);
   addActions(app, access);
 }
 
-function addTokens(app: FastifyInstance, { credentials }: Access): void {
+function addTokens(app: FastifyInstance, { credentials }: Access, signingKeys: SigningKeys | undefined): void {
   app.get("/v1/tokens", {
     config,
     schema: {
@@ -67,12 +76,15 @@ function addTokens(app: FastifyInstance, { credentials }: Access): void {
     },
     async handler(request): Promise<TokenJson & { token?: string }> {
       const { name, roles, expiresAt, certificate } = request.body;
+      const keys = roles.includes("issuer") ? signingKeys : undefined;
+      await keys?.checkName(name);
       const { credential, token } = await credentials.add(principalOf(request), {
         name,
         roles,
         ...(expiresAt === undefined ? {} : { expiresAt: parseTime(expiresAt) }),
         ...(certificate === undefined ? {} : { certificate }),
       });
+      await keys?.provide(principalOf(request), name);
       return { ...toJson(credential), ...(token === undefined ? {} : { token }) };
     },
   });

@@ -2,6 +2,7 @@
 import type { GuardRouteContext } from "../../guards/routes.ts";
 import type { StatusRouteContext } from "../../notary/routes/status.ts";
 import type { NoticeRouteContext } from "../../notices/routes.ts";
+import type { ProgramRouteContext } from "../../programs/routes/context.ts";
 import type { RegisterRouteContext } from "../../registers/routes/context.ts";
 import type { OpenedAuthority } from "../../tsa/open.ts";
 import type { VaultRouteContext } from "../../vault/routes/context.ts";
@@ -13,7 +14,8 @@ export interface RouteContext
     RegisterRouteContext,
     StatusRouteContext,
     NoticeRouteContext,
-    GuardRouteContext {
+    GuardRouteContext,
+    ProgramRouteContext {
   /** The notary's own time stamp authority. */
   readonly authority: OpenedAuthority | undefined;
   /** Audits of the notary's own data. */

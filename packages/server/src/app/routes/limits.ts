@@ -3,6 +3,7 @@ import type { Readable } from "node:stream";
 import type { FastifyInstance } from "fastify";
 import { createMeter, type Meter, type MeterLimits } from "../../http/meter.ts";
 import type { RateLimit } from "../../http/rate-limit.ts";
+import { programLimits } from "../../programs/routes/schemas.ts";
 import type { Registers } from "../../registers/registers.ts";
 import { findKnownSender } from "../../registers/routes/access.ts";
 
@@ -29,6 +30,8 @@ const post = (...paths: readonly string[]): string[] => paths.map((path) => `POS
 
 type Group = "read" | "lookUp" | "search" | "certificate" | "signIn" | "health" | "pages" | "batch" | "statement";
 type PostGroup =
+  | "verify"
+  | "verifyPdf"
   | "stamp"
   | "compare"
   | "report"
@@ -121,6 +124,23 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
     body: 256 * KiB,
     requests: rate(2000, 20_000),
     bytes: rate(8 * MiB, 16 * MiB),
+  },
+  // A verdict also counts as the reading that it needs: usually four requests.
+  verify: {
+    what: "verdicts by hash",
+    routes: post("/v1/verify"),
+    body: programLimits.proofBody,
+    requests: rate(20, 200),
+    bytes: rate(MiB, 16 * MiB),
+    underWay: 32 * MiB,
+  },
+  verifyPdf: {
+    what: "verdicts on uploaded PDFs",
+    routes: post("/v1/verify/pdf"),
+    body: programLimits.pdfBody,
+    requests: rate(2, 50),
+    bytes: rate(2 * MiB, 64 * MiB),
+    underWay: 64 * MiB,
   },
   // A request has about a hundred bytes.
   stamp: {

@@ -1,7 +1,9 @@
 // Checks what client generators need from every route. `npm run interop` runs real generators.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { type CborMap, decodeCbor } from "@attestry/core";
 import { startVaultServer } from "../../../test-kit/http/vault.ts";
+import { createIssuer } from "../../../test-kit/notary.ts";
 
 interface Body {
   readonly content?: Readonly<Record<string, unknown>>;
@@ -18,9 +20,10 @@ interface Operation {
 
 test("the OpenAPI document", async (t) => {
   const server = await startVaultServer(t);
-  const { paths } = (await (await server.fetch("/openapi.json")).json()) as {
+  const document = (await (await server.fetch("/openapi.json")).json()) as {
     paths: Record<string, Record<string, Operation>>;
   };
+  const { paths } = document;
   const all = Object.entries(paths).flatMap(([path, methods]) =>
     Object.entries(methods).map(([method, operation]) => ({ path, method, ...operation })),
   );
@@ -48,6 +51,33 @@ test("the OpenAPI document", async (t) => {
     assert.deepEqual(named("getContent").security, [{ token: [] }]);
     assert.match(named("getContent").description ?? "", /Role: reader or custodian\.$/);
     assert.match(named("postTokensRevoke").description ?? "", /Role: administrator\.$/);
+  });
+
+  await t.test("objects have names, whole numbers 64 bits, and nothing is there that generators cannot make", () => {
+    const check = (value: unknown, path: string): void => {
+      if (typeof value !== "object" || value === null) return;
+      const { type, format, properties, enum: choices } = value as Record<string, unknown>;
+      if (type === "integer") assert.equal(format, "int64", path);
+      if (type === "boolean") assert.equal(choices, undefined, path);
+      if (type === "object" && properties !== undefined) assert.match(path, /^\/components\/schemas\/\w+$/);
+      for (const [name, member] of Object.entries(value)) check(member, `${path}/${name}`);
+    };
+    check(document, "");
+    assert.doesNotMatch(Object.keys(paths).join(), /\*/);
+    const schema = { $ref: "#/components/schemas/EntrySummary" };
+    assert.deepEqual(named("getEntry").responses["200"]?.content, { "application/json": { schema } });
+  });
+
+  await t.test("SCRAPI's errors have its titles, and an id of any form may be unknown", async () => {
+    const titleOf = async (path: string, init?: RequestInit) => {
+      const answer = await server.fetch(path, init);
+      return [answer.status, (decodeCbor(new Uint8Array(await answer.arrayBuffer())) as CborMap).get(-1)];
+    };
+    const post = (body: Uint8Array) => ({ method: "POST", headers: { "content-type": "application/cose" }, body });
+    for (const id of ["99999", "67edbefe"]) assert.deepEqual(await titleOf(`/entries/${id}`), [404, "Not Found"]);
+    assert.deepEqual(await titleOf("/.well-known/scitt-keys/x"), [404, "No such key"]);
+    assert.deepEqual(await titleOf("/entries", post(Uint8Array.of(1))), [400, "Malformed request"]);
+    assert.deepEqual(await titleOf("/entries", post(await createIssuer().statement())), [403, "Rejected"]);
   });
 
   await t.test("answers have the documented media type", async () => {

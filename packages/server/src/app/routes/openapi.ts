@@ -9,6 +9,7 @@ import { can, type Permission, roles } from "../../access/roles.ts";
 import { scrapiPath } from "../../http/problem.ts";
 import { problemSchema } from "../../http/schemas.ts";
 import { version } from "../../system/version.ts";
+import { capitalized, nameSchemas, type Schema } from "./openapi-schemas.ts";
 
 declare module "fastify" {
   interface FastifySchema {
@@ -37,13 +38,13 @@ export async function openApi(app: FastifyInstance): Promise<void> {
       },
       components: {
         securitySchemes: { token: { type: "http", scheme: "bearer", description: "From `attestry token add`" } },
-        schemas: { Problem: problemSchema },
       },
     },
     transform: ({ schema, url, route }) => ({ url, schema: describe(schema ?? {}, url, route) }),
     transformObject(document) {
       if (!("openapiObject" in document)) return document.swaggerObject;
-      addErrors(document.openapiObject.paths as Paths);
+      const { paths, components = {} } = document.openapiObject;
+      Object.assign(components, { schemas: describeBodies(paths as Paths) });
       return document.openapiObject;
     },
   });
@@ -59,6 +60,7 @@ function describe({ manual = {}, ...schema }: FastifySchema, url: string, route:
   };
   return {
     operationId: operationIdOf(String(route.method), url),
+    hide: url.includes("*"), // OpenAPI has no wildcards, and `getTile` describes the same addresses
     ...schema,
     ...accessOf(schema, route.config?.permission),
     headers: manual.headers ?? schema.headers,
@@ -81,7 +83,7 @@ function operationIdOf(method: string, url: string): string {
     .replace(/:(\w+)$/, "by/$1")
     .replace(/:\w+/g, "");
   const words = path.match(/[a-z0-9]+/gi) ?? [];
-  return method.toLowerCase() + words.map((word) => word.charAt(0).toUpperCase() + word.slice(1)).join("");
+  return method.toLowerCase() + words.map(capitalized).join("");
 }
 
 /** A route that declares `security` but no permission accepts a token, and does not require one. */
@@ -91,18 +93,39 @@ function accessOf({ description = "", security }: FastifySchema, permission: Per
   return { security: [{ token: [] }], description: `${description} Role: ${allowed.join(" or ")}.`.trim() };
 }
 
-type Paths = Record<string, Record<string, { responses: Record<string, object> }>>;
+interface Body {
+  readonly headers?: Record<string, { schema: Schema }>;
+  readonly content?: Record<string, { schema: Schema }>;
+}
 
-/**
- * Adds the error response to every operation. Its schema is a `$ref`, so that a generated client has one type for all
- * errors.
- */
-function addErrors(paths: Paths): void {
-  const json = { "application/problem+json": { schema: { $ref: "#/components/schemas/Problem" } } };
-  const cbor = { "application/concise-problem-details+cbor": { schema: bodyOf([]) } };
-  for (const [path, operations] of Object.entries(paths)) {
-    const content = scrapiPath.test(path) ? cbor : json;
-    for (const [method, { responses }] of Object.entries(operations))
+interface Operation {
+  readonly operationId: string;
+  readonly parameters?: { readonly name: string; schema: Schema }[];
+  readonly requestBody?: Body;
+  readonly responses: Record<string, Body & { readonly description?: string }>;
+}
+
+type Paths = Record<string, Record<string, Operation>>;
+
+/** Names the schemas of every operation, and adds its error response. Returns the named schemas. */
+function describeBodies(paths: Paths): Record<string, Schema> {
+  const named = nameSchemas();
+  const json = { "application/problem+json": { schema: named.add({ ...problemSchema }, "Problem") } };
+  const cbor = { "application/concise-problem-details+cbor": { schema: { type: "string", format: "binary" } } };
+  const addBody = (body: Body | undefined, name: string): void => {
+    for (const media of Object.values(body?.content ?? {})) media.schema = named.add(media.schema, name);
+  };
+  for (const [path, operations] of Object.entries(paths))
+    for (const [method, { operationId, parameters = [], requestBody, responses }] of Object.entries(operations)) {
+      const name = capitalized(operationId);
+      for (const parameter of parameters) parameter.schema = named.add(parameter.schema, name);
+      addBody(requestBody, `${name}Request`);
+      for (const response of Object.values(responses)) {
+        addBody(response, `${name}Response`);
+        for (const header of Object.values(response.headers ?? {})) header.schema = named.add(header.schema, name);
+      }
+      const content = scrapiPath.test(path) ? cbor : json;
       responses["default"] = { description: "An error", ...(method !== "head" && { content }) };
-  }
+    }
+  return named.all;
 }

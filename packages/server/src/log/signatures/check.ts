@@ -28,7 +28,7 @@ export interface CheckedStatement extends AdmittedEntry, Pick<Statement, "issuer
   readonly isSigned: boolean | undefined;
   /** Identifies the certificates in the statement's signed header; empty without any. */
   readonly chainId: string;
-  /** Set if only the notary or a guard may sign it (`ownerOf`). */
+  /** Set if only the notary or a guard may sign it (`ownerOf`), or if it says that the notary holds its key. */
   readonly isOwned?: true;
 }
 
@@ -104,5 +104,5 @@ function toChecked(statement: Statement, isSigned: boolean | undefined): Checked
   const chainId = signedChain === undefined ? "" : encodeHex(sha256(encodeCbor([...signedChain])));
   const keys = lookUpKeys(statement);
   const checked = { entry, leafHash: leafHash(entry), issuedAt, keys, issuer, algorithm, key, chainId, isSigned };
-  return ownerOf(statement) === undefined ? checked : { ...checked, isOwned: true };
+  return (ownerOf(statement) ?? statement.request) === undefined ? checked : { ...checked, isOwned: true };
 }

@@ -16,6 +16,7 @@ import type { FastifyInstance } from "fastify";
 import { failures } from "../../http/schemas.ts";
 import type { FoundEntry } from "../../log/search.ts";
 import { isoTime, parseIsoTime } from "../../system/iso-time.ts";
+import type { Notary } from "../notary.ts";
 import type { NotaryRouteContext } from "./context.ts";
 import {
   type EntryQueryParams,
@@ -33,7 +34,7 @@ export async function entryRoutes(app: FastifyInstance, { notary }: NotaryRouteC
       operationId: "findEntries",
       summary: "Find entries, newest first",
       description:
-        "By the file's hash, issuer, subject, related entry, or time of registration. A page may be empty and still have a `next`.",
+        "By the file's hash, issuer, subject, related entry, or time of registration. An entry that is found may have been revoked: read `inForce`, or use `verify`. A page may be empty and still have a `next`.",
       querystring: entryQuery,
       response: { 200: entryPage, ...failures },
     },
@@ -48,7 +49,7 @@ export async function entryRoutes(app: FastifyInstance, { notary }: NotaryRouteC
         limit: query.limit,
         below: query.cursor === undefined ? undefined : Number(query.cursor),
       });
-      return { entries: entries.map(toJson), ...(next === undefined ? {} : { next: String(next) }) };
+      return { entries: await summarize(notary, entries), ...(next === undefined ? {} : { next: String(next) }) };
     },
   });
 
@@ -60,7 +61,7 @@ export async function entryRoutes(app: FastifyInstance, { notary }: NotaryRouteC
       params: indexParams,
       response: { 200: entrySchema, ...failures },
     },
-    handler: async ({ params }) => toJson(await notary.entry(params.index)),
+    handler: async ({ params }) => (await summarize(notary, [await notary.entry(params.index)]))[0],
   });
 
   app.get<{ Params: IndexParams }>("/v1/entries/:index/proof", {
@@ -89,7 +90,10 @@ export async function scrapiRoutes(app: FastifyInstance, { notary }: NotaryRoute
       summary: "An entry's receipt",
       params: indexParams,
     },
-    async handler({ params }, reply) {
+    attachValidation: true,
+    async handler({ params, validationError }, reply) {
+      // To a client of SCRAPI an entry's id is opaque, so one of another form is just unknown.
+      if (validationError !== undefined) throw new AttestryError("NOT_FOUND", "The log has no entry with that id.");
       reply.type("application/cose").header("cache-control", "no-cache");
       return notary.receipt(params.index);
     },
@@ -123,7 +127,16 @@ export async function scrapiRoutes(app: FastifyInstance, { notary }: NotaryRoute
   });
 }
 
-export function toJson({ index, leafHash, statement, registeredAt }: FoundEntry): EntrySummary {
+export async function summarize(notary: Notary, entries: readonly FoundEntry[]): Promise<EntrySummary[]> {
+  const statuses = await notary.statusesOf(entries);
+  return entries.map((entry, at) => ({
+    ...toJson(entry),
+    status: statuses[at] ?? "unknown",
+    inForce: statuses[at] === "in_force",
+  }));
+}
+
+function toJson({ index, leafHash, statement, registeredAt }: FoundEntry): EntrySummary {
   const { relation, after, contentType, issuedAt } = statement;
   return {
     index,

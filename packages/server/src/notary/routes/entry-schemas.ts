@@ -2,6 +2,7 @@
 import { type TSchema, Type } from "typebox";
 import { resource } from "../../http/resource.ts";
 import { hash, issuerName, strict, text, time, uint } from "../../http/schemas.ts";
+import { entryStatuses } from "../../log/entry-status.ts";
 
 export interface IndexParams {
   readonly index: number;
@@ -50,6 +51,13 @@ export const entrySchema: TSchema = resource("EntrySummary", "An entry of the lo
   subject: Type.String(),
   issuedAt: Type.Optional({ ...time, description: "ISO 8601, by the issuer's clock" }),
   registeredAt: { ...time, description: "ISO 8601, by the log's clock" },
+  inForce: Type.Optional(Type.Boolean({ description: "Whether `status` is `in_force`. Mirrors leave both out." })),
+  status: Type.Optional(
+    Type.Union(
+      entryStatuses.map((status) => Type.Literal(status)),
+      { description: "The notary's word on this entry. A `revocation` has the hash of the file that it revokes." },
+    ),
+  ),
   contentType: Type.Optional(Type.String()),
   relation: Type.Optional(
     Type.Object({

@@ -88,7 +88,7 @@ test("statements of other tools", async (t) => {
     const headers = { "content-type": "application/scitt-statement+cose" };
     const answer = await server.fetch("/entries", { method: "POST", headers, body: (await sign(form)) as BodyInit });
     assert.equal(answer.status, 201, await answer.text());
-    const path = `/v1${answer.headers.get("location")}`;
+    const path = `/v1${new URL(answer.headers.get("location") ?? "").pathname}`;
     const proof = await bytesOf(await server.fetch(`${path}/proof`));
     const report = await verify({ proof, digest, trust });
     assert.equal(report.verdict, "verified", report.summary);

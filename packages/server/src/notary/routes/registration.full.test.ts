@@ -95,7 +95,7 @@ test("SCRAPI: a statement gets 201, its receipt with a checkpoint, and its addre
   const response = await server.fetch("/entries", postCose(statement));
   assert.equal(response.status, 201);
   assert.equal(response.headers.get("content-type"), "application/cose");
-  assert.equal(response.headers.get("location"), "/entries/0");
+  assert.equal(response.headers.get("location"), `${server.url}/entries/0`);
   const receipt = parseReceipt(await bytesOf(response));
   const leaf = leafHash(parseStatement(statement).entry);
   const { rootHash } = parseCheckpoint(parseNote(receipt.evidence.checkpoint as Uint8Array).text);

@@ -10,6 +10,7 @@ import { failures } from "../../http/schemas.ts";
 import { logRefusals } from "../../http/security-hook.ts";
 import type { Registered } from "../registration.ts";
 import { groupStatements } from "../single-statements.ts";
+import { addressOf } from "./certificates.ts";
 import type { NotaryRouteContext } from "./context.ts";
 
 /**
@@ -62,8 +63,9 @@ export async function statementRoutes(app: FastifyInstance, context: NotaryRoute
       context.registering?.take(request.ip, 1);
       if (!(request.body instanceof Uint8Array))
         throw new AttestryError("MALFORMED_REQUEST", "The body has no statement.");
+      const base = context.publicUrl ?? addressOf(request);
       const { index, receipt } = await register(request.body);
-      reply.code(201).type("application/cose").header("location", `/entries/${index}`);
+      reply.code(201).type("application/cose").header("location", `${base}/entries/${index}`);
       return receipt;
     },
   });

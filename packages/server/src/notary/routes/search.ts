@@ -5,7 +5,7 @@ import { type TObject, Type } from "typebox";
 import { failures } from "../../http/schemas.ts";
 import { findLoosely } from "../../log/loose-search.ts";
 import type { NotaryRouteContext } from "./context.ts";
-import { parseTime, toJson } from "./entries.ts";
+import { parseTime, summarize } from "./entries.ts";
 import { type EntryQueryParams, entryPage, entryQuery } from "./entry-schemas.ts";
 
 const { relatesTo: _, ...terms } = (entryQuery as TObject).properties;
@@ -33,7 +33,7 @@ export async function searchRoutes(app: FastifyInstance, { notary }: NotaryRoute
         limit: query.limit,
         below: query.cursor === undefined ? undefined : Number(query.cursor),
       });
-      return { entries: entries.map(toJson), next: next?.toString() };
+      return { entries: await summarize(notary, entries), next: next?.toString() };
     },
   });
 }

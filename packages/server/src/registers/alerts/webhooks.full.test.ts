@@ -18,12 +18,12 @@ import { openNotaryIssuer } from "../../access/notary-issuer.ts";
 import { auditData } from "../../app/audit/data-folder.ts";
 import { repair } from "../../app/repair/repair.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
+import { isPublicAddress } from "../../http/public-address.ts";
 import type { Mismatch } from "../../log/map/mismatches.ts";
 import { describeStored } from "../../log/map/stored-item.ts";
 import { strangerLimits } from "../state/allowance.ts";
 import { blindingSubject } from "../state/blinding.ts";
 import { stateContentType } from "../state/facts.ts";
-import { isPublicAddress } from "./public-address.ts";
 
 interface Heard {
   readonly headers: IncomingHttpHeaders;

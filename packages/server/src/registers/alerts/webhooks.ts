@@ -4,13 +4,15 @@
  * while the application is still pending.
  */
 
-import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
-import { AttestryError, encodeBase64, encodeBase64Url, encodeUtf8 } from "@attestry/core";
+import { randomBytes, timingSafeEqual } from "node:crypto";
+import { AttestryError, encodeBase64Url, encodeUtf8 } from "@attestry/core";
 import type { NewFollow } from "@attestry/core/client";
 import { every } from "@attestry/core/internal/every";
 import { outbox } from "@attestry/core/internal/outbox";
 import { partiesOf } from "@attestry/core/register";
 import type { Logger } from "pino";
+import type { OwnNetworks, Posted } from "../../http/public-address.ts";
+import { encodeWebhookSecret, longestPause, pauseAfter, postWebhook } from "../../http/webhook.ts";
 import { anybody, type Viewer } from "../audience/viewer.ts";
 import { noRecord, type ReadContext, type RegisterContext } from "../state/context.ts";
 import { alertsCheckedFor, followedRecordsOf, sentContent } from "../state/due-alerts.ts";
@@ -21,7 +23,6 @@ import { checkSeesAllNews } from "../view/queries.ts";
 import { viewFor } from "../view/view.ts";
 import type { MailAlerts } from "./mail.ts";
 import { isMailbox } from "./mailbox.ts";
-import { type OwnNetworks, type Posted, postToStranger } from "./public-address.ts";
 import { createQueueCheck, firstCheckAfter } from "./queue-check.ts";
 import { checkRoom, type WantedSubscription } from "./room.ts";
 
@@ -56,15 +57,8 @@ export interface AlertsContext {
   readonly logger: Logger;
 }
 
-/**
- * Seconds between attempts. No pause is longer than an hour, so a row that is due much later must have been edited, and
- * counts as due now.
- */
-const pauses = [10, 60, 300, 1800];
-const longestPause = 3600;
 /** A subscription is ended once an alert has failed `leastAttempts` times and is `retriedFor` seconds old. */
 const [leastAttempts, retriedFor] = [10, 3 * 24 * 3600];
-const timeout = 10_000;
 /** Seconds for which a delivery is reserved for one attempt. After that it is due again. */
 const longestTry = 30;
 /** The most concurrent deliveries. An unanswered one occupies its slot until the timeout. */
@@ -99,20 +93,7 @@ export function createAlerts({ context, store, own, base, mail, logger }: Alerts
   }
 
   async function post(url: string, follow: string, id: string, content: object): Promise<Posted> {
-    const body = JSON.stringify(content);
-    const time = String(now());
-    const signed = createHmac("sha256", await secretOf(follow))
-      .update(`${id}.${time}.${body}`)
-      .digest("base64");
-    const headers = {
-      "content-type": "application/json",
-      "user-agent": "Attestry",
-      "webhook-id": id,
-      "webhook-timestamp": time,
-      "webhook-signature": `v1,${signed}`,
-    };
-    const signal = AbortSignal.any([stopping.signal, AbortSignal.timeout(timeout)]);
-    return postToStranger(url, { headers, body, own, signal });
+    return postWebhook({ url, secret: await secretOf(follow), own }, { id, time: now(), content }, stopping.signal);
   }
 
   /** Posts the event to the webhook. Returns the response's HTTP status, or 0 if there is no response. */
@@ -151,10 +132,10 @@ export function createAlerts({ context, store, own, base, mail, logger }: Alerts
     if ((status >= 200 && status < 300) || (isMail && isGivenUp))
       await store.delivered(delivery, time, await issuer.seal(sentContent(follow, item, time)));
     else if (status === 410 || isGivenUp) await context.transact((tx) => tx.endSubscription(to.register, follow));
-    else await store.delay(delivery, time + (pauses[attempts] ?? longestPause));
+    else await store.delay(delivery, time + pauseAfter(attempts));
   }
 
-  /** Reserves each due delivery, so that no other notary makes it. */
+  /** Reserves each due delivery, so that no other notary makes it. One that is due after the longest pause was edited. */
   async function* take(most: number): AsyncGenerator<Delivery> {
     void tending.run();
     for (const delivery of await store.listDue(now(), most, longestPause + longestTry))
@@ -211,10 +192,10 @@ export function createAlerts({ context, store, own, base, mail, logger }: Alerts
         }
         await tx.addFollowing(register, [{ follow: { id, url, time: now() }, records: [record ?? wholeRegister] }]);
       });
-      return { id, secret: `whsec_${encodeBase64(await secretOf(id))}` };
+      return { id, secret: encodeWebhookSecret(await secretOf(id)) };
     },
     async unfollow(id, secret) {
-      const own = encodeUtf8(`whsec_${encodeBase64(await secretOf(id))}`);
+      const own = encodeUtf8(encodeWebhookSecret(await secretOf(id)));
       const isOwn = encodeUtf8(secret).length === own.length && timingSafeEqual(encodeUtf8(secret), own);
       const found = isOwn ? await findSubscription(id) : undefined;
       if (found === undefined) throw new AttestryError("NOT_FOUND", "No subscription has that id and secret.");

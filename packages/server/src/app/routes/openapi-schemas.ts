@@ -1,0 +1,57 @@
+/**
+ * Puts the schemas of the OpenAPI document into the form that generators of clients handle best: every object has a
+ * name, whole numbers have 64 bits, a choice of texts is an `enum`, and an answer may gain members.
+ */
+import { isDeepStrictEqual } from "node:util";
+
+export interface Schema {
+  readonly [keyword: string]: unknown;
+  readonly type?: string;
+  readonly title?: string;
+  readonly description?: string | undefined;
+  readonly enum?: readonly unknown[];
+  readonly anyOf?: readonly Schema[];
+  readonly items?: Schema;
+  readonly properties?: Readonly<Record<string, Schema>>;
+  readonly additionalProperties?: Schema | boolean;
+}
+
+export interface NamedSchemas {
+  /** The document's `components.schemas`. */
+  readonly all: Record<string, Schema>;
+  /** Returns the schema with references in place of its objects. @param name for an object without a title */
+  add(schema: Schema, name: string): Schema;
+}
+
+export const capitalized = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
+
+export function nameSchemas(): NamedSchemas {
+  const all: Record<string, Schema> = {};
+
+  function addObject({ title, description, properties = {}, ...rest }: Schema, unnamed: string): Schema {
+    const base = title ?? unnamed;
+    const members = Object.entries(properties).map(([key, one]) => [key, add(one, base + capitalized(key))]);
+    const schema = { additionalProperties: true, ...rest, properties: Object.fromEntries(members) };
+    const isSame = (name: string): boolean =>
+      isDeepStrictEqual({ ...all[name], description }, { ...schema, description });
+    let name = base;
+    for (let number = 2; name in all && !isSame(name); number++) name = base + number;
+    all[name] ??= { ...schema, description };
+    return { $ref: `#/components/schemas/${name}` };
+  }
+
+  function add(schema: Schema, name: string): Schema {
+    const { type, anyOf, items, properties, additionalProperties, enum: values, ...rest } = schema;
+    if (properties !== undefined) return addObject(schema, name);
+    if (anyOf?.every((one) => one.type === "string" && one.enum !== undefined))
+      return { ...rest, type: "string", enum: anyOf.flatMap((one) => one.enum) };
+    if (anyOf !== undefined) return { ...schema, anyOf: anyOf.map((one, at) => add(one, `${name}Form${at + 1}`)) };
+    if (items !== undefined) return { ...schema, items: add(items, `${name}Item`) };
+    if (typeof additionalProperties === "object")
+      return { ...schema, additionalProperties: add(additionalProperties, `${name}Value`) };
+    if (type === "boolean") return { ...rest, type }; // generators cannot make an enum of one
+    return type === "integer" ? { ...schema, format: "int64" } : schema;
+  }
+
+  return { all, add };
+}

@@ -1,0 +1,51 @@
+/** Sends a message as Standard Webhooks 1.0 describes it. */
+import { createHmac } from "node:crypto";
+import { encodeBase64 } from "@attestry/core";
+import { type OwnNetworks, type Posted, postToStranger } from "./public-address.ts";
+
+export interface Webhook {
+  readonly url: string;
+  readonly secret: Uint8Array;
+  /** Private networks that it may be in. */
+  readonly own: OwnNetworks;
+}
+
+export interface Message {
+  /** The same in every attempt to deliver it. */
+  readonly id: string;
+  /** The time of this attempt, in whole seconds of Unix time. */
+  readonly time: number;
+  readonly content: object;
+}
+
+/** Seconds between attempts. The last one repeats. */
+const pauses = [10, 60, 300, 1800];
+export const longestPause = 3600;
+const timeout = 10_000;
+
+/** @param attempts how many attempts have failed before the last one */
+export function pauseAfter(attempts: number): number {
+  return pauses[attempts] ?? longestPause;
+}
+
+/** The form in which the specification's libraries take a secret. */
+export function encodeWebhookSecret(secret: Uint8Array): string {
+  return `whsec_${encodeBase64(secret)}`;
+}
+
+/** @throws as `postToStranger` */
+export function postWebhook(
+  { url, secret, own }: Webhook,
+  { id, time, content }: Message,
+  stopping: AbortSignal,
+): Promise<Posted> {
+  const body = JSON.stringify(content);
+  const headers = {
+    "content-type": "application/json",
+    "user-agent": "Attestry",
+    "webhook-id": id,
+    "webhook-timestamp": String(time),
+    "webhook-signature": `v1,${createHmac("sha256", secret).update(`${id}.${time}.${body}`).digest("base64")}`,
+  };
+  return postToStranger(url, { headers, body, own, signal: AbortSignal.any([stopping, AbortSignal.timeout(timeout)]) });
+}

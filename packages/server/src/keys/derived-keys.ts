@@ -1,0 +1,24 @@
+/**
+ * Secrets and keys that follow from a key file (HKDF, RFC 5869). Nothing more is stored, so a backup has them, and all
+ * notaries of a database have the same ones.
+ */
+import { createPrivateKey, hkdfSync } from "node:crypto";
+import { AttestryError, type Signer } from "@attestry/core/signing";
+import { createThreadSigner, threadKey } from "./file-signer.ts";
+
+/** 32 bytes, which tell nothing of the key or of the secrets for other purposes. */
+export function deriveSecret(from: Signer, purpose: string): Uint8Array {
+  const { d } = threadKey(from)?.export({ format: "jwk" }) ?? {};
+  if (d === undefined) throw new AttestryError("UNAVAILABLE_KEYS", "The notary's own key is not in a file.");
+  return new Uint8Array(hkdfSync("sha256", Buffer.from(d, "base64url"), "attestry", purpose, 32));
+}
+
+/** PKCS#8 of an Ed25519 key, up to its 32 bytes (RFC 8410 §7). */
+const ed25519Prefix = Buffer.from("302e020100300506032b657004220420", "hex");
+
+/** An Ed25519 signer: it always gives the same signature for the same data (RFC 8032 §5.1.6). */
+export function signerFromSeed(seed: Uint8Array): Signer {
+  return createThreadSigner(
+    createPrivateKey({ key: Buffer.concat([ed25519Prefix, seed]), format: "der", type: "pkcs8" }),
+  );
+}

@@ -1,0 +1,67 @@
+/** Whether an entry is in force, for lists. It speaks of the entry alone: only the judge gives a verdict on a file. */
+import { encodeBase64Url, ownerOf, type Statement, sha256 } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import type { Currency } from "./currency.ts";
+import type { Entries } from "./entries.ts";
+import type { Issuer } from "./issuers/issuer-store.ts";
+import type { Issuers } from "./issuers/issuers.ts";
+import type { OwnKeys } from "./operator.ts";
+import type { FoundEntry } from "./search.ts";
+
+/** `revocation`: the entry revokes another. `unknown`: the log may lack a later statement, or its signer was not entitled to it. */
+export const entryStatuses = ["in_force", "superseded", "revoked", "revocation", "issuer_revoked", "unknown"] as const;
+export type EntryStatus = (typeof entryStatuses)[number];
+
+export interface EntryStatusParts {
+  readonly entries: Entries;
+  readonly currency: Currency;
+  readonly issuers: Pick<Issuers, "readChain">;
+  listIssuers(): Promise<readonly Pick<Issuer, "id" | "revoked">[]>;
+  own(): OwnKeys;
+}
+
+/** The most later statements that are read for one entry. Those of its own issuer come first. */
+const mostLater = 16;
+
+const isDamage = hasCode("FATAL_CORRUPT", "UNAVAILABLE_MISMATCH");
+
+/** Damaged storage makes a status `unknown`. @throws UNAVAILABLE_STORAGE */
+export async function readStatuses(parts: EntryStatusParts, found: readonly FoundEntry[]): Promise<EntryStatus[]> {
+  if (found.length === 0) return [];
+  const { entries, currency, issuers, own } = parts;
+  const behind = await currency.check();
+  const enrolled = await parts.listIssuers().catch(fallbackIf(isDamage, undefined));
+  const revoked = (enrolled ?? []).filter((one) => one.revoked !== undefined);
+
+  async function endsOf(statement: Statement): Promise<Statement["relation"][]> {
+    const indexes = (await entries.later(statement)).slice(0, mostLater);
+    const later = await Promise.all(indexes.map(async (index) => (await entries.read(index)).statement));
+    const mayEnd = ({ issuer, key }: Statement): boolean =>
+      issuer === statement.issuer || (own().has(key) && own().has(statement.key));
+    return later.filter(mayEnd).map(({ relation }) => relation);
+  }
+
+  async function isIssuerRevoked({ statement: { key, signedChain }, registeredAt }: FoundEntry): Promise<boolean> {
+    const before = revoked.filter((one) => (one.revoked?.at ?? registeredAt) < registeredAt);
+    if (before.length === 0) return false;
+    const chain = key.kind === "kid" ? [] : (signedChain ?? (await issuers.readChain(key.thumbprint)) ?? []);
+    const ids = [key.thumbprint, ...chain.map(sha256)].map(encodeBase64Url);
+    return before.some(({ id }) => ids.includes(id));
+  }
+
+  async function statusOf(entry: FoundEntry): Promise<EntryStatus> {
+    const { statement } = entry;
+    if (statement.relation?.kind === "revokes") return "revocation";
+    const ends = await endsOf(statement);
+    if (ends.length > 0) return ends.some((relation) => relation?.kind === "revokes") ? "revoked" : "superseded";
+    if (await isIssuerRevoked(entry)) return "issuer_revoked";
+    const isUnentitled = ownerOf(statement) === "notary" && !own().has(statement.key);
+    return isUnentitled || enrolled === undefined || (behind ?? (await currency.whyUnknown(entry))) !== undefined
+      ? "unknown"
+      : "in_force";
+  }
+
+  const statuses: EntryStatus[] = [];
+  for (const entry of found) statuses.push(await statusOf(entry).catch(fallbackIf(isDamage, "unknown" as const)));
+  return statuses;
+}

@@ -1,0 +1,46 @@
+/** Programs that use the notary with JSON and a token: the notary keeps their keys, signs for them, and calls them. */
+import type { Access } from "../access/access.ts";
+import { createProgramKeys, type ProgramKeys } from "./keys.ts";
+import { createProgramSigning, type ProgramSigning } from "./signing.ts";
+import { openProgramWebhooks, type ProgramWebhooks, type WebhooksParts } from "./webhooks.ts";
+
+export interface Programs {
+  readonly keys: ProgramKeys;
+  readonly signing: ProgramSigning;
+  readonly webhooks: ProgramWebhooks;
+  /** Call it once the notary may register. Never rejects; a failure is logged. */
+  start(): Promise<void>;
+  close(): Promise<void>;
+}
+
+export interface ProgramsParts extends WebhooksParts {
+  readonly access: Access;
+  /** The agency's name, which no program may take. */
+  readonly agency: string | undefined;
+}
+
+export function openPrograms(parts: ProgramsParts): Programs {
+  const { notary, access, agency, now, logger } = parts;
+  const keys = createProgramKeys({ access, issuers: notary.issuers, agency });
+  const webhooks = openProgramWebhooks(parts);
+  notary.nameHeldKeys(keys.holds);
+  let starting: Promise<void> | undefined;
+  return {
+    keys: { ...keys, of: (who) => starting?.then(() => keys.of(who)) ?? keys.of(who) },
+    signing: createProgramSigning(notary, now),
+    webhooks,
+    start() {
+      webhooks.wake();
+      starting = keys
+        .handOver()
+        .catch((err: unknown) => logger.error({ err }, "the keys of programs could not be checked"))
+        .finally(() => {
+          starting = undefined;
+        });
+      return starting;
+    },
+    async close() {
+      await Promise.all([starting, webhooks.close()]);
+    },
+  };
+}

@@ -1,0 +1,86 @@
+/**
+ * The notary's own verdict. The judge asks this server's public routes, without credentials and from the caller's
+ * address. So it learns nothing that the caller could not, and the caller's rate limits bound its work.
+ */
+import { AttestryError, decodeSavedProof, sha256 } from "@attestry/core";
+import { contentOf, type Exhibit, judgeContent, reachNotary } from "@attestry/core/client/judge";
+import { describeAnswer, reportJson } from "@attestry/core/internal/report";
+import type { FastifyInstance, FastifyRequest } from "fastify";
+import { failures } from "../../http/schemas.ts";
+import { addressOf } from "../../notary/routes/certificates.ts";
+import type { ProgramRouteContext } from "./context.ts";
+import { parseBase64, parsePdf, takeJson, verdictSchema, verifyBody, verifyPdfBody } from "./schemas.ts";
+
+type Body = { readonly proof?: string };
+
+const common = {
+  tags: ["programs"],
+  description: "It is the notary's word: docs/vendors.md says how to check without it.",
+  response: { 200: verdictSchema, ...failures },
+};
+
+export async function verifyRoutes(app: FastifyInstance, { notary, publicUrl }: ProgramRouteContext): Promise<void> {
+  takeJson(app);
+
+  async function judge(request: FastifyRequest<{ Body: Body }>, exhibit: Exhibit): Promise<object> {
+    const given = request.body.proof;
+    const proof = given === undefined ? undefined : decodeSavedProof(parseBase64(given, "proof"));
+    const { fetch, check } = askSelf(app, request.ip);
+    const reached = await reachNotary({ url: publicUrl ?? addressOf(request), fetch });
+    const context = { trust: await notary.ownTrust(), pins: { list: () => [], add() {} }, reach: async () => reached };
+    const answer = await judgeContent({ ...exhibit, proof }, context);
+    check();
+    const report = describeAnswer(answer, { reached, source: proof && "the request" });
+    // A program reads the verdict alone, so it must not be a good one while a revocation is not ruled out.
+    if (report.unanswered) throw new AttestryError("UNAVAILABLE_LOG", `${answer.why} Ask the agency, or try later.`);
+    return reportJson(undefined, { ...report, hash: exhibit.digest });
+  }
+
+  app.post<{ Body: Body & { readonly sha256: string } }>("/v1/verify", {
+    schema: { ...common, operationId: "verify", summary: "The verdict on a file, by its hash", body: verifyBody },
+    handler: (request) => judge(request, { digest: new Uint8Array(Buffer.from(request.body.sha256, "hex")) }),
+  });
+
+  app.post<{ Body: Body & { readonly pdf: string } }>("/v1/verify/pdf", {
+    schema: {
+      ...common,
+      operationId: "verifyPdf",
+      summary: "The verdict on a PDF, sealed or not",
+      body: verifyPdfBody,
+    },
+    handler(request) {
+      const pdf = parsePdf(request.body.pdf);
+      return judge(request, { digest: sha256(pdf), content: contentOf(pdf) });
+    },
+  });
+}
+
+/** A `fetch` that this server answers itself. `check` throws if it could not answer a request. */
+function askSelf(app: FastifyInstance, remoteAddress: string): { fetch: typeof fetch; check(): void } {
+  let trouble: AttestryError | undefined;
+  return {
+    async fetch(address, init) {
+      const asked = new Request(address, init);
+      const { pathname, search } = new URL(asked.url);
+      const { statusCode: status, ...answer } = await app.inject({
+        method: asked.method === "POST" ? "POST" : "GET",
+        url: pathname + search,
+        headers: Object.fromEntries(asked.headers),
+        ...(asked.body !== null && { payload: Buffer.from(await asked.arrayBuffer()) }),
+        remoteAddress,
+      });
+      if (status === 429 || status >= 500) {
+        const { code, detail } = answer.json();
+        trouble ??= new AttestryError(code, detail);
+      }
+      const headers = Object.entries(answer.headers).map(([name, value]): [string, string] => [name, String(value)]);
+      return new Response(answer.rawPayload.length === 0 ? null : new Uint8Array(answer.rawPayload), {
+        status,
+        headers,
+      });
+    },
+    check() {
+      if (trouble !== undefined) throw trouble;
+    },
+  };
+}

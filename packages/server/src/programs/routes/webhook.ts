@@ -1,0 +1,66 @@
+/** A program's webhook. */
+import type { FastifyInstance, FastifyRequest } from "fastify";
+import { Type } from "typebox";
+import { principalOf } from "../../access/hook.ts";
+import type { Principal } from "../../access/roles.ts";
+import { forbidCaching } from "../../http/no-store.ts";
+import { createRateLimiter } from "../../http/rate-limit.ts";
+import { failures } from "../../http/schemas.ts";
+import { type EventType, eventTypes } from "../events.ts";
+import type { ProgramRouteContext } from "./context.ts";
+import { takeJson, webhookBody, webhookSchema } from "./schemas.ts";
+
+const config = { permission: "entry:notarize" } as const;
+const tags = ["programs"];
+const response = { 200: webhookSchema, ...failures };
+
+export async function webhookRoutes(app: FastifyInstance, { programs }: ProgramRouteContext): Promise<void> {
+  if (programs === undefined) return;
+  const { keys, webhooks } = programs;
+  // Each subscription calls an address that the program chose, and is an action that stays in the log.
+  const subscribing = createRateLimiter({ perSecond: 1 / 60, burst: 20 });
+  forbidCaching(app);
+  takeJson(app);
+
+  async function program(request: FastifyRequest): Promise<Principal> {
+    await keys.of(principalOf(request));
+    return principalOf(request);
+  }
+
+  app.post<{ Body: { readonly url: string; readonly events?: readonly EventType[] } }>("/v1/webhook", {
+    config,
+    schema: {
+      tags,
+      operationId: "subscribe",
+      summary: "Subscribe to the events of the program's entries",
+      description: "A program has one webhook: this replaces the address of an earlier one.",
+      body: webhookBody,
+      response,
+    },
+    async handler(request) {
+      const who = await program(request);
+      subscribing.take(who.name, 1);
+      return webhooks.subscribe(who, request.body.url, request.body.events ?? eventTypes);
+    },
+  });
+
+  app.get("/v1/webhook", {
+    config,
+    schema: { tags, operationId: "getWebhook", summary: "The program's webhook, and whether it fails", response },
+    handler: async (request) => webhooks.show((await program(request)).name),
+  });
+
+  app.post("/v1/webhook/end", {
+    config,
+    schema: {
+      tags,
+      operationId: "unsubscribe",
+      summary: "End the webhook",
+      response: { 204: Type.Null(), ...failures },
+    },
+    async handler(request, reply) {
+      await webhooks.end(await program(request));
+      return reply.code(204).send();
+    },
+  });
+}

@@ -1,0 +1,122 @@
+/**
+ * Signs and registers statements for programs. A plain statement has no time of its own, and its signature is
+ * deterministic. So a repeated request makes the same entry, which the log never takes twice, on whichever notary.
+ */
+import { randomBytes } from "node:crypto";
+import {
+  AttestryError,
+  defaultSubject,
+  encodeProofFile,
+  equalBytes,
+  ownerOf,
+  parseStatement,
+  type Relation,
+  type StatementClaims,
+  signStatement,
+} from "@attestry/core";
+import { createLock } from "@attestry/core/lock";
+import { type FoundEntry, findAll } from "../log/search.ts";
+import type { Notary } from "../notary/notary.ts";
+import { groupStatements } from "../notary/single-statements.ts";
+import type { Program } from "./keys.ts";
+
+/** A program's request. Without an idempotency key, it differs from every other one. */
+export interface Asking {
+  readonly program: Program;
+  readonly idempotencyKey: string | undefined;
+}
+
+export interface Described {
+  readonly digest: Uint8Array;
+  /** Default: the hash. */
+  readonly subject?: string | undefined;
+  readonly contentType?: string | undefined;
+}
+
+export interface Notarized {
+  readonly index: number;
+  /** The proof file. */
+  readonly proof: Uint8Array;
+}
+
+/** All methods are durable when they resolve, and throw as `Notary.register`, and MALFORMED_STATEMENT. */
+export interface ProgramSigning {
+  /** @throws POLICY_AUTHORITY for a subject or content type that belongs to the notary or a guard */
+  notarize(asking: Asking, file: Described): Promise<Notarized>;
+  /**
+   * Revokes an entry, or replaces it with a file. The program's other entries of the same content and subject end too.
+   * An entry that has been revoked before gives that revocation.
+   * @throws NOT_FOUND; POLICY_FORBIDDEN for another's entry; CONFLICT_EXISTS for replacing what has ended
+   */
+  end(asking: Asking, index: number, reason: string, by?: Omit<Described, "subject">): Promise<Notarized>;
+}
+
+type Claims = Described & Pick<StatementClaims, "relation"> & { readonly issuedAt?: number };
+
+/** The most entries of one content and subject that end together. */
+const mostCopies = 64;
+
+export function createProgramSigning(notary: Notary, now: () => number): ProgramSigning {
+  const register = groupStatements(notary, { isSignedHere: true });
+  const ending = createLock();
+  const stored = async (index: number): Promise<Notarized> => ({ index, proof: await notary.proofFile(index) });
+
+  async function submit({ program, idempotencyKey }: Asking, claims: Claims): Promise<Notarized> {
+    const { digest, subject = defaultSubject(digest), contentType, relation, issuedAt } = claims;
+    const request = idempotencyKey === undefined ? randomBytes(16) : program.tag(idempotencyKey);
+    const optional = { ...(contentType !== undefined && { contentType }), ...(relation && { relation }) };
+    const all = { issuer: program.name, digest, subject, issuedAt, request, ...optional };
+    if (ownerOf(all) !== undefined) throw new AttestryError("POLICY_AUTHORITY");
+    const statement = await signStatement(all, program.signer);
+    const { index, receipt, isNew } = await register(statement);
+    // The stored proof has the entry's own time, and what has happened to it since.
+    if (!isNew) return stored(index);
+    const evidence = { coseKey: program.signer.publicKey };
+    return { index, proof: encodeProofFile({ statement: parseStatement(statement), evidence, receipts: [receipt] }) };
+  }
+
+  async function readOwn({ name }: Program, index: number): Promise<FoundEntry> {
+    const entry = await notary.entry(index);
+    if (entry.statement.issuer !== name) {
+      const message = `Entry ${index} is not by "${name}". Give the entry of one of your own requests.`;
+      throw new AttestryError("POLICY_FORBIDDEN", message);
+    }
+    if (entry.statement.relation?.kind !== "revokes") return entry;
+    const message = `Entry ${index} is a revocation, which is final. To put the file in force again, notarize it anew.`;
+    throw new AttestryError("CONFLICT_EXISTS", message);
+  }
+
+  /** The program's statements about an entry, oldest first. */
+  async function laterOf({ leafHash, statement }: FoundEntry): Promise<FoundEntry[]> {
+    return (await findAll(notary, { relatesTo: leafHash, issuer: statement.issuer }, mostCopies)).reverse();
+  }
+
+  async function end(...[asking, index, reason, by]: Parameters<ProgramSigning["end"]>): Promise<Notarized> {
+    await notary.state.refresh();
+    const target = await readOwn(asking.program, index);
+    const { digest, subject, issuer } = target.statement;
+    const kind: Relation["kind"] = by === undefined ? "revokes" : "supersedes";
+    const state = ({ leafHash }: FoundEntry): Promise<Notarized> =>
+      submit(asking, { digest, ...by, subject, issuedAt: now(), relation: { kind, target: leafHash, reason } });
+    const isDone = ({ statement }: FoundEntry): boolean =>
+      statement.relation?.kind === kind && equalBytes(statement.digest, by?.digest ?? digest);
+
+    const later = await laterOf(target);
+    const done = later.find(isDone);
+    if (done !== undefined) return stored(done.index);
+    if (by !== undefined && later[0] !== undefined) {
+      const message = `Entry ${index} was ended by entry ${later[0].index}. Supersede the newest version, or notarize the file anew.`;
+      throw new AttestryError("CONFLICT_EXISTS", message);
+    }
+    // The copies go first: once the entry itself has ended, a repeated request does nothing more.
+    for (const copy of await findAll(notary, { digest, issuer, subject }, mostCopies))
+      if (copy.index !== index && copy.statement.relation?.kind !== "revokes" && (await laterOf(copy)).length === 0)
+        await state(copy);
+    const made = await state(target);
+    // Another notary may have had the same request at the same moment. Both then answer with the earlier entry.
+    const earliest = (await laterOf(target)).find(isDone);
+    return earliest === undefined || earliest.index === made.index ? made : stored(earliest.index);
+  }
+
+  return { notarize: submit, end: (...given) => ending.run(() => end(...given)) };
+}
