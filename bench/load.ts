@@ -9,6 +9,7 @@ export interface Target {
   readonly path: string;
   readonly contentType: string;
   readonly expectedStatus: number;
+  readonly token?: string;
 }
 
 /**
@@ -34,8 +35,9 @@ export async function sendAll(target: Target, bodies: readonly Uint8Array[], con
   return rate;
 }
 
-function encodeRequest({ path, contentType }: Target, body: Uint8Array): Buffer {
-  const head = `POST ${path} HTTP/1.1\r\nhost: bench\r\ncontent-type: ${contentType}\r\ncontent-length: ${body.length}\r\n\r\n`;
+function encodeRequest({ path, contentType, token }: Target, body: Uint8Array): Buffer {
+  const authorization = token === undefined ? "" : `authorization: Bearer ${token}\r\n`;
+  const head = `POST ${path} HTTP/1.1\r\nhost: bench\r\n${authorization}content-type: ${contentType}\r\ncontent-length: ${body.length}\r\n\r\n`;
   return Buffer.concat([Buffer.from(head), body]);
 }
 

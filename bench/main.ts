@@ -12,6 +12,7 @@ import { type Bench, type Figure, format } from "./figure.ts";
  * which it takes from the program that it measures.
  */
 const parts: Readonly<Record<string, () => Promise<Bench>>> = {
+  programs: async () => (await import("./programs.ts")).benchPrograms,
   registration: async () => (await import("./registration.ts")).benchRegistration,
   start: async () => (await import("./start.ts")).benchStart,
   hashing: async () => (await import("./hashing.ts")).benchHashing,

@@ -72,7 +72,7 @@ export async function registerBatches(
   return (await sendAll(target, bodies, 4)) * (statements.length / bodies.length);
 }
 
-function registerSingles(
+export function registerSingles(
   notary: RunningNotary,
   statements: readonly Uint8Array[],
   connections: number,

@@ -14,6 +14,7 @@ import { checkSealedPdfs } from "./sealed.ts";
 import { checkTlogProof } from "./tlog-proof.ts";
 import { goTools, javaTools, opensslTool, pythonTools, typescriptTools } from "./tools.ts";
 import { checkVault } from "./vault.ts";
+import { checkVendors } from "./vendors.ts";
 import { checkOurWitness, checkTheirWitness } from "./witnesses.ts";
 
 const work = mkdtempSync(join(tmpdir(), "attestry-interop-"));
@@ -49,6 +50,7 @@ try {
   await checkCredentials(report, python, work);
   await checkOurWitness(report, go, work);
   await checkClients(report, await typescriptTools(work), python, scene);
+  await checkVendors(report, python, scene);
   await scene.notary.stop();
   process.exitCode = report.finish() ? 0 : 1;
 } finally {

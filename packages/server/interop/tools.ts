@@ -10,7 +10,8 @@ export type Toolset = { readonly commandOf: CommandOf } | { readonly missing: st
 
 const here = import.meta.dirname;
 /** These programs end before Java's optimizing compiler pays for itself. */
-const javaOptions = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"];
+export const javaOptions: readonly string[] = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"];
+export const dependencyPlugin = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1";
 /** Builds without optimization and debug information, since these programs run briefly and nobody debugs them. */
 const goOptions = ["-gcflags=all=-N -l -dwarf=false", "-ldflags=-s -w"];
 
@@ -54,7 +55,7 @@ export async function pythonTools(folder: string): Promise<Toolset> {
 export async function javaTools(folder: string): Promise<Toolset> {
   const project = join(folder, "java");
   cpSync(join(here, "java"), project, { recursive: true });
-  const copy = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies";
+  const copy = `${dependencyPlugin}:copy-dependencies`;
   const steps: Step[] = [
     ["Java", ["javac", "-version"]],
     ["Maven", ["mvn", "--version"]],
@@ -65,6 +66,31 @@ export async function javaTools(folder: string): Promise<Toolset> {
   if (missing !== undefined) return { missing };
   const classes = `${join(project, "target/classes")}:${join(project, "lib")}/*`;
   return { commandOf: (tool) => ["java", ...javaOptions, "-cp", classes, tool] };
+}
+
+export const generatorVersion = "7.27.0";
+
+/** OpenAPI Generator, from Maven Central. Its tool `mvn` is Maven, which builds the client that it writes for Java. */
+export async function generatorTools(folder: string): Promise<Toolset> {
+  const mvn = [
+    "env",
+    `MAVEN_OPTS=${javaOptions.join(" ")} ${process.env["MAVEN_OPTS"] ?? ""}`,
+    "mvn",
+    "--quiet",
+    "--batch-mode",
+  ];
+  const artifact = `-Dartifact=org.openapitools:openapi-generator-cli:${generatorVersion}`;
+  const copy = [...mvn, `${dependencyPlugin}:copy`, artifact, `-DoutputDirectory=${folder}`];
+  const missing = await firstProblem(
+    [
+      ["Maven", ["mvn", "--version"]],
+      ["OpenAPI Generator", copy],
+    ],
+    { cwd: folder, seconds: 600 },
+  );
+  if (missing !== undefined) return { missing };
+  const jar = join(folder, `openapi-generator-cli-${generatorVersion}.jar`);
+  return { commandOf: (tool) => (tool === "mvn" ? mvn : ["java", ...javaOptions, "-jar", jar, tool]) };
 }
 
 /** The programs that typescript/package-lock.json pins, in a copy of that folder. */
@@ -84,8 +110,8 @@ export async function opensslTool(): Promise<Toolset> {
 }
 
 /** A program that is expected to be installed on the system. */
-export async function installed(program: string): Promise<Toolset> {
-  const { code } = await run(["sh", "-c", 'command -v "$0"', program]);
+export async function installed(program: string, env: NodeJS.ProcessEnv = {}): Promise<Toolset> {
+  const { code } = await run(["sh", "-c", 'command -v "$0"', program], { env });
   return code === 0 ? { commandOf: () => [program] } : { missing: `${program} is not installed` };
 }
 

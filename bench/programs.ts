@@ -1,0 +1,37 @@
+/** Measures `POST /v1/notarize`, where the notary signs, against statements that arrive signed. */
+import { randomBytes } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { createAccessClient } from "@attestry/core/client";
+import { type Bench, median } from "./figure.ts";
+import { sendAll } from "./load.ts";
+import { localSigner, makeStatements, startNotary } from "./notary.ts";
+import { registerSingles } from "./registration.ts";
+
+const connections = 256;
+
+export const benchPrograms: Bench = async ({ folder, quick }) => {
+  const data = join(folder, "programs");
+  const notary = await startNotary(data, ["--no-ledger"]);
+  try {
+    const { url } = notary;
+    const access = createAccessClient({ url, token: readFileSync(join(data, "admin.token"), "utf8").trim() });
+    const { token = "" } = await access.addToken({ name: "Permit system", roles: ["issuer"] });
+    const target = { url, path: "/v1/notarize", contentType: "application/json", expectedStatus: 200, token };
+    const body = (_: unknown, at: number): Buffer =>
+      Buffer.from(JSON.stringify({ sha256: randomBytes(32).toString("hex"), subject: `2026-${at}` }));
+    const length = quick ? 4000 : 20_000;
+    const [signed, asked]: [number[], number[]] = [[], []];
+    for (let round = 0; round < 4; round++) {
+      signed.push(await registerSingles(notary, await makeStatements(localSigner(data), length), connections));
+      asked.push(await sendAll(target, Array.from({ length }, body), connections));
+    }
+    const warm = (rates: readonly number[]): number => median(rates.slice(1));
+    const limit = { name: "single signed statements", value: warm(signed) };
+    return [
+      { name: "POST /v1/notarize", value: warm(asked), unit: "/s", limit, target: { of: "ratio", atLeast: 0.7 } },
+    ];
+  } finally {
+    await notary.stop();
+  }
+};

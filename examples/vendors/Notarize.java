@@ -1,0 +1,51 @@
+// java Notarize.java FILE RECORD: notarizes the file, keeps its proof, and asks for the verdict.
+// It reads ATTESTRY_SERVER and ATTESTRY_TOKEN. Java 17 has no JSON library: in your program, use the one that you have.
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
+
+public class Notarize {
+  static final HttpClient http = HttpClient.newHttpClient();
+
+  public static void main(String[] args) throws Exception {
+    String file = args[0], record = args[1].replace("\\", "\\\\").replace("\"", "\\\"");
+    String sha256 = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(Path.of(file))));
+    String notarized = post(request("/v1/notarize")
+        .header("Authorization", "Bearer " + System.getenv("ATTESTRY_TOKEN"))
+        .header("Idempotency-Key", sha256),
+        "{\"sha256\":\"%s\",\"subject\":\"%s\"}".formatted(sha256, record));
+    String proof = member(notarized, "proof");
+    Files.write(Path.of(file + ".proof"), Base64.getDecoder().decode(proof));
+    System.out.println("entry " + member(notarized, "entry"));
+
+    String report = post(request("/v1/verify"), "{\"sha256\":\"%s\",\"proof\":\"%s\"}".formatted(sha256, proof));
+    String verdict = member(report, "verdict");
+    System.out.println(verdict);
+    System.exit(verdict.equals("verified") ? 0 : 1);
+  }
+
+  static HttpRequest.Builder request(String path) {
+    return HttpRequest.newBuilder(URI.create(System.getenv("ATTESTRY_SERVER") + path)).header("Content-Type", "application/json");
+  }
+
+  static String post(HttpRequest.Builder request, String json) throws Exception {
+    var response = http.send(request.POST(HttpRequest.BodyPublishers.ofString(json)).build(), HttpResponse.BodyHandlers.ofString());
+    if (response.statusCode() != 200) { // after a 429 or a 503, send the same request again later
+      System.err.println("refused: " + response.body());
+      System.exit(1);
+    }
+    return response.body();
+  }
+
+  /** The first member of that name, if it is a number or a text without escapes. */
+  static String member(String json, String name) {
+    return Pattern.compile("\"" + name + "\":\"?([^\",}]*)").matcher(json).results().findFirst().orElseThrow().group(1);
+  }
+}

@@ -1,0 +1,36 @@
+// dotnet run notarize.cs FILE RECORD: notarizes the file, keeps its proof, and asks for the verdict.
+// It reads ATTESTRY_SERVER and ATTESTRY_TOKEN. To run one file like this, use .NET 10; in a project, drop the next line.
+#:property PublishAot=false
+using System.Net.Http.Json;
+using System.Security.Cryptography;
+using System.Text.Json;
+
+var (file, record) = (args[0], args[1]);
+using var http = new HttpClient { BaseAddress = new Uri(Environment.GetEnvironmentVariable("ATTESTRY_SERVER")!) };
+var sha256 = Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(file)));
+try
+{
+    var notarized = await Post("/v1/notarize", new { sha256, subject = record },
+        ("Authorization", $"Bearer {Environment.GetEnvironmentVariable("ATTESTRY_TOKEN")}"), ("Idempotency-Key", sha256));
+    var proof = notarized.GetProperty("proof").GetBytesFromBase64();
+    File.WriteAllBytes($"{file}.proof", proof);
+    Console.WriteLine($"entry {notarized.GetProperty("entry").GetInt64()}");
+
+    var verdict = (await Post("/v1/verify", new { sha256, proof })).GetProperty("verdict").GetString();
+    Console.WriteLine(verdict);
+    return verdict == "verified" ? 0 : 1;
+}
+catch (HttpRequestException refusal) // after a 429 or a 503, send the same request again later
+{
+    Console.Error.WriteLine($"refused: {refusal.Message}");
+    return 1;
+}
+
+async Task<JsonElement> Post(string path, object body, params (string Name, string Value)[] headers)
+{
+    using var request = new HttpRequestMessage(HttpMethod.Post, path) { Content = JsonContent.Create(body) };
+    foreach (var (name, value) in headers) request.Headers.Add(name, value);
+    using var response = await http.SendAsync(request);
+    if (response.IsSuccessStatusCode) return await response.Content.ReadFromJsonAsync<JsonElement>();
+    throw new HttpRequestException(await response.Content.ReadAsStringAsync(), null, response.StatusCode);
+}

@@ -1,0 +1,35 @@
+"""python notarize.py FILE RECORD: notarizes the file, keeps its proof, and asks for the verdict.
+
+It reads ATTESTRY_SERVER and ATTESTRY_TOKEN.
+"""
+
+import base64
+import hashlib
+import json
+import os
+import sys
+from pathlib import Path
+from urllib.error import HTTPError
+from urllib.request import Request, urlopen
+
+
+def post(path: str, body: dict, headers: dict) -> dict:
+    url = os.environ["ATTESTRY_SERVER"] + path
+    request = Request(url, json.dumps(body).encode(), {"Content-Type": "application/json", **headers})
+    try:
+        with urlopen(request, timeout=60) as response:
+            return json.load(response)
+    except HTTPError as error:  # after a 429 or a 503, send the same request again later
+        sys.exit(f"refused: {error.read().decode()}")
+
+
+file, record = sys.argv[1:]
+sha256 = hashlib.sha256(Path(file).read_bytes()).hexdigest()
+headers = {"Authorization": f"Bearer {os.environ['ATTESTRY_TOKEN']}", "Idempotency-Key": sha256}
+notarized = post("/v1/notarize", {"sha256": sha256, "subject": record}, headers)
+Path(f"{file}.proof").write_bytes(base64.b64decode(notarized["proof"]))
+print(f"entry {notarized['entry']}")
+
+verdict = post("/v1/verify", {"sha256": sha256, "proof": notarized["proof"]}, {})["verdict"]
+print(verdict)
+sys.exit(verdict != "verified")
