@@ -6,8 +6,8 @@ import { createHmac } from "node:crypto";
 import { AttestryError, encodeBase64Url, imitatesName, keyThumbprint, type Signer } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
 import type { Access } from "../access/access.ts";
-import { startName } from "../access/action-event.ts";
-import { localPrincipal, type Principal } from "../access/roles.ts";
+import { startPrincipal } from "../access/action-event.ts";
+import type { Principal } from "../access/roles.ts";
 import type { AccessRow } from "../access/schema.ts";
 import { newSecret } from "../access/secrets.ts";
 import { signerFromSeed } from "../keys/derived-keys.ts";
@@ -116,7 +116,7 @@ export function createProgramKeys({ access, issuers, agency }: ProgramKeysParts)
         for (const row of await rows.list()) {
           const { keyId } = derive(row);
           if (keyId !== row.key && (isInForce(row.key) || isInForce(keyId)))
-            await assign({ ...localPrincipal, name: startName }, row, row.key);
+            await assign(startPrincipal, row, row.key);
         }
       }),
   };
