@@ -8,7 +8,7 @@ import { readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { drivers } from "../packages/cli/src/guard/drivers.ts";
-import { openSnapshot } from "../packages/guard/src/sources/open.ts";
+import { openNamed } from "../packages/guard/src/catalogue/named.ts";
 import { startPostgres } from "../packages/server/test-kit/postgres/server.ts";
 import { type Bench, type Figure, seconds } from "./figure.ts";
 import { startNotary } from "./notary.ts";
@@ -81,7 +81,7 @@ async function measure(args: readonly string[]): Promise<Cost> {
 }
 
 async function readOnly({ source, passwordFile }: Source, name: string, scratch: string): Promise<void> {
-  const snapshot = await openSnapshot({ source, passwordFile, tables: [{ name, rules: [] }] }, drivers, scratch);
+  const snapshot = await openNamed({ source, passwordFile, tables: [{ name, rules: [] }] }, drivers, scratch);
   for (const layout of snapshot.layouts) for await (const _ of snapshot.rows(layout, 2000));
   await snapshot.close();
 }

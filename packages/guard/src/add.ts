@@ -7,11 +7,11 @@ import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { makeFolder, renameFileSync } from "@attestry/files";
+import { type Layout, openNamed } from "./catalogue/named.ts";
 import type { Guard } from "./guard.ts";
 import { type Issuer, newestInLog } from "./log.ts";
 import { parseRule, type Settings, splitTable, type TableSettings, usage } from "./settings.ts";
-import { type Drivers, isPostgres, openSnapshot, parseSource } from "./sources/open.ts";
-import type { Layout } from "./sources/source.ts";
+import { type Drivers, isPostgres, parseSource } from "./sources/open.ts";
 import { guardFolder, hasState, openState, withLock } from "./state/state.ts";
 import { checkStream, dropSlot } from "./stream/slot.ts";
 
@@ -114,7 +114,7 @@ async function examineTables(
   const opened = new AsyncDisposableStack();
   try {
     opened.defer(() => rmSync(scratch, { recursive: true, force: true }));
-    const snapshot = await openSnapshot({ ...reading, tables: chosen }, drivers, scratch);
+    const snapshot = await openNamed({ ...reading, tables: chosen }, drivers, scratch);
     opened.defer(snapshot.close);
     const tables = chosen.map((table, at) => {
       const columns = snapshot.layouts[at]?.columns.map(({ name }) => name) ?? [];

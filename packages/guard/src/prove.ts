@@ -2,12 +2,12 @@
 import { AttestryError } from "@attestry/core";
 import type { NotaryClient, VaultClient } from "@attestry/core/client";
 import { encodeRowProof, type ShownRow, type TableDescription } from "@attestry/core/row";
+import { type Layout, openNamed } from "./catalogue/named.ts";
 import type { Guard } from "./guard.ts";
 import { loggedScan } from "./log.ts";
 import { keyReader } from "./scan/spill.ts";
 import { usage } from "./settings.ts";
-import { openSnapshot } from "./sources/open.ts";
-import type { Layout, Row } from "./sources/source.ts";
+import type { Row } from "./sources/source.ts";
 import { hashOf, hasValue, keyText, saltOf } from "./state/cells.ts";
 import { readRow, type Version } from "./state/rows.ts";
 import { lastNumber, readScan } from "./state/scans.ts";
@@ -132,7 +132,7 @@ async function findValues(
   if (kept !== undefined) take(table, kept);
   if ([...wanted].every((name) => values.has(name))) return values;
   const tables = [{ name: table.name, key: table.key, rules: [] }];
-  const snapshot = await openSnapshot({ ...state.settings(), tables }, drivers, state.scratch);
+  const snapshot = await openNamed({ ...state.settings(), tables }, drivers, state.scratch);
   try {
     for (const layout of snapshot.layouts) {
       const textOf = keyReader(layout);

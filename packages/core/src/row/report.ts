@@ -28,6 +28,8 @@ export interface Finding {
   readonly isOdd?: boolean;
   /** If it sums up findings that a limit left out: how many. */
   readonly more?: number;
+  /** Names and types from the source's catalogue, such as `policy liens` or `price → amount`. Never a row's value. */
+  readonly detail?: string;
 }
 
 export interface ScanReport {
@@ -35,6 +37,8 @@ export interface ScanReport {
   readonly salt: string;
   /** Seconds until the next scan is due, if the guard runs as a service. */
   readonly every: number | null;
+  /** Seconds by which the source was behind when it was read, as an export or a replica may be. Absent for none. */
+  readonly age?: number | undefined;
   readonly tables: readonly (RowCounts & { readonly name: string })[];
   readonly alarms: readonly Finding[];
   /** Findings that people should know of, but that raise no alarm. */
@@ -57,6 +61,7 @@ const finding = openObject({
   kind: v.exactOptional(v.picklist(["added", "changed", "removed"])),
   isOdd: v.exactOptional(v.boolean()),
   more: v.exactOptional(count),
+  detail: v.exactOptional(string),
 });
 
 /** @throws MALFORMED_PROOF_FILE */
@@ -65,6 +70,7 @@ export const parseScanReport: (text: string) => ScanReport = documentParser(
   openObject({
     salt: hash,
     every: v.nullable(count),
+    age: v.optional(count),
     tables: v.array(openObject({ name: string, rows: count, added: count, changed: count, removed: count })),
     alarms: v.array(finding),
     notices: v.array(finding),

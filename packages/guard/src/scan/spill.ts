@@ -3,8 +3,9 @@
  * for any number of rows, writes its state in order, and holds the snapshot only while it reads.
  */
 import { setImmediate, setTimeout as sleep } from "node:timers/promises";
+import type { Layout, NamedSnapshot as Snapshot } from "../catalogue/named.ts";
 import { usage } from "../settings.ts";
-import type { Layout, Row, Snapshot } from "../sources/source.ts";
+import type { Row } from "../sources/source.ts";
 import { keyText } from "../state/cells.ts";
 import type { Sorter } from "./sorter.ts";
 import type { TableStep } from "./table.ts";

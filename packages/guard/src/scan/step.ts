@@ -4,9 +4,9 @@
  * undone (deleting used vouchers, advancing the replication slot) come after its commit.
  */
 import { encodeScan, encodeScanReport, encodeTableDescription, hashDocument, type Scan } from "@attestry/core/row";
+import { type Layout, openNamed, type NamedSnapshot as Snapshot } from "../catalogue/named.ts";
 import type { Settings } from "../settings.ts";
-import { type Drivers, openSnapshot } from "../sources/open.ts";
-import type { Layout, Snapshot } from "../sources/source.ts";
+import type { Drivers } from "../sources/open.ts";
 import { changeWriter } from "../state/changes.ts";
 import { type StoredScan, storeScan } from "../state/scans.ts";
 import { type State, useJournal } from "../state/state.ts";
@@ -51,7 +51,7 @@ export async function takeStep(context: StepContext, options: StepOptions): Prom
         ? undefined
         : await openStream({ ...settings, publication }, drivers, state.read<Place>("place"));
     opened.defer(async () => stream?.close());
-    const snapshot = await openSnapshot(settings, drivers, state.scratch);
+    const snapshot = await openNamed(settings, drivers, state.scratch);
     opened.defer(snapshot.close);
     const matcher = settings.vouchToken === undefined ? undefined : openMatcher(state);
     opened.defer(() => matcher?.close());
@@ -112,7 +112,7 @@ async function examine(
   if (stream !== undefined && mark !== undefined)
     read = await stream.read(
       mark,
-      follower(step, new Map(tables.map((table, at) => [mark.relations[at] as number, table]))),
+      follower(step, new Map(tables.map((table, at) => [Number(snapshot.tables[at]?.id), table]))),
     );
   const gap = read?.gap ?? (kind === "scan" && stream?.publication.fault !== undefined ? "publication" : null);
   if (gap !== null) note(step.alarms, `gap-${gap}`);

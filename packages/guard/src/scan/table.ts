@@ -1,7 +1,7 @@
 /** One table during a step: what changed in its definition, and whether the rules allow each row's change. */
 import type { Column, Finding, TableDescription } from "@attestry/core/row";
+import type { Layout } from "../catalogue/named.ts";
 import type { Rule } from "../settings.ts";
-import type { Layout } from "../sources/source.ts";
 import { hasValue, isKnown } from "../state/cells.ts";
 import { type Change, type changeWriter, explainByType } from "../state/changes.ts";
 import { type TableWriter, type Version, writeTable } from "../state/rows.ts";

@@ -1,9 +1,9 @@
 /** Exported tables as a source: a CSV file, a folder with TABLE.csv for each table, or a workbook with a sheet for each. */
-import { statSync } from "node:fs";
+import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { AttestryError } from "@attestry/core";
-import { type Settings, type TableSettings, usage } from "../settings.ts";
-import { type Layout, layoutOf, type Row, type Snapshot, unreadable } from "./source.ts";
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { type Settings, usage } from "../settings.ts";
+import { type Choose, faultyTable, type Row, type Snapshot, type Table, unreadable } from "./source.ts";
 
 export interface ExportedTable {
   readonly columns: readonly string[];
@@ -28,37 +28,67 @@ export type ReadExport = (
 export async function openExported(
   kind: "csv" | "xlsx",
   path: string,
-  { tables, encoding }: Pick<Settings, "tables" | "encoding">,
+  { tables: named, encoding }: Pick<Settings, "tables" | "encoding">,
+  choose: Choose,
   read: ReadExport,
 ): Promise<Snapshot> {
   const isFolder = kind === "csv" && statSync(path, { throwIfNoEntry: false })?.isDirectory();
-  if (kind === "csv" && !isFolder && tables.length > 1)
+  if (kind === "csv" && !isFolder && named.length > 1)
     throw usage("A CSV file has one table. For several, name a folder that has TABLE.csv for each.");
-  const found = new Map<Layout, readonly Row[]>();
+  const names = isFolder
+    ? readdirSync(path).flatMap((file) => /^(.+)\.csv$/s.exec(file)?.[1] ?? [])
+    : named.map(({ name }) => name);
+  const found = new Map<string, Exported>();
+  const tables: Table[] = [];
   let time = Date.now();
-  for (const table of tables) {
-    const file = isFolder ? join(path, `${table.name}.csv`) : path;
+  for (const relation of choose(names.sort().map((name) => ({ name, isView: false })))) {
+    const { name } = relation;
+    const file = isFolder ? join(path, `${name}.csv`) : path;
     const written = writtenAt(file);
-    const sheet = kind === "xlsx" && { sheet: table.name };
-    found.set(
-      ...rowsOf(
-        table,
-        await read(file, { ...sheet, wanted: table.key ?? [], encoding, isOnlyTable: tables.length === 1 }),
-      ),
-    );
+    const wanted = named.find((table) => table.name === name)?.key ?? [];
+    const options = { ...(kind === "xlsx" && { sheet: name }), wanted, encoding, isOnlyTable: names.length === 1 };
+    try {
+      const exported = rowsOf(name, await read(file, options));
+      found.set(name, exported);
+      const columns = exported.names.map((column) => ({ name: column, type: "text" }));
+      tables.push({ ...relation, key: [], columns, definitions: [] });
+    } catch (error) {
+      if (!isAttestryError(error) || !error.code.startsWith("USAGE")) throw error;
+      tables.push(faultyTable(relation, error));
+    }
     if (writtenAt(file) !== written) throw unreadable(`${file} is still being written.`);
     time = Math.min(time, written);
   }
+  function select(table: string, columns: readonly string[]): Row[] {
+    const { names: all, rows } = found.get(table) as Exported;
+    const places = columns.map((column) => all.indexOf(column));
+    return rows.map((row) => places.map((at) => row[at] ?? null));
+  }
+  const allRows = ({ name, columns }: Table): Row[] =>
+    select(
+      name,
+      columns.map((column) => column.name),
+    );
   return {
     time: Math.floor(time),
-    layouts: [...found.keys()],
-    async *rows(layout, most) {
-      const rows = found.get(layout) ?? [];
+    tables,
+    definitions: [],
+    async *rows(table, most) {
+      const rows = allRows(table);
       for (let at = 0; at < rows.length; at += most) yield rows.slice(at, at + most);
     },
-    find: async (layout) => found.get(layout) ?? [],
+    find: async (table) => allRows(table),
+    count: async ({ name }) => (found.get(name) as Exported).rows.length,
+    match: async ({ name }, column, text) => [
+      { text, rows: select(name, [column]).filter(([value]) => value === text).length },
+    ],
     close: async () => found.clear(),
   };
+}
+
+interface Exported {
+  readonly names: readonly string[];
+  readonly rows: readonly Row[];
 }
 
 function writtenAt(file: string): number {
@@ -67,13 +97,12 @@ function writtenAt(file: string): number {
   throw new AttestryError("USAGE_FILE", `There is no file ${file}.`);
 }
 
-function rowsOf(table: TableSettings, exported: ExportedTable): [Layout, Row[]] {
+function rowsOf(table: string, exported: ExportedTable): Exported {
   const names = exported.columns.slice(0, exported.columns.findLastIndex((name) => name !== "") + 1);
-  const columns = names.map((name) => ({ name, type: "text" }));
   const rows = exported.rows.map(({ cells }, at) => {
     if (cells.slice(names.length).every((cell) => cell === "")) return names.map((_, column) => cells[column] ?? "");
     const cure = "Put cells that have the separator in quotation marks, or name the column.";
-    throw new AttestryError("USAGE_FILE", `Row ${at + 1} of ${table.name} has more cells than the header. ${cure}`);
+    throw new AttestryError("USAGE_FILE", `Row ${at + 1} of ${table} has more cells than the header. ${cure}`);
   });
-  return [layoutOf(table, columns, []), rows];
+  return { names, rows };
 }

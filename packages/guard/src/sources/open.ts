@@ -6,7 +6,7 @@ import { type Settings, usage } from "../settings.ts";
 import { openExported, type ReadExport } from "./exported.ts";
 import { openPostgres } from "./postgres.ts";
 import type { PostgresConnection } from "./postgres-session.ts";
-import type { Snapshot } from "./source.ts";
+import type { Choose, Snapshot } from "./source.ts";
 import { openSqlServer, type SqlServerSession } from "./sql-server.ts";
 import { openSqlite } from "./sqlite.ts";
 
@@ -43,13 +43,18 @@ export function parseSource(text: string): string {
 }
 
 /** @param scratch a private folder for temporary files @throws USAGE, USAGE_FILE, UNAVAILABLE_STORAGE */
-export function openSnapshot(settings: SourceSettings, drivers: Drivers, scratch: string): Promise<Snapshot> {
-  const { source, tables } = settings;
+export function openSnapshot(
+  settings: SourceSettings,
+  choose: Choose,
+  drivers: Drivers,
+  scratch: string,
+): Promise<Snapshot> {
+  const { source } = settings;
   const [, kind, path = ""] = file.exec(source) ?? [];
-  if (kind === "sqlite") return openSqlite(path, tables, scratch);
-  if (kind === "csv" || kind === "xlsx") return openExported(kind, path, settings, drivers.readExport);
-  if (isPostgres(source)) return openPostgres(async () => drivers.postgres(addressOf(settings)), tables);
-  return openSqlServer(async () => drivers.sqlServer(addressOf(settings)), tables);
+  if (kind === "sqlite") return openSqlite(path, choose, scratch);
+  if (kind === "csv" || kind === "xlsx") return openExported(kind, path, settings, choose, drivers.readExport);
+  if (isPostgres(source)) return openPostgres(async () => drivers.postgres(addressOf(settings)), choose);
+  return openSqlServer(async () => drivers.sqlServer(addressOf(settings)), choose);
 }
 
 /**

@@ -1,7 +1,11 @@
-/** A read-only session with PostgreSQL, in which the text of a value depends on no setting of the server or the role. */
-import { type AttestryError, isAttestryError } from "@attestry/core";
+/**
+ * A read-only session with PostgreSQL, in which the text of a value depends on no setting of the server or the role.
+ * Every statement runs in a transaction, and every setting ends with it. So nothing stays on a connection that a pool,
+ * such as PgBouncer, gives to the application next.
+ */
+import { AttestryError, isAttestryError } from "@attestry/core";
 import { usage } from "../settings.ts";
-import { type Row, unreadable } from "./source.ts";
+import { batchLength, lengthOf, type Row, tableFault, unreadable } from "./source.ts";
 
 /** A connection of the driver, whose type parsers are off. Its errors have PostgreSQL's `code`, and no password. */
 export interface PostgresConnection {
@@ -9,9 +13,16 @@ export interface PostgresConnection {
   close(): Promise<void>;
 }
 
+/** A query outside `begin` and `end` gets a transaction of its own. Errors have the driver's as their `cause`. */
+export interface Session extends PostgresConnection {
+  /** Whether the database's encoding is SQL_ASCII, in which text may be any bytes. */
+  readonly isRaw: boolean;
+  /** The transaction's snapshot is taken by its first query; LOCK does not count as one. */
+  begin(): Promise<void>;
+  end(): Promise<void>;
+}
+
 const settings = [
-  "default_transaction_read_only = on",
-  "client_encoding = 'UTF8'",
   "TimeZone = 'UTC'",
   "DateStyle = 'ISO, YMD'",
   "IntervalStyle = 'postgres'",
@@ -20,30 +31,111 @@ const settings = [
   "lc_monetary = 'C'",
   "search_path = pg_catalog",
   "quote_all_identifiers = off",
+  "standard_conforming_strings = on",
+  "jit = off",
   "row_security = off", // a policy that would hide rows is then an error
-  "lock_timeout = '5s'",
+  "lock_timeout = '500ms'", // below deadlock_timeout, after which the server might end the other transaction
   // A guard that hangs must not hold its snapshot for ever, since that stops VACUUM from removing dead rows.
   "idle_in_transaction_session_timeout = '10min'",
 ];
 
-/** The session's errors are `AttestryError`s, whose `cause` is the driver's. */
-export async function openSession(connect: () => Promise<PostgresConnection>): Promise<PostgresConnection> {
+export async function openSession(connect: () => Promise<PostgresConnection>): Promise<Session> {
   const fail = (error: unknown): never => {
     throw translate(error);
   };
   const connection = await connect().catch(fail);
+  let [isOpen, running] = [false, 0];
   let closing: Promise<void> | undefined;
-  const session: PostgresConnection = {
-    query: (text, values) => connection.query(text, values).catch(fail),
-    close: () => (closing ??= connection.close().catch(() => {})), // harmless: clean-up
-  };
+  function send(text: string, values?: readonly unknown[]): Promise<Row[]> {
+    running += 1;
+    return connection
+      .query(text, values)
+      .catch(fail)
+      .finally(() => running--);
+  }
+  async function end(): Promise<void> {
+    if (!isOpen) return;
+    isOpen = false;
+    await send("ROLLBACK");
+  }
+  async function leave(): Promise<void> {
+    // A pool keeps a connection that is handed back between transactions, and drops any other.
+    if (running === 0) await end().catch(() => {}); // harmless: clean-up
+    await connection.close().catch(() => {}); // harmless: clean-up
+  }
+  const close = (): Promise<void> => (closing ??= leave());
   try {
-    await session.query(settings.map((setting) => `SET ${setting}`).join("; "));
-    return session;
+    const isRaw = (await send("SHOW server_encoding"))[0]?.[0] === "SQL_ASCII";
+    const all = [...settings, `client_encoding = '${isRaw ? "SQL_ASCII" : "UTF8"}'`].map((one) => `SET LOCAL ${one}`);
+    const begin = async (): Promise<void> => {
+      isOpen = true;
+      await send(`BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; ${all.join("; ")}`);
+    };
+    const query: Session["query"] = async (text, values) => {
+      if (isOpen) return send(text, values);
+      await begin();
+      try {
+        return await send(text, values);
+      } finally {
+        await end().catch(() => {}); // harmless: clean-up
+      }
+    };
+    return { isRaw, begin, end, query, close };
   } catch (error) {
-    await session.close();
+    await close();
     throw error;
   }
+}
+
+/** Ends a savepoint, and frees the locks that were taken since. */
+export const undo = "ROLLBACK TO attempt; RELEASE attempt";
+
+/**
+ * Runs `work` in the open transaction, which stays usable if it fails.
+ * @param ending what follows its success
+ * @throws `tableFault`, unless the failure concerns the whole session
+ */
+export async function attempt<T>(session: Session, work: () => Promise<T>, ending: string = undo): Promise<T> {
+  await session.query("SAVEPOINT attempt");
+  const result = await work().catch((error: unknown) => recover(session, error));
+  await session.query(ending);
+  return result;
+}
+
+/** Returns to the savepoint after a failure, and throws it as `attempt` does. */
+export async function recover(session: Session, error: unknown): Promise<never> {
+  const code = String(sqlStateOf(error));
+  // These classes are of the connection, the transaction, the server's resources and its operator.
+  if (!/^[0-9A-Z]{5}$/.test(code) || /^(08|25|40|53|57P|EPIPE)/.test(code)) throw error;
+  await session.query(undo);
+  const { cause } = error as { cause: Error };
+  const said =
+    code === "55P03" ? "It is locked, as during a change of its definition" : `PostgreSQL says: ${cause.message}`;
+  throw tableFault(`${said}.`, cause);
+}
+
+/** Yields a query's rows through a cursor, inside a transaction. Each batch is fetched while the previous one is used. */
+export async function* fetchAll(
+  session: PostgresConnection,
+  query: string,
+  most: number,
+  values: readonly unknown[] = [],
+): AsyncGenerator<readonly Row[]> {
+  await session.query(`DECLARE guarded NO SCROLL CURSOR FOR ${query}`, values);
+  const fetch = (count: number): Promise<Row[]> => {
+    const rows = session.query(`FETCH ${count} FROM guarded`);
+    rows.catch(() => {}); // harmless: awaited elsewhere; the query may fail before it is awaited
+    return rows;
+  };
+  for (let asked = 1, next: Promise<Row[]> | undefined = fetch(asked); next !== undefined; ) {
+    const batch: Row[] = await next;
+    const isLast = batch.length < asked;
+    const length = batch.reduce((sum, row) => sum + lengthOf(row), 0);
+    asked = Math.min(most, 4 * batch.length, Math.ceil((batchLength * batch.length) / length));
+    next = isLast ? undefined : fetch(asked);
+    if (batch.length > 0) yield batch;
+  }
+  await session.query("CLOSE guarded");
 }
 
 /** PostgreSQL's code of a session's error (its manual's Appendix A). */
@@ -57,8 +149,9 @@ function translate(cause: unknown): AttestryError {
   if (code.startsWith("28") || /password must be a string/.test(message))
     return usage("PostgreSQL refuses the login. Check the user, and the password in PGPASSWORD or --password-file.");
   if (code === "3D000") return usage(`PostgreSQL says: ${message}.`);
-  if (code === "42501") return usage(`PostgreSQL says: ${message}. The login needs SELECT on the guarded tables.`);
-  if (code === "55P03") return unreadable("a table is locked, as during a change of its definition. Try again later.");
+  if (code === "42501") return new AttestryError("USAGE", `PostgreSQL says: ${message}.`, { cause });
+  if (code === "55P03")
+    return unreadable("a table is locked, as during a change of its definition. Try again later.", cause);
   if (/^[0-9A-Z]{5}$/.test(code) && !/^(08|57P|EPIPE)/.test(code)) return unreadable(`${message}.`, cause);
   return unreadable(`the connection to PostgreSQL failed or was lost (${message || code}).`, cause);
 }

@@ -1,56 +1,47 @@
-/** PostgreSQL 13 and later as a source. The guard's login needs only the SELECT privilege. */
-import { type TableSettings, usage } from "../settings.ts";
-import { openSession, type PostgresConnection } from "./postgres-session.ts";
+/** PostgreSQL 13 and later as a source. The guard's login needs only the SELECT privilege, on tables or on columns. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { fallbackIf } from "@attestry/core/internal/fallback";
+import { describe } from "./postgres-catalogue.ts";
+import { beginSnapshot, type Listed, quotedPath } from "./postgres-locks.ts";
 import {
-  batchLength,
-  type Layout,
-  layoutOf,
-  lengthOf,
-  noSuchTable,
+  attempt,
+  fetchAll,
+  openSession,
+  type PostgresConnection,
+  recover,
+  type Session,
+  sqlStateOf,
+  undo,
+} from "./postgres-session.ts";
+import {
+  type Choose,
+  isTableFault,
+  noContent,
   quoteName,
   type Row,
   type Snapshot,
+  type SourceColumn,
+  type Table,
+  textOfBytes,
   unreadable,
 } from "./source.ts";
 
-export interface Relation {
-  readonly id: number;
-  /** The table's quoted name, with its schema. */
-  readonly sql: string;
-  /** `pg_class.relkind`. */
-  readonly kind: string;
-}
-
-export async function openPostgres(
-  connect: () => Promise<PostgresConnection>,
-  tables: readonly TableSettings[],
-): Promise<Snapshot> {
+export async function openPostgres(connect: () => Promise<PostgresConnection>, choose: Choose): Promise<Snapshot> {
   const session = await openSession(connect);
   try {
-    const relations: Relation[] = [];
-    for (const { name } of tables) relations.push(await findRelation(session, name));
-    await session.query("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY");
-    // Takes the lock that SELECT would take, but before the snapshot. Otherwise a table that is rewritten after the
-    // snapshot would look empty (PostgreSQL's manual, §13.6).
-    for (const { sql, kind } of relations)
-      if ("rpv".includes(kind)) await session.query(`LOCK TABLE ${sql} IN ACCESS SHARE MODE`);
-    const time = Date.now();
+    await session.begin();
+    const id = await identify(session);
+    await session.end();
+    const behind = await replicaAge(session);
+    const chosen = await beginSnapshot(session, (listed) => choose(listed, id));
+    const time = Date.now() - behind;
     const [[snapshot, position]] = (await session.query(markQuery)) as [[string, string]];
-    const layouts: Layout[] = [];
-    for (const [at, table] of tables.entries()) layouts.push(await describe(session, table, relations[at] as Relation));
-    const select = (layout: Layout): string => {
-      const names = layout.columns.map(({ name }) => quoteName(name));
-      return `SELECT ${names.join(", ")} FROM ${relations[layouts.indexOf(layout)]?.sql}`;
-    };
     return {
       time,
-      layouts,
-      mark: { snapshot, position, relations: relations.map(({ id }) => id) },
-      rows: (layout, most) => givingWay(session, fetchAll(session, select(layout), most)),
-      find(layout, key) {
-        const tests = layout.key.map((name, at) => `${quoteName(name)} = $${at + 1}`);
-        return session.query(`${select(layout)} WHERE ${tests.join(" AND ")}`, key);
-      },
+      id,
+      ...(await describe(session, chosen)),
+      mark: { snapshot, position, query: session.query },
+      ...readers(session, chosen),
       close: session.close,
     };
   } catch (error) {
@@ -59,88 +50,127 @@ export async function openPostgres(
   }
 }
 
-/**
- * Reads the snapshot and the write-ahead log's position. A standby has no such position, so it can be scanned but not
- * streamed.
- */
+/** A standby has no position in the write-ahead log, so it can be scanned but not streamed. */
 const markQuery = `SELECT pg_current_snapshot(),
   CASE WHEN pg_is_in_recovery() THEN '0/0' ELSE pg_current_wal_insert_lsn() END`;
 
-/**
- * Finds a table by `SCHEMA.TABLE` or by its bare name. If several schemas have that name, `public` is chosen. The
- * search path is ignored.
- */
-export async function findRelation(session: PostgresConnection, name: string): Promise<Relation> {
-  const found = (await session.query(
-    `SELECT c.oid, nspname, relname, relkind FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
-     WHERE relkind IN ('r', 'p', 'v', 'm', 'f') AND relpersistence <> 't'
-       AND $1::text IN (relname::text, nspname || '.' || relname)`,
-    [name],
-  )) as [string, string, string, string][];
-  const chosen = found.length === 1 ? found[0] : found.find(([, schema]) => schema === "public");
-  if (found.length === 0) throw noSuchTable(name);
-  if (chosen === undefined)
-    throw usage(`Several schemas have a table ${name}. Name one: --table ${found[0]?.[1]}.${name}`);
-  const [id, schema, table, kind] = chosen;
-  return { id: Number(id), sql: `${quoteName(schema)}.${quoteName(table)}`, kind };
+/** The database's object id, and the cluster's identifier if the login may read it. */
+async function identify(session: Session): Promise<string> {
+  const [[database] = []] = await session.query("SELECT oid FROM pg_database WHERE datname = current_database()");
+  const ask = (): Promise<Row[]> => session.query("SELECT system_identifier FROM pg_control_system()");
+  const [[cluster] = []] = await attempt(session, ask).catch(fallbackIf(isTableFault, []));
+  return `${cluster ?? ""}/${database}`;
 }
 
-async function describe(session: PostgresConnection, table: TableSettings, { id, sql }: Relation): Promise<Layout> {
-  const [[isHidden] = []] = await session.query("SELECT row_security_active($1::oid)", [id]);
-  if (isHidden === "t") {
-    const cure = "Let the guard's login see all rows: ALTER ROLE … BYPASSRLS";
-    throw usage(`The table ${sql} has row security, which could hide rows from the guard. ${cure}`);
+/**
+ * Milliseconds by which a standby may be behind. One that is connected and has replayed what it received is not,
+ * however long ago the primary last wrote.
+ */
+async function replicaAge(session: Session): Promise<number> {
+  const [[isStandby, received] = []] = await session.query("SELECT pg_is_in_recovery(), pg_last_wal_receive_lsn()");
+  if (isStandby !== "t") return 0;
+  const isCurrent = "SELECT pg_last_wal_replay_lsn() >= $1::pg_lsn FROM pg_stat_wal_receiver";
+  for (let waited = 0; waited < 1000; waited += 50) {
+    if ((await session.query(isCurrent, [received]))[0]?.[0] === "t") return 0;
+    await sleep(50);
   }
-  const found = (await session.query(
-    `SELECT attname, format_type(atttypid, atttypmod), array_position(conkey, attnum)
-     FROM pg_attribute LEFT JOIN pg_constraint ON conrelid = attrelid AND contype = 'p'
-     WHERE attrelid = $1 AND attnum > 0 AND NOT attisdropped ORDER BY attnum`,
-    [id],
-  )) as [string, string, string | null][];
-  const key = found.filter(([, , at]) => at !== null).sort((a, b) => Number(a[2]) - Number(b[2]));
-  const columns = found.map(([name, type]) => ({ name, type }));
-  const keyNames = key.map(([name]) => name);
-  return layoutOf(table, columns, keyNames);
+  const ageOf = async (time: string): Promise<string | null | undefined> =>
+    (await session.query(`SELECT extract(epoch FROM now() - ${time})`))[0]?.[0];
+  const age =
+    (await ageOf("pg_last_xact_replay_timestamp()")) ?? (await ageOf("(pg_control_checkpoint()).checkpoint_time"));
+  return Math.max(0, Math.round(1000 * Number(age)));
 }
 
-/**
- * Yields a query's rows through a cursor, inside a transaction. Each batch is fetched while the previous one is used.
- */
-export async function* fetchAll(
-  session: PostgresConnection,
-  query: string,
-  most: number,
-  values: readonly unknown[] = [],
-): AsyncGenerator<readonly Row[]> {
-  await session.query(`DECLARE guarded NO SCROLL CURSOR FOR ${query}`, values);
-  const fetch = (count: number): Promise<Row[]> => {
-    const rows = session.query(`FETCH ${count} FROM guarded`);
-    rows.catch(() => {}); // harmless: awaited elsewhere; the query may fail before it is awaited
-    return rows;
-  };
-  for (let next = fetch(1), batch = await next; batch.length > 0; batch = await next) {
-    const length = batch.reduce((sum, row) => sum + lengthOf(row), 0);
-    next = fetch(Math.min(most, 4 * batch.length, Math.ceil((batchLength * batch.length) / length)));
-    yield batch;
+function readers(session: Session, chosen: readonly Listed[]): Pick<Snapshot, "rows" | "find" | "count" | "match"> {
+  const byId = new Map(chosen.map((one) => [one.id, one]));
+  const ask = (text: string, values?: readonly string[]): Promise<Row[]> =>
+    attempt(session, () => session.query(text, values));
+  // The driver would read bytes that are not UTF-8 as U+FFFD, so text that may have them is sent in hexadecimal.
+  const exactly = (value: string): string =>
+    session.isRaw
+      ? `CASE num_nulls(${value}) WHEN 0 THEN encode(convert_to(format('%s', ${value}), 'SQL_ASCII'), 'hex') END`
+      : value;
+  const decode = (text: string | null): string | null =>
+    session.isRaw && text !== null ? textOfBytes(Buffer.from(text, "hex")) : text;
+  const decodeAll = (rows: readonly Row[]): readonly Row[] =>
+    session.isRaw ? rows.map((row) => row.map(decode)) : rows;
+  const expressionOf = ({ name, contentOf }: SourceColumn): string =>
+    contentOf === undefined ? `t.${quoteName(name)}` : largeObject(`t.${quoteName(contentOf)}::oid`);
+
+  function select(table: Table, tests: readonly string[] = []): string {
+    // A partition that is attached after the snapshot would show its rows, although the catalogue lacks it.
+    const ids = [table, ...(table.partitions ?? [])].map(({ id }) => id);
+    const { kind, mayReadAll } = byId.get(table.id as string) as Listed;
+    const all = kind === "p" && mayReadAll ? [...tests, `t.tableoid = ANY ('{${ids.join()}}'::oid[])`] : tests;
+    const where = all.length === 0 ? "" : ` WHERE ${all.join(" AND ")}`;
+    return `SELECT ${table.columns.map(expressionOf).map(exactly).join(", ")} FROM ${quotedPath(table)} t${where}`;
   }
-  await session.query("CLOSE guarded");
-}
 
-/**
- * Aborts the scan when another session waits for the scan's table lock. Only TRUNCATE and changes of a table's
- * definition wait for that lock, but every writer would then queue behind them.
- */
-async function* givingWay(
-  session: PostgresConnection,
-  batches: AsyncIterable<readonly Row[]>,
-): AsyncGenerator<readonly Row[]> {
-  const query = "SELECT 1 FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))";
   let asked = performance.now();
-  for await (const batch of batches) {
-    yield batch;
-    if (performance.now() - asked < 200) continue;
-    asked = performance.now();
-    if ((await session.query(query)).length > 0)
+  /** Only TRUNCATE and changes of a definition wait for the scan's locks, but every writer would queue behind them. */
+  async function giveWay(): Promise<void> {
+    if (performance.now() - asked < 200) return;
+    const query = "SELECT 1 FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))";
+    // If the transaction has failed, the batch that is being fetched tells why.
+    if ((await session.query(query).catch(fallbackIf((error) => sqlStateOf(error) === "25P02", []))).length > 0)
       throw unreadable("another session wants to alter or truncate a table, so the scan gave way. Scan again.");
+    asked = performance.now();
   }
+
+  return {
+    async *rows(table, most) {
+      await session.query("SAVEPOINT attempt");
+      try {
+        for await (const batch of fetchAll(session, select(table), most)) {
+          yield decodeAll(batch);
+          await giveWay();
+        }
+      } catch (error) {
+        await recover(session, error);
+      }
+      await session.query(undo);
+      await giveWay();
+    },
+    async find(table, key) {
+      const tests = table.key.map((name, at) => `t.${quoteName(name)} = $${at + 1}`);
+      return decodeAll(await ask(select(table, tests), key));
+    },
+    async count(table, column) {
+      await giveWay();
+      const counted = column === undefined ? "*" : quoteName(column);
+      return Number((await ask(`SELECT count(${counted}) FROM ${quotedPath(table)}`))[0]?.[0]);
+    },
+    async match(table, column, value) {
+      await giveWay();
+      const { type } = table.columns.find(({ name }) => name === column) as SourceColumn;
+      // Arrays are compared by their type's own equality, which "=" finds only in a schema on the search path.
+      const textsOf = (one: string, rows: number, from: string): Promise<Row[]> =>
+        ask(
+          `SELECT ${exactly(`format('%s', ${one})`)} COLLATE "C", ${rows} * count(*) FROM ${from} t
+           WHERE ARRAY[${one}] = $1 GROUP BY 1`,
+          [`{"${value.replace(/["\\]/g, "\\$&")}"}`],
+        );
+      const literal = `'${value.replaceAll("'", "''")}'`;
+      const own = await textsOf("t.value", 0, `(SELECT ${literal}::${type} AS value)`);
+      const found = await textsOf(`t.${quoteName(column)}`, 1, quotedPath(table));
+      const counts = new Map([...own, ...found].map(([text = null, rows]) => [decode(text) as string, Number(rows)]));
+      return [...counts].map(([text, rows]) => ({ text, rows }));
+    },
+  };
+}
+
+/** So much of a large object is in the server's memory at a time. */
+const piece = 16 * 1024 * 1024;
+
+/** The SQL for the hash of a large object's content (docs/format/guard.md). */
+function largeObject(id: string): string {
+  const mayRead = `current_setting('lo_compat_privileges')::bool OR current_setting('is_superuser')::bool OR EXISTS (
+    SELECT FROM aclexplode(coalesce(lomacl, acldefault('L', lomowner)))
+    WHERE privilege_type = 'SELECT' AND CASE grantee WHEN 0 THEN true ELSE pg_has_role(grantee, 'USAGE') END)`;
+  const hash = `WITH RECURSIVE pieces(next, hash) AS (
+      SELECT ${piece}::int8, sha256(lo_get(m.oid, 0, ${piece})) UNION ALL
+      SELECT next + ${piece}, sha256(hash || lo_get(m.oid, next, ${piece})) FROM pieces WHERE lo_get(m.oid, next, 1) <> '')
+    SELECT encode(hash, 'hex') FROM pieces ORDER BY next DESC LIMIT 1`;
+  return `CASE WHEN ${id} IS NOT NULL THEN coalesce((SELECT CASE WHEN ${mayRead} THEN (${hash})
+    ELSE '${noContent.unreadable}' END FROM pg_largeobject_metadata m WHERE m.oid = ${id}), '${noContent.missing}') END`;
 }

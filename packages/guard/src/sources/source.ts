@@ -1,34 +1,102 @@
 /**
  * The interface to a source: the database or files that a guard reads. It never writes, and returns values as text
- * whose format depends on no setting of the database.
+ * whose format depends on no setting of the database. A driver only lists and describes what is there; which table is
+ * which, and what changed, is decided in `catalogue/`. `test-kit/snapshot-contract.ts` tests every driver.
  */
-import { AttestryError } from "@attestry/core";
+import { isUtf8 } from "node:buffer";
+import { AttestryError, isAttestryError } from "@attestry/core";
 import type { Column } from "@attestry/core/row";
-import { type TableSettings, usage } from "../settings.ts";
+import type { PostgresConnection } from "./postgres-session.ts";
 
-/** A value for each column, in the order of the layout. */
+/** A value for each column that was asked for, in that order. */
 export type Row = readonly (string | null)[];
 
-export interface Layout {
+/** A table or view, as the source lists it. */
+export interface Relation {
+  /** Undefined if the source has no schemas. */
+  readonly schema?: string | undefined;
   readonly name: string;
-  readonly key: readonly string[];
-  readonly columns: readonly Column[];
+  /** Whether its schema is the one that a bare name means: `public`, `dbo`. */
+  readonly isInDefaultSchema?: boolean | undefined;
+  /** Stays when it is renamed, and differs when it is made anew. Undefined if the source has no such thing. */
+  readonly id?: string | undefined;
+  /** True for a view, and for a partition or a table of the database system itself. `--all` does not take those. */
+  readonly isView: boolean;
 }
 
-/** All tables at one moment. */
+/**
+ * Picks the relations to describe. A driver calls it with everything that it lists, and may do so more than once.
+ * @param source as `Snapshot.id`
+ */
+export type Choose = (listed: readonly Relation[], source?: string) => readonly Relation[];
+
+export interface SourceColumn extends Column {
+  /** Unique in its table; stays when the column is renamed or gets another type. */
+  readonly id?: string | undefined;
+  /** Whether the source computes it from the row's other columns. */
+  readonly isGenerated?: boolean | undefined;
+  /** Whether the login may not read it. It is then never asked for. */
+  readonly isWithheld?: boolean | undefined;
+  /** For a column that `contentColumn` made: the name of the column that refers to the content. */
+  readonly contentOf?: string | undefined;
+}
+
+/** Something besides rows that decides what the application sees or may write. */
+export interface Definition {
+  /** `column` is a column's default and the like, under the column's name. */
+  readonly kind: "view" | "policy" | "trigger" | "rule" | "function" | "setting" | "constraint" | "column";
+  /** Unique for its kind, in its table or snapshot. It is sent to the notary; the text is not. */
+  readonly name: string;
+  readonly text: string;
+  /** While this stays, the definition counts as the same, although renaming something else has changed its text. */
+  readonly version?: string | undefined;
+}
+
+export interface Table extends Relation {
+  /** The primary key's columns. Empty if there is none. */
+  readonly key: readonly string[];
+  readonly columns: readonly SourceColumn[];
+  /** The partitions and other tables whose rows it shows. */
+  readonly partitions?: readonly { readonly id: string; readonly name: string }[] | undefined;
+  /** Its own triggers, policies, constraints and so on. */
+  readonly definitions: readonly Definition[];
+  /** Why its rows cannot be read, or not all of them, with the cure. Key, columns and definitions are then ignored. */
+  readonly fault?: AttestryError | undefined;
+}
+
+/**
+ * All tables at one moment. A method's `table` is a copy of one of `tables`, with the columns to return and the key that
+ * the guard uses. A method that fails for that table alone throws `tableFault`, and the snapshot stays usable.
+ */
 export interface Snapshot {
-  /** Milliseconds since 1970. */
+  /** The moment that the rows are of, in milliseconds since 1970: for an export or a lagging replica, an earlier one. */
   readonly time: number;
-  /** One for each table, in the order of the tables in the settings. */
-  readonly layouts: readonly Layout[];
+  /** Differs for a database that was restored from a dump, whose tables and columns therefore have other ids. */
+  readonly id?: string | undefined;
+  /** One for each relation that was chosen, in that order. */
+  readonly tables: readonly Table[];
+  /** What belongs to no single table: the views that show these tables, and the functions that definitions call. */
+  readonly definitions: readonly Definition[];
   /** PostgreSQL only: the snapshot's position in the replication stream. */
   readonly mark?: Mark;
   /** Every row, in any order, in batches of at most `most`. */
-  rows(layout: Layout, most: number): AsyncIterable<readonly Row[]>;
+  rows(table: Table, most: number): AsyncIterable<readonly Row[]>;
   /** Returns the row with that key if the table has it, and possibly other rows too. */
-  find(layout: Layout, key: readonly string[]): Promise<readonly Row[]>;
+  find(table: Table, key: readonly string[]): Promise<readonly Row[]>;
+  /** `count(*)`, or `count(column)`. */
+  count(table: Table, column?: string): Promise<number>;
+  /**
+   * The texts, as `rows` returns them, of the values for which the source finds `column = 'value'` true, and how many
+   * rows have each. It may add, with 0 rows, the text that the value would have.
+   */
+  match(table: Table, column: string, value: string): Promise<readonly Match[]>;
   /** Safe to call more than once. */
   close(): Promise<void>;
+}
+
+export interface Match {
+  readonly text: string;
+  readonly rows: number;
 }
 
 export interface Mark {
@@ -36,29 +104,21 @@ export interface Mark {
   readonly snapshot: string;
   /** All visible transactions committed before this position of the write-ahead log. */
   readonly position: string;
-  /** Each table's object id, in the order of the layouts. */
-  readonly relations: readonly number[];
+  /** Runs a query in the snapshot, until that is closed. */
+  readonly query: PostgresConnection["query"];
 }
 
-/** @param primaryKey empty if the table has none @throws USAGE */
-export function layoutOf(table: TableSettings, columns: readonly Column[], primaryKey: readonly string[]): Layout {
-  const { name, key = primaryKey } = table;
-  const names = columns.map((column) => column.name);
-  if (key.length === 0) {
-    const cure = `Add a primary key, or name columns that identify each row: --row-key ${name}:COLUMN`;
-    throw usage(`The table ${name} has no primary key, so a changed row could not be named. ${cure}`);
-  }
-  const missing = key.find((column) => !names.includes(column));
-  if (missing !== undefined)
-    throw usage(`The table ${name} has no column ${missing} for its key. It has: ${names.join(", ")}.`);
-  const twice = names.find((column, at) => names.indexOf(column) !== at);
-  if (twice !== undefined) throw usage(`The table ${name} has two columns named "${twice}". Rename one.`);
-  return { name, key, columns };
+/** The column that stands for the content of the large object or file that another column names. */
+export function contentColumn(column: string): SourceColumn {
+  return { name: `${column} (content)`, type: "sha256", contentOf: column };
 }
 
-export function noSuchTable(name: string): AttestryError {
-  const cure = "Check its spelling and the login's grants. If it was dropped, find out who did that.";
-  return usage(`The source has no table ${name}. ${cure}`);
+/** A content column's text is null, the content's hash in hexadecimal, or one of these. */
+export const noContent = { missing: "missing", unreadable: "unreadable" } as const;
+
+/** The name with its schema, for people. */
+export function pathOf({ schema, name }: Pick<Relation, "schema" | "name">): string {
+  return schema === undefined ? name : `${schema}.${name}`;
 }
 
 /** The error for a source that cannot be read, perhaps only temporarily. */
@@ -66,6 +126,25 @@ export function unreadable(why: string, cause?: unknown): AttestryError {
   return new AttestryError("UNAVAILABLE_STORAGE", `The source cannot be read: ${why} Nothing was registered.`, {
     cause,
   });
+}
+
+/** The error for one table that cannot be read, while the others can. @param message whole sentences, with the cure */
+export function tableFault(message: string, cause?: unknown): AttestryError {
+  return new AttestryError("USAGE", message, { cause, data: { scope: "table" } });
+}
+
+export function isTableFault(error: unknown): error is AttestryError {
+  return isAttestryError(error) && error.data["scope"] === "table";
+}
+
+/** A table of which nothing is known but why it cannot be read. */
+export function faultyTable(relation: Relation, fault: AttestryError): Table {
+  return { ...relation, key: [], columns: [], definitions: [], fault };
+}
+
+/** The text of bytes that should be UTF-8: `\x` and hexadecimal if they are not. */
+export function textOfBytes(bytes: Buffer): string {
+  return isUtf8(bytes) ? bytes.toString() : `\\x${bytes.toString("hex")}`;
 }
 
 /** Quotes an identifier as in standard SQL. */

@@ -1,8 +1,8 @@
 /** SQL Server 2016 and later, and Azure SQL, as a source. It needs SELECT, and a database that allows snapshots. */
 import { type AttestryError, isAttestryError } from "@attestry/core";
 import type { Column } from "@attestry/core/row";
-import { type TableSettings, usage } from "../settings.ts";
-import { type Layout, layoutOf, noSuchTable, type Row, type Snapshot, unreadable } from "./source.ts";
+import { usage } from "../settings.ts";
+import { type Choose, pathOf, type Relation, type Row, type Snapshot, type Table, unreadable } from "./source.ts";
 
 /** A session of the driver. Its errors have SQL Server's `number`, and no password. */
 export interface SqlServerSession {
@@ -17,10 +17,7 @@ export interface SqlServerSession {
 
 type Query = (text: string, ...values: string[]) => Promise<Row[]>;
 
-export async function openSqlServer(
-  connect: () => Promise<SqlServerSession>,
-  tables: readonly TableSettings[],
-): Promise<Snapshot> {
+export async function openSqlServer(connect: () => Promise<SqlServerSession>, choose: Choose): Promise<Snapshot> {
   const session = await connect().catch(fail);
   const query: Query = async (text, ...values) => (await session.run(text, values).catch(fail)).rows as Row[];
   try {
@@ -31,16 +28,17 @@ export async function openSqlServer(
       const cure = "Its owner allows that once: ALTER DATABASE CURRENT SET ALLOW_SNAPSHOT_ISOLATION ON";
       throw usage(`The database does not allow snapshots, and without one a scan would make writers wait. ${cure}`);
     }
-    const described = new Map<Layout, string>();
-    for (const table of tables) described.set(...(await describe(query, table)));
+    const tables: Table[] = [];
+    for (const relation of choose(await list(query))) tables.push(await describe(query, relation));
     const time = Date.now();
     const begin = "SET LOCK_TIMEOUT 5000; SET DEADLOCK_PRIORITY LOW; SET TEXTSIZE 2147483647;";
     await session.batch(`${begin} SET TRANSACTION ISOLATION LEVEL SNAPSHOT; BEGIN TRANSACTION`).catch(fail);
-    const select = (layout: Layout): string =>
-      `SELECT ${layout.columns.map(asText).join(", ")} FROM ${described.get(layout)}`;
+    const from = ({ schema = "dbo", name }: Table): string => `FROM ${bracket(schema)}.${bracket(name)}`;
+    const select = (layout: Table): string => `SELECT ${layout.columns.map(asText).join(", ")} ${from(layout)}`;
     return {
       time,
-      layouts: [...described.keys()],
+      tables,
+      definitions: [],
       async *rows(layout, most) {
         try {
           for await (const batch of session.stream(select(layout), Math.min(most, 500))) yield batch as Row[];
@@ -53,6 +51,17 @@ export async function openSqlServer(
         const tests = columns.map((column, at) => `${bracket(column.name)} = ${fromText(column, `@${at + 1}`)}`);
         return query(`${select(layout)} WHERE ${tests.join(" AND ")}`, ...key);
       },
+      async count(table, column) {
+        const counted = column === undefined ? "*" : bracket(column);
+        return Number((await query(`SELECT CONVERT(nvarchar(20), COUNT_BIG(${counted})) ${from(table)}`))[0]?.[0]);
+      },
+      async match(table, name, value) {
+        const column = table.columns.find((one) => one.name === name) as Column;
+        const text = `${asText(column)} COLLATE Latin1_General_BIN2`;
+        const where = `WHERE ${bracket(name)} = ${fromText(column, "@1")} GROUP BY ${text}, DATALENGTH(${bracket(name)})`;
+        const found = await query(`SELECT ${text}, CONVERT(nvarchar(20), COUNT_BIG(*)) ${from(table)} ${where}`, value);
+        return found.map(([one, rows]) => ({ text: one as string, rows: Number(rows) }));
+      },
       close: async () => session.close(),
     };
   } catch (error) {
@@ -61,21 +70,23 @@ export async function openSqlServer(
   }
 }
 
-/**
- * Returns the table's layout and quoted name. The table is found by `SCHEMA.TABLE` or by its bare name. If several
- * schemas have that name, `dbo` is chosen.
- */
-async function describe(query: Query, table: TableSettings): Promise<[Layout, string]> {
+async function list(query: Query): Promise<Relation[]> {
   const found = (await query(
-    `SELECT CONVERT(nvarchar(20), object_id), SCHEMA_NAME(schema_id), name FROM sys.objects
-     WHERE type IN ('U', 'V') AND @1 IN (name, SCHEMA_NAME(schema_id) + N'.' + name)`,
-    table.name,
-  )) as [string, string, string][];
-  const chosen = found.length === 1 ? found[0] : found.find(([, schema]) => schema === "dbo");
-  if (found.length === 0) throw noSuchTable(table.name);
-  if (chosen === undefined) throw usage(`Several schemas have a table ${table.name}. Name one: --table SCHEMA.TABLE`);
-  const [id, schema, name] = chosen;
-  await checkRowSecurity(query, id, table.name);
+    `SELECT CONVERT(nvarchar(20), object_id), SCHEMA_NAME(schema_id), name, RTRIM(type) FROM sys.objects
+     WHERE type IN ('U', 'V') ORDER BY 2, 3`,
+  )) as [string, string, string, string][];
+  return found.map(([id, schema, name, type]) => ({
+    id,
+    schema,
+    name,
+    isInDefaultSchema: schema === "dbo",
+    isView: type === "V",
+  }));
+}
+
+async function describe(query: Query, relation: Relation): Promise<Table> {
+  const id = relation.id as string;
+  await checkRowSecurity(query, id, pathOf(relation));
   const listed = (await query(
     `SELECT c.name, COALESCE(TYPE_NAME(c.system_type_id), TYPE_NAME(c.user_type_id), N'') +
        CONCAT(N'(', c.max_length, N',', c.precision, N',', c.scale, N')'), CONVERT(nvarchar(20), k.key_ordinal),
@@ -87,11 +98,13 @@ async function describe(query: Query, table: TableSettings): Promise<[Layout, st
     id,
   )) as [string, string, string | null, string][];
   if (listed.some((column) => column[3] === "1") && !(await hasPermission(query, "UNMASK")))
-    throw usage(`The table ${table.name} has masked columns, whose changes would not show. GRANT UNMASK to the login.`);
+    throw usage(
+      `The table ${pathOf(relation)} has masked columns, whose changes would not show. GRANT UNMASK to the login.`,
+    );
   const key = listed.filter(([, , at]) => Number(at) > 0).sort((a, b) => Number(a[2]) - Number(b[2]));
   const columns = listed.map(([column, type]) => ({ name: column, type }));
   const keyNames = key.map(([column]) => column);
-  return [layoutOf(table, columns, keyNames), `${bracket(schema)}.${bracket(name)}`];
+  return { ...relation, key: keyNames, columns, definitions: [] };
 }
 
 /**

@@ -1,5 +1,4 @@
 /** A SQLite file as a source. */
-import { isUtf8 } from "node:buffer";
 import { randomUUID } from "node:crypto";
 import { closeSync, constants, existsSync, openSync, readSync, realpathSync, rmSync, statSync } from "node:fs";
 import { copyFile } from "node:fs/promises";
@@ -7,21 +6,25 @@ import { join } from "node:path";
 import { DatabaseSync, type SQLInputValue } from "node:sqlite";
 import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError, isAttestryError } from "@attestry/core";
-import type { TableSettings } from "../settings.ts";
 import {
   batchLength,
-  type Layout,
-  layoutOf,
+  type Choose,
+  type Definition,
+  faultyTable,
   lengthOf,
-  noSuchTable,
+  type Match,
   quoteName,
+  type Relation,
   type Row,
   type Snapshot,
+  type Table,
+  tableFault,
+  textOfBytes,
   unreadable,
 } from "./source.ts";
 
 /** @param scratch a private folder for a copy of the file */
-export async function openSqlite(path: string, tables: readonly TableSettings[], scratch: string): Promise<Snapshot> {
+export async function openSqlite(path: string, choose: Choose, scratch: string): Promise<Snapshot> {
   const time = Date.now();
   const copy = join(scratch, `${randomUUID()}.db`);
   let db: DatabaseSync | undefined;
@@ -33,7 +36,7 @@ export async function openSqlite(path: string, tables: readonly TableSettings[],
     const opened = new DatabaseSync(await readableFile(path, copy), { readOnly: true, timeout: 5000 });
     db = opened;
     opened.exec("BEGIN");
-    return { time, layouts: tables.map((table) => describe(opened, table)), ...readers(opened), close };
+    return { time, ...readCatalogue(opened, choose), ...readers(opened), close };
   } catch (error) {
     await close();
     // If a disk is full, it is the guard's own, so this is not reported as a failure of the source.
@@ -41,21 +44,24 @@ export async function openSqlite(path: string, tables: readonly TableSettings[],
   }
 }
 
-function readers(db: DatabaseSync): Pick<Snapshot, "rows" | "find"> {
+function readers(db: DatabaseSync): Pick<Snapshot, "rows" | "find" | "count" | "match"> {
   const isUtf8Database = db.prepare("PRAGMA encoding").get()?.["encoding"] === "UTF-8";
   // SQLite's text may be invalid UTF-8, which the driver reads as U+FFFD. So text beyond ASCII is read as bytes.
   const exactly = (name: string): string => `CASE typeof(${name}) WHEN 'blob' THEN '\\x' || lower(hex(${name}))
     WHEN 'text' THEN iif(${isUtf8Database} AND ${name} GLOB '*[^ -~]*', CAST(${name} AS BLOB), ${name}) ELSE ${name} END`;
-  function* select({ name, columns }: Layout, where = "", values: SQLInputValue[] = []): Generator<Row> {
+  function* query(text: string, values: SQLInputValue[] = []): Generator<Row> {
     try {
-      const names = columns.map((column) => exactly(quoteName(column.name))).join(", ");
-      const statement = db.prepare(`SELECT ${names} FROM ${quoteName(name)} ${where}`);
+      const statement = db.prepare(text);
       statement.setReadBigInts(true);
       statement.setReturnArrays(true);
       for (const row of statement.iterate(...values)) yield (row as unknown as unknown[]).map(textOf);
     } catch (error) {
-      throw translate(error);
+      throw faultOf(error);
     }
+  }
+  function select({ name, columns }: Table, where = "", values: SQLInputValue[] = []): Generator<Row> {
+    const names = columns.map((column) => exactly(quoteName(column.name))).join(", ");
+    return query(`SELECT ${names} FROM ${quoteName(name)} ${where}`, values);
   }
   return {
     async *rows(layout, most) {
@@ -74,24 +80,79 @@ function readers(db: DatabaseSync): Pick<Snapshot, "rows" | "find"> {
       const values = key.flatMap((text) => [text, text, text]);
       return [...select(layout, `WHERE ${tests.join(" AND ")}`, values)];
     },
+    async count({ name }, column) {
+      const [row] = query(`SELECT count(${column === undefined ? "*" : quoteName(column)}) FROM ${quoteName(name)}`);
+      return Number(row?.[0]);
+    },
+    async match({ name: table }, column, value) {
+      const name = quoteName(column);
+      // In SQLite TRUE and FALSE are 1 and 0, and a column without a type converts no text to a number.
+      const number = { true: "1", false: "0" }[value.toLowerCase()] ?? value;
+      const isNumber = `typeof(${name}) IN ('integer', 'real') AND ${name} = ?`;
+      const values = [value, /^-?\d{1,18}$/.test(number) ? BigInt(number) : Number(number.trim() || "NaN")];
+      const where = `WHERE ${name} = ? OR ${isNumber} GROUP BY ${name} COLLATE BINARY`;
+      const found = query(`SELECT ${exactly(name)}, count(*) FROM ${quoteName(table)} ${where}`, values);
+      const matches = [...found].map(([text, rows]): Match => ({ text: text as string, rows: Number(rows) }));
+      return matches.length > 0 ? matches : [{ text: number, rows: 0 }];
+    },
   };
 }
 
 function textOf(value: unknown): string | null {
   if (typeof value === "string" || value === null) return value;
   if (!(value instanceof Uint8Array)) return String(value);
-  const bytes = Buffer.from(value.buffer, value.byteOffset, value.length);
-  return isUtf8(bytes) ? bytes.toString() : `\\x${bytes.toString("hex")}`;
+  return textOfBytes(Buffer.from(value.buffer, value.byteOffset, value.length));
 }
 
-function describe(db: DatabaseSync, table: TableSettings): Layout {
-  const query = "SELECT name, type, pk FROM pragma_table_xinfo(?) WHERE hidden <> 1 ORDER BY cid";
-  const found = db.prepare(query).all(table.name) as { name: string; type: string; pk: number }[];
-  if (found.length === 0) throw noSuchTable(table.name);
-  const key = found.filter(({ pk }) => pk > 0).sort((a, b) => a.pk - b.pk);
-  const columns = found.map(({ name, type }) => ({ name, type }));
-  const keyNames = key.map(({ name }) => name);
-  return layoutOf(table, columns, keyNames);
+function readCatalogue(db: DatabaseSync, choose: Choose): Pick<Snapshot, "tables" | "definitions"> {
+  type Stored = { type: string; name: string; tbl_name: string; sql: string };
+  const stored = db.prepare("SELECT type, name, tbl_name, sql FROM sqlite_schema ORDER BY name").all() as Stored[];
+  const listed = stored
+    .filter(({ type }) => type === "table" || type === "view")
+    .map(({ type, name }): Relation => ({ name, isView: type === "view" || name.startsWith("sqlite_") }));
+  const chosen = choose(listed);
+  const triggers = Map.groupBy(
+    stored.filter(({ type }) => type === "trigger"),
+    ({ tbl_name }) => tbl_name.toLowerCase(),
+  );
+  const definitionOf = ({ type, name, sql }: Stored): Definition => ({
+    kind: type as "view" | "trigger",
+    name,
+    text: sql,
+  });
+  const triggersOf = (name: string): Definition[] => (triggers.get(name.toLowerCase()) ?? []).map(definitionOf);
+  const columnsOf = db.prepare(
+    "SELECT name, type, pk, hidden FROM pragma_table_xinfo(?) WHERE hidden <> 1 ORDER BY cid",
+  );
+  const tables = chosen.map((relation): Table => {
+    try {
+      const found = columnsOf.all(relation.name) as { name: string; type: string; pk: number; hidden: number }[];
+      const key = found.filter(({ pk }) => pk > 0).sort((a, b) => a.pk - b.pk);
+      const columns = found.map(({ name, type, hidden }) => ({ name, type, isGenerated: hidden > 1 }));
+      return { ...relation, key: key.map(({ name }) => name), columns, definitions: triggersOf(relation.name) };
+    } catch (error) {
+      return faultyTable(relation, faultOf(error));
+    }
+  });
+  // SQLite does not record what a view reads, so a view counts if its text has the name of a table or view that does.
+  const names = new Set(chosen.map(({ name }) => name));
+  const views = new Set<Stored>();
+  const allViews = stored.filter(({ type }) => type === "view");
+  for (const name of names)
+    for (const view of allViews)
+      if (view.sql.replaceAll('""', '"').toLowerCase().includes(name.toLowerCase())) {
+        views.add(view);
+        names.add(view.name);
+      }
+  const ofViews = [...views].filter((view) => !chosen.some(({ name }) => name === view.name));
+  return { tables, definitions: [...[...views].map(definitionOf), ...ofViews.flatMap(({ name }) => triggersOf(name))] };
+}
+
+/** An error of a statement (1) or a damaged page (11) concerns one table; any other, the whole file. */
+function faultOf(error: unknown): AttestryError {
+  const { errcode = 0, message } = error as Error & { errcode?: number };
+  if ([1, 11].includes(errcode & 255)) return tableFault(`SQLite says: ${message}.`, error);
+  throw translate(error);
 }
 
 /** Reads the database header: the first 100 bytes (https://sqlite.org/fileformat2.html §1.3). @throws USAGE_FILE */

@@ -1,6 +1,5 @@
 /** Checks that a PostgreSQL publication sends every change of the guarded tables, and makes no updates fail. */
-import type { Settings } from "../settings.ts";
-import { findRelation, type Relation } from "../sources/postgres.ts";
+import { type Settings, usage } from "../settings.ts";
 import type { PostgresConnection } from "../sources/postgres-session.ts";
 import { quoteName } from "../sources/source.ts";
 
@@ -15,6 +14,23 @@ export interface Publication {
 }
 
 type Published = Pick<Settings, "tables"> & { readonly publication: string };
+
+interface Relation {
+  readonly id: number;
+  readonly sql: string;
+  readonly kind: string;
+}
+
+async function findRelation(session: PostgresConnection, name: string): Promise<Relation> {
+  const [[id, schema, table, kind] = []] = await session.query(
+    `SELECT c.oid, nspname, relname, relkind FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+     WHERE relkind IN ('r', 'p', 'v', 'm', 'f') AND relpersistence <> 't'
+       AND $1::text IN (relname::text, nspname || '.' || relname) ORDER BY nspname <> 'public'`,
+    [name],
+  );
+  if (!id || !schema || !table || !kind) throw usage(`The source has no table ${name}.`);
+  return { id: Number(id), sql: `${quoteName(schema)}.${quoteName(table)}`, kind };
+}
 
 export async function examinePublication(session: PostgresConnection, settings: Published): Promise<Publication> {
   const relations: Relation[] = [];

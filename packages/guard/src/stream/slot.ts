@@ -8,8 +8,7 @@ import { hash } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Settings, usage } from "../settings.ts";
 import { addressOf, type Drivers } from "../sources/open.ts";
-import { fetchAll } from "../sources/postgres.ts";
-import { openSession, type PostgresConnection, sqlStateOf } from "../sources/postgres-session.ts";
+import { fetchAll, openSession, type Session, sqlStateOf } from "../sources/postgres-session.ts";
 import { type Mark, quoteName } from "../sources/source.ts";
 import { encodePosition, type Message, parseMessage, parsePosition, parseSnapshot } from "./pgoutput.ts";
 import { examinePublication, type Publication } from "./publication.ts";
@@ -58,7 +57,7 @@ function slotName({ name, secret }: Settings): string {
   return `attestry_${name.replaceAll("-", "_")}_${hash("sha256", secret).slice(0, 8)}`;
 }
 
-function connect(settings: Settings, drivers: Drivers): Promise<PostgresConnection> {
+function connect(settings: Settings, drivers: Drivers): Promise<Session> {
   return openSession(async () => drivers.postgres(addressOf(settings)));
 }
 
@@ -84,7 +83,7 @@ export async function dropSlot(settings: Settings, drivers: Drivers): Promise<vo
 
 const dropQuery = "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = $1";
 
-async function examineServer(session: PostgresConnection): Promise<{ isBounded: boolean; fault: string | undefined }> {
+async function examineServer(session: Session): Promise<{ isBounded: boolean; fault: string | undefined }> {
   const [[level, bound, mayReplicate, isStandby] = []] = await session.query(
     `SELECT current_setting('wal_level'), current_setting('max_slot_wal_keep_size'), rolreplication OR rolsuper,
        pg_is_in_recovery() FROM pg_roles WHERE rolname = current_user`,
@@ -110,7 +109,9 @@ export async function openStream(settings: StreamSettings, drivers: Drivers, las
     if (last === undefined || lost !== undefined) {
       if (server.fault !== undefined) throw usage(server.fault);
       await session.query(dropQuery, [slot]);
-      await session.query("SELECT pg_create_logical_replication_slot($1, 'pgoutput')", [slot]);
+      await session.query(
+        `SET LOCAL lock_timeout = '5s'; SELECT pg_create_logical_replication_slot('${slot}', 'pgoutput')`,
+      );
     }
     const gap = last && (lost ?? (last.version === publication.version ? undefined : "publication"));
     const reader = { session, slot, name: settings.publication, publication, gap, last: lost ? undefined : last };
@@ -132,11 +133,7 @@ export async function openStream(settings: StreamSettings, drivers: Drivers, las
   }
 }
 
-async function examineSlot(
-  session: PostgresConnection,
-  slot: string,
-  last: Place | undefined,
-): Promise<Gap | undefined> {
+async function examineSlot(session: Session, slot: string, last: Place | undefined): Promise<Gap | undefined> {
   const query = `SELECT active, wal_status, confirmed_flush_lsn, pg_current_snapshot()
     FROM pg_replication_slots WHERE slot_name = $1`;
   let [found] = await session.query(query, [slot]);
@@ -153,7 +150,7 @@ async function examineSlot(
 }
 
 interface Reader extends Pick<Stream, "gap" | "publication"> {
-  readonly session: PostgresConnection;
+  readonly session: Session;
   readonly slot: string;
   /** The publication's name. */
   readonly name: string;
@@ -182,7 +179,7 @@ async function read(reader: Reader, mark: Mark, take: Parameters<Stream["read"]>
   let kept: bigint | undefined;
   let [xid, isWanted] = [0, false];
   try {
-    await session.query("BEGIN");
+    await session.begin();
     for await (const batch of fetchAll(session, query, 2000, [slot, flushed, quoteName(name)]))
       for (const [data] of batch) {
         const message = parseMessage(Buffer.from(data ?? "", "base64"));
@@ -193,11 +190,11 @@ async function read(reader: Reader, mark: Mark, take: Parameters<Stream["read"]>
           if (last !== undefined && before.has(xid) && message.commit >= parsePosition(last.read)) gap ??= "late";
         } else if (message !== undefined && (isWanted || message.kind === "relation")) take(message, xid);
       }
-    await session.query("COMMIT");
+    await session.end();
   } catch (error) {
     // The stream cannot be read across a period in which the publication did not exist.
     if (sqlStateOf(error) !== "42704" || (gap === undefined && last !== undefined)) throw error;
-    await session.query("ROLLBACK");
+    await session.end();
     return { place: placeAt(flushed), gap, isComplete: false };
   }
   const place = placeAt(kept === undefined ? flushed : encodePosition(kept));
@@ -209,7 +206,7 @@ async function read(reader: Reader, mark: Mark, take: Parameters<Stream["read"]>
  * commit is visible in snapshots earlier, by up to three times `wal_writer_delay`. Records other than commits may stay
  * unflushed for longer, so the wait has a limit. The next step reports a commit that was missed as the gap `late`.
  */
-async function awaitFlush(session: PostgresConnection, position: string): Promise<string> {
+async function awaitFlush(session: Session, position: string): Promise<string> {
   const query = `SELECT pg_current_wal_flush_lsn(), pg_current_wal_lsn(), setting FROM pg_settings WHERE name = 'wal_writer_delay'`;
   for (let waited = 0; ; waited += 20) {
     const [[flushed, written, delay]] = (await session.query(query)) as [[string, string, string]];

@@ -1,0 +1,112 @@
+/**
+ * Begins a snapshot of PostgreSQL. It takes the locks that SELECT would take, but first, because a table that is
+ * rewritten after the snapshot would look empty (PostgreSQL's manual, §13.6). It does not wait for one lock while it
+ * holds another, since that could end the application's transaction as a deadlock.
+ */
+import { setTimeout as sleep } from "node:timers/promises";
+import type { AttestryError } from "@attestry/core";
+import { usage } from "../settings.ts";
+import { attempt, type Session, sqlStateOf } from "./postgres-session.ts";
+import { type Choose, isTableFault, quoteName, type Relation, tableFault, unreadable } from "./source.ts";
+
+export interface Listed extends Relation {
+  readonly id: string;
+  /** `pg_class.relkind`. */
+  readonly kind: string;
+  /** Whether the login has SELECT on the table, and not only on columns. */
+  readonly mayReadAll: boolean;
+  readonly fault?: AttestryError | undefined;
+}
+
+export function quotedPath({ schema = "public", name }: Pick<Relation, "schema" | "name">): string {
+  return `${quoteName(schema)}.${quoteName(name)}`;
+}
+
+/** The start of a query in which `tree` has each table of the array $1 as `root`, with itself and its partitions as `id`. */
+export const withTree = `WITH RECURSIVE tree(root, id) AS (
+  SELECT one, one FROM unnest($1::oid[]) one UNION SELECT root, inhrelid FROM tree JOIN pg_inherits ON inhparent = id)`;
+
+/** Milliseconds for which a locked table is tried again, before it counts as unreadable. */
+const patience = 5000;
+
+/** Leaves the session in a transaction that has its snapshot. @returns the chosen tables, with a fault if they have one */
+export async function beginSnapshot(session: Session, choose: Choose): Promise<readonly Listed[]> {
+  const pick = async (): Promise<readonly Listed[]> => choose(await list(session)) as readonly Listed[];
+  for (const start = performance.now(); ; await sleep(100)) {
+    const waited = performance.now() - start;
+    const chosen = await pick();
+    await checkRoom(session, chosen);
+    await session.begin();
+    const locked = await lockAll(session, chosen, waited < patience);
+    const isAsListed = locked !== undefined && JSON.stringify(await pick()) === JSON.stringify(chosen);
+    if (isAsListed && !(await isRewritten(session, locked))) return locked;
+    await session.end();
+    if (waited > 2 * patience) throw unreadable("its tables are being altered all the time. Try again later.");
+  }
+}
+
+async function list(session: Session): Promise<Listed[]> {
+  const found = (await session.query(
+    `SELECT c.oid, nspname, relname, relkind,
+       relkind NOT IN ('r', 'p') OR relispartition OR nspname IN ('pg_catalog', 'information_schema'),
+       has_table_privilege(c.oid, 'SELECT'),
+       has_schema_privilege(n.oid, 'USAGE') AND has_any_column_privilege(c.oid, 'SELECT'), row_security_active(c.oid)
+     FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+     WHERE relkind IN ('r', 'p', 'v', 'm', 'f') AND relpersistence <> 't' ORDER BY 2, 3`,
+  )) as [string, string, string, string, ...string[]][];
+  const denied = tableFault(
+    "The login may not read it. It needs USAGE on the schema, and SELECT on the table or on columns.",
+  );
+  const filtered = tableFault(
+    "It has row security, which could hide rows from the guard. Let the guard's login see all rows: ALTER ROLE … BYPASSRLS",
+  );
+  return found.map(([id, schema, name, kind, isView, mayReadAll, mayRead, isFiltered]) => ({
+    ...{ id, schema, name, kind, isInDefaultSchema: schema === "public", isView: isView === "t" },
+    mayReadAll: mayReadAll === "t",
+    fault: mayRead !== "t" ? denied : isFiltered === "t" ? filtered : undefined,
+  }));
+}
+
+/** All sessions share one table of locks. If the guard filled it, the application's statements would fail. */
+async function checkRoom(session: Session, chosen: readonly Listed[]): Promise<void> {
+  const [[needed, room] = []] = await session.query(
+    `${withTree} SELECT count(DISTINCT id),
+       current_setting('max_locks_per_transaction')::int8 * current_setting('max_connections')::int8 FROM tree`,
+    [chosen.map(({ id }) => id)],
+  );
+  if (Number(needed) <= Number(room) / 2) return;
+  const cure = "Raise max_locks_per_transaction, or divide the tables among several guards.";
+  throw usage(`Reading ${needed} tables and partitions would take over half of the server's ${room} locks. ${cure}`);
+}
+
+/** Undefined if a table is in use, or has just been renamed, and `mayRetry`. */
+async function lockAll(session: Session, chosen: readonly Listed[], mayRetry: boolean): Promise<Listed[] | undefined> {
+  // LOCK needs SELECT on the whole table. A query locks too, but takes the snapshot, so those come last.
+  const canLock = ({ kind, mayReadAll }: Listed): boolean => mayReadAll && "rpv".includes(kind);
+  const wanted = chosen.filter(({ fault }) => fault === undefined).sort((a, b) => +canLock(b) - +canLock(a));
+  const statement = (one: Listed): string =>
+    canLock(one)
+      ? `LOCK TABLE ${quotedPath(one)} IN ACCESS SHARE MODE NOWAIT`
+      : `SELECT FROM ${quotedPath(one)} LIMIT 0`;
+  async function lock(tables: readonly Listed[]): Promise<AttestryError | undefined> {
+    try {
+      await attempt(session, () => session.query(tables.map(statement).join("; ")), "RELEASE attempt");
+      return undefined;
+    } catch (error) {
+      if (isTableFault(error)) return error;
+      throw error;
+    }
+  }
+  const failure = await lock(wanted);
+  if (failure === undefined) return [...chosen];
+  if (mayRetry && ["55P03", "42P01", "3F000"].includes(String(sqlStateOf(failure)))) return undefined;
+  const faults = new Map<Listed, AttestryError | undefined>();
+  for (const one of wanted) faults.set(one, await lock([one]));
+  return chosen.map((one) => ({ ...one, fault: one.fault ?? faults.get(one) }));
+}
+
+/** Whether a table got a new file between the snapshot and its lock. */
+async function isRewritten(session: Session, tables: readonly Listed[]): Promise<boolean> {
+  const query = `${withTree} SELECT FROM tree JOIN pg_class ON oid = id WHERE relfilenode NOT IN (0, pg_relation_filenode(id))`;
+  return (await session.query(query, [tables.flatMap(({ id, fault }) => (fault ? [] : id))])).length > 0;
+}
