@@ -8,6 +8,7 @@ import { isMirror } from "./mirror.ts";
 import { findPage, missingPage, type OpenPage } from "./pages.ts";
 import { Footer } from "./parts/footer.tsx";
 import { Header } from "./parts/header.tsx";
+import { TimeZoneNote } from "./parts/time.tsx";
 import { Unloaded } from "./parts/unloaded.tsx";
 import { type CommonWords, ShellContext } from "./shell.ts";
 
@@ -89,6 +90,7 @@ export function App(): VNode | null {
       <main id="main" class="sheet page" tabIndex={-1} ref={main}>
         {failed && <Unloaded />}
         {content}
+        <TimeZoneNote class="on-paper" />
       </main>
       <Footer />
     </ShellContext.Provider>

@@ -967,6 +967,8 @@ export interface StatusAnswer {
   readonly keyChanges?: readonly string[];
   /** The log's signed statement of the agency's name and the notary's own keys, base64 */
   readonly operator?: string;
+  /** The agency's time zone, like America/Denver */
+  readonly timeZone?: string;
   readonly treeSize: number;
   /** 32 bytes, lower-case hexadecimal */
   readonly rootHash: string;

@@ -3,7 +3,9 @@
  * only the hashes of its values, so the notary checks a value when it arrives, and the engine checks only that the
  * field is set.
  */
+
 import { checkJson, object, orUndefined, v } from "../schema.ts";
+import { dayAt } from "../time-zone.ts";
 import { flag, named, names, numberFrom, refuseRules, rulesRefusal } from "./rules-json.ts";
 
 const types = ["text", "date", "number", "choice"] as const;
@@ -61,13 +63,24 @@ function isChoice(of: readonly string[], value: string): boolean {
 /** Seconds by which the earliest time zone is ahead of UTC. */
 const earliestZone = 14 * 3600;
 
-/** Returns the problem with a value; undefined if it is valid. @param now seconds of Unix time */
-export function findFieldProblem({ type, of, past }: FieldRule, value: string, now: number): FieldProblem | undefined {
+/**
+ * Returns the problem with a value; undefined if it is valid.
+ * @param now seconds of Unix time
+ * @param zone the office's time zone; without it, a day is in the future only if it has begun nowhere
+ */
+export function findFieldProblem(
+  { type, of, past }: FieldRule,
+  value: string,
+  now: number,
+  zone?: string,
+): FieldProblem | undefined {
   if (type === "choice") return isChoice(of, value) ? undefined : "choice";
   if (type === "number") return /^-?\d{1,15}(\.\d{1,15})?$/.test(value) ? undefined : "number";
   if (type === "text") return value.trim() === "" ? "empty" : undefined;
   if (!isDay(value)) return "date";
-  return past && Date.parse(value) / 1000 > now + earliestZone ? "future" : undefined;
+  return past && value > (zone === undefined ? dayAt(now + earliestZone, "UTC") : dayAt(now, zone))
+    ? "future"
+    : undefined;
 }
 
 /** The problem as the end of a sentence that begins with the field's name. It does not quote the value. */

@@ -2,6 +2,7 @@
  * Record numbers that the office assigns. A draft names a new record `new`, or `new-1`, `new-2`, … for the successors of
  * a split, and the notary puts the numbers in before anybody signs.
  */
+import { dayAt } from "../time-zone.ts";
 import { refuseRules } from "./rules-json.ts";
 import type { Change, Step } from "./step.ts";
 
@@ -30,9 +31,10 @@ export function placeholdersOf({ record, version, change }: Step): string[] {
 /**
  * The numbers for a step's placeholders. They contain its application's number, so they are unique to it.
  * @param suffix is appended if above 0; for when an imported or manually numbered record already has the plain number
+ * @param zone the time zone in which the year is counted
  */
-export function proposeNumbers(pattern: string, step: Step, suffix = 0): Map<string, string> {
-  const year = String(new Date(step.at.time * 1000).getUTCFullYear());
+export function proposeNumbers(pattern: string, step: Step, suffix = 0, zone = "UTC"): Map<string, string> {
+  const year = dayAt(step.at.time, zone).slice(0, 4);
   const own = pattern.replaceAll("{year}", year).replaceAll("{application}", String(step.at.number));
   const base = suffix === 0 ? own : `${own}.${suffix}`;
   return new Map(placeholdersOf(step).map((one) => [one, base + one.slice(newNumber.length)]));

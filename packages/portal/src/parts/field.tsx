@@ -10,7 +10,7 @@ export interface TextFieldProps {
   readonly value: string;
   /** Asks for a day, and gives it like 2026-11-02. */
   readonly isDay?: boolean;
-  /** Asks for a day and a time in the user's time zone, and gives them like 2026-11-02T16:00. */
+  /** Asks for a day and a time, and gives them like 2026-11-02T16:00. */
   readonly isTime?: boolean;
   onInput(value: string): void;
 }

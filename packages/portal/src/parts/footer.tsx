@@ -4,6 +4,7 @@ import type { VNode } from "preact";
 import { isMirror } from "../mirror.ts";
 import { useShell } from "../shell.ts";
 import { Contact } from "./contact.tsx";
+import { TimeZoneNote } from "./time.tsx";
 
 const links = [
   ["help", "/help"],
@@ -28,6 +29,7 @@ export function Footer(): VNode {
         </ul>
         <Contact />
         <p>{words.footer.about}</p>
+        <TimeZoneNote />
       </div>
     </footer>
   );

@@ -5,6 +5,7 @@ import { useEffect, useState } from "preact/hooks";
 import { agency, siteName } from "../agency.ts";
 import { languages } from "../language.ts";
 import { isMirror } from "../mirror.ts";
+import { keeps } from "../office.ts";
 import { useRemote } from "../remote.ts";
 import { fetchSession, type Session } from "../session.ts";
 import { type CommonWords, useShell } from "../shell.ts";
@@ -48,6 +49,7 @@ const pagesOfRecords = ["search", "registers", "vault", "admin"];
 
 function isFor({ needs, href }: Link, session: Session | undefined): boolean {
   if (isMirror) return href === home;
+  if (href === "/registers") return keeps();
   return needs === undefined || needs.some((permission) => session?.permissions.includes(permission));
 }
 

@@ -1,5 +1,6 @@
-/** Shows a time in the user's language and time zone. The exact time is in the `datetime` attribute. */
+/** Shows a time in the user's language and the agency's time zone. The exact time is in the `datetime` attribute. */
 import type { VNode } from "preact";
+import { timeZone } from "../office.ts";
 import { useShell } from "../shell.ts";
 
 export interface TimeProps {
@@ -13,22 +14,29 @@ export function Time({ at, day = false }: TimeProps): VNode {
   const { language } = useShell();
   const date = new Date(typeof at === "number" ? at * 1000 : at);
   if (Number.isNaN(date.getTime())) return <span>{at}</span>;
-  return <time dateTime={date.toISOString()}>{day ? formatDay(date, language) : format(date, language)}</time>;
+  const text = formatTime(date, language, day ? { dateStyle: "long" } : toTheSecond);
+  return <time dateTime={date.toISOString()}>{text}</time>;
 }
 
-function formatDay(date: Date, language: string): string {
-  return new Intl.DateTimeFormat(language, { dateStyle: "long" }).format(date);
+const toTheSecond: Intl.DateTimeFormatOptions = {
+  year: "numeric",
+  month: "long",
+  day: "numeric",
+  hour: "numeric",
+  minute: "2-digit",
+  second: "2-digit",
+  timeZoneName: "short",
+};
+
+export function formatTime(date: Date, language: string, style: Intl.DateTimeFormatOptions = toTheSecond): string {
+  return new Intl.DateTimeFormat(language, { ...style, timeZone }).format(date);
 }
 
-function format(date: Date, language: string): string {
-  const options: Intl.DateTimeFormatOptions = {
-    year: "numeric",
-    month: "long",
-    day: "numeric",
-    hour: "numeric",
-    minute: "2-digit",
-    second: "2-digit",
-    timeZoneName: "short",
-  };
-  return new Intl.DateTimeFormat(language, options).format(date);
+/** Names the agency's time zone, if it has one. */
+export function TimeZoneNote({ class: className }: { readonly class?: string }): VNode | null {
+  const { language, words } = useShell();
+  if (timeZone === undefined) return null;
+  const parts = new Intl.DateTimeFormat(language, { timeZone, timeZoneName: "longGeneric" }).formatToParts();
+  const name = parts.find(({ type }) => type === "timeZoneName")?.value ?? "";
+  return <p class={className}>{words.timeZone(name, timeZone.replaceAll("_", " "))}</p>;
 }

@@ -47,6 +47,7 @@ import type { Agency } from "./agency.ts";
 import type { Alarms } from "./alarms/alarms.ts";
 import type { Auditing } from "./audit/schedule.ts";
 import type { Networks } from "./networks.ts";
+import { describeOffice, type Office } from "./office.ts";
 import { auditRoutes } from "./routes/audits.ts";
 import type { RouteContext } from "./routes/context.ts";
 import { docsRoutes, homeRoutes } from "./routes/docs.ts";
@@ -175,7 +176,8 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   addRouteLimits(app, rateLimits !== undefined, options.registers);
   await openApi(app);
   for (const routes of groups) await app.register(routes, context);
-  if (hasPortal(options.portal)) addPortal(app, options.portal, options.agency);
+  const office = (): Office => describeOffice(notary.timeZone, options.registers?.allRules());
+  if (hasPortal(options.portal)) addPortal(app, options.portal, options.agency, office);
   else await app.register(homeRoutes, context);
   await app.ready();
   return app;

@@ -1,6 +1,22 @@
 /** What an office chooses for itself: its time zone, and which registers it keeps. */
 import { AttestryError } from "@attestry/core";
-import { shippedRules } from "@attestry/core/register";
+import { type Rules, shippedRules } from "@attestry/core/register";
+
+/** What every page of the portal needs to know of the office. It is public. */
+export interface Office {
+  readonly timeZone: string | undefined;
+  readonly registers: readonly string[];
+  /** Those of the registers to which somebody is appointed. */
+  readonly staffed: readonly string[];
+}
+
+/** @param rules each register's rules in force */
+export function describeOffice(timeZone: string | undefined, rules: ReadonlyMap<string, Rules> = new Map()): Office {
+  const isStaffed = ({ officials }: Rules): boolean =>
+    Object.entries(officials).some(([office, holders]) => office !== "keeper" && holders.length > 0);
+  const staffed = [...rules].filter(([, own]) => isStaffed(own)).map(([register]) => register);
+  return { timeZone, registers: [...rules.keys()], staffed };
+}
 
 /**
  * A name from the IANA time zone database, in its usual spelling. Offsets and abbreviations such as EST are refused:

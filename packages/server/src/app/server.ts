@@ -152,7 +152,14 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const signPdf = async (pdf: Uint8Array): Promise<Uint8Array> => pdfSigning?.sign(pdf) ?? pdf;
   const notary = opening.adopt(await openNotary({ ...options, agency, timeZone, signPdf }), (one) => one.close());
   const { peers } = notary;
-  const notices = await openNotices({ folder, origin: notary.origin, peers, logger, times: options.noticeTimes });
+  const notices = await openNotices({
+    folder,
+    origin: notary.origin,
+    timeZone,
+    peers,
+    logger,
+    times: options.noticeTimes,
+  });
   opening.defer(notices.close);
   const { mismatches } = notary.state;
   let registers: Registers | undefined;

@@ -9,7 +9,7 @@ import { ownCharacters } from "./type/typesetter.ts";
 import { spellDate } from "./words.ts";
 
 export interface BirthCertificateOptions
-  extends Pick<ExtractOptions, "record" | "title" | "language" | "base" | "fragment" | "now" | "agency"> {
+  extends Pick<ExtractOptions, "record" | "title" | "language" | "base" | "fragment" | "now" | "agency" | "timeZone"> {
   /** When the birth was registered: seconds of Unix time. Undefined for a record from an older register. */
   readonly registeredAt: number | undefined;
   readonly certifier: Certifier;
@@ -68,7 +68,7 @@ export async function createBirthCertificate(options: BirthCertificateOptions): 
     if (field === "date-of-birth") fact(label, value && spellDay(value, language));
     else fact(label, field === "sex" ? (words.sexes.get(value?.toLowerCase() ?? "") ?? value) : value);
   }
-  const date = (seconds: number): string => spellDate(seconds, language);
+  const date = (seconds: number): string => spellDate(seconds, options);
   line("P", registeredAt === undefined ? words.takenOver : words.registered(date(registeredAt)), 9.5, colour.quiet, 6);
 
   doc.y = Math.max(doc.y, page.height - page.bottom - 215);
@@ -99,7 +99,7 @@ export async function createBirthCertificate(options: BirthCertificateOptions): 
 function spellDay(day: string, language: BirthCertificateOptions["language"]): string {
   const time = /^\d{4}-\d\d-\d\d$/.test(day) ? Date.parse(day) : Number.NaN;
   const isReal = !Number.isNaN(time) && new Date(time).toISOString().startsWith(day);
-  return isReal ? spellDate(time / 1000, language) : day;
+  return isReal ? spellDate(time / 1000, { language }) : day;
 }
 
 /** A double border, with a guilloche behind the text. */

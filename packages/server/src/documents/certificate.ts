@@ -7,10 +7,9 @@ import { encode } from "uqr";
 import { type CertificateFacts, gatherFacts, type OwnEntry } from "./facts.ts";
 import type { Letterhead, Opening } from "./opening.ts";
 import { createSheet, type Row, type Sheet } from "./sheet.ts";
-import { type CertificateLanguage, type CertificateWords, certificateWords, spellDate, spellTime } from "./words.ts";
+import { type CertificateWords, certificateWords, spellDate, spellTime, type TimeStyle } from "./words.ts";
 
-export interface CertificateOptions extends OwnEntry {
-  readonly language: CertificateLanguage;
+export interface CertificateOptions extends OwnEntry, TimeStyle {
   /** The notary's public address, without a trailing slash: `https://notary.example.gov`. */
   readonly base: string;
   /** Whole seconds of Unix time. */
@@ -23,7 +22,7 @@ export async function createCertificate(options: CertificateOptions): Promise<Ui
   const { language, base, now } = options;
   const facts = await gatherFacts(options);
   const words = certificateWords[language];
-  const text: Text = { words, time: (at) => spellTime(at, language), date: (at) => spellDate(at, language) };
+  const text: Text = { words, time: (at) => spellTime(at, options), date: (at) => spellDate(at, options) };
   const entry = `${base}/entry/${facts.index}${language === "en" ? "" : `?lang=${language}`}`;
   const title = words.documentTitle(facts.index);
   const at = new Date(now * 1000);

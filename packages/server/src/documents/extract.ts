@@ -7,12 +7,12 @@ import { type ExtractWords, extractWords } from "./extract-words.ts";
 import type { Letterhead, Opening } from "./opening.ts";
 import { createSheet, type Row, type Sheet } from "./sheet.ts";
 import { sayRepresented, sayStep } from "./step-words.ts";
-import { type CertificateLanguage, spellDate, spellTime } from "./words.ts";
+import { spellDate, spellTime, type TimeStyle } from "./words.ts";
 
 /** The legal force of a record. It is `provisional` for a birth that is only declared, or an order that is stayed. */
 export type Force = "full" | "provisional" | "none";
 
-export interface ExtractOptions {
+export interface ExtractOptions extends TimeStyle {
   /** The record, with only the names that the extract's reader may see. */
   readonly record: RegisterRecord;
   /** The register's title, as its rule file has it. */
@@ -22,7 +22,6 @@ export interface ExtractOptions {
   readonly pending: readonly Pick<ApplicationSummary, "application" | "name" | "lodgedAt">[] | undefined;
   /** The log's origin. */
   readonly origin: string;
-  readonly language: CertificateLanguage;
   /** The notary's public address, without a trailing slash. */
   readonly base: string;
   /** The signed facts, which the QR code holds after the address. */
@@ -46,8 +45,8 @@ export async function createExtract(options: ExtractOptions): Promise<Uint8Array
   const seconds = (iso: string): number => Math.floor(Date.parse(iso) / 1000);
   const text: Text = {
     words,
-    time: (iso) => spellTime(seconds(iso), language),
-    date: (iso) => spellDate(seconds(iso), language),
+    time: (iso) => spellTime(seconds(iso), options),
+    date: (iso) => spellDate(seconds(iso), options),
     money: (sum) => formatMoney(sum, language, false).replaceAll(/\s/g, " "), // the page's own font has neither narrow spaces nor "€"
   };
   const name = `${record.register}/${record.number}`;
@@ -78,15 +77,15 @@ export async function createExtract(options: ExtractOptions): Promise<Uint8Array
     section.paragraph(record.ledger === undefined ? words.rests.text : words.rests.onLedger),
   );
   sheet.section(words.steps.heading, (section) => section.list(words.steps.list(link), true));
-  return sheet.finish(words.footer(origin, name, spellTime(now, language)), words.page);
+  return sheet.finish(words.footer(origin, name, spellTime(now, options)), words.page);
 }
 
 function openingOf(
-  { record, force, pending = [], now, language, fragment }: ExtractOptions,
+  { record, force, pending = [], now, language, timeZone, fragment }: ExtractOptions,
   { words, date }: Text,
   link: string,
 ): Opening {
-  const at = spellTime(now, language);
+  const at = spellTime(now, { language, timeZone });
   const { holds, closed, provisional } = words;
   const state = provisional.states[record.state] ?? record.state;
   const verdicts = {

@@ -1,4 +1,5 @@
 /** The texts of a certificate by language, and times as people write them. */
+import { zoneName } from "@attestry/core/internal/time-zone";
 import type { CertificateLanguage, CertificateWords } from "./words/certificate-words.ts";
 import { en } from "./words/en.ts";
 import { es } from "./words/es.ts";
@@ -7,18 +8,28 @@ export type { CertificateLanguage, CertificateWords } from "./words/certificate-
 
 export const certificateWords: Readonly<Record<CertificateLanguage, CertificateWords>> = { en, es };
 
-/** A time for people, to the second, in UTC. @param seconds whole seconds of Unix time */
-export function spellTime(seconds: number, language: CertificateLanguage): string {
-  return `${spell(seconds, language, { dateStyle: "long", timeStyle: "medium", hourCycle: "h23" })} UTC`;
+/** How a document writes times. */
+export interface TimeStyle {
+  readonly language: CertificateLanguage;
+  /** The agency's time zone. Default: UTC. */
+  readonly timeZone?: string | undefined;
 }
 
-/** The date alone, in UTC. */
-export function spellDate(seconds: number, language: CertificateLanguage): string {
-  return spell(seconds, language, { dateStyle: "long" });
+const locales = { en: "en-US", es: "es-US" } as const;
+
+/** The last second of the year 9999. */
+const latest = 253_402_300_799;
+
+/** A time for people, to the second, with its zone. @param seconds whole seconds of Unix time */
+export function spellTime(seconds: number, { language, timeZone = "UTC" }: TimeStyle): string {
+  const [time, locale] = [Math.min(seconds, latest), locales[language]];
+  const options = { dateStyle: "long", timeStyle: "medium", hourCycle: "h23", timeZone } as const;
+  return `${new Intl.DateTimeFormat(locale, options).format(time * 1000)} ${zoneName(time, timeZone, locale)}`;
 }
 
-function spell(seconds: number, language: CertificateLanguage, options: Intl.DateTimeFormatOptions): string {
-  const locale = language === "en" ? "en-US" : "es-US";
-  const date = new Date(Math.min(seconds, 253_402_300_799) * 1000); // the last second of year 9999
-  return new Intl.DateTimeFormat(locale, { ...options, timeZone: "UTC" }).format(date);
+/** The date alone. It names the zone if the agency has one. */
+export function spellDate(seconds: number, { language, timeZone }: TimeStyle): string {
+  const [time, locale] = [Math.min(seconds, latest), locales[language]];
+  const date = new Intl.DateTimeFormat(locale, { dateStyle: "long", timeZone: timeZone ?? "UTC" }).format(time * 1000);
+  return timeZone === undefined ? date : `${date} (${zoneName(time, timeZone, locale)})`;
 }

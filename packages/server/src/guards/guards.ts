@@ -49,7 +49,7 @@ export interface GuardParts {
   readonly path: string;
   readonly notary: Notary;
   readonly access: Pick<Access, "actions" | "ownIssuer">;
-  readonly notices: Pick<Notices, "send">;
+  readonly notices: Pick<Notices, "send" | "timeText">;
   /** Whether the notary only serves reads. It then registers nothing, so guards that fall silent raise no alarm. */
   readonly serveOnly?: boolean | undefined;
   /** Whole seconds of Unix time. */
@@ -106,7 +106,7 @@ export async function openGuards(parts: GuardParts): Promise<Guards> {
   async function raise(guard: KnownGuard, ...alarms: NewAlarm[]): Promise<void> {
     const fresh = alarms.filter(({ cause }) => !guard.alarms.has(cause));
     // The notice is sent before the alarm is recorded, so a crash in between repeats the notice instead of losing it.
-    for (const notice of noticesOf(guard, fresh, isoTime(now()))) await notices.send(notice);
+    for (const notice of noticesOf(guard, fresh, notices.timeText(isoTime(now())))) await notices.send(notice);
     for (const alarm of fresh)
       await record(watcher, "guard-alarm-raised", alarmFacts(guard, alarm), { cause: alarm.cause });
   }

@@ -2,13 +2,15 @@
  * A forgiving search: it accepts variants of a record number, and a part of an issuer's name. It merges the results of
  * several exact searches.
  */
-import { custodyContentType, tidyText } from "@attestry/core";
+import { custodyContentType, handOverKind, type Statement, tidyText } from "@attestry/core";
 import { likeNumbers } from "./like-numbers.ts";
 import type { EntryQuery, FoundEntry, FoundPage } from "./search.ts";
 
 export interface LooseQuery extends EntryQuery {
   /** Whether the vault's custody events are listed too. */
   readonly custody: boolean;
+  /** Whether the other events that Attestry records for itself are listed too. Default: true. */
+  readonly housekeeping?: boolean | undefined;
 }
 
 export interface Searched {
@@ -71,12 +73,18 @@ async function branchesOf(log: Searched, { digest, subject, issuer }: LooseQuery
   return [...names].map((name) => ({ issuer: name }));
 }
 
-function filterOf({ subject, issuer, custody }: LooseQuery): (entry: FoundEntry) => boolean {
+function filterOf({ subject, issuer, custody, housekeeping = true }: LooseQuery): (entry: FoundEntry) => boolean {
   const numbers = subject === undefined ? undefined : new Set(likeNumbers(subject));
   return ({ statement }) =>
-    (custody || statement.contentType !== custodyContentType) &&
+    (statement.contentType === custodyContentType ? custody : housekeeping || !isEvent(statement)) &&
     (numbers === undefined || numbers.has(statement.subject)) &&
     (issuer === undefined || hasPart(statement.issuer, issuer));
+}
+
+/** Whether the entry is one of Attestry's own events, such as an action or a register's step, and not a document. */
+function isEvent({ contentType = "", subject }: Statement): boolean {
+  const isHandOver = contentType === handOverKind.contentType && subject === handOverKind.subject;
+  return isHandOver || /^application\/vnd\.attestry[.-]/.test(contentType);
 }
 
 /** Whether the name has every typed word, whatever its case and accents. */

@@ -74,7 +74,7 @@ async function compose(
   opening: AsyncDisposableStack,
 ): Promise<Notary> {
   const { clock = Date.now, logger = pino({ level: "silent" }), witnessWait = 1000, agency } = options;
-  const { signPdf = async (pdf) => pdf } = options;
+  const { signPdf = async (pdf) => pdf, timeZone } = options;
   const now = (): number => Math.floor(clock() / 1000);
   const issuers = await createIssuers(issuerStore, now, agency?.name);
   const reader = createLogReader(store);
@@ -288,12 +288,14 @@ async function compose(
           trust: await trust(),
           now: now(),
           agency,
+          timeZone,
         },
         stranger,
       );
     },
+    timeZone,
     signPdf,
-    extract: (order) => printer.print({ ...order, agency }).then(signPdf),
+    extract: (order) => printer.print({ ...order, agency, timeZone }).then(signPdf),
     startAnchoring: anchoring.start,
     anchors: anchoring.list,
     async newestCosigned() {

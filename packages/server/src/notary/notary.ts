@@ -113,6 +113,8 @@ export interface Notary
   readonly receiptKeyUri: string;
   /** The changes that led to these keys, oldest first. */
   readonly keyChanges: readonly KeyChange[];
+  /** The agency's time zone, if it has named one. */
+  readonly timeZone: string | undefined;
   /** The log's signed statement of the agency's name and the notary's own keys (docs/format/authority.md). */
   readonly operator: Uint8Array;
   /** Names the keys of the notary's own events, with the one that signs now. Returns what they have put into the log. */

@@ -43,6 +43,14 @@ test("a thousand notices are bundled into one mail, over STARTTLS and over impli
   }
 });
 
+test("a notice's time is in the agency's zone, and names it", async (t) => {
+  const [folder, logger, time] = [dataFolder(temporaryFolder(t)), { error() {} }, "2026-12-29T06:04:00.000Z"];
+  const zoned = await openNotices({ folder, origin: "o", timeZone: "America/Los_Angeles", logger });
+  opened.push(zoned);
+  assert.equal(zoned.timeText(time), "2026-12-28 22:04:00 PST");
+  assert.equal((await open(temporaryFolder(t))).timeText(time), time);
+});
+
 test("a notice survives a mail server outage, and a restart", async (t) => {
   const [smtp, data] = [await startMailServer(t), temporaryFolder(t)];
   smtp.configure(data);

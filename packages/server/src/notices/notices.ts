@@ -1,5 +1,7 @@
 /** Notifies people by mail or webhook (docs/notices.md). Any feature may use it. */
+
 import { AttestryError } from "@attestry/core";
+import { clockAt, zoneName } from "@attestry/core/internal/time-zone";
 import type { Logger } from "pino";
 import type { DataFolder } from "../folder/data-folder.ts";
 import type { Peers } from "../peers/peers.ts";
@@ -45,6 +47,8 @@ export interface Notices {
    * @throws MALFORMED_REQUEST when `to` is not a mail address
    */
   send(notice: Notice): Promise<void>;
+  /** A time for the start of a notice's line: in the agency's zone, which it names, or else as given. @param iso RFC 3339 */
+  timeText(iso: string): string;
   /** Reads the configuration again, and sends a notice through each channel at once. @throws USAGE, USAGE_FILE */
   test(by: string): Promise<TestResult[]>;
   /** The messages that are not delivered yet. */
@@ -56,6 +60,8 @@ export interface NoticeParts {
   readonly folder: Pick<DataFolder, "notices" | "outbox">;
   /** The log's name, which each subject ends with. */
   readonly origin: string;
+  /** The agency's time zone. */
+  readonly timeZone?: string | undefined;
   readonly logger: Pick<Logger, "error">;
   /**
    * The other notaries of a database. Each sends its own notices, so that no edit of the database can hold one back;
@@ -66,7 +72,7 @@ export interface NoticeParts {
 }
 
 /** @throws USAGE, USAGE_FILE when the configuration is not valid */
-export async function openNotices({ folder, origin, peers, logger, times }: NoticeParts): Promise<Notices> {
+export async function openNotices({ folder, origin, timeZone, peers, logger, times }: NoticeParts): Promise<Notices> {
   let config = await readNoticeConfig(folder.notices);
   const outbox = openOutbox({
     path: folder.outbox,
@@ -97,6 +103,11 @@ export async function openNotices({ folder, origin, peers, logger, times }: Noti
         throw new AttestryError("MALFORMED_REQUEST", "That is not a mail address such as name@example.org.");
       const channels = channelsOf(config).filter((channel) => notice.to === undefined || channel === "mail");
       await Promise.all(channels.map((channel) => outbox.add(channel, messageOf(notice))));
+    },
+    timeText(iso) {
+      if (timeZone === undefined) return iso;
+      const time = Date.parse(iso) / 1000;
+      return `${clockAt(time, timeZone).replace("T", " ")} ${zoneName(time, timeZone, "en-US")}`;
     },
     async test(by) {
       config = await readNoticeConfig(folder.notices);

@@ -140,6 +140,7 @@ export async function openRegisters({
     earlierIssuers,
     notaryParty,
     now,
+    timeZone: notary.timeZone,
     unconfirmedSeconds: notary.unconfirmedSeconds,
     secrets,
   };

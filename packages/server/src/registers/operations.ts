@@ -83,6 +83,7 @@ export function createRegisters(
       checkPass(pass, { origin: notary.origin, now: Date.now() / 1000, page: book.current(register).rules.page }),
     findKnown: (register, parties) => findKnown(context, register, parties),
     list: (viewer) => Promise.all(book.registers.map((register) => view(register, viewer).summary())),
+    allRules: () => new Map(book.registers.map((register) => [register, book.current(register).rules])),
     title: (register) => book.current(register).rules.title,
     isPublic: (register) => book.registers.includes(register) && isPublicRegister(book.current(register).rules),
     ledgerDoubt: (register) => doubtOfRegister(context, register),

@@ -18,7 +18,7 @@ import type {
   RulesProposal,
   VersionStatus,
 } from "@attestry/core/client";
-import type { Party, WrittenApproval } from "@attestry/core/register";
+import type { Party, Rules, WrittenApproval } from "@attestry/core/register";
 import type { RegisterHost } from "../anchoring/ledger-config.ts";
 import type { MailAlerts } from "./alerts/mail.ts";
 import type { Alerts } from "./alerts/webhooks.ts";
@@ -55,6 +55,8 @@ export interface Registers extends OwnRecords {
   /** The first of these parties that holds an office in the register, or a right in one of its records. */
   findKnown(register: string, parties: readonly Party[]): Promise<Party | undefined>;
   list(viewer: Viewer): Promise<Shown<RegisterSummary>[]>;
+  /** Each register's rules in force, by its name. */
+  allRules(): Map<string, Rules>;
   title(register: string): string;
   /** Whether the register is public. False if it is unknown, or if its rules are damaged. */
   isPublic(register: string): boolean;

@@ -4,6 +4,7 @@ import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { Failure } from "../../parts/failure.tsx";
 import { TextField } from "../../parts/field.tsx";
+import { formatTime } from "../../parts/time.tsx";
 import { useShell } from "../../shell.ts";
 import { useAction } from "../../use-action.ts";
 import type { AdminContext } from "./context.ts";
@@ -14,7 +15,6 @@ export function NewDevice({ context }: { readonly context: AdminContext }): VNod
   const words = context.words.devices;
   const { language } = useShell();
   const [made, setMade] = useState<DeviceCode>();
-  const format = new Intl.DateTimeFormat(language, { dateStyle: "long", timeStyle: "short" });
   return (
     <>
       {made !== undefined && (
@@ -23,7 +23,7 @@ export function NewDevice({ context }: { readonly context: AdminContext }): VNod
           words={{
             ...context.words.tokens,
             secret: words.code,
-            secretText: words.codeText(format.format(new Date(made.expiresAt))),
+            secretText: words.codeText(formatTime(new Date(made.expiresAt), language)),
             secretDone: words.codeDone,
             copied: words.copied,
           }}

@@ -1,7 +1,10 @@
 /** The form that creates a token or enrolls a client certificate. */
+
 import type { AccessToken } from "@attestry/core/client";
+import { endOfDay } from "@attestry/core/internal/time-zone";
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
+import { timeZone } from "../../office.ts";
 import { Failure } from "../../parts/failure.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { useAction } from "../../use-action.ts";
@@ -174,9 +177,9 @@ function wrongIn({ kind, name, certificate, roles, day }: Typed, words: AdminWor
   };
 }
 
-/** The last second of a day in the user's time zone. */
+/** The last second of a day in the agency's time zone. */
 function endOf(day: string): Date {
-  return new Date(`${day}T23:59:59`);
+  return new Date(endOfDay(day, timeZone) * 1000);
 }
 
 function inAYear(): string {

@@ -1,7 +1,10 @@
 /** Revokes a lost recorder: its key as of the time when it was lost, and its token. */
+
 import type { EnrolledIssuer } from "@attestry/core/client";
+import { timeOfClock } from "@attestry/core/internal/time-zone";
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
+import { typedZone } from "../../office.ts";
 import { Failure } from "../../parts/failure.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
 import { useAction } from "../../use-action.ts";
@@ -24,7 +27,7 @@ export function RevokeDevice({ context, names, onDone }: RevokeDeviceProps): VNo
   const name = names.includes(which) ? which : ""; // somebody else may have revoked it meanwhile
   const submit = async (event: Event): Promise<void> => {
     event.preventDefault();
-    const since = lost === "" ? undefined : new Date(lost);
+    const since = lost === "" ? undefined : new Date(timeOfClock(lost, typedZone) * 1000);
     const isPast = since === undefined || (since.getTime() >= 0 && since.getTime() <= Date.now());
     const refuse = (why: string): void => {
       setWrong(why);
@@ -51,7 +54,7 @@ export function RevokeDevice({ context, names, onDone }: RevokeDeviceProps): VNo
       <TextField
         id="device-lost"
         label={words.lost}
-        hint={words.lostHint}
+        hint={words.lostHint(typedZone)}
         error={wrong}
         value={lost}
         isTime

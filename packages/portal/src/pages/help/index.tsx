@@ -2,6 +2,7 @@
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
 import { agency, siteName } from "../../agency.ts";
+import { keeps } from "../../office.ts";
 import type { PageProps } from "../../page.ts";
 import { Contact } from "../../parts/contact.tsx";
 import type { words as en, HelpSection } from "../../words/en/help.ts";
@@ -21,6 +22,9 @@ const links: Readonly<Record<string, string>> = {
   registers: "/manual/register-privacy",
 };
 
+/** The sections that an office without registers leaves out. */
+const ofRegisters = ["lookUp", "apply", "passkeys", "registers"];
+
 export function Page({ words, route }: PageProps<Words>): VNode {
   const { title, intro, sections, ask } = words.topics[route.parts["topic"] as Topic];
   useEffect(() => {
@@ -31,9 +35,11 @@ export function Page({ words, route }: PageProps<Words>): VNode {
     <div class="help">
       <h1>{title}</h1>
       <p class="intro">{intro}</p>
-      {Object.entries<HelpSection>(sections).map(([name, section]) => (
-        <Section key={name} name={name} section={section} />
-      ))}
+      {Object.entries<HelpSection>(sections)
+        .filter(([name]) => keeps() || !ofRegisters.includes(name))
+        .map(([name, section]) => (
+          <Section key={name} name={name} section={section} />
+        ))}
       <h2>{words.contact}</h2>
       <p>{ask(agency?.name ?? words.agency)}</p>
       <Contact />

@@ -3,6 +3,7 @@
 import type { FoundRecord, RegisterSummary } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { takesApplications } from "../../office.ts";
 import type { PageProps } from "../../page.ts";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
 import { FirstStep } from "../../parts/first-step.tsx";
@@ -29,16 +30,24 @@ export function Page({ words, route }: PageProps<RegisterWords>): VNode {
   const { query } = route;
   const register = query.get("in") ?? (readRoute(route).register || all?.[0]?.name) ?? "";
   const text = query.get("q") ?? "";
+  if (all?.length === 0)
+    return (
+      <div class="registers">
+        <h1>{words.title}</h1>
+        <p>{words.search.noRegisters}</p>
+      </div>
+    );
   return (
     <div class="registers">
       <h1>{words.title}</h1>
       <p class="intro">{words.intro}</p>
       {problem && (problem.code === "NOT_FOUND" ? <p>{words.search.noRegisters}</p> : <Problem error={problem} />)}
       {!all && !problem && <p role="status">{words.loading}</p>}
+      {all?.every(({ name }) => name !== register) && <p>{words.search.noSuchRegister}</p>}
       {text === "" && all?.every(({ records, uncounted }) => uncounted || records === 0) && (
         <FirstStep words={words.first} href="/manual/registers">
           <p>
-            {words.first.command} <code>attestry register import land FILE.csv</code>
+            {words.first.command} <code>attestry register import {all[0]?.name} FILE.csv</code>
           </p>
         </FirstStep>
       )}
@@ -194,6 +203,7 @@ function Registers({ words, all, isStaff }: RegistersProps): VNode {
                   : records === 0
                     ? search.empty
                     : search.records(records.toLocaleString(language))}
+                {!takesApplications(name) && ` · ${search.unstaffed}`}
                 {isStaff && (
                   <>
                     {" · "}
@@ -217,15 +227,17 @@ function Registers({ words, all, isStaff }: RegistersProps): VNode {
           </a>
         </div>
       </section>
-      <section aria-labelledby="birth">
-        <h2 id="birth">{search.birth}</h2>
-        <p>{search.birthText}</p>
-        <p>
-          <a class="usa-button usa-button--outline" href={declareHref}>
-            {search.birthGo}
-          </a>
-        </p>
-      </section>
+      {takesApplications("births") && (
+        <section aria-labelledby="birth">
+          <h2 id="birth">{search.birth}</h2>
+          <p>{search.birthText}</p>
+          <p>
+            <a class="usa-button usa-button--outline" href={declareHref}>
+              {search.birthGo}
+            </a>
+          </p>
+        </section>
+      )}
     </>
   );
 }

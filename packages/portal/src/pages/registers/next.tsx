@@ -76,7 +76,7 @@ export function describeVacancies(terms: Terms, vacancies: readonly Need[], lang
   return offices.length === 0 ? "" : terms.next.vacant(offices.join("; "));
 }
 
-function officesText(terms: Terms, offices: Need, language: string): string {
+export function officesText(terms: Terms, offices: Need, language: string): string {
   return anyOf(
     offices.map((office) => say(terms.needs, office)),
     language,

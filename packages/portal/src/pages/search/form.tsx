@@ -1,6 +1,8 @@
 /** The search form. */
+
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { timeZone } from "../../office.ts";
 import { FileDrop } from "../../parts/file-drop.tsx";
 import { hashDropped } from "../../parts/hash-dropped.ts";
 import { useShell } from "../../shell.ts";
@@ -43,7 +45,7 @@ export function SearchForm({ words, fields }: { readonly words: Words; readonly 
     </Field>
   );
   const date = (name: "from" | "to"): VNode => (
-    <Field name={name} label={words[name]} hint={words.dateHint}>
+    <Field name={name} label={words[name]} hint={words.dateHint(timeZone?.replaceAll("_", " ") ?? "UTC")}>
       <input
         class="usa-input"
         type="date"
@@ -54,6 +56,16 @@ export function SearchForm({ words, fields }: { readonly words: Words; readonly 
         onInput={(event) => change({ [name]: event.currentTarget.value })}
       />
     </Field>
+  );
+  const also = (name: "custody" | "housekeeping"): VNode => (
+    <label class="search__also">
+      <input
+        type="checkbox"
+        checked={typed[name] !== ""}
+        onChange={(event) => change({ [name]: event.currentTarget.checked ? "yes" : "" })}
+      />{" "}
+      {words[name]}
+    </label>
   );
   return (
     // biome-ignore lint/a11y/useSemanticElements: no browser reads out <search> yet
@@ -66,14 +78,8 @@ export function SearchForm({ words, fields }: { readonly words: Words; readonly 
       </div>
       {date("from")}
       {date("to")}
-      <label class="search__custody">
-        <input
-          type="checkbox"
-          checked={typed.custody !== ""}
-          onChange={(event) => change({ custody: event.currentTarget.checked ? "yes" : "" })}
-        />{" "}
-        {words.custody}
-      </label>
+      {also("custody")}
+      {also("housekeeping")}
       <div class="search__buttons">
         <button type="submit" class="usa-button">
           {words.search}

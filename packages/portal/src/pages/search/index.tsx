@@ -5,6 +5,7 @@ import type { PageProps } from "../../page.ts";
 import { Problem } from "../../parts/problem.tsx";
 import { useRemote } from "../../remote.ts";
 import type { words as en } from "../../words/en/search.ts";
+import { fetchOperator } from "./describe.ts";
 import { SearchForm } from "./form.tsx";
 import { readFields, searchHref, toQuery } from "./query.ts";
 import { Results } from "./results.tsx";
@@ -14,7 +15,7 @@ export function Page({ words, route }: PageProps<typeof en>): VNode {
   const fields = readFields(route.query);
   const cursor = route.query.get("cursor");
   const key = searchHref(fields, cursor ?? undefined);
-  const { value, problem } = useRemote(() => search(toQuery(fields, cursor)), key);
+  const { value, problem } = useRemote(() => Promise.all([search(toQuery(fields, cursor)), fetchOperator()]), key);
   return (
     <div>
       <h1>{words.title}</h1>
@@ -23,7 +24,9 @@ export function Page({ words, route }: PageProps<typeof en>): VNode {
       <section aria-labelledby="results">
         <h2 id="results">{words.results}</h2>
         {problem && <Problem error={problem} />}
-        {value && <Results words={words} fields={fields} page={value} isLater={cursor !== null} />}
+        {value && (
+          <Results words={words} fields={fields} page={value[0]} operator={value[1]} isLater={cursor !== null} />
+        )}
         {!value && !problem && <p role="status">{words.searching}</p>}
       </section>
     </div>

@@ -1,4 +1,6 @@
 /** The search parameters in the page's address, so that a search can be shared as a link. */
+import { endOfDay, startOfDay } from "@attestry/core/internal/time-zone";
+import { timeZone } from "../../office.ts";
 
 /** The search form's fields as the user typed them; a field that was not filled in is empty. */
 export interface SearchFields {
@@ -11,17 +13,18 @@ export interface SearchFields {
   readonly to: string;
   /** "yes" lists custody events too. */
   readonly custody: string;
+  /** "yes" lists the notary's other events too. */
+  readonly housekeeping: string;
 }
 
-const names = ["subject", "issuer", "hash", "from", "to", "custody"] as const;
+const names = ["subject", "issuer", "hash", "from", "to", "custody", "housekeeping"] as const;
 const pageLength = 20;
-const day = 86_400_000;
 
 export function readFields(query: URLSearchParams): SearchFields {
-  const [subject = "", issuer = "", hash = "", from = "", to = "", custody = ""] = names.map(
+  const [subject = "", issuer = "", hash = "", from = "", to = "", custody = "", housekeeping = ""] = names.map(
     (name) => query.get(name) ?? "",
   );
-  return { subject, issuer, hash, from, to, custody };
+  return { subject, issuer, hash, from, to, custody, housekeeping };
 }
 
 /** The search's address; `cursor` is the start of an older page. */
@@ -43,16 +46,17 @@ export function isHash(text: string): boolean {
 
 /** The query for the notary. Invalid values, such as half a date, are left out. */
 export function toQuery(fields: SearchFields, cursor: string | null): Record<string, string> {
-  const from = Date.parse(fields.from);
-  const to = Date.parse(fields.to);
+  const from = startOfDay(fields.from, timeZone ?? "UTC");
+  const to = endOfDay(fields.to, timeZone ?? "UTC") + 1;
   return {
     limit: String(pageLength),
     custody: String(fields.custody !== ""),
+    housekeeping: String(fields.housekeeping !== "" || isHash(fields.hash)), // whoever has the file wants its entry
     ...(fields.subject !== "" && { subject: fields.subject }),
     ...(fields.issuer !== "" && { issuer: fields.issuer }),
     ...(isHash(fields.hash) && { hash: tidyHash(fields.hash) }),
-    ...(!Number.isNaN(from) && { from: new Date(from).toISOString() }),
-    ...(!Number.isNaN(to) && { to: new Date(to + day).toISOString() }), // including the whole last day
+    ...(!Number.isNaN(from) && { from: new Date(from * 1000).toISOString() }),
+    ...(!Number.isNaN(to) && { to: new Date(to * 1000).toISOString() }),
     ...(cursor !== null && { cursor }),
   };
 }

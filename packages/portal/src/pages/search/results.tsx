@@ -1,10 +1,10 @@
 /** One page of results, newest first. */
-import { custodyContentType } from "@attestry/core";
 import type { EntryPage, EntrySummary } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { FirstStep } from "../../parts/first-step.tsx";
 import { Time } from "../../parts/time.tsx";
 import type { words as en } from "../../words/en/search.ts";
+import { describeEntry, type Operator } from "./describe.ts";
 import { type SearchFields, searchHref } from "./query.ts";
 
 type Words = typeof en;
@@ -13,11 +13,12 @@ export interface ResultsProps {
   readonly words: Words;
   readonly fields: SearchFields;
   readonly page: EntryPage;
+  readonly operator: Operator;
   /** Whether there are newer entries before this page. */
   readonly isLater: boolean;
 }
 
-export function Results({ words, fields, page: { entries, next }, isLater }: ResultsProps): VNode {
+export function Results({ words, fields, page: { entries, next }, operator, isLater }: ResultsProps): VNode {
   const none = next === undefined ? words.none : words.noneYet;
   if (entries.length === 0 && next === undefined && !isLater && searchHref(fields) === "/search")
     return <FirstStep words={words.first} href="/notarize" />;
@@ -26,7 +27,7 @@ export function Results({ words, fields, page: { entries, next }, isLater }: Res
       <p role="status">{entries.length === 0 ? none : words.found(entries.length)}</p>
       <ul class="results">
         {entries.map((entry) => (
-          <Result key={entry.index} words={words} entry={entry} />
+          <Result key={entry.index} words={words} entry={entry} operator={operator} />
         ))}
       </ul>
       <nav class="results__pages" aria-label={words.pages}>
@@ -45,17 +46,20 @@ export function Results({ words, fields, page: { entries, next }, isLater }: Res
   );
 }
 
-function Result({ words, entry }: { readonly words: Words; readonly entry: EntrySummary }): VNode {
-  const { index, subject, issuer, registeredAt, contentType, relation } = entry;
-  const unnamed = subject.startsWith("ni:///"); // RFC 6920: this subject only repeats the hash
+interface ResultProps extends Pick<ResultsProps, "words" | "operator"> {
+  readonly entry: EntrySummary;
+}
+
+function Result({ words, entry, operator }: ResultProps): VNode {
+  const { index, registeredAt, relation } = entry;
+  const { title, kind, signer } = describeEntry(words, entry, operator);
   return (
     <li class="results__one">
       <h3>
-        <a href={`/entry/${index}`}>{unnamed ? words.entry(index) : subject}</a>
+        <a href={`/entry/${index}`}>{title ?? words.entry(index)}</a>
       </h3>
       <p>
-        {unnamed ? words.noSubject : words.entry(index)}
-        {contentType !== undefined && <> · {contentType === custodyContentType ? words.custodyEvent : contentType}</>}
+        {title === undefined ? words.noSubject : words.entry(index)} · {kind}
         {relation !== undefined && (
           <>
             {" · "}
@@ -64,7 +68,7 @@ function Result({ words, entry }: { readonly words: Words; readonly entry: Entry
         )}
       </p>
       <p class="results__when">
-        {words.registered} <Time at={registeredAt} />, {words.by} <span class="results__issuer">{issuer}</span>
+        {words.registered} <Time at={registeredAt} />, {words.by} <bdi class="results__issuer">{signer}</bdi>
       </p>
     </li>
   );

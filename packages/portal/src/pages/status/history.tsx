@@ -1,10 +1,12 @@
 /** The log's figures over the last hour, day or month: four plots on the same time axis. */
+
 import type { HistorySpan, StatusHistory } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { notary } from "../../api.ts";
 import { ledgerName } from "../../parts/ledger-name.ts";
 import { Plot, type PlotProps } from "../../parts/plot.tsx";
 import { Problem } from "../../parts/problem.tsx";
+import { formatTime } from "../../parts/time.tsx";
 import { useRemote } from "../../remote.ts";
 import { useShell } from "../../shell.ts";
 import type { StatusWords } from "./context.ts";
@@ -123,5 +125,5 @@ function spellSeconds(value: number, language: string): string {
 function spellTime(time: number, span: HistorySpan, language: string): string {
   const options: Intl.DateTimeFormatOptions =
     span === "month" ? { month: "short", day: "numeric" } : { hour: "numeric", minute: "2-digit" };
-  return new Intl.DateTimeFormat(language, options).format(new Date(time * 1000));
+  return formatTime(new Date(time * 1000), language, options);
 }

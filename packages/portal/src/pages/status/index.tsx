@@ -11,7 +11,7 @@ import { useShell } from "../../shell.ts";
 import { NewestCheckpoint } from "./checkpoint.tsx";
 import type { StatusWords } from "./context.ts";
 import { History } from "./history.tsx";
-import { Ledgers } from "./ledgers.tsx";
+import { isOwnChain, Ledgers } from "./ledgers.tsx";
 import "../../style/marks.scss";
 import "../../style/status.scss";
 
@@ -48,11 +48,13 @@ function Figures({ status, words }: { readonly status: NotaryStatus; readonly wo
   const { figures: said } = words;
   const { treeSize, witnesses = [], anchoring, queue } = status;
   const current = witnesses.filter(({ lastSize, healthy }) => healthy && lastSize >= treeSize).length;
-  const anchored = Math.max(0, ...(anchoring?.places ?? []).map(({ finalSize }) => finalSize));
+  const places = anchoring?.places ?? [];
+  const others = places.filter((place) => !isOwnChain(place));
+  const anchored = Math.max(0, ...others.map(({ finalSize }) => finalSize)).toLocaleString(language);
   const figures = [
     { label: said.entries, value: treeSize.toLocaleString(language) },
     { label: said.cosigned, value: witnesses.length === 0 ? said.noWitness : said.of(current, witnesses.length) },
-    { label: said.anchored, value: anchored.toLocaleString(language) },
+    { label: said.anchored, value: others.length === 0 && places.length > 0 ? said.onlyOwn : anchored },
     { label: said.waiting, value: (queue?.entries ?? 0).toLocaleString(language) },
   ];
   return (

@@ -4,17 +4,23 @@ import type { VNode } from "preact";
 import { Icon } from "../../parts/icons.tsx";
 import { ledgerName } from "../../parts/ledger-name.ts";
 import { Time } from "../../parts/time.tsx";
-import { useShell } from "../../shell.ts";
 import type { StatusWords } from "./context.ts";
+
+/** Whether it is the chain that `attestry up` runs beside the notary, which proves nothing to others. */
+export function isOwnChain({ name }: AnchorTargetSummary): boolean {
+  return name === "local";
+}
 
 export function Ledgers({ status, words }: { readonly status: NotaryStatus; readonly words: StatusWords }): VNode {
   const { ledgers: said } = words;
   const { places: ledgers = [], problem } = status.anchoring ?? {};
+  const isAlone = ledgers.every(isOwnChain);
+  const none = problem === undefined ? said.none : said.paused;
   return (
     <section aria-labelledby="ledgers">
       <h2 id="ledgers">{said.heading}</h2>
-      <p>{ledgers.length === 0 ? (problem === undefined ? said.none : said.paused) : said.intro}</p>
-      {ledgers.length === 0 && (
+      <p>{ledgers.length === 0 ? none : isAlone ? said.onlyOwn : said.intro}</p>
+      {isAlone && (
         <p>
           <a href="/manual/ledgers">{said.add}</a>
         </p>
@@ -37,19 +43,18 @@ interface LedgerProps {
 }
 
 function Ledger({ ledger, treeSize, words: { ledgers: said } }: LedgerProps): VNode {
-  const { language } = useShell();
-  const count = (value: number): string => value.toLocaleString(language);
   const behind = treeSize - ledger.finalSize;
   const ok = ledger.problem === undefined;
   return (
     <li class="card">
       <p class="card__kind">{said.kinds[ledger.kind]}</p>
-      <h3>{ledgerName(ledger.name)}</h3>
+      <h3>{isOwnChain(ledger) ? said.own : ledgerName(ledger.name)}</h3>
+      {isOwnChain(ledger) && <p>{said.ownNote}</p>}
       <p class={ok ? "mark mark--good" : "mark mark--warn"}>
         <Icon name={ok ? "check" : "warning"} size={20} /> {ok ? said.ok : said.trouble}
       </p>
-      <p>{ledger.finalSize === 0 ? said.nothing : said.covered(count(ledger.finalSize))}</p>
-      <p>{behind > 0 ? said.behind(count(behind)) : said.upToDate}</p>
+      <p>{ledger.finalSize === 0 ? said.nothing : said.covered(ledger.finalSize)}</p>
+      <p>{behind > 0 ? said.behind(behind) : said.upToDate}</p>
       {ledger.finalTime !== undefined && (
         <p class="card__note">
           {"bridge" in ledger.about ? said.noLaterThan : said.since} <Time at={ledger.finalTime} />

@@ -1,6 +1,8 @@
 /** Finds a record: by device, day and case, by record number, by hash or the file itself, or in the list. */
+
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { typedZone } from "../../office.ts";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
 import { FileDrop } from "../../parts/file-drop.tsx";
 import { hashDropped } from "../../parts/hash-dropped.ts";
@@ -73,7 +75,7 @@ function FindForm({ context, fields, mayRead }: FindFormProps): VNode {
           <TextField
             id="day"
             label={words.day}
-            hint={words.dayHint}
+            hint={words.dayHint(typedZone)}
             isDay
             value={typed.day}
             onInput={(day) => change({ day })}

@@ -1,6 +1,8 @@
 /** The vault's search parameters in the page's address. */
+
 import { decodeHex } from "@attestry/core";
 import type { ObjectQuery } from "@attestry/core/client";
+import { typedZone } from "../../office.ts";
 import { isHash, tidyHash } from "../search/query.ts";
 
 /** The search form's fields as the user typed them; a field that was not filled in is empty. */
@@ -50,7 +52,7 @@ export function toQuery(fields: VaultFields, cursor: string | null): ObjectQuery
     ...(subject !== "" && { subject }),
     ...(subject === "" && !isHash(hash) && { withoutProofs: true }),
     ...(device !== "" && { device }),
-    ...(day !== "" && { day, timeZone: new Intl.DateTimeFormat().resolvedOptions().timeZone }),
+    ...(day !== "" && { day, timeZone: typedZone }),
     ...(number !== "" && { case: number }),
     ...(isHash(hash) && { hash: decodeHex(tidyHash(hash)) }),
     ...((state === "whole" || state === "erased") && { state }),

@@ -1,5 +1,6 @@
-/** The front page's links to the tasks other than verifying. */
+/** The front page's links to the tasks other than verifying, as far as this office does them. */
 import type { VNode } from "preact";
+import { keeps, takesApplications } from "../../office.ts";
 import { useRemote } from "../../remote.ts";
 import { fetchSession } from "../../session.ts";
 import type { VerifyWords } from "./context.ts";
@@ -7,17 +8,27 @@ import type { VerifyWords } from "./context.ts";
 export function Tasks({ words }: { readonly words: VerifyWords["tasks"] }): VNode {
   const { value: session } = useRemote(fetchSession, "session");
   const { lookUp, apply, staff } = words;
-  const tasks = [
-    { ...lookUp, links: { "/registers": lookUp.registers, "/search": lookUp.log } },
-    {
-      ...apply,
-      links: {
-        "/help#apply": apply.how,
-        "/registers/passkey": apply.approve,
-        "/registers/mine": apply.mine,
-        "/registers/births/apply?step=declare": apply.declare,
-      },
+  const lookingUp = {
+    title: lookUp.title,
+    text: keeps("land") ? lookUp.text : lookUp.textWithoutLand,
+    links: {
+      ...(keeps() && { "/registers": keeps("land") ? lookUp.registers : lookUp.otherRegisters }),
+      "/search": lookUp.log,
     },
+  };
+  const applying = {
+    title: apply.title,
+    text: keeps("land") ? apply.text : apply.textWithoutLand,
+    links: {
+      "/help#apply": apply.how,
+      "/registers/passkey": apply.approve,
+      "/registers/mine": keeps("land") ? apply.mine : apply.mineWithoutLand,
+      ...(takesApplications("births") && { "/registers/births/apply?step=declare": apply.declare }),
+    },
+  };
+  const tasks = [
+    lookingUp,
+    ...(keeps() ? [applying] : []),
     { ...staff, links: { "/notarize": session?.signedIn ? staff.files : staff.signIn, "/manual": staff.manual } },
   ];
   return (

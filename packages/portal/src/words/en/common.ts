@@ -18,6 +18,7 @@ export const words = {
     admin: "Administration",
     help: "Help",
   },
+  timeZone: (name: string, place: string): string => `Dates and times are in ${name} (${place}).`,
   contact: "Contact:",
   signedInAs: "Signed in as",
   signIn: {

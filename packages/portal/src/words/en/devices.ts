@@ -68,7 +68,8 @@ export const devices = {
   which: "Recorder",
   choose: "Choose one",
   lost: "Lost since",
-  lostHint: "When it may have been lost, in your time zone. If empty: now, and all that it registered stays verified.",
+  lostHint: (zone: string): string =>
+    `When it may have been lost (${zone}). If empty: now, and all that it registered stays verified.`,
   lostWrong: "Enter a time that is not in the future.",
   lostFixed: "Its key is already revoked, and the revocation time cannot be changed. Leave this empty.",
   reason: "Reason",

@@ -34,7 +34,7 @@ export const words: HelpWords = {
     help: {
       title: "Help",
       intro:
-        "Here you can check that a document is genuine, look up a public record, and apply to change one. You need no account.",
+        "Here you can check that a document is genuine, and look up what this office has registered. You need no account.",
       sections: {
         check: {
           heading: "Check a document or recording",
@@ -61,7 +61,7 @@ export const words: HelpWords = {
         },
         lookUp: {
           heading: "Look up a record",
-          text: "Choose the register, and enter the number, parcel or place. You see its current state, pending applications and history. Some registers, such as births, are not public.",
+          text: "Choose the register, and enter the number, parcel or place. You see its current state, pending applications and history. Some registers are not public.",
           link: "Look up a record now",
         },
         apply: {

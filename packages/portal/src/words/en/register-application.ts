@@ -209,6 +209,11 @@ export const words = {
     to: "Who receives it",
     alsoTo: (number: number): string => `Recipient ${number}`,
     anotherTo: "Another recipient",
+    unstaffed: {
+      heading: "This office cannot decide this application yet",
+      text: (offices: string): string =>
+        `Nobody has been appointed to give this approval: ${offices}. Ask the office before you fill in the form.`,
+    },
     toYou: "It goes to you, with your passkey.",
     code: "Code",
     codeHint: "They find it on this site under “Your passkey”, and send it to you.",

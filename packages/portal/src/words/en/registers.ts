@@ -9,7 +9,7 @@ export const words = {
   loading: "Loading…",
   first: {
     heading: "There are no public records here yet",
-    text: "A register says who holds what: land, births, court orders. Every change needs the approval of the people concerned, and stays in its history.",
+    text: "Every change in a register needs the approval of the people concerned, and stays in its history.",
     action: "How to start a register (staff)",
     command: "Staff bring in existing records with",
   },
@@ -27,6 +27,8 @@ export const words = {
     none: "No record was found. Check the number on the deed or on the extract.",
     noNames: "Names are searched only for those who may see them, such as a registrar who has signed in.",
     pending: "Pending applications",
+    noSuchRegister: "This office keeps no such register.",
+    unstaffed: "It takes no applications yet",
     noRegisters: "This notary keeps no registers.",
     all: "All registers",
     records: (count: string): string => (count === "1" ? "1 record" : `${count} records`),

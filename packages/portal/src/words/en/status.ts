@@ -15,6 +15,7 @@ export const words = {
     of: (count: number, all: number): string => `${count} of ${all}`,
     noWitness: "None set up",
     anchored: "Registrations anchored",
+    onlyOwn: "Only by the notary",
     waiting: "Registrations waiting",
   },
   first: {
@@ -43,14 +44,21 @@ export const words = {
   },
   ledgers: {
     heading: "Anchors and time stamps",
-    intro: "The log's checkpoints are committed on independent ledgers, and stamped by time stamp authorities.",
+    intro:
+      "The log's checkpoints are sent to the places below. Each confirms the log's age only as far as you trust whoever runs it.",
+    onlyOwn:
+      "This log is anchored only on a chain that the notary runs itself. No independent ledger or authority confirms its age.",
+    own: "The notary’s own chain",
+    ownNote: "It is not independent of the notary.",
     none: "This log is not anchored.",
     add: "How to anchor it",
-    covered: (size: string): string => `Covers the first ${size} registrations`,
+    covered: (size: number): string =>
+      size === 1 ? "Covers the first registration" : `Covers the first ${size.toLocaleString("en")} registrations`,
     since: "Newest one:",
     noLaterThan: "Newest one: no later than",
     nothing: "Nothing is final there yet",
-    behind: (count: string): string => `${count} registrations wait for the next one`,
+    behind: (count: number): string =>
+      `${count === 1 ? "1 registration waits" : `${count.toLocaleString("en")} registrations wait`} for the next one`,
     upToDate: "Every registration is covered",
     kinds: { ledger: "Ledger", authority: "Time stamp authority" },
     ok: "Working",
@@ -63,7 +71,7 @@ export const words = {
     spans: { hour: "Last hour", day: "Last day", month: "Last 30 days" },
     choose: "Period",
     growth: "Registrations in the log",
-    growthSummary: (from: string, to: string): string => `From ${from} to ${to} registrations.`,
+    growthSummary: (from: string, to: string): string => `Registrations: from ${from} to ${to}.`,
     rate: "New registrations",
     rateSteps: { hour: "a minute", day: "a quarter of an hour", month: "six hours" },
     rateSummary: (sum: string, most: string, step: string): string => `${sum} in all, ${most} at most in ${step}.`,

@@ -18,7 +18,7 @@ export const words = {
     deviceHint: "Its name, like unit-12",
     deviceWrong: "A device’s name has only letters, digits, dots, dashes and underscores.",
     day: "Day",
-    dayHint: "When it was recorded, in your time zone",
+    dayHint: (zone: string): string => `When it was recorded (${zone})`,
     case: "Case",
     caseHint: "A case that it was filed under",
     subject: "Record number",

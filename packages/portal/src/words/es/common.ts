@@ -18,6 +18,7 @@ export const words: typeof en = {
     admin: "Administración",
     help: "Ayuda",
   },
+  timeZone: (name, place) => `Las fechas y horas se indican en ${name} (${place}).`,
   contact: "Contacto:",
   signedInAs: "Sesión de",
   signIn: {

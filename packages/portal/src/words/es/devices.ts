@@ -70,8 +70,8 @@ export const devices: typeof en = {
   which: "Grabador",
   choose: "Elija uno",
   lost: "Perdido desde",
-  lostHint:
-    "Cuándo pudo perderse, en su zona horaria. Si se deja vacío: ahora, y todo lo que registró sigue verificado.",
+  lostHint: (zone) =>
+    `Cuándo pudo perderse (${zone}). Si se deja vacío: ahora, y todo lo que registró sigue verificado.`,
   lostWrong: "Indique una hora que no esté en el futuro.",
   lostFixed: "Su clave ya se revocó antes, y esa hora no se puede cambiar. Deje este campo vacío.",
   reason: "Motivo",

@@ -9,7 +9,7 @@ export const words: typeof en = {
     help: {
       title: "Ayuda",
       intro:
-        "Aquí puede comprobar que un documento es auténtico, consultar una inscripción pública y solicitar que se cambie. No necesita ninguna cuenta.",
+        "Aquí puede comprobar que un documento es auténtico y consultar lo que esta oficina ha registrado. No necesita ninguna cuenta.",
       sections: {
         check: {
           heading: "Comprobar un documento o una grabación",
@@ -36,7 +36,7 @@ export const words: typeof en = {
         },
         lookUp: {
           heading: "Consultar una inscripción",
-          text: "Elija el registro y escriba el número, la parcela o el lugar. Verá su estado actual, las solicitudes pendientes y su historial. Algunos registros, como el de nacimientos, no son públicos.",
+          text: "Elija el registro y escriba el número, la parcela o el lugar. Verá su estado actual, las solicitudes pendientes y su historial. Algunos registros no son públicos.",
           link: "Consultar una inscripción ahora",
         },
         apply: {

@@ -215,6 +215,11 @@ export const words: typeof en = {
     to: "Quién la recibe",
     alsoTo: (number) => `Destinatario ${number}`,
     anotherTo: "Otro destinatario",
+    unstaffed: {
+      heading: "Esta oficina aún no puede resolver esta solicitud",
+      text: (offices) =>
+        `No se ha nombrado a nadie para dar esta aprobación: ${offices}. Consulte a la oficina antes de llenar el formulario.`,
+    },
     toYou: "Pasa a usted, con su llave de acceso.",
     code: "Código",
     codeHint: "Lo encuentra en este sitio en «Su llave de acceso», y se lo envía a usted.",

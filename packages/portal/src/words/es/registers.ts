@@ -9,7 +9,7 @@ export const words: typeof en = {
   loading: "Cargando…",
   first: {
     heading: "Todavía no hay inscripciones públicas",
-    text: "Un registro dice qué consta a nombre de quién: propiedades, nacimientos, órdenes judiciales. Cada cambio necesita la aprobación de los interesados y queda en su historial.",
+    text: "Cada cambio en un registro necesita la aprobación de los interesados y queda en su historial.",
     action: "Cómo empezar un registro (personal)",
     command: "El personal importa las inscripciones existentes con",
   },
@@ -27,6 +27,8 @@ export const words: typeof en = {
     none: "No se encontró ninguna inscripción. Mire el número en la escritura o en el extracto.",
     noNames: "Los nombres solo se buscan para quien puede verlos, como un registrador que ha iniciado sesión.",
     pending: "Solicitudes pendientes",
+    noSuchRegister: "Esta oficina no lleva ese registro.",
+    unstaffed: "Aún no admite solicitudes",
     noRegisters: "Este servicio no lleva registros.",
     all: "Todos los registros",
     records: (count) => (count === "1" ? "1 inscripción" : `${count} inscripciones`),

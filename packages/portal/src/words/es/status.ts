@@ -17,6 +17,7 @@ export const words: typeof en = {
     of: (count: number, all: number) => `${count} de ${all}`,
     noWitness: "No hay",
     anchored: "Asientos anclados",
+    onlyOwn: "Solo por el servicio",
     waiting: "Asientos en espera",
   },
   first: {
@@ -47,14 +48,20 @@ export const words: typeof en = {
   ledgers: {
     heading: "Anclajes y sellos de tiempo",
     intro:
-      "Los puntos de control se asientan en libros mayores que otros llevan, y los sellan autoridades de sellado de tiempo.",
+      "Los puntos de control se envían a los lugares siguientes. Cada uno confirma la antigüedad de la bitácora solo en la medida en que usted confíe en quien lo lleva.",
+    onlyOwn:
+      "Esta bitácora solo está anclada en una cadena que lleva el propio servicio. Ningún libro mayor ni autoridad independiente confirma su antigüedad.",
+    own: "La cadena propia del servicio",
+    ownNote: "No es independiente del servicio.",
     none: "Esta bitácora no está anclada en ninguna parte.",
     add: "Cómo anclarla",
-    covered: (size: string) => `Cubre los primeros ${size} asientos`,
+    covered: (size) =>
+      size === 1 ? "Cubre el primer asiento" : `Cubre los primeros ${size.toLocaleString("es")} asientos`,
     since: "El más reciente:",
     noLaterThan: "El más reciente: a más tardar el",
     nothing: "Allí todavía no hay nada definitivo",
-    behind: (count: string) => `${count} asientos esperan el próximo`,
+    behind: (count) =>
+      `${count === 1 ? "1 asiento espera" : `${count.toLocaleString("es")} asientos esperan`} el próximo`,
     upToDate: "Todos los asientos están cubiertos",
     kinds: { ledger: "Libro mayor", authority: "Autoridad de sellado de tiempo" },
     ok: "Funciona",
@@ -67,7 +74,7 @@ export const words: typeof en = {
     spans: { hour: "Última hora", day: "Último día", month: "Últimos 30 días" },
     choose: "Período",
     growth: "Asientos en la bitácora",
-    growthSummary: (from: string, to: string) => `De ${from} a ${to} asientos.`,
+    growthSummary: (from: string, to: string) => `Asientos: de ${from} a ${to}.`,
     rate: "Asientos nuevos",
     rateSteps: { hour: "un minuto", day: "un cuarto de hora", month: "seis horas" },
     rateSummary: (sum: string, most: string, step: string) => `${sum} en total, ${most} como máximo en ${step}.`,

@@ -19,7 +19,7 @@ export const words: typeof en = {
     deviceHint: "Su nombre, como unit-12",
     deviceWrong: "El nombre de un dispositivo solo tiene letras, cifras, puntos, guiones y guiones bajos.",
     day: "Día",
-    dayHint: "Cuándo se grabó, en su zona horaria",
+    dayHint: (zone) => `Cuándo se grabó (${zone})`,
     case: "Caso",
     caseHint: "Un caso al que se asignó",
     subject: "Número del documento",

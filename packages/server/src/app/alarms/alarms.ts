@@ -81,7 +81,7 @@ export function openAlarms(parts: AlarmParts): Alarms {
   };
 
   function tell(alarm: Alarm): void {
-    const line = `${alarm.time} ${describeAlarm(alarm)}`;
+    const line = `${notices.timeText(alarm.time)} ${describeAlarm(alarm)}`;
     told = notices.send({ subject: `Attestry: ${subjects[alarm.kind]}`, line, advice: cureOf(alarm) });
     save();
   }

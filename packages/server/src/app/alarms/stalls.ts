@@ -39,7 +39,7 @@ function listStalls({ peers, status: { anchoring } }: Pick<Notary, "peers" | "st
 /** Sends a notice when a stall begins, and daily while it lasts, until the returned function is called. */
 export function tellStalls(
   notary: Pick<Notary, "peers" | "status">,
-  notices: Pick<Notices, "send">,
+  notices: Pick<Notices, "send" | "timeText">,
   logger: Pick<Logger, "error" | "warn">,
 ): () => Promise<void> {
   const toldAt = new Map<string, number>();
@@ -50,7 +50,7 @@ export function tellStalls(
       if (toldAt.has(name)) continue;
       toldAt.set(name, performance.now());
       logger.error(notice.line);
-      await notices.send({ ...notice, line: `${new Date().toISOString()} ${notice.line}` });
+      await notices.send({ ...notice, line: `${notices.timeText(new Date().toISOString())} ${notice.line}` });
     }
   }
   return every("looking for stalls", lookEvery, look, { logger }).stop;

@@ -7,6 +7,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, posix, sep } from "node:path";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Agency } from "../agency.ts";
+import type { Office } from "../office.ts";
 
 /** Addresses of pages; `packages/portal/src/pages.ts` resolves them. */
 const pages = [
@@ -92,31 +93,40 @@ export function hasPortal(folder: string | undefined): folder is string {
   return folder !== undefined && existsSync(join(folder, "index.html"));
 }
 
-/** @param app The whole application, so that a browser gets the portal's page for any unknown address. */
-export function addPortal(app: FastifyInstance, folder: string, agency: Agency | undefined): void {
+/**
+ * @param app The whole application, so that a browser gets the portal's page for any unknown address.
+ * @param office is asked for each page, since registers and their officials are added while the notary runs
+ */
+export function addPortal(
+  app: FastifyInstance,
+  folder: string,
+  agency: Agency | undefined,
+  office: () => Office,
+): void {
   const config = { unlimited: true }; // the portal's files have their own rate limit
   const schema = { hide: true };
-  const document = withAgency(readFileSync(join(folder, "index.html"), "utf8"), agency);
-  const page = agency === undefined ? readAsset(join(folder, "index.html")) : assetOf(html, Buffer.from(document));
+  const built = readFileSync(join(folder, "index.html"), "utf8");
+  const named = agency ? withMeta(built, "agency", { ...agency, seal: agency.seal && sealPath }) : built;
+  const document = (): string => withMeta(named, "office", office());
   const seal = agency?.seal && assetOf(agency.seal.type, agency.seal.bytes);
   // The files are read at the first request: reading them all at the start, with a route for each, would add a tenth to
   // the start-up time.
   let files: ReadonlyMap<string, Asset> | undefined;
-  const serve = (address: string, otherwise?: Asset): void => {
+  const serve = (address: string, otherwise?: () => Asset): void => {
     app.get<{ Params: { "*"?: string } }>(address, { config, schema }, (request, reply) => {
       files ??= new Map(readAssets(folder));
-      const asset = files.get(address.replace("*", () => request.params["*"] ?? "")) ?? otherwise;
+      const asset = files.get(address.replace("*", () => request.params["*"] ?? "")) ?? otherwise?.();
       if (asset === undefined) reply.callNotFound();
       else send(request, reply, asset);
     });
   };
-  for (const address of pages) serve(address, page);
+  for (const address of pages) serve(address, () => assetOf(html, Buffer.from(document())));
   for (const address of fileAddresses(folder)) if (!pages.includes(address)) serve(address);
-  if (seal !== undefined) serve(sealPath, seal);
+  if (seal !== undefined) serve(sealPath, () => seal);
   app.addHook("onSend", (request, reply, payload, done) => {
     if (reply.statusCode !== 404 || !isNavigation(request)) return done(null, payload);
     reply.headers(headers).header("cache-control", "no-store").type(html);
-    done(null, document);
+    done(null, document());
   });
 }
 
@@ -129,12 +139,10 @@ function isNavigation({ method, url, headers: { accept = "" } }: FastifyRequest)
   return method === "GET" && accept.includes(isApi ? "application/xhtml+xml" : "text/html");
 }
 
-/** Embeds the agency's details in the HTML document, so that the header can show them at once, without a request. */
-function withAgency(document: string, agency: Agency | undefined): string {
-  if (agency === undefined) return document;
-  const json = JSON.stringify({ ...agency, seal: agency.seal && sealPath });
-  const content = json.replaceAll(/["&<>]/g, (character) => `&#${character.charCodeAt(0)};`);
-  return document.replace("</head>", () => `<meta name="agency" content="${content}"></head>`);
+/** Embeds a value in the HTML document, so that the header can use it at once, without a request. */
+function withMeta(document: string, name: string, value: object): string {
+  const content = JSON.stringify(value).replaceAll(/["&<>]/g, (character) => `&#${character.charCodeAt(0)};`);
+  return document.replace("</head>", () => `<meta name="${name}" content="${content}"></head>`);
 }
 
 function assetOf(type: string, bytes: Buffer): Asset {

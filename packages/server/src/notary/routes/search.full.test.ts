@@ -3,6 +3,7 @@ import { test } from "node:test";
 import type { EntryPage } from "@attestry/core/client";
 import { randomContent, startVaultServer } from "../../../test-kit/http/vault.ts";
 import { createIssuer } from "../../../test-kit/notary.ts";
+import { tokenWith } from "../../../test-kit/register.ts";
 import { likeNumbers } from "../../log/like-numbers.ts";
 import { findLoosely } from "../../log/loose-search.ts";
 
@@ -63,4 +64,10 @@ test("the search ignores leading zeros, matches partial names, and can list cust
     [await search({ subject: "case 7", hash }), await search({ subject: "8", hash })],
     [[entryIndex], []],
   );
+
+  await tokenWith(server, "auditor");
+  const documents = [entryIndex, ...those(/./, /./)];
+  assert.ok((await search({})).length > documents.length, "the notary's own events are listed unless one asks");
+  for (const limit of ["1", "5", "100"]) assert.deepEqual(await search({ limit, housekeeping: "false" }), documents);
+  assert.deepEqual(await search({ housekeeping: "false", custody: "true" }), [entryIndex + 1, ...documents]);
 });

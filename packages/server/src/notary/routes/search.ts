@@ -10,16 +10,21 @@ import { type EntryQueryParams, entryPage, entryQuery } from "./entry-schemas.ts
 
 const { relatesTo: _, ...terms } = (entryQuery as TObject).properties;
 const custody = Type.Optional(Type.Boolean({ description: "Also list the vault's custody events" }));
+const housekeeping = Type.Optional(
+  Type.Boolean({ description: "False lists only documents, without Attestry's own events. Default: true" }),
+);
+
+type SearchParams = EntryQueryParams & { readonly custody?: boolean; readonly housekeeping?: boolean };
 
 export async function searchRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
-  app.get<{ Querystring: EntryQueryParams & { readonly custody?: boolean } }>("/v1/search", {
+  app.get<{ Querystring: SearchParams }>("/v1/search", {
     schema: {
       tags: ["entries"],
       operationId: "searchEntries",
       summary: "Search with inexact matching, newest first",
       description:
         "`subject` may differ in leading zeros and case; `issuer` may be a part of the name. A page may be empty and still have a `next`.",
-      querystring: Type.Object({ ...terms, custody }, { additionalProperties: false }),
+      querystring: Type.Object({ ...terms, custody, housekeeping }, { additionalProperties: false }),
       response: { 200: entryPage, ...failures },
     },
     async handler({ query }) {
@@ -27,6 +32,7 @@ export async function searchRoutes(app: FastifyInstance, { notary }: NotaryRoute
         subject: query.subject,
         issuer: query.issuer,
         custody: query.custody === true,
+        housekeeping: query.housekeeping,
         digest: query.hash === undefined ? undefined : decodeHex(query.hash),
         from: parseTime(query.from),
         to: parseTime(query.to),

@@ -87,6 +87,7 @@ export const statusSchema: TSchema = resource("StatusAnswer", "The log's keys, s
   operator: Type.Optional(
     Type.String({ description: "The log's signed statement of the agency's name and the notary's own keys, base64" }),
   ),
+  timeZone: Type.Optional(Type.String({ description: "The agency's time zone, like America/Denver" })),
   treeSize: uint,
   rootHash: hash,
   checkpointTime: time,

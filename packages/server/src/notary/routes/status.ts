@@ -33,6 +33,7 @@ export async function statusRoutes(app: FastifyInstance, context: StatusRouteCon
         receiptKey: notary.receiptKeyUri,
         ...(notary.keyChanges.length > 0 && { keyChanges: notary.keyChanges.map(({ bytes }) => encodeBase64(bytes)) }),
         operator: encodeBase64(notary.operator),
+        ...(notary.timeZone !== undefined && { timeZone: notary.timeZone }),
         ...(notary.behind !== undefined && { behind: notary.behind }),
         treeSize: head.size,
         rootHash: encodeHex(head.rootHash),

@@ -101,7 +101,8 @@ async function receive(
 ): Promise<Outcome> {
   const { rules } = tx.rules.current(draft.register);
   const fault =
-    findFault(newNumbersOf(draft), values, newParcelsOf(draft)) ?? findFieldFault(rules, draft, values, tx.now());
+    findFault(newNumbersOf(draft), values, newParcelsOf(draft)) ??
+    findFieldFault(rules, draft, values, tx.now(), tx.timeZone);
   if (fault !== undefined) throw new AttestryError("MALFORMED_STEP", `The application is refused: ${fault}.`);
   const secrets = await sealValues(tx, draft, values);
   const evaluator = createEvaluator(tx, rules);

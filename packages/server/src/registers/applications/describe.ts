@@ -77,6 +77,7 @@ export function createDescriber(context: ReadContext, rules: Rules): Describe {
           step,
           decision,
           now: context.now(),
+          timeZone: context.timeZone,
           read: evaluator.read,
           reader: context.reader,
           secrets: context.secrets,

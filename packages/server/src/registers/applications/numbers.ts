@@ -10,14 +10,14 @@ import type { ReadContext } from "../state/context.ts";
  *   so that it does not show whether another was skipped.
  */
 export async function assignNumbers(
-  { reader }: ReadContext,
+  { reader, timeZone }: ReadContext,
   rules: Rules,
   step: Step,
   isHidden: boolean,
 ): Promise<Step> {
   if (placeholdersOf(step).length === 0) return step;
   for (let attempt = 0; ; attempt++) {
-    const numbers = proposeNumbers(rules.numbers, step, isHidden ? randomInt(1000, 10_000) : attempt);
+    const numbers = proposeNumbers(rules.numbers, step, isHidden ? randomInt(1000, 10_000) : attempt, timeZone);
     const proposed = [...numbers.values()];
     const used = [await reader.readRecords(step.register, proposed), await reader.listWaiting(step.register, proposed)];
     if (used.flat().length === 0) return withNumbers(step, numbers);

@@ -1,5 +1,7 @@
 /** Warnings to check before approving an application. They are advisory: people decide. */
+
 import type { ApplicationWarning } from "@attestry/core/client";
+import { dayAt } from "@attestry/core/internal/time-zone";
 import {
   charges,
   type Decision,
@@ -25,6 +27,7 @@ export interface Warned {
   readonly decision: Decision;
   /** Seconds of Unix time. */
   readonly now: number;
+  readonly timeZone?: string | undefined;
   readonly read: (record: string) => Promise<RecordState | undefined>;
   readonly reader: ReadContext["reader"];
   readonly secrets: ReadContext["secrets"];
@@ -83,6 +86,7 @@ async function lateWarnings({
   read,
   reader,
   secrets,
+  timeZone = "UTC",
 }: Warned): Promise<ApplicationWarning[]> {
   if (rules.steps[step.name]?.to === undefined) return [];
   const record = await read(step.record);
@@ -95,10 +99,10 @@ async function lateWarnings({
   );
   const [first] = record === undefined ? [] : await reader.readSteps(step.register, step.record);
   if (first?.parsed.name === takeOver) return []; // an import does not say when something was reported
-  const reported = (first?.parsed ?? step).at.time;
+  const reported = Date.parse(dayAt((first?.parsed ?? step).at.time, timeZone));
   return [...new Map(dates.map(({ name, digest }) => [name, digest]))].flatMap(([name, digest]) => {
     const late = rules.fields[name]?.late ?? 0;
-    const isLate = reported - Date.parse(opened(digest)?.value ?? "") / 1000 > (late + 1) * 86_400;
+    const isLate = reported - Date.parse(opened(digest)?.value ?? "") > late * 86_400_000;
     return isLate
       ? [{ code: "LATE" as const, message: `It was reported more than ${late} days after the ${name}.` }]
       : [];
@@ -184,10 +188,10 @@ async function chargeWarnings({ rules, step, read }: Warned): Promise<Applicatio
   );
 }
 
-function timeWarnings({ decision, now }: Warned): ApplicationWarning[] {
+function timeWarnings({ decision, now, timeZone = "UTC" }: Warned): ApplicationWarning[] {
   if (decision.decision !== "wait" || decision.missing.length === 0 || decision.until === undefined) return [];
   const left = decision.until - now;
   if (left > soon) return [];
-  const day = new Date(decision.until * 1000).toISOString().slice(0, 10);
+  const day = dayAt(decision.until, timeZone);
   return [{ code: "RUNS_OUT", message: `Approvals are missing, and the deadline is ${day}.` }];
 }

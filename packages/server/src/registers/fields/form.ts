@@ -54,9 +54,10 @@ export function findImportedFault(
   rules: Rules,
   fields: Readonly<Record<string, string>>,
   now: number,
+  zone: string | undefined,
 ): string | undefined {
   for (const [name, rule] of Object.entries(rules.fields)) {
-    const problem = Object.hasOwn(fields, name) && findFieldProblem(rule, tidyText(fields[name] ?? ""), now);
+    const problem = Object.hasOwn(fields, name) && findFieldProblem(rule, tidyText(fields[name] ?? ""), now, zone);
     if (problem) return `its ${name} ${describeFieldProblem(rule, problem)}`;
   }
   return undefined;
@@ -71,6 +72,7 @@ export function findFieldFault(
   { change }: Step,
   values: readonly RegisterValue[],
   now: number,
+  zone: string | undefined,
 ): string | undefined {
   for (const { of, name, digest } of valuesIn(change)) {
     const rule = of === "field" ? fields[name] : undefined;
@@ -79,7 +81,7 @@ export function findFieldFault(
       ({ salt, field, value }) => field === name && fieldDigest(decodeBase64Url(salt), field, value) === digest,
     );
     if (given === undefined) return `the value of "${name}" did not come with it`;
-    const problem = findFieldProblem(rule, given.value, now);
+    const problem = findFieldProblem(rule, given.value, now, zone);
     if (problem !== undefined) return `"${name}" ${describeFieldProblem(rule, problem)}`;
   }
   return undefined;

@@ -47,7 +47,7 @@ interface OpenerContext {
 
 /** Each record is decided on the results of the earlier ones, and gets the next application number. */
 export function createOpener(
-  { notaryParty, now }: ReadContext,
+  { notaryParty, now, timeZone }: ReadContext,
   { rules, evaluator, secrets, source, last }: OpenerContext,
 ): (record: OldRecord, seal: SealValue) => Promise<Opened | Refusal> {
   const { register } = rules;
@@ -61,7 +61,7 @@ export function createOpener(
         [number],
         Object.entries(fields).map(([field, value]) => ({ field, value })),
         parcels,
-      ) ?? findImportedFault(rules, fields, now());
+      ) ?? findImportedFault(rules, fields, now(), timeZone);
     if (fault !== undefined) return { reason: "CHANGE", why: fault };
     const sealed: Secret[] = [];
     const change: Change[] = [];

@@ -30,6 +30,8 @@ export interface ReadContext {
   secrets(): Promise<CheckedSecrets>;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
+  /** As `Notary.timeZone`. */
+  readonly timeZone: string | undefined;
   /** As `Notary.unconfirmedSeconds`. */
   readonly unconfirmedSeconds: () => number;
 }

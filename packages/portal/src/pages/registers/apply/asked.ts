@@ -1,6 +1,8 @@
 /** Converts a filled-in form into the change that it requests. */
+
 import { tidyText } from "@attestry/core";
 import { draftChange } from "@attestry/core/internal/draft";
+import { endOfDay } from "@attestry/core/internal/time-zone";
 import {
   type Change,
   findFieldProblem,
@@ -11,6 +13,7 @@ import {
   partyField,
   type Share,
 } from "@attestry/core/register";
+import { timeZone } from "../../../office.ts";
 import type { Draft, PersonTyped } from "./draft.ts";
 import { takerOf } from "./options.ts";
 import type { Asked, Form, Sheet } from "./sheet.ts";
@@ -52,7 +55,8 @@ function readParticulars({ form, draft, rules, record, change, wrong, set }: She
     if (value !== "") change.push(set(field, value));
     if (rule === undefined) continue;
     const isNeeded = rule.required.includes(form.rule.to ?? "") && !record?.fields.some(({ name }) => name === field);
-    if (value === "" ? isNeeded : findFieldProblem(rule, value, Date.now() / 1000)) wrong.add(`field ${field}`);
+    if (value === "" ? isNeeded : findFieldProblem(rule, value, Date.now() / 1000, timeZone))
+      wrong.add(`field ${field}`);
   }
 }
 
@@ -134,11 +138,11 @@ function readEntry({ form, draft, rules, applicant, change, wrong, hashed, party
 }
 
 /**
- * The end of the entered day in local time or in UTC, whichever is earlier, so that pages and documents show the same
- * day.
+ * The end of the entered day in the agency's time zone. Without one, pages use the reader's zone and documents UTC, so
+ * the earlier end makes both show the same day.
  */
 function endOf(day: string): number {
-  return Math.min(Date.parse(`${day}T23:59:59`), Date.parse(`${day}T23:59:59Z`)) / 1000;
+  return Math.min(endOfDay(day, timeZone), endOfDay(day, timeZone ?? "UTC"));
 }
 
 const nameOf = ({ name }: PersonTyped): string | undefined => tidyText(name) || undefined;

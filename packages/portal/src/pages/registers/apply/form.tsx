@@ -41,6 +41,7 @@ import { LinksPart, ParticularsPart, RanksPart } from "./particulars.tsx";
 import { showPassIfNeeded } from "./show-pass.ts";
 import { firstParts } from "./succession.ts";
 import { SuccessionPart } from "./successors.tsx";
+import { Unstaffed } from "./unstaffed.tsx";
 
 /** A placeholder for the applicant until they have a passkey. */
 const somebody: Party = "f".repeat(64);
@@ -76,7 +77,9 @@ export function ApplyForm(props: ApplyFormProps): VNode {
   const lodging = { rules, record: before, others: joined, step: { ...step, at: { number: 0, time: now } }, now };
   const outlook = preview({ ...lodging, step: commitStep(lodging), approvals: [] });
   const isBarred = outlook.decision === "possible" && barsApplicant(outlook.missing, rules, applicant);
-  const vacancies = findVacancies(rules, form.rule.needs, applicant);
+  const unfilled = findVacancies(rules, form.rule.needs);
+  // An official cannot approve their own application, so an office can be vacant for this applicant alone.
+  const vacancies = unfilled.length > 0 ? [] : findVacancies(rules, form.rule.needs, applicant);
   // For a birth or an order, the particulars are the main content.
   const isAboutParticulars = rules.held.length === 0 && form.sets.length > 0;
   const isRight = asked.wrong.size === 0 && outlook.decision === "possible";
@@ -142,6 +145,7 @@ export function ApplyForm(props: ApplyFormProps): VNode {
   return (
     <>
       {Object.hasOwn(terms.uses, form.name) && <p class="intro">{terms.uses[form.name as keyof typeof terms.uses]}</p>}
+      <Unstaffed words={words} vacancies={unfilled} />
       <form class="apply" onSubmit={send}>
         {form.opens && !isParent && (
           <TextField id="number" label={apply.number} hint={apply.numberHint} value={number} onInput={setNumber} />

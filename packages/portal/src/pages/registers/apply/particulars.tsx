@@ -1,7 +1,9 @@
 /** Form parts for a record's particulars and the order of its charges. */
+
 import { recordStateOf } from "@attestry/core/client";
 import { charges, findFieldProblem } from "@attestry/core/register";
 import type { VNode } from "preact";
+import { timeZone } from "../../../office.ts";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import { Icon } from "../../../parts/icons.tsx";
 import { EntryLine } from "../state.tsx";
@@ -46,7 +48,8 @@ function Particular({
   const rule = rules.fields[field];
   const value = draft.set[field] ?? "";
   const known = record?.fields.find(({ name }) => name === field);
-  const problem = rule && (value.trim() === "" ? "empty" : findFieldProblem(rule, value.trim(), Date.now() / 1000));
+  const problem =
+    rule && (value.trim() === "" ? "empty" : findFieldProblem(rule, value.trim(), Date.now() / 1000, timeZone));
   const error = problem && wrong.has(`field ${field}`) ? apply.fieldWrong[problem] : undefined;
   const common = { id: `set-${field}`, label: say(terms.fields, field), value };
   const put = (typed: string): void => change({ set: { ...draft.set, [field]: typed } });

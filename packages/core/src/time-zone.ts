@@ -1,0 +1,56 @@
+/**
+ * Calendar days and clock times in a zone of the IANA time zone database. Pages, papers, mails and an office's checks of
+ * dates all use these functions, so that they agree on the day. An undefined zone is that of this device.
+ */
+
+const day = 86_400;
+const formats = new Map<string, Intl.DateTimeFormat>();
+
+/** What a clock in the zone shows, like 2026-12-28T22:04:00. @param seconds of Unix time */
+export function clockAt(seconds: number, zone: string | undefined): string {
+  return new Date((Math.floor(seconds) + offsetAt(seconds, zone)) * 1000).toISOString().slice(0, -5);
+}
+
+/** The day in the zone, like 2026-12-28. @param seconds of Unix time */
+export function dayAt(seconds: number, zone: string | undefined): string {
+  return clockAt(seconds, zone).slice(0, -9);
+}
+
+/**
+ * When a clock in the zone shows that time, in seconds of Unix time; NaN if the text is no time. A time that occurs
+ * twice is the earlier one, and one that the clock skips moves forward by the gap.
+ * @param clock like 2026-12-28T22:04, with or without seconds
+ */
+export function timeOfClock(clock: string, zone: string | undefined): number {
+  const shown = Date.parse(`${clock}Z`) / 1000;
+  if (Number.isNaN(shown)) return shown;
+  const [before, after] = [shown - offsetAt(shown - day, zone), shown - offsetAt(shown + day, zone)];
+  return [before, after].find((time) => time + offsetAt(time, zone) === shown) ?? before;
+}
+
+/** The first second of a day such as 2026-12-28; NaN if the text is no day. */
+export function startOfDay(text: string, zone: string | undefined): number {
+  return timeOfClock(`${text}T00:00`, zone);
+}
+
+/** The last second of a day such as 2026-12-28; NaN if the text is no day. */
+export function endOfDay(text: string, zone: string | undefined): number {
+  const next = new Date(Date.parse(`${text}T00:00Z`) + day * 1000).toJSON() as string | null;
+  return next === null ? Number.NaN : timeOfClock(next.slice(0, -1), zone) - 1;
+}
+
+/** The zone's name at that time: "PST" in the short style, "Pacific Standard Time" in the long one. */
+export function zoneName(seconds: number, timeZone: string, locale: string, style: "short" | "long" = "short"): string {
+  const parts = new Intl.DateTimeFormat(locale, { timeZone, timeZoneName: style }).formatToParts(seconds * 1000);
+  return parts.find(({ type }) => type === "timeZoneName")?.value ?? timeZone;
+}
+
+/** Seconds by which the zone is ahead of UTC at that time. */
+function offsetAt(seconds: number, timeZone: string | undefined): number {
+  if (timeZone === undefined) return -60 * new Date(seconds * 1000).getTimezoneOffset();
+  const format = formats.get(timeZone) ?? new Intl.DateTimeFormat("en-US", { timeZone, timeZoneName: "longOffset" });
+  formats.set(timeZone, format);
+  const offset = /GMT([+-])(\d\d):(\d\d)(?::(\d\d))?/.exec(format.format(seconds * 1000));
+  const [, sign, hours = 0, minutes = 0, rest = 0] = offset ?? [];
+  return (sign === "-" ? -1 : 1) * (Number(hours) * 3600 + Number(minutes) * 60 + Number(rest));
+}
