@@ -121,13 +121,14 @@ async function run(args: readonly string[]): Promise<number> {
   }
 }
 
-/** Finds the command that `args` name. If a name matches no command, returns its parent with `unknown` set. */
+/** Finds the command that `args` name. If a name matches no command, returns its parent with `unknown` set, unless
+ * that runs by itself and the word may be the value of one of its options. */
 function named(program: Command, args: readonly string[]): { command: Command; unknown: boolean } {
   let command = program;
   for (const name of args.filter((arg) => !arg.startsWith("-"))) {
     if (command.commands.length === 0) break;
     const next = command.commands.find((one) => one.name() === name || one.aliases().includes(name));
-    if (next === undefined) return { command, unknown: true };
+    if (next === undefined) return { command, unknown: command === program || command.options.length === 0 };
     command = next;
   }
   return { command, unknown: false };

@@ -54,4 +54,5 @@ export type { Notary, NotaryOptions, NotaryStatus, WitnessOption } from "./notar
 export type { Outcome, Registered } from "./notary/registration.ts";
 export { version } from "./system/version.ts";
 export type { VaultAuditSummary } from "./vault/audit/audit.ts";
+export { readVerifierKeys } from "./witness/ask.ts";
 export { type RunningWitness, startWitness, type WitnessServerOptions } from "./witness/server.ts";

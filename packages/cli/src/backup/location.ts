@@ -1,6 +1,10 @@
 /** Shared by `backup` and `restore`: the options for a backup's location, and the display of a snapshot. */
 import { AttestryError } from "@attestry/core";
+import type { ServerOptions } from "@attestry/server";
 import type { BackupLocation, Snapshot } from "@attestry/server/backup";
+import { settingGroups } from "@attestry/server/internal/settings";
+import { openFolderSettings } from "../settings/folder.ts";
+import { wholeNumber } from "../settings/settings.ts";
 import { count } from "../terminal/progress.ts";
 
 /** @throws USAGE for an empty name, as from an unset variable, since it would mean the working folder */
@@ -8,6 +12,45 @@ export function backupLocation(location: string, keysLocation: string | undefine
   if (location === "" || keysLocation === "")
     throw new AttestryError("USAGE", "The name of the backup's location is empty.");
   return { location, keysLocation, connectionString: process.env["AZURE_STORAGE_CONNECTION_STRING"] || undefined };
+}
+
+export interface BackupSettings {
+  readonly backupTo?: string;
+  readonly backupEvery?: string;
+  readonly backupKeep?: string;
+  readonly backupKeys?: string;
+  readonly backupScratch?: string;
+}
+
+/** The backups that a notary makes itself; undefined without a location. @throws USAGE */
+export function backupPlan(options: BackupSettings): ServerOptions["backups"] {
+  const { backupTo, backupEvery = "1", backupKeep, backupKeys, backupScratch } = options;
+  if (backupTo === undefined) {
+    if ((backupKeep ?? backupKeys ?? backupScratch) === undefined && ["1", "off"].includes(backupEvery))
+      return undefined;
+    throw new AttestryError(
+      "USAGE",
+      "--backup-every, --backup-keep, --backup-keys and --backup-scratch require --backup-to.",
+    );
+  }
+  return {
+    ...backupLocation(backupTo, backupKeys),
+    every: backupEvery === "off" ? undefined : wholeNumber(backupEvery, "--backup-every", 1, 8760, "off") * 3600,
+    keep: backupKeep === undefined ? undefined : wholeNumber(backupKeep, "--backup-keep", 1, 1_000_000),
+    scratch: backupScratch,
+  };
+}
+
+/** Where the notary of a folder backs itself up. @param option names a location instead @throws USAGE if nowhere */
+export async function plannedBackup(data: string, option: string): Promise<NonNullable<ServerOptions["backups"]>> {
+  const file = await openFolderSettings(data);
+  const names = Object.keys(settingGroups.backups.rows);
+  const plan = backupPlan(Object.fromEntries(names.map((name) => [name, file?.value(name)])));
+  if (plan !== undefined) return plan;
+  throw new AttestryError(
+    "USAGE",
+    `Name the backup's location: ${option} FOLDER, or "backupTo" in the settings of ${data}.`,
+  );
 }
 
 export function snapshotJson(snapshot: Snapshot): object {

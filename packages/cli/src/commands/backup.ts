@@ -1,6 +1,6 @@
 /** `attestry backup`: adds a snapshot of everything that a notary stores to a folder, to S3 or to Blob Storage. */
 import type { Command } from "commander";
-import { backupLocation, describeSnapshot, snapshotJson } from "../backup/location.ts";
+import { backupLocation, describeSnapshot, plannedBackup, snapshotJson } from "../backup/location.ts";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
 import { ownFilesOnly, passphraseOfFolder, withPassphrase } from "../serve/serving.ts";
@@ -9,7 +9,7 @@ import { plain } from "../terminal/output.ts";
 import { count, createProgress, size } from "../terminal/progress.ts";
 
 interface Options {
-  readonly to: string;
+  readonly to?: string;
   readonly data?: string;
   readonly database?: string;
   readonly keys?: string;
@@ -26,9 +26,9 @@ export function configure(command: Command): void {
       "Backs up everything that a notary stores, as of one moment. The notary may be running. Only what has changed since " +
         "the last backup is written; it is checked, encrypted, and read back (docs/restore.md).",
     )
-    .requiredOption(
+    .option(
       "--to <position>",
-      "a folder, s3://BUCKET/FOLDER, or https://ACCOUNT.blob.core.windows.net/CONTAINER",
+      "a folder, s3://BUCKET/FOLDER, or https://ACCOUNT.blob.core.windows.net/CONTAINER (default: as in the settings)",
     )
     .option("--data <dir>", "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--database <url>", "the notary's database, if it has one (or set ATTESTRY_DATABASE)")
@@ -56,15 +56,17 @@ async function backup({ output }: Context, options: Options): Promise<ExitCode> 
   process.umask(ownFilesOnly);
   const passphrase = await passphraseOfFolder(options);
   const progress = createProgress("Backing up", !output.json, "records");
+  const data = dataFolder(options.data);
+  const planned = options.to === undefined ? await plannedBackup(data, "--to") : undefined;
   const settings = {
-    ...backupLocation(options.to, options.keys),
+    ...backupLocation(options.to ?? planned?.location ?? "", options.keys ?? planned?.keysLocation),
     ...(passphrase !== undefined && { passphrase }),
-    data: dataFolder(options.data),
+    data,
     database: databaseUrl(options.database),
-    keep: options.keep === undefined ? undefined : wholeNumber(options.keep, "--keep", 1, 1_000_000),
+    keep: options.keep === undefined ? planned?.keep : wholeNumber(options.keep, "--keep", 1, 1_000_000),
     reread: options.reread,
     isFinal: options.final,
-    scratch: options.scratch,
+    scratch: options.scratch ?? planned?.scratch,
     onRecord: () => progress.addFiles(1),
   };
   const { backUp } = await import("@attestry/server/backup");
@@ -93,7 +95,7 @@ async function backup({ output }: Context, options: Options): Promise<ExitCode> 
     output.line(`  Old snapshots that are kept until their lock ends: ${count(keptByStorage.snapshots)}.`);
   if (snapshot.isFinal) output.line("  This folder registers nothing from now on. Next: attestry restore.");
   if (!isProtected) {
-    const where = plain(options.keys ?? options.to);
+    const where = plain(settings.keysLocation ?? settings.location);
     output.note(
       `Warning: anyone who can read ${where} has the notary's keys. Set a passphrase: --passphrase-file FILE.`,
     );

@@ -1,24 +1,26 @@
 /** `attestry restore`: creates a data folder from a backup, reports missing entries, and audits the result. */
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
 import type { AuditDataOptions, Finding } from "@attestry/server";
 import type { RestoreOptions, RestoreResult } from "@attestry/server/backup";
 import { settingGroups } from "@attestry/server/internal/settings";
 import { Command, Option } from "commander";
-import { backupLocation, describeSnapshot, snapshotJson } from "../backup/location.ts";
+import { backupLocation, describeSnapshot, plannedBackup, snapshotJson } from "../backup/location.ts";
 import { findProofs, readProofs } from "../backup/proofs.ts";
 import { printRestored, restoredJson } from "../backup/report.ts";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
 import { type AnchoringOptions, configureLedgers } from "../serve/anchoring.ts";
 import { ownFilesOnly, withPassphrase } from "../serve/serving.ts";
-import { addSettings } from "../settings/folder.ts";
+import { addSettings, applyNotaryOfFolder, openFolderSettings } from "../settings/folder.ts";
 import { openWithPassphrase } from "../settings/passphrase.ts";
 import { databaseUrl, dataFolder, serverUrl, wholeNumber } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { count, createProgress } from "../terminal/progress.ts";
 
 interface Options extends AnchoringOptions {
-  readonly from: string;
+  readonly from?: string;
   readonly data?: string;
   readonly database?: string;
   readonly keys?: string;
@@ -30,6 +32,7 @@ interface Options extends AnchoringOptions {
   readonly successor?: string;
   readonly keepObjectStore?: boolean;
   readonly prepare?: boolean;
+  readonly trial?: boolean;
 }
 
 /** The options of `attestry up` that locate a ledger. */
@@ -41,11 +44,20 @@ export function configure(command: Command): void {
       "Creates a data folder from a backup and audits it. Witnesses, ledgers and clients' proofs show what was registered " +
         "after the backup. A copy that lacks entries registers nothing, unless it becomes a successor log (docs/restore.md).",
     )
-    .requiredOption("--from <position>", "the backup: a folder, or its address on S3 or in Blob Storage")
+    .option("--from <position>", "the backup: a folder, or its address on S3 or in Blob Storage")
     .option("--data <dir>", "the new data folder (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--database <url>", "restore into this empty PostgreSQL or SQL Server database (or set ATTESTRY_DATABASE)")
     .option("--keys <location>", "the location of the backup's keys, if stored separately")
     .option("--passphrase-file <file>", "the backup's passphrase (or set ATTESTRY_PASSPHRASE)")
+    .addOption(
+      new Option(
+        "--trial",
+        "with --data of the notary itself: restore its backup into a scratch folder, audit and remove it",
+      ).conflicts([
+        ...["list", "snapshot", "successor", "witness", "proofs", "keepObjectStore", "prepare"],
+        ...ledgerOptions,
+      ]),
+    )
     .option("--list", "only list the snapshots")
     .option("--snapshot <n>", "restore this snapshot (default: the newest)")
     .option("--successor <origin>", "continue as a new log of this name, because entries are lost")
@@ -60,6 +72,7 @@ export function configure(command: Command): void {
     .addHelpText(
       "after",
       `${examples(
+        ["attestry restore --trial --data /srv/notary", "shows that the backup can be restored, and changes nothing"],
         [
           "attestry restore --from /mnt/backup --data /srv/new --witness https://w.example",
           "also reports what is missing",
@@ -70,21 +83,39 @@ export function configure(command: Command): void {
         ],
       )}\nExit codes: 0 restored, and no inconsistencies · 1 damaged data · 3 a witness or ledger gave no answer\n`,
     );
+  async function start({ output }: Context): Promise<ExitCode> {
+    if (command.opts<Options>().trial) await applyNotaryOfFolder(command);
+    const options = command.opts<Options>();
+    const work = options.trial ? trial : options.list ? list : restore;
+    const run = (given: { readonly passphrase?: string }): Promise<ExitCode> => work(output, options, given.passphrase);
+    return openWithPassphrase(options.passphraseFile, (passphrase) =>
+      withPassphrase(passphrase ? { passphrase } : {}, run),
+    );
+  }
   action<Options>(command, start, false);
 }
 
-function start({ output }: Context, options: Options): Promise<ExitCode> {
-  const run = (given: { readonly passphrase?: string }): Promise<ExitCode> =>
-    (options.list ? list : restore)(output, options, given.passphrase);
-  return openWithPassphrase(options.passphraseFile, (passphrase) =>
-    withPassphrase(passphrase ? { passphrase } : {}, run),
-  );
+function locationOf({ from, keys }: Options): ReturnType<typeof backupLocation> {
+  if (from === undefined) throw new AttestryError("USAGE", "Name the backup: --from FOLDER.");
+  return backupLocation(from, keys);
 }
 
-async function list(output: Output, { from, keys }: Options, passphrase: string | undefined): Promise<ExitCode> {
+async function trial(output: Output, options: Options, passphrase: string | undefined): Promise<ExitCode> {
+  process.umask(ownFilesOnly);
+  const data = dataFolder(options.data);
+  const where = options.from === undefined ? await plannedBackup(data, "--from") : locationOf(options);
+  const { tryRestore } = await import("@attestry/server/backup");
+  const result = await tryRestore({ ...where, data, database: databaseUrl(options.database), passphrase });
+  output.value({ ok: result.problem === undefined, ...result });
+  const passed = `✓ Snapshot ${result.snapshot} in ${where.location} was restored, and passed an audit. The copy is removed.`;
+  output.line(plain(result.problem === undefined ? passed : `✗ The trial failed. ${result.problem}`));
+  return result.problem === undefined ? 0 : 1;
+}
+
+async function list(output: Output, options: Options, passphrase: string | undefined): Promise<ExitCode> {
   const { readSnapshots } = await import("@attestry/server/backup");
   let code: ExitCode = 0;
-  for await (const snapshot of readSnapshots({ ...backupLocation(from, keys), passphrase })) {
+  for await (const snapshot of readSnapshots({ ...locationOf(options), passphrase })) {
     if (typeof snapshot === "number") {
       code = 1;
       output.value({ snapshot, damaged: true });
@@ -103,7 +134,7 @@ async function restore(output: Output, options: Options, passphrase: string | un
   const unreadProofs: string[] = [];
   const progress = createProgress("Restoring", !output.json, "records");
   const settings: RestoreOptions = {
-    ...backupLocation(options.from, options.keys),
+    ...locationOf(options),
     passphrase,
     data,
     database,
@@ -118,6 +149,7 @@ async function restore(output: Output, options: Options, passphrase: string | un
   };
   const result = await (await import("@attestry/server/backup")).restore(settings).finally(progress.end);
   printRestored(result, settings, output);
+  if (!options.prepare) await adoptSettings(data, options, output);
   for (const path of unreadProofs) output.note(plain(`${path} cannot be read as a proof, and was not compared.`));
   const findings = options.prepare
     ? 0
@@ -126,6 +158,23 @@ async function restore(output: Output, options: Options, passphrase: string | un
   output.value({ ok, ...restoredJson(result), unreadProofs, findings });
   if (!ok) return 1;
   return result.missing?.answers.some((answer) => "problem" in answer) ? 3 : 0;
+}
+
+/** The restored settings may name files of a machine that is gone. */
+async function adoptSettings(data: string, { passphraseFile, successor }: Options, output: Output): Promise<void> {
+  const file = await openFolderSettings(data);
+  if (file === undefined) return;
+  const names = file.names();
+  if (names.includes("passphraseFile") && passphraseFile !== undefined)
+    await file.change([["passphraseFile"], resolve(passphraseFile)]);
+  if (successor !== undefined) await file.change([["origin"], undefined]);
+  if (successor !== undefined && names.includes("backupTo"))
+    output.note(plain(`A successor needs a new place for its backups. Name one in ${file.where("backupTo")}.`));
+  for (const name of ["passphraseFile", "tlsCert", "tlsKey", "tlsPfx", "pdfCertificate"]) {
+    const path = file.value(name);
+    if (typeof path === "string" && !existsSync(path))
+      output.note(plain(`${path} is not on this machine. Put it there, or change ${file.where(name)}.`));
+  }
 }
 
 function witnessUrl(text: string): string {

@@ -20,6 +20,7 @@ import { optionalToken } from "../settings/optional-token.ts";
 import { isLoopback, serverUrl } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { count } from "../terminal/progress.ts";
+import { fingerprintOf } from "../witness/lists.ts";
 
 interface Options extends AdministratorOptions {
   readonly server?: string;
@@ -32,7 +33,7 @@ export function configure(command: Command): void {
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option(
       "--check",
-      "exit with 1 when stored data needs repair, a guard has an open alarm, or registration is unavailable",
+      "exit with 1 when stored data needs repair, a guard has an open alarm, the backups fail, or registration is unavailable",
     )
     .option("--json", "print the notary's status as one JSON object")
     .addHelpText("after", examples(["attestry status", "of the notary on this machine"]));
@@ -49,13 +50,20 @@ async function showStatus({ output }: Context, options: Options): Promise<ExitCo
   const status = token === undefined ? open : await createNotaryClient({ url, ...account }).status();
   const problem = await notary.checkReady().then(() => undefined, messageOf);
   const guards = status.guardAlarm && token !== undefined ? await alarmedGuards(url, token) : undefined;
-  output.value({ ...status, guards: guards === "unknown" ? undefined : guards, problem });
+  const fingerprint = fingerprintOf(status.verifierKeys);
+  output.value({ ...status, fingerprint, guards: guards === "unknown" ? undefined : guards, problem });
   for (const [name, text] of linesOf(status, output)) output.line(`${name.padEnd(10)}${text}`);
+  output.line(`keys      fingerprint ${fingerprint}, for a witness to compare`);
   if (problem !== undefined)
     output.line(`${output.style(["red", "bold"], "Registration is unavailable.")} ${plain(problem)}`);
   if (status.repairNeeded) showAlarms(status, output);
   if (status.guardAlarm) showGuards(guards, output);
-  return options.check === true && (status.repairNeeded || status.guardAlarm || problem !== undefined) ? 1 : 0;
+  if (status.backupAlarm)
+    output.line(`${output.style(["red", "bold"], "The backups fail.")} attestry doctor says why.`);
+  return options.check === true &&
+    (status.repairNeeded || status.guardAlarm || status.backupAlarm || problem !== undefined)
+    ? 1
+    : 0;
 }
 
 /** Prints a mirror's status. Its size and age are taken from what the log signed, since the mirror could lie. */

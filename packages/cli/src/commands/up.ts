@@ -4,25 +4,26 @@ import { existsSync } from "node:fs";
 import { flushCompileCache } from "node:module";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { AttestryError, parseVerifierKey } from "@attestry/core";
-import type { LedgerConfig, RunningServer, ServerOptions, WitnessOption } from "@attestry/server";
+import { AttestryError } from "@attestry/core";
+import type { LedgerConfig, RunningServer, ServerOptions } from "@attestry/server";
 import { ipRange, settingGroups } from "@attestry/server/internal/settings";
 import type { Command } from "commander";
+import { type BackupSettings, backupPlan } from "../backup/location.ts";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
 import { type AnchoringOptions, configureLedgers, describeLedger } from "../serve/anchoring.ts";
+import { follow } from "../serve/follow.ts";
 import { planNetworks } from "../serve/planning.ts";
-import { reloadOnHangUp } from "../serve/reload.ts";
+import { keepTlsCurrent } from "../serve/reload.ts";
 import {
   addServingOptions,
   ownFilesOnly,
-  readTls,
   type ServingOptions,
   type ServingSettings,
   servingSettings,
   withPassphrase,
 } from "../serve/serving.ts";
-import { policySettings } from "../serve/witness-files.ts";
+import { witnessSettings } from "../serve/witness-files.ts";
 import { applySettings, openFolderSettings } from "../settings/folder.ts";
 import { openPdfCertificate, type PdfCertificateOptions } from "../settings/pdf-certificate.ts";
 import {
@@ -30,15 +31,15 @@ import {
   dataFolder,
   forBrowsers,
   isLoopback,
-  optionValue,
   serverUrl,
   usualDataFolder,
   wholeNumber,
 } from "../settings/settings.ts";
 import { type Output, plain, quoted } from "../terminal/output.ts";
 import { count } from "../terminal/progress.ts";
+import { witnessesFile } from "../witness/lists.ts";
 
-interface Options extends ServingOptions, AnchoringOptions, PdfCertificateOptions {
+interface Options extends ServingOptions, AnchoringOptions, PdfCertificateOptions, BackupSettings {
   readonly database?: string;
   readonly join?: string;
   readonly origin?: string;
@@ -81,10 +82,7 @@ export function configure(command: Command): void {
       ],
       ["attestry up --no-ledger", "without anchors"],
       ["attestry up --database postgres://attestry@db.example/attestry", "the log in PostgreSQL (docs/databases.md)"],
-      [
-        "attestry up --witness 'w.example/1+5d…=https://w.example'",
-        "with a witness (the value is printed by `attestry witness`)",
-      ],
+      ["attestry up --backup-to /mnt/backup --backup-keep 48", "backs itself up every hour, and keeps two days"],
     ),
   );
   action<Options>(
@@ -102,8 +100,6 @@ async function up(context: Context, options: Options): Promise<ExitCode> {
   process.umask(ownFilesOnly);
   const { output } = context;
   const data = dataFolder(options.data);
-  const witnesses = witnessOptions(options.witness ?? []);
-  const quorum = options.quorum === undefined ? {} : { witnessQuorum: quorumOf(options.quorum, witnesses.length) };
   const origin = options.origin === undefined ? {} : { origin: options.origin };
   const url = databaseUrl(options.database);
   const database = url === undefined ? {} : { database: url };
@@ -119,12 +115,12 @@ async function up(context: Context, options: Options): Promise<ExitCode> {
       "--ledger-registers needs a ledger; leave out --no-ledger, or name one with --ledger.",
     );
   const publicUrl = options.publicUrl === undefined ? {} : { publicUrl: serverUrl(options.publicUrl) };
+  const added = follow("asking the added witnesses", [witnessesFile(data)], serving.logger);
   const settings: ServerOptions = {
     ...serving,
     portal,
-    witnesses,
-    ...quorum,
-    ...(await policySettings(options)),
+    ...(await witnessSettings(options, data)),
+    backups: backupPlan(options),
     ...origin,
     ...(await officeSettings(options)),
     ...database,
@@ -141,7 +137,10 @@ async function up(context: Context, options: Options): Promise<ExitCode> {
   };
   const interrupted = context.untilInterrupted();
   const starting = import("@attestry/server").then(({ startServer }) => withPassphrase(settings, startServer));
-  const server = await reloadOnHangUp(starting, () => readTls(options), serving.logger);
+  await using held = new AsyncDisposableStack();
+  const server = await keepTlsCurrent(starting, options, serving.logger, held);
+  if (options.witnessPolicy === undefined)
+    held.use(added.start(async () => server.notary.replaceWitnesses((await witnessSettings(options, data)).witnesses)));
   welcome(
     server,
     settings.anchoring ?? [],
@@ -151,6 +150,7 @@ async function up(context: Context, options: Options): Promise<ExitCode> {
   flushCompileCache(); // Node saves the compile cache only at an orderly exit, which a server may never have
   await interrupted;
   output.note("Stopping: completing running requests.");
+  await held.disposeAsync();
   await server.close();
   output.note(`Stopped. Everything that was acknowledged is ${url === undefined ? "on the disk" : "in the database"}.`);
   return 0;
@@ -195,26 +195,6 @@ function networks(text: string, option: string): string[] {
 
 function auditSchedule(hours: string): Pick<ServerOptions, "auditEvery"> {
   return hours === "off" ? {} : { auditEvery: wholeNumber(hours, "--audit-every", 1, 8760, "off") * 3600 };
-}
-
-/** Parses values of the form `vkey=url`. Keys with the same URL belong to one witness. @throws USAGE */
-export function witnessOptions(texts: readonly string[]): WitnessOption[] {
-  const pairs = texts.map((text) => {
-    // The key's base64 may end in "=", so split at the "=" before the URL.
-    const [, vkey = "", url = ""] = /^(.+)=(https?:\/\/.+)$/.exec(text) ?? [];
-    if (url === "") throw new AttestryError("USAGE", `--witness takes VKEY=URL, not "${text}".`);
-    return { vkey: optionValue("--witness", () => parseVerifierKey(vkey)).text, url: serverUrl(url) };
-  });
-  return [...Map.groupBy(pairs, ({ url }) => url)].map(([url, keys]) => ({
-    url,
-    verifierKeys: keys.map(({ vkey }) => vkey),
-  }));
-}
-
-function quorumOf(text: string, witnesses: number): number {
-  const quorum = /^\d{1,3}$/.test(text) ? Number(text) : 0;
-  if (quorum >= 1 && quorum <= witnesses) return quorum;
-  throw new AttestryError("USAGE", `--quorum takes a number from 1 to the number of witnesses, ${witnesses}.`);
 }
 
 /** The option that another command needs to open this notary's keys, unless it finds the file in the settings. */

@@ -1,23 +1,25 @@
 /** `attestry witness`: runs a witness, which cosigns a log's checkpoints only if each extends the last one. */
 import { flushCompileCache } from "node:module";
-import { AttestryError, parseVerifierKey } from "@attestry/core";
+import { parseVerifierKey } from "@attestry/core";
 import type { RunningWitness, WitnessServerOptions } from "@attestry/server";
 import { settingGroups } from "@attestry/server/internal/settings";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
-import { reloadOnHangUp } from "../serve/reload.ts";
+import { follow } from "../serve/follow.ts";
+import { keepTlsCurrent } from "../serve/reload.ts";
 import {
   addServingOptions,
   ownFilesOnly,
-  readTls,
   type ServingOptions,
   servingSettings,
   withPassphrase,
 } from "../serve/serving.ts";
 import { readLogLists } from "../serve/witness-files.ts";
 import { dataFolder, optionValue } from "../settings/settings.ts";
-import { type Output, plain } from "../terminal/output.ts";
+import { type Output, plain, quoted } from "../terminal/output.ts";
+import { fingerprintOf, logsFile, readParties } from "../witness/lists.ts";
+import { addPairingCommands } from "../witness/pair.ts";
 
 interface Options extends ServingOptions {
   readonly log?: readonly string[];
@@ -36,34 +38,42 @@ export function configure(command: Command): void {
     .option("--name <name>", "name of its keys, like a URL without scheme (default: derived from its key)")
     .addHelpText(
       "after",
-      examples([
-        "attestry witness --data /srv/witness --port 8081 --log 'notary.example.gov+1a2b…'",
-        "prints the options for the log's operator (attestry up --witness)",
-      ]),
+      examples(
+        ["attestry witness --data /srv/witness --name witness.example.org", "starts it, and prints its fingerprint"],
+        ["attestry witness accept https://notary.example.gov --data /srv/witness", "it cosigns for that notary's log"],
+        ["attestry witness add https://witness.example.org --data /srv/notary", "on the notary: it asks that witness"],
+      ),
     );
   action<Options>(command, witness, false);
+  addPairingCommands(command);
 }
 
 async function witness(context: Context, options: Options): Promise<ExitCode> {
   process.umask(ownFilesOnly);
   const { output } = context;
   const name = options.name === undefined ? {} : { name: options.name };
-  const logs = (options.log ?? []).map((vkey) => optionValue("--log", () => parseVerifierKey(vkey)).text);
-  const { logs: listed, skipped } = readLogLists(options.logList ?? [], logs);
+  const named = (options.log ?? []).map((vkey) => optionValue("--log", () => parseVerifierKey(vkey)).text);
+  const { logs: listed, skipped } = readLogLists(options.logList ?? [], named);
   for (const line of skipped) output.note(plain(line));
-  if (logs.length + listed.length === 0)
-    throw new AttestryError("USAGE", "There is no log to cosign for. Name one with --log VKEY or --log-list FILE.");
   const { noPassphrase, ...rest } = await servingSettings(options);
-  const settings: WitnessServerOptions = { ...rest, data: dataFolder(options.data), logs, listed, ...name };
+  const data = dataFolder(options.data);
+  const accepted = follow("reading the accepted logs", [logsFile(data)], rest.logger);
+  const logs = (): string[] => [
+    ...new Set([...named, ...readParties(logsFile(data)).flatMap((log) => log.verifierKeys)]),
+  ];
+  const settings: WitnessServerOptions = { ...rest, data, logs: logs(), listed, ...name };
   const { passphraseWanted, startWitness } = await import("@attestry/server");
   if (settings.passphrase === undefined && !noPassphrase && !isLocal(options.host)) {
     throw passphraseWanted(options.host);
   }
   const interrupted = context.untilInterrupted();
-  const running = await reloadOnHangUp(withPassphrase(settings, startWitness), () => readTls(options), rest.logger);
+  await using held = new AsyncDisposableStack();
+  const running = await keepTlsCurrent(withPassphrase(settings, startWitness), options, rest.logger, held);
+  held.use(accepted.start(() => running.witness.replaceLogs(logs())));
   welcome(running, settings.data, output);
   flushCompileCache(); // Node saves the compile cache only at an orderly exit, which a server may never have
   await interrupted;
+  await held.disposeAsync();
   await running.close();
   output.note("Stopped.");
   return 0;
@@ -71,15 +81,18 @@ async function witness(context: Context, options: Options): Promise<ExitCode> {
 
 function welcome({ url, witness }: RunningWitness, data: string, output: Output): void {
   const keys = witness.verifierKeys.map(({ text }) => text);
-  output.value({ url, data, verifierKeys: keys, origins: witness.origins });
+  const fingerprint = fingerprintOf(keys);
+  output.value({ url, data, verifierKeys: keys, fingerprint, origins: witness.origins });
   output.line(`${output.style(["green", "bold"], "The witness is running.")}
 
-  address   ${url}
-  logs      ${plain(witness.origins.join(", "))}
-  data      ${plain(data)}
+  address      ${url}
+  fingerprint  ${fingerprint}
+  logs         ${plain(witness.origins.join(", ") || "none yet")}
+  data         ${plain(data)}
 
-The log's operator starts the notary with:
-  attestry up ${keys.map((key) => `--witness '${key}=${url}'`).join(" ")}
+Tell a notary's operator the address and the fingerprint. Then, in either order:
+  you:   attestry witness accept NOTARY_ADDRESS --data ${quoted(data)}
+  they:  attestry witness add ${url} --fingerprint ${fingerprint}
 
 Ctrl-C stops it; starting it again continues.`);
 }

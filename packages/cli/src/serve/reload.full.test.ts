@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import type { ChildProcess } from "node:child_process";
+import { type ChildProcess, execFileSync } from "node:child_process";
 import { X509Certificate } from "node:crypto";
 import { lookup } from "node:dns/promises";
 import { on, once } from "node:events";
@@ -11,7 +11,7 @@ import { text } from "node:stream/consumers";
 import { test } from "node:test";
 import { connect } from "node:tls";
 import { makeCertificate, tls } from "../../test-kit/certificate.ts";
-import { firstLine, start, startNotary, temporaryHome } from "../../test-kit/program.ts";
+import { firstLine, run, start, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
 /** Sends SIGHUP, and returns the log line that answers it. */
 async function hangUp(child: ChildProcess): Promise<string> {
@@ -89,4 +89,30 @@ test("SIGHUP replaces the TLS certificate of a running server", async (t) => {
     assert.match(await hangUp(witness), /was reloaded/);
     assert.equal(await read(`${url}/healthz`, ca), "ok\n");
   });
+});
+
+test("a .pfx file is served, and its renewal is noticed without a signal", async (t) => {
+  const home = temporaryHome(t);
+  const renew = (days: string): string => {
+    makeCertificate(home, days);
+    const files = ["-in", "cert.pem", "-inkey", "key.pem", "-out", "tls.pfx"];
+    execFileSync("openssl", ["pkcs12", "-export", ...files, "-passout", "pass:a secret"], { cwd: home });
+    return readFileSync(join(home, "cert.pem"), "utf8");
+  };
+  const first = renew("2");
+  const pfx = ["--tls-pfx", "tls.pfx", "--no-ledger"];
+  assert.match((await run(["up", "--port", "0", ...pfx], { home })).stderr, /password is missing or wrong/);
+  writeFileSync(join(home, "password"), "\ufeffa secret\r\n", "utf16le");
+  const { url, process: child } = await startNotary(t, home, [...pfx, "--tls-password-file", "password"]);
+  assert.equal(await read(`${url}/healthz`, first), "ok\n");
+  const logs = async (words: string): Promise<void> => {
+    for await (const [lines] of on(child.stderr as Readable, "data")) if (String(lines).includes(words)) return;
+  };
+  writeFileSync(join(home, "tls.pfx"), "half a file");
+  await logs("export it again");
+  assert.equal(await read(`${url}/healthz`, first), "ok\n");
+  const ca = renew("90");
+  await logs("is in use");
+  const expiry = new X509Certificate(ca).validToDate.getTime() / 1000;
+  assert.ok((await read(`${url}/metrics`, ca)).includes(`{use="tls"} ${expiry}\n`));
 });

@@ -1,25 +1,36 @@
-/** SIGHUP: a server reads its TLS files again. It stops only if the signal means that its terminal was closed. */
+/**
+ * A server reads its TLS files again when they change, and on SIGHUP. It stops only if that signal means that its
+ * terminal was closed.
+ */
 import { isatty } from "node:tty";
 import type { Logger } from "pino";
 import { interrupt } from "../interrupt.ts";
-import type { ServingSettings } from "./serving.ts";
-
-type Tls = NonNullable<ServingSettings["tls"]>;
+import { follow } from "./follow.ts";
+import { readTls, type Tls, type TlsFiles } from "./tls.ts";
 
 /**
- * Installs the SIGHUP handler. A signal that arrives while the server starts takes effect once it has started. If the
+ * Follows the files until `held` is disposed, and installs the SIGHUP handler.
+ * A signal that arrives while the server starts takes effect once it has started. If the
  * new TLS files cannot be used, the server continues with its current certificate.
  * @returns the promise `starting`, unchanged
  */
-export function reloadOnHangUp<Server extends { replaceTls(tls: Tls): void }>(
+export function keepTlsCurrent<Server extends { replaceTls(tls: Tls): void }>(
   starting: Promise<Server>,
-  read: () => Tls | undefined,
+  files: TlsFiles,
   logger: Logger,
+  held: AsyncDisposableStack,
 ): Promise<Server> {
+  const paths = [files.tlsCert, files.tlsKey, files.tlsPfx, files.tlsPasswordFile, files.clientCa];
+  const renew = async (): Promise<void> => {
+    const tls = readTls(files);
+    if (tls !== undefined) (await starting).replaceTls(tls);
+    logger.warn("a renewed TLS certificate is in use");
+  };
+  if (paths.some(Boolean)) held.use(follow("using the renewed TLS certificate", paths, logger).start(renew));
   const terminals = [0, 1, 2].filter((descriptor) => isatty(descriptor));
   const reload = async (): Promise<void> => {
     const server = await starting;
-    const tls = read();
+    const tls = readTls(files);
     if (tls !== undefined) server.replaceTls(tls);
     logger.warn(tls === undefined ? "there is no TLS certificate to reload" : "the TLS certificate was reloaded");
   };

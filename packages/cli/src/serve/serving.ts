@@ -1,23 +1,21 @@
 /** Options that `up` and `witness` share: address, passphrase, TLS and logs. */
 import { join } from "node:path";
-import { AttestryError, encodePemCertificates, isAttestryError } from "@attestry/core";
+import { AttestryError, isAttestryError } from "@attestry/core";
 import { logLevels, type SettingGroup } from "@attestry/server/internal/settings";
 import type { Command } from "commander";
 import { type Logger, pino, stdSerializers } from "pino";
 import { addSettings } from "../settings/folder.ts";
 import { loadKeys } from "../settings/load-keys.ts";
 import { passphraseOf } from "../settings/passphrase.ts";
-import { dataFolder, readCertificates, readPem, wholeNumber } from "../settings/settings.ts";
+import { dataFolder, wholeNumber } from "../settings/settings.ts";
 import { askPassphrase } from "../terminal/prompt.ts";
 import { createLogFile } from "./log-file.ts";
+import { readTls, type Tls, type TlsFiles } from "./tls.ts";
 
-export interface ServingOptions {
+export interface ServingOptions extends TlsFiles {
   readonly data?: string;
   readonly host: string;
   readonly port: string;
-  readonly tlsCert?: string;
-  readonly tlsKey?: string;
-  readonly clientCa?: string;
   readonly passphraseFile?: string;
   readonly passphrase: boolean;
   readonly logLevel: string;
@@ -45,7 +43,7 @@ export interface ServingSettings {
   readonly logger: Logger;
   readonly noPassphrase: boolean;
   readonly passphrase?: string;
-  readonly tls?: { readonly cert: string; readonly key: string; readonly clientCa?: string };
+  readonly tls?: Tls;
 }
 
 /** @throws USAGE, USAGE_FILE, USAGE_PASSPHRASE */
@@ -63,29 +61,6 @@ export async function servingSettings(options: ServingOptions): Promise<ServingS
     ...(passphrase === undefined ? {} : { passphrase }),
     ...(tls === undefined ? {} : { tls }),
   };
-}
-
-/** Reads the current contents of the TLS files. @throws USAGE, USAGE_FILE, MALFORMED_CERTIFICATE */
-export function readTls({ tlsCert, tlsKey, clientCa }: ServingOptions): ServingSettings["tls"] {
-  if (tlsCert !== undefined && tlsKey !== undefined)
-    return {
-      cert: readPem(tlsCert),
-      key: readPem(tlsKey),
-      ...(clientCa !== undefined && { clientCa: readClientCa(clientCa) }),
-    };
-  if ((tlsCert ?? tlsKey) !== undefined)
-    throw new AttestryError("USAGE", "--tls-cert and --tls-key require each other.");
-  if (clientCa !== undefined) throw new AttestryError("USAGE", "--client-ca requires --tls-cert and --tls-key.");
-  return undefined;
-}
-
-function readClientCa(file: string): string {
-  try {
-    return encodePemCertificates(readCertificates(file));
-  } catch (cause) {
-    if (!isAttestryError(cause) || cause.code !== "MALFORMED_CERTIFICATE") throw cause;
-    throw new AttestryError(cause.code, `--client-ca ${file}: ${cause.message}`, { cause });
-  }
 }
 
 /** The passphrase of all keys of the data folder. @throws USAGE_PASSPHRASE, USAGE_FILE */

@@ -1,9 +1,10 @@
 /** The files that connect logs and witnesses: a notary's policy, and a witness's lists of logs. */
 import { AttestryError, isAttestryError, parseVerifierKey } from "@attestry/core";
 import { groupOf, type ListedLog, parseLogList, satisfies } from "@attestry/core/tlog";
-import type { ServerOptions } from "@attestry/server";
+import type { ServerOptions, WitnessOption } from "@attestry/server";
 import { optionValue, readText, serverUrl } from "../settings/settings.ts";
 import { readPolicy } from "../trust/read.ts";
+import { isSameParty, readParties, witnessesFile } from "../witness/lists.ts";
 
 interface Options {
   readonly witnessPolicy?: string;
@@ -11,12 +12,41 @@ interface Options {
   readonly quorum?: string;
 }
 
-/** The notary's settings from `--witness-policy`; empty without that option. @throws USAGE, USAGE_FILE */
-export async function policySettings(
-  options: Options,
-): Promise<Pick<ServerOptions, "witnesses" | "witnessQuorum" | "witnessGroup">> {
-  const { witnessPolicy: path } = options;
-  if (path === undefined) return {};
+type WitnessSettings = Pick<ServerOptions, "witnessQuorum" | "witnessGroup"> & { witnesses: readonly WitnessOption[] };
+
+/** The witnesses of a policy; or those of `--witness`, and those that were added to the folder. @throws USAGE, USAGE_FILE */
+export async function witnessSettings(options: Options, data: string): Promise<WitnessSettings> {
+  if (options.witnessPolicy !== undefined) return policySettings(options, options.witnessPolicy);
+  const named = witnessOptions(options.witness ?? []);
+  const added = readParties(witnessesFile(data)).filter((one) => !named.some((other) => isSameParty(one, other)));
+  const witnesses = [...named, ...added];
+  return {
+    witnesses,
+    ...(options.quorum !== undefined && { witnessQuorum: quorumOf(options.quorum, witnesses.length) }),
+  };
+}
+
+/** Parses values of the form `vkey=url`. Keys with the same URL belong to one witness. @throws USAGE */
+export function witnessOptions(texts: readonly string[]): WitnessOption[] {
+  const pairs = texts.map((text) => {
+    // The key's base64 may end in "=", so split at the "=" before the URL.
+    const [, vkey = "", url = ""] = /^(.+)=(https?:\/\/.+)$/.exec(text) ?? [];
+    if (url === "") throw new AttestryError("USAGE", `--witness takes VKEY=URL, not "${text}".`);
+    return { vkey: optionValue("--witness", () => parseVerifierKey(vkey)).text, url: serverUrl(url) };
+  });
+  return [...Map.groupBy(pairs, ({ url }) => url)].map(([url, keys]) => ({
+    url,
+    verifierKeys: keys.map(({ vkey }) => vkey),
+  }));
+}
+
+function quorumOf(text: string, witnesses: number): number {
+  const quorum = /^\d{1,3}$/.test(text) ? Number(text) : 0;
+  if (quorum >= 1 && quorum <= witnesses) return quorum;
+  throw new AttestryError("USAGE", `--quorum takes a number from 1 to the number of witnesses, ${witnesses}.`);
+}
+
+async function policySettings(options: Options, path: string): Promise<WitnessSettings> {
   if ((options.witness ?? options.quorum) !== undefined)
     throw new AttestryError(
       "USAGE",

@@ -23,7 +23,7 @@ const below = (group: string, names: string): string[] => names.split(" ").map((
 /** They only read from a notary, or work on files, a data folder or a ledger. */
 export const sendingNoChange: readonly string[] = [
   ..."anchors audit backup custody demo doctor find inspect install join mirror monitor repair restore".split(" "),
-  ..."status up verify witness".split(" "),
+  ..."status up verify".split(" "),
   ...below("devices", "list"),
   ...below("guard", "add changes list release status"),
   ...below("issuer", "list"),
@@ -40,4 +40,5 @@ export const sendingNoChange: readonly string[] = [
   ...below("token", "list"),
   ...below("trust", "export new show"),
   ...below("vault", "classes list"),
+  ...below("witness", "accept add remove"),
 ];

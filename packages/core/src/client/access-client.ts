@@ -1,6 +1,6 @@
 /** A client for a notary's tokens, client certificates, sessions, administrative actions and audits. */
 
-import type { AccessToken, AdministrativeAction, AuditState, PortalSession } from "./api-types.ts";
+import type { AccessToken, AdministrativeAction, AuditState, BackupState, PortalSession } from "./api-types.ts";
 import { createSend, type HttpOptions } from "./http.ts";
 import { getJson, postJson } from "./notary-client.ts";
 
@@ -13,6 +13,12 @@ export interface NewAccessToken {
 }
 
 export interface AccessClient {
+  /** The state of the notary's own backups. */
+  backups(): Promise<BackupState>;
+  /** Starts a backup in the background. */
+  startBackup(): Promise<BackupState>;
+  /** Starts a trial of a restore in the background. */
+  startRestoreTrial(): Promise<BackupState>;
   listTokens(): Promise<readonly AccessToken[]>;
   /** `token` is the secret; the notary shows it this once. */
   addToken(token: NewAccessToken): Promise<AccessToken & { readonly token?: string }>;
@@ -57,6 +63,9 @@ export function createAccessClient(options: HttpOptions): AccessClient {
     },
     audit: () => getJson(send, "/v1/audit", []),
     startAudit: () => postJson(send, "/v1/audit", {}),
+    backups: () => getJson(send, "/v1/backups", []),
+    startBackup: () => postJson(send, "/v1/backups", {}),
+    startRestoreTrial: () => postJson(send, "/v1/backups/trial", {}),
     sendTestNotice: async () =>
       (await postJson<{ results: { channel: string }[] }>(send, "/v1/notices/test", {})).results,
     async listActions(limit = 100, before?: number): Promise<readonly AdministrativeAction[]> {

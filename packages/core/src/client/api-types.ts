@@ -313,6 +313,28 @@ export interface AuditState {
   readonly next?: string;
 }
 
+/** The notary's own backups, and its last trial of a restore */
+export interface BackupState {
+  /** Whether the settings name a place for backups */
+  readonly isSetUp: boolean;
+  /** backup or trial */
+  readonly running?: string;
+  /** When the last backup without a problem was made */
+  readonly last?: string;
+  /** When the next one is due; absent without a schedule */
+  readonly next?: string;
+  readonly failure?: {
+    readonly time: string;
+    readonly message: string;
+  };
+  readonly trial?: {
+    readonly time: string;
+    readonly snapshot?: number;
+    /** Absent when the snapshot was restored and passed an audit */
+    readonly problem?: string;
+  };
+}
+
 /** A court's order; `hash` is what was signed */
 export interface CourtOrder {
   /** A record's number: 1 to 128 characters, without NUL */
@@ -996,6 +1018,8 @@ export interface StatusAnswer {
   };
   /** Present while a guard has an alarm that nobody has acknowledged, or may have one */
   readonly guardAlarm?: boolean;
+  /** Present while the notary's own backups fail */
+  readonly backupAlarm?: boolean;
   /** Present while stored data differs from the log, or the last audit has failed */
   readonly repairNeeded?: boolean;
   /** What needs repair; only for administrators and auditors */

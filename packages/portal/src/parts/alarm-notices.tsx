@@ -1,5 +1,6 @@
 /**
- * Warnings in the header, shown to staff and on the status page: stored data needs repair, or a guard has an open alarm.
+ * Warnings in the header, shown to staff and on the status page: stored data needs repair, a guard has an open alarm, or
+ * the backups fail.
  * The notary decides who sees the list of what is damaged.
  */
 import type { Alarm } from "@attestry/core/client";
@@ -16,16 +17,21 @@ export function AlarmNotices({ showsGuards }: { readonly showsGuards: boolean })
   return (
     <>
       {status?.repairNeeded === true && <RepairNotice alarms={status.alarms} />}
-      {status?.guardAlarm === true && showsGuards && (
-        <div class="usa-alert usa-alert--error usa-alert--slim" role="alert">
-          <div class="usa-alert__body">
-            <p class="usa-alert__text">
-              <a href="/guards">{words.guardAlarm}</a>
-            </p>
-          </div>
-        </div>
-      )}
+      {status?.guardAlarm === true && showsGuards && <LinkedAlarm href="/guards" text={words.guardAlarm} />}
+      {status?.backupAlarm === true && <LinkedAlarm href="/admin" text={words.backupAlarm} />}
     </>
+  );
+}
+
+function LinkedAlarm({ href, text }: { readonly href: string; readonly text: string }): VNode {
+  return (
+    <div class="usa-alert usa-alert--error usa-alert--slim" role="alert">
+      <div class="usa-alert__body">
+        <p class="usa-alert__text">
+          <a href={href}>{text}</a>
+        </p>
+      </div>
+    </div>
   );
 }
 

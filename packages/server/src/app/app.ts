@@ -46,9 +46,11 @@ import type { Vault } from "../vault/vault.ts";
 import type { Agency } from "./agency.ts";
 import type { Alarms } from "./alarms/alarms.ts";
 import type { Auditing } from "./audit/schedule.ts";
+import type { Backups } from "./backup/schedule.ts";
 import type { Networks } from "./networks.ts";
 import { describeOffice, type Office } from "./office.ts";
 import { auditRoutes } from "./routes/audits.ts";
+import { backupRoutes } from "./routes/backups.ts";
 import type { RouteContext } from "./routes/context.ts";
 import { docsRoutes, homeRoutes } from "./routes/docs.ts";
 import { addRouteLimits, routeLimits } from "./routes/limits.ts";
@@ -72,6 +74,8 @@ export interface AppOptions extends HttpOptions {
   readonly noRegisters?: string | undefined;
   /** Audits on request; without it their route does not exist. */
   readonly auditing?: Auditing;
+  /** The notary's own backups; without it their routes do not exist. */
+  readonly backups?: Backups;
   /** The alarms about stored data, which the status shows. */
   readonly alarms?: Alarms;
   /** The guards that report to this notary; without it their routes do not exist. */
@@ -125,6 +129,7 @@ const groups = [
   vaultRoutes,
   registerRoutes,
   auditRoutes,
+  backupRoutes,
   noticeRoutes,
   statusRoutes,
   historyRoutes,
@@ -159,12 +164,14 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     registers: options.registers,
     noRegisters: options.noRegisters,
     auditing: options.auditing,
+    backups: options.backups,
     notices: options.notices,
     guards: options.guards,
     programs: options.programs,
     alarmsFor: ({ principal }) => ({
       ...options.alarms?.show(principal),
       ...(options.guards?.hasOpenAlarm() && { guardAlarm: true }),
+      ...(options.backups?.failure() !== undefined && { backupAlarm: true }),
     }),
     networks: options.networks,
   };

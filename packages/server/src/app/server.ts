@@ -10,7 +10,7 @@ import { type Logger, pino } from "pino";
 import { type Access, openAccess } from "../access/access.ts";
 import { hostAmong } from "../anchoring/evm/own-chain.ts";
 import { checkNoDemo, checkNoWitness, createDataFolder, openAdminToken } from "../folder/data-folder.ts";
-import { checkRestored } from "../folder/folder-state.ts";
+import { checkRestored, whyRetired } from "../folder/folder-state.ts";
 import { adjustReserve } from "../folder/reserve.ts";
 import { openGuards } from "../guards/guards.ts";
 import { listen, passphraseWanted, stop } from "../http/listen.ts";
@@ -39,6 +39,7 @@ import { tellStalls } from "./alarms/stalls.ts";
 import { type AppOptions, createApp } from "./app.ts";
 import { addAuditMetrics } from "./audit/metrics.ts";
 import { openAuditing } from "./audit/schedule.ts";
+import { type BackupPlan, openBackups } from "./backup/schedule.ts";
 import { collections } from "./collections.ts";
 import { parseRegisters, parseTimeZone } from "./office.ts";
 import { addOperationMetrics } from "./operation-metrics.ts";
@@ -62,6 +63,7 @@ export interface ServerOptions
       | "registers"
       | "noRegisters"
       | "auditing"
+      | "backups"
       | "alarms"
       | "guards"
       | "programs"
@@ -80,6 +82,8 @@ export interface ServerOptions
   readonly pdfCertificate?: PdfCertificate | undefined;
   /** Seconds between automatic audits; without it, audits run only on request. */
   readonly auditEvery?: number;
+  /** Where and when the notary backs itself up. */
+  readonly backups?: BackupPlan | undefined;
   /** How long notices are bundled, and how soon they are sent again. */
   readonly noticeTimes?: OutboxTimes;
   /** Private networks that the registers may send alerts to, besides the internet: IP addresses or CIDR ranges. */
@@ -174,7 +178,14 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     logger,
   });
   opening.defer(alarms.close);
-  opening.defer(tellStalls(notary, notices, logger));
+  const backups = openBackups({
+    plan: options.backups,
+    notary: { data: folder.folder, database: options.database, passphrase: options.passphrase },
+    isDuty: () => !options.serveOnly && whyRetired(folder.folder) === undefined && (peers?.has(leading) ?? true),
+    logger,
+  });
+  opening.defer(backups.close);
+  opening.defer(tellStalls(notary, notices, logger, backups.failure));
   const adminToken = await openAdminToken(folder.adminToken);
   const isProxied = options.trustProxy !== undefined && options.trustProxy !== false;
   const rateLimits = options.rateLimits ?? (loopback && !isProxied ? undefined : defaultRateLimits);
@@ -252,8 +263,14 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   });
   if (registers !== undefined) opening.defer(registers.close);
   for (const name of options.ledgerRegisters ?? []) registers?.title(name); // throws if the register does not exist
-  const witnessKeys = (options.witnesses ?? []).flatMap(({ verifierKeys }) => verifierKeys);
-  const task = { data: folder.folder, ...(database === undefined ? {} : { database }), witnessKeys, passphrase };
+  const task = {
+    data: folder.folder,
+    ...(database === undefined ? {} : { database }),
+    get witnessKeys(): string[] {
+      return notary.status.witnesses.flatMap(({ verifierKeys }) => verifierKeys);
+    },
+    passphrase,
+  };
   const auditing = openAuditing({
     task,
     path: folder.lastAudit,
@@ -281,6 +298,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     registers,
     noRegisters,
     auditing,
+    backups,
     alarms,
     guards,
     programs,

@@ -2,15 +2,17 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { replacePrivateFile } from "../system/private-file.ts";
+import { noteFailure } from "./backup-state.ts";
 
 export const lastBackupName = "backup.time";
 
 /**
- * Records the time of a backup. Never rejects: the backup of a full or read-only disk is complete without this note.
+ * Records the time of a backup, and ends the alarm of a failed one. Never rejects: the backup of a full or read-only disk is complete without this note.
  * @param time RFC 3339
  */
-export function noteBackup(folder: string, time: string): Promise<void> {
-  return replacePrivateFile(join(folder, lastBackupName), `${time}\n`).catch(() => {}); // harmless: optional
+export async function noteBackup(folder: string, time: string): Promise<void> {
+  await noteFailure(folder, undefined).catch(() => {}); // harmless: optional
+  await replacePrivateFile(join(folder, lastBackupName), `${time}\n`).catch(() => {}); // harmless: optional
 }
 
 /** The time of the last backup, in seconds of Unix time; undefined if none is known. */

@@ -4,10 +4,11 @@ import { createSecureContext, Server, type TlsOptions } from "node:tls";
 import { AttestryError, parsePemCertificates } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 
-/** Certificates and keys, in PEM. */
-export interface Tls {
+/** A certificate chain and its key in PEM; or a PKCS #12 file, with its own certificate in PEM as `cert`. */
+export type Tls = Certificates & ({ readonly key: string } | { readonly pfx: Buffer; readonly passphrase: string });
+
+interface Certificates {
   readonly cert: string;
-  readonly key: string;
   /**
    * The authorities that issue client certificates. Clients are asked for a certificate, but are also served without
    * one.
@@ -16,7 +17,9 @@ export interface Tls {
 }
 
 /** @throws USAGE when the certificate and key cannot be used, MALFORMED_CERTIFICATE for the clients' authorities */
-export function tlsOptions({ cert, key, clientCa }: Tls): TlsOptions {
+export function tlsOptions(tls: Tls): TlsOptions {
+  if ("pfx" in tls) return { pfx: tls.pfx, passphrase: tls.passphrase, minVersion: "TLSv1.2" };
+  const { cert, key, clientCa } = tls;
   try {
     createSecureContext({ cert, key });
     // OpenSSL accepts an empty file, and a key of another algorithm than the certificate's.

@@ -19,7 +19,7 @@ import type { SignedHead } from "./store/log-store.ts";
 export interface StoredNotesOptions {
   readonly signer: Pick<HeadSigner, "text" | "noteOf" | "verifierKeys">;
   /** Keys of the configured witnesses. Other witnesses' cosignatures cannot be checked here, and are left in. */
-  readonly witnessKeys: readonly VerifierKey[];
+  readonly witnessKeys: () => readonly VerifierKey[];
   readonly logger: Pick<Logger, "error">;
 }
 
@@ -34,7 +34,6 @@ export function createStoredNotes(
   options: StoredNotesOptions,
 ): (head: SignedHead, stored: Uint8Array) => Promise<Uint8Array> {
   const { signer, witnessKeys, logger } = options;
-  const keys = [...signer.verifierKeys, ...witnessKeys];
   const whole = new Set<string>();
 
   return async (head, stored) => {
@@ -43,7 +42,7 @@ export function createStoredNotes(
     if (note?.text === signer.text(head)) {
       const id = encodeHex(sha256(stored));
       if (whole.has(id)) return stored;
-      const broken = await brokenSignatures(note, keys);
+      const broken = await brokenSignatures(note, [...signer.verifierKeys, ...witnessKeys()]);
       if (broken.length === 0 && signer.verifierKeys.every((key) => isSignedWith(note, key))) {
         if (whole.size >= maxRemembered) whole.clear();
         whole.add(id);

@@ -78,7 +78,7 @@ export interface ProverOptions {
   /** Returns the heads that cover the entry and are anchored or time-stamped. */
   readonly anchored: (index: number) => Promise<readonly AnchoredHead[]>;
   /** The keys of the configured witnesses. */
-  readonly witnessKeys: readonly VerifierKey[];
+  readonly witnessKeys: () => readonly VerifierKey[];
   readonly logger: Pick<Logger, "error">;
 }
 

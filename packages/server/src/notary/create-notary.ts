@@ -45,7 +45,7 @@ import { createRenewer } from "../renewal/folder.ts";
 import { openClockCheck } from "./clock-check.ts";
 import type { Notary, NotaryOptions, NotaryStatus } from "./notary.ts";
 import { createRegistration, type Registered } from "./registration.ts";
-import { createWitnesses, quorumOf, witnessKeysOf } from "./witnesses.ts";
+import { openWitnesses } from "./witnesses.ts";
 
 /**
  * Opens the log of a data folder, or creates one.
@@ -99,14 +99,14 @@ async function compose(
     isBehind: () => !isFit(),
   });
   opening.defer(() => anchoring.close());
-  const witnesses = createWitnesses(options, {
+  const witnesses = openWitnesses(options, {
     store,
     signer,
     logger,
     continuity,
     consistencyPath: reader.consistencyPath,
   });
-  if (witnesses !== undefined) opening.defer(() => witnesses.client.close());
+  opening.defer(witnesses.close);
   const metrics = createMetrics(() => ({ ...gaugesOf(status()), writeAhead: writeAheadFiles(folder.folder) }));
   let published = 0;
   let signedHeads: HeadRun | undefined;
@@ -140,7 +140,7 @@ async function compose(
     onHead(head: CurrentHead): void {
       if (head.size > published) metrics.batchEntries.observe(head.size - published);
       published = head.size;
-      if (head.size > 0) witnesses?.client.publish(head);
+      if (head.size > 0) witnesses.client?.publish(head);
     },
   });
   opening.defer(async () => {
@@ -157,7 +157,7 @@ async function compose(
   const { awaitAsked } = anchoring;
   const currency = createCurrency({ continuity, state, awaitAsked, readOwnKeys: () => readOwnKeys(folder) });
   const cosigned = async (head: CurrentHead): Promise<CurrentHead> =>
-    (await witnesses?.client.awaitCosigned(head.size, witnessWait)) ?? head;
+    (await witnesses.client?.awaitCosigned(head.size, witnessWait)) ?? head;
   let listRegisters = async (): Promise<readonly string[]> => [];
   const registers = (): Promise<readonly string[]> => listRegisters();
   let listIssuers: RootsOptions["issuers"] = async () => issuers.list();
@@ -179,18 +179,18 @@ async function compose(
     mismatches,
     inheritedChanges: () => readInheritedChanges(folder.folder),
     size,
-    cosigned: () => witnesses?.client.cosigned,
+    cosigned: () => witnesses.client?.cosigned,
     anchored: anchoring.firstCovering,
-    witnessKeys: witnessKeysOf(options),
+    witnessKeys: () => witnesses.trust.witnesses,
     logger,
   });
   published = sequencer.head.size;
-  await witnesses?.greet(sequencer.head);
+  await witnesses.greet(sequencer.head);
   const status = (): NotaryStatus => ({
     head: sequencer.head,
     queued: sequencer.queued,
     trouble: sequencer.trouble,
-    witnesses: witnesses?.client.status ?? [],
+    witnesses: witnesses.client?.status ?? [],
     anchoring: anchoring.status(),
   });
   const checks = createCheckPool(options.signatureThreads);
@@ -199,7 +199,10 @@ async function compose(
   let isHeld: EntitlementOptions["holds"] = async () => false;
   const holds: typeof isHeld = (name, key) => isHeld(name, key);
   const checkEntitled = createEntitlement({ issuers, state, name: agency?.name, own, holds, find });
-  const trust = async (): Promise<Trust> => ownTrust(signer, await currency.ownKeys(), options);
+  const trust = async (): Promise<Trust> => ({
+    ...ownTrust(signer, await currency.ownKeys(), options),
+    ...witnesses.trust,
+  });
   const admission = createAdmission({ issuers, now, checks, checkEntitled, localUser: localUserName(signer.origin) });
   const latency = openLatency(folder.latency, clock);
   opening.defer(() => latency.close());
@@ -208,7 +211,7 @@ async function compose(
     sequencer,
     metrics,
     logger,
-    witnesses: witnesses?.client,
+    witnesses: () => witnesses.client,
     witnessWait,
   });
   const printer = createPrinter();
@@ -233,6 +236,7 @@ async function compose(
     get operator(): Uint8Array {
       return ownKeys.statement;
     },
+    replaceWitnesses: (list) => witnesses.replace(list, () => sequencer.head),
     askLedgers: currency.askLedgers,
     registerRoot: roots.registerIfChanged,
     origin: signer.origin,
@@ -256,7 +260,7 @@ async function compose(
     unconfirmedSeconds: () => clockCheck?.unconfirmed.seconds ?? 0,
     checkReady: createReadiness(sequencer),
     get checkpoint(): Uint8Array {
-      const cosigned = witnesses?.client.cosigned;
+      const cosigned = witnesses.client?.cosigned;
       return cosigned?.size === sequencer.head.size ? cosigned.note : sequencer.head.note;
     },
     async register(statements, origin): Promise<Registered> {
@@ -315,7 +319,7 @@ const afterServing =
   "The notary serves what it has, and registers nothing. To resume, restore the newest copy and start without --serve-only; if that " +
   "copy is lost for good, create a new log (docs/restore.md).";
 
-/** The trust that the notary verifies with: its own keys and its witnesses' keys. */
+/** The trust that the notary verifies with: its own keys. */
 function ownTrust(
   { origin, verifierKeys, receiptKeyThumbprint }: HeadSigner,
   keys: readonly Uint8Array[],
@@ -326,9 +330,6 @@ function ownTrust(
     ...emptyTrust,
     logs: [log],
     operators: [{ origin, name: options.agency?.name, keys, by: "log" }],
-    witnesses: witnessKeysOf(options),
-    quorum: quorumOf(options),
-    witnessGroup: options.witnessGroup,
   };
 }
 

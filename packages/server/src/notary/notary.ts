@@ -103,6 +103,8 @@ export interface NotaryStatus {
 export interface Notary
   extends Pick<Prover, "receipts" | "receipt" | "receiptOf" | "wholeReceipts" | "proofFile" | "entryStates">,
     StatusProofs {
+  /** Asks these witnesses from now on. Without `witnessQuorum`, more than half of them must cosign. @throws MALFORMED_KEY */
+  replaceWitnesses(witnesses: readonly WitnessOption[]): Promise<void>;
   /** The log's ES256 key, for the signatures that a ledger checks. */
   readonly signForLedger: Signer;
   readonly origin: string;

@@ -24,7 +24,7 @@ export interface RegistrationParts {
   readonly sequencer: Sequencer;
   readonly metrics: Metrics;
   readonly logger: Logger;
-  readonly witnesses: WitnessClient | undefined;
+  readonly witnesses: () => WitnessClient | undefined;
   /** The most milliseconds that an answer waits for cosignatures. */
   readonly witnessWait: number;
 }
@@ -54,8 +54,9 @@ export function createRegistration(
     const [first, ...rest] = sequenced;
     if (first === undefined) return sequencer.head;
     const newest = rest.reduce((best, { head }) => (head.size > best.size ? head : best), first.head);
-    if (witnesses === undefined) return newest;
-    return (await witnesses.awaitCosigned(newest.size, witnessWait)) ?? newest;
+    const client = witnesses();
+    if (client === undefined) return newest;
+    return (await client.awaitCosigned(newest.size, witnessWait)) ?? newest;
   }
 
   return async (statements, origin) => {

@@ -1,12 +1,12 @@
 /** Connects a notary to the witnesses that its options name. */
-import { parseVerifierKey, type VerifierKey } from "@attestry/core";
+import { parseVerifierKey, type Trust, type VerifierKey } from "@attestry/core";
 import type { Logger } from "pino";
 import type { Continuity } from "../log/continuity.ts";
 import type { HeadSigner } from "../log/heads.ts";
 import type { CurrentHead, LogStore } from "../log/store/log-store.ts";
 import { createWitnessClient, type WitnessClient } from "../witness/client.ts";
 import { createWitnessesSeen } from "../witness/seen.ts";
-import type { NotaryOptions } from "./notary.ts";
+import type { NotaryOptions, WitnessOption } from "./notary.ts";
 
 interface WitnessParts {
   readonly signer: HeadSigner;
@@ -25,8 +25,43 @@ interface Witnesses {
 /** The longest that a start waits for the witnesses, in milliseconds. */
 const longestGreeting = 2000;
 
+export interface CurrentWitnesses {
+  /** Undefined while the notary has no witnesses. */
+  readonly client: WitnessClient | undefined;
+  /** What the notary itself trusts. */
+  readonly trust: Pick<Trust, "witnesses" | "quorum" | "witnessGroup">;
+  greet(head: CurrentHead): Promise<void>;
+  /** Asks these witnesses from now on, beginning with the newest head. @throws MALFORMED_KEY; nothing changes then */
+  replace(witnesses: readonly WitnessOption[], head: () => CurrentHead): Promise<void>;
+  close(): Promise<void>;
+}
+
+export function openWitnesses(options: NotaryOptions, parts: WitnessParts): CurrentWitnesses {
+  const open = (named: NotaryOptions) => ({
+    trust: { witnesses: witnessKeysOf(named), quorum: quorumOf(named), witnessGroup: named.witnessGroup },
+    asked: createWitnesses(named, parts),
+  });
+  let current = open(options);
+  return {
+    get client(): WitnessClient | undefined {
+      return current.asked?.client;
+    },
+    get trust(): CurrentWitnesses["trust"] {
+      return current.trust;
+    },
+    greet: async (head) => current.asked?.greet(head),
+    async replace(witnesses, head) {
+      const { asked } = current;
+      current = open({ ...options, witnesses });
+      await asked?.client.close();
+      await current.asked?.greet(head());
+    },
+    close: async () => current.asked?.client.close(),
+  };
+}
+
 /** Undefined if the notary has no witnesses. */
-export function createWitnesses(options: NotaryOptions, parts: WitnessParts): Witnesses | undefined {
+function createWitnesses(options: NotaryOptions, parts: WitnessParts): Witnesses | undefined {
   const targets = (options.witnesses ?? []).map(({ url, verifierKeys }) => ({
     url,
     keys: verifierKeys.map(parseVerifierKey),
@@ -55,11 +90,11 @@ export function createWitnesses(options: NotaryOptions, parts: WitnessParts): Wi
   };
 }
 
-export function witnessKeysOf({ witnesses = [] }: NotaryOptions): VerifierKey[] {
+function witnessKeysOf({ witnesses = [] }: NotaryOptions): VerifierKey[] {
   return witnesses.flatMap(({ verifierKeys }) => verifierKeys.map(parseVerifierKey));
 }
 
 /** How many witnesses must cosign. By default, a majority. */
-export function quorumOf({ witnesses = [], witnessQuorum }: NotaryOptions): number {
+function quorumOf({ witnesses = [], witnessQuorum }: NotaryOptions): number {
   return witnessQuorum ?? (witnesses.length === 0 ? 0 : Math.floor(witnesses.length / 2) + 1);
 }

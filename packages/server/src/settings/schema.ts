@@ -56,14 +56,28 @@ const serving: SettingGroup = {
     },
     tlsCert: {
       flags: "--tls-cert <file>",
-      description: "PEM certificate chain: serve HTTPS; SIGHUP reads it again",
+      description: "PEM certificate chain: serve HTTPS; a renewed file is noticed",
       example: "/etc/ssl/notary/cert.pem",
       path: "whole",
+      replaces: ["tlsPfx", "tlsPasswordFile"],
     },
     tlsKey: {
       flags: "--tls-key <file>",
       description: "PEM key of that certificate",
       example: "/etc/ssl/notary/key.pem",
+      path: "whole",
+    },
+    tlsPfx: {
+      flags: "--tls-pfx <file>",
+      description: "certificate and key in one .pfx or .p12 file, in place of those two",
+      example: String.raw`C:\Certificates\notary.pfx`,
+      path: "whole",
+      replaces: ["tlsCert", "tlsKey"],
+    },
+    tlsPasswordFile: {
+      flags: "--tls-password-file <file>",
+      description: "file with the password of that .pfx file",
+      example: "tls.secret",
       path: "whole",
     },
     passphraseFile: {
@@ -86,6 +100,44 @@ const serving: SettingGroup = {
       example: "info",
       usual: "warn",
       form: { what: `one of ${logLevels.join(", ")}`, test: (text) => logLevels.some((level) => level === text) },
+    },
+  },
+};
+
+const backups: SettingGroup = {
+  title: "Backups",
+  rows: {
+    backupTo: {
+      flags: "--backup-to <location>",
+      description: "the notary backs itself up to this folder, s3://BUCKET/FOLDER, or container in Blob Storage",
+      example: "/mnt/backup/attestry",
+      path: "whole",
+    },
+    backupEvery: {
+      flags: "--backup-every <hours>",
+      description: "at this interval; off: only on request",
+      example: "24",
+      usual: "1",
+      form: number(1, 8760, "off"),
+    },
+    backupKeep: {
+      flags: "--backup-keep <n>",
+      description: "remove all but the newest n snapshots (default: keep all)",
+      example: "168",
+      form: number(1, 1_000_000),
+    },
+    backupKeys: {
+      flags: "--backup-keys <location>",
+      description: "store the backup's keys in this separate location",
+      example: "/mnt/safe/attestry",
+      path: "whole",
+    },
+    backupScratch: {
+      flags: "--backup-scratch <dir>",
+      description:
+        "folder for the temporary copies of a backup, and of a trial of a restore (default: the data folder)",
+      example: "/var/tmp/attestry",
+      path: "whole",
     },
   },
 };
@@ -174,10 +226,20 @@ const exceptions: SettingGroup = {
   },
 };
 
-type GroupName = "office" | "serving" | "clients" | "witnesses" | "anchoring" | "storage" | "pdf" | "exceptions";
+type GroupName =
+  | "office"
+  | "backups"
+  | "serving"
+  | "clients"
+  | "witnesses"
+  | "anchoring"
+  | "storage"
+  | "pdf"
+  | "exceptions";
 
 export const settingGroups: Readonly<Record<GroupName, SettingGroup>> = {
   office,
+  backups,
   serving,
   clients,
   witnesses,

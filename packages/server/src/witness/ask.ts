@@ -15,6 +15,7 @@ import {
   parseNote,
   parseSignatureLines,
   parseTreeSize,
+  parseVerifierKey,
   sha256,
   type VerifierKey,
 } from "@attestry/core";
@@ -80,6 +81,22 @@ export async function readLatest(
   return status === 200 ? encodeUtf8(text) : undefined;
 }
 
+/**
+ * The keys that a witness publishes, as Attestry's do. Nothing vouches for them.
+ * @throws UNAVAILABLE_SERVER, NOT_FOUND, MALFORMED_KEY
+ */
+export async function readVerifierKeys(url: string, signal: AbortSignal): Promise<string[]> {
+  const { status, text } = await request(`${url}/verifier-keys`, { signal }).catch((cause: unknown) => {
+    const cure = "Ask its operator to start it. A private CA of its certificate goes into NODE_EXTRA_CA_CERTS.";
+    throw new AttestryError("UNAVAILABLE_SERVER", `No witness answers at ${url}. ${cure}`, { cause });
+  });
+  const lines = text.split("\n").filter(Boolean);
+  if (status === 200 && lines.every((line) => /^\S+$/.test(line)))
+    return lines.map((line) => parseVerifierKey(line).text);
+  const message = `${url} shows no keys of a witness. For another program's witness, set "witness" to VKEY=URL (docs/witness.md).`;
+  throw new AttestryError("NOT_FOUND", message);
+}
+
 interface Answer {
   readonly status: number;
   readonly text: string;
@@ -127,10 +144,15 @@ async function readText(response: Response): Promise<string> {
   return decodeUtf8(Buffer.concat(parts));
 }
 
+const cures: Readonly<Record<number, string>> = {
+  403: " Give its operator the log's current verifier key.",
+  404: " Its operator has yet to accept this log: attestry witness accept ADDRESS.",
+};
+
 async function readAnswer(target: WitnessTarget, head: CurrentHead, answer: Answer): Promise<Cosigned> {
   if (answer.status === 422) throw ahead(target, head, undefined);
   if (answer.status !== 200) {
-    const cure = answer.status === 403 ? " Give its operator the log's current verifier key." : "";
+    const cure = cures[answer.status] ?? "";
     throw new AttestryError("UNAVAILABLE_SERVER", `The witness answered with status ${answer.status}.${cure}`);
   }
   const { text } = parseNote(head.note);

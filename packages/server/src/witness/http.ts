@@ -54,9 +54,13 @@ export async function createWitnessApp(options: WitnessAppOptions): Promise<Fast
     });
   });
 
-  const byHash = new Map(witness.origins.map((origin) => [encodeHex(sha256(encodeUtf8(origin))), origin]));
+  const hashes = new Map<string, string>();
+  const hashOf = (origin: string): string => {
+    if (!hashes.has(origin)) hashes.set(origin, encodeHex(sha256(encodeUtf8(origin))));
+    return hashes.get(origin) ?? "";
+  };
   app.get<{ Params: { hash: string } }>("/:hash/checkpoint", async ({ params }, reply) => {
-    const origin = byHash.get(params.hash);
+    const origin = witness.origins.find((one) => hashOf(one) === params.hash);
     const latest = origin === undefined ? undefined : witness.latest(origin);
     if (latest === undefined) throw new AttestryError("NOT_FOUND", "The witness has no checkpoint of this log.");
     return sendText(reply, latest.note);
@@ -64,7 +68,7 @@ export async function createWitnessApp(options: WitnessAppOptions): Promise<Fast
   const keys = `${witness.verifierKeys.map(({ text }) => text).join("\n")}\n`;
   app.get("/verifier-keys", async (_request, reply) => sendText(reply, keys));
   app.get("/healthz", async (_request, reply) => sendText(reply, "ok\n"));
-  app.get("/", async (_request, reply) => sendText(reply, describe(witness, byHash)));
+  app.get("/", async (_request, reply) => sendText(reply, describe(witness, hashOf)));
   await app.ready();
   return app;
 }
@@ -80,9 +84,9 @@ function sendText(reply: FastifyReply, text: string): FastifyReply {
   return reply.type("text/plain; charset=utf-8").header("cache-control", "no-store").send(text);
 }
 
-function describe(witness: Witness, byHash: ReadonlyMap<string, string>): string {
-  const logs = [...byHash].map(
-    ([hash, origin]) => `${origin}: ${witness.latest(origin)?.size ?? 0} entries, /${hash}/checkpoint`,
+function describe(witness: Witness, hashOf: (origin: string) => string): string {
+  const logs = witness.origins.map(
+    (origin) => `${origin}: ${witness.latest(origin)?.size ?? 0} entries, /${hashOf(origin)}/checkpoint`,
   );
   return `Attestry witness. It cosigns a log's checkpoint only when it continues the last one (c2sp.org/tlog-witness).
 

@@ -41,6 +41,8 @@ export interface Witness {
   readonly verifierKeys: readonly VerifierKey[];
   /** The origins of the logs that the witness cosigns. */
   readonly origins: readonly string[];
+  /** Replaces `WitnessOptions.logs`. What was cosigned for a log is never forgotten. @throws MALFORMED_KEY */
+  replaceLogs(verifierKeys: readonly string[]): void;
   /** @throws UNAVAILABLE_STORAGE when the new state could not be stored: then nothing was cosigned */
   addCheckpoint(body: Uint8Array): Promise<AddCheckpointAnswer>;
   /**
@@ -74,9 +76,13 @@ export function createWitness(options: WitnessOptions): Witness {
     createNoteSigner(name, keys.ed25519, signatureType.ed25519Cosignature, now),
     createNoteSigner(name, keys.mlDsa44, signatureType.mlDsaCosignature, now),
   ];
-  const logs = Map.groupBy(options.logs.map(parseVerifierKey), (key) => key.name);
-  for (const { origin, vkey } of options.listed ?? [])
-    if (!logs.has(origin)) logs.set(origin, [parseVerifierKey(vkey)]);
+  function withListed(named: readonly string[]): Map<string, VerifierKey[]> {
+    const all = Map.groupBy(named.map(parseVerifierKey), (key) => key.name);
+    for (const { origin, vkey } of options.listed ?? [])
+      if (!all.has(origin)) all.set(origin, [parseVerifierKey(vkey)]);
+    return all;
+  }
+  let logs = withListed(options.logs);
   const keysOf = (origin: string): readonly VerifierKey[] | undefined => {
     const named = logs.get(origin);
     return named && currentLogKeys(named, state.readKeys(origin));
@@ -84,7 +90,12 @@ export function createWitness(options: WitnessOptions): Witness {
 
   return {
     verifierKeys: signers.map(({ verifierKey }) => verifierKey),
-    origins: [...logs.keys()],
+    get origins(): readonly string[] {
+      return [...logs.keys()];
+    },
+    replaceLogs(named): void {
+      logs = withListed(named);
+    },
     latest: (origin) => state.read(origin),
 
     async addKeyChanges(changes: readonly Uint8Array[]): Promise<boolean> {

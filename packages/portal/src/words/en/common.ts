@@ -49,6 +49,7 @@ export const words = {
     text: "This notary lacks its newest registrations. Ask the register before you rely on a record, an application or a search.",
   },
   mirror: "This is a mirror of the notary. It knows of no registration or revocation after",
+  backupAlarm: "The backups fail. An administrator must look into it.",
   guardAlarm: "A guard has raised an alarm.",
   repair: {
     heading: "Stored data needs repair.",

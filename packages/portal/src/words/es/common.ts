@@ -50,6 +50,7 @@ export const words: typeof en = {
     text: "A este servicio le faltan sus asientos más recientes. Pregunte al registro antes de confiar en una inscripción, una solicitud o una búsqueda.",
   },
   mirror: "Esta es una réplica del servicio. No conoce ningún asiento ni revocación posterior al",
+  backupAlarm: "Las copias de seguridad fallan. Un administrador debe revisarlo.",
   guardAlarm: "Un vigilante ha dado la alarma.",
   repair: {
     heading: "Hay datos guardados que necesitan reparación.",

@@ -1,5 +1,5 @@
 /**
- * Tells the people on duty when periodic work has stopped: no notary leads, or an anchor is overdue. Each notary tells
+ * Tells the people on duty when periodic work has stopped: no notary leads, an anchor is overdue, or a backup fails. Each notary tells
  * them itself, since an attacker with write access to the database could keep the notaries from agreeing on a sender.
  */
 import { every } from "@attestry/core/internal/every";
@@ -25,6 +25,12 @@ const noAnchor = (line: string): Notice => ({
     "Run attestry status. If the ledger or authority works, find out who locks or edits the stored anchors (docs/notices.md).",
 });
 
+const noBackup = (why: string): Notice => ({
+  subject: "Attestry: the backup failed",
+  line: why,
+  advice: "The notary tries again every ten minutes. To try now, run attestry backup (docs/restore.md).",
+});
+
 /** The current stalls, each under a name that stays the same until the stall ends. */
 function listStalls({ peers, status: { anchoring } }: Pick<Notary, "peers" | "status">): Map<string, Notice> {
   const stalls = new Map<string, Notice>();
@@ -41,10 +47,13 @@ export function tellStalls(
   notary: Pick<Notary, "peers" | "status">,
   notices: Pick<Notices, "send" | "timeText">,
   logger: Pick<Logger, "error" | "warn">,
+  backupFailure: () => string | undefined = () => undefined,
 ): () => Promise<void> {
   const toldAt = new Map<string, number>();
   async function look(): Promise<void> {
     const stalls = listStalls(notary);
+    const failure = backupFailure();
+    if (failure !== undefined) stalls.set("backup", noBackup(failure));
     for (const [name, at] of toldAt) if (!stalls.has(name) || performance.now() - at > remindEvery) toldAt.delete(name);
     for (const [name, notice] of stalls) {
       if (toldAt.has(name)) continue;

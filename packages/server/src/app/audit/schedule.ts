@@ -6,13 +6,13 @@
 
 import { type ChildProcess, fork } from "node:child_process";
 import { rm } from "node:fs/promises";
-import { constants, getPriority, setPriority } from "node:os";
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { every as repeat } from "@attestry/core/internal/every";
 import type { Logger } from "pino";
 import type { ActionLog } from "../../access/record-action.ts";
 import type { Principal } from "../../access/roles.ts";
 import { leading, type Peers } from "../../peers/peers.ts";
+import { lowerPriority } from "../../system/priority.ts";
 import { replacePrivateFile } from "../../system/private-file.ts";
 import type { AuditMessage, AuditProgress, AuditTask } from "./process.ts";
 import { type AuditReport, mendedNote, readReport } from "./report.ts";
@@ -226,18 +226,4 @@ export function openAuditing({ task, path, actions, now, logger, every, peers, o
 function firstDue(last: AuditReport | undefined, every: number, now: number): number {
   const ended = last === undefined ? Number.NaN : Date.parse(last.endedAt) / 1000;
   return Math.max(now + patience, Number.isNaN(ended) ? 0 : Math.min(ended, now) + every);
-}
-
-/**
- * Raises `nice` by five, which gives the audit a third of the processor time of one of the notary's threads. At the
- * lowest priority it would get a seventieth, so an attacker who keeps the notary busy could delay the findings for
- * days. On Windows the priority levels are ten apart.
- */
-function lowerPriority(pid: number): void {
-  const steps = process.platform === "win32" ? 10 : 5;
-  try {
-    setPriority(pid, Math.min(getPriority() + steps, constants.priority.PRIORITY_LOW));
-  } catch {
-    // harmless: optional; the priority cannot be lowered, so the audit competes with the notary.
-  }
 }

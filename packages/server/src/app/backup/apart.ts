@@ -2,6 +2,8 @@
  * Refuses a backup location inside the vault's object store. The audit would report each file of the backup as
  * tampering, and under Object Lock they could not be removed again.
  */
+import { existsSync, realpathSync } from "node:fs";
+import { basename, dirname, join, resolve, sep } from "node:path";
 import { AttestryError } from "@attestry/core";
 import {
   type Environment,
@@ -12,6 +14,18 @@ import {
   parseS3Address,
 } from "../../s3/address.ts";
 import type { ObjectsConfig } from "../../vault/named-store.ts";
+import { isAddress } from "./repository/open-store.ts";
+
+/** Refuses a place in the data folder. @throws USAGE */
+export function checkOutside(location: string, data: string): void {
+  const real = (path: string): string =>
+    existsSync(path) ? realpathSync(path) : path === dirname(path) ? path : join(real(dirname(path)), basename(path));
+  if (isAddress(location) || !(real(resolve(location)) + sep).startsWith(real(resolve(data)) + sep)) return;
+  throw new AttestryError(
+    "USAGE",
+    `${location} is in the data folder, and would be lost with it. Choose another location.`,
+  );
+}
 
 /** The folders of a backup (docs/format/backup.md). */
 const folders = ["chunks/", "keys/", "objects/", "snapshots/"];

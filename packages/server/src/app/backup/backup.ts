@@ -1,7 +1,7 @@
 /** Adds a snapshot of a notary, running or not, to its backup (docs/restore.md). */
 
-import { existsSync, realpathSync, rmSync } from "node:fs";
-import { basename, dirname, join, resolve, sep } from "node:path";
+import { rmSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { AttestryError, decodeHex, encodeHex } from "@attestry/core";
 import { makeFolder } from "@attestry/files";
@@ -14,7 +14,7 @@ import { readVaultConfig } from "../../vault/config.ts";
 import { fitOfKeyring, lackedByVault, lacksKey, vaultLacksKey } from "../../vault/keyring-fit.ts";
 import { openKeysToRead } from "../../vault/open-keys.ts";
 import { readAlarms } from "../alarms/stored.ts";
-import { checkApart } from "./apart.ts";
+import { checkApart, checkOutside } from "./apart.ts";
 import { copyFolder } from "./copy-folder.ts";
 import { diskError } from "./disk-error.ts";
 import { listErasures } from "./erasures.ts";
@@ -22,7 +22,6 @@ import { isDatabase, listFiles, storeFiles } from "./files.ts";
 import { lock } from "./lock.ts";
 import { findLostFiles } from "./lost-files.ts";
 import { erasedRecords, openObjects, type RecordSource, storageIdOf, storeRecord, wholeRecords } from "./records.ts";
-import { isAddress } from "./repository/open-store.ts";
 import { type BackupLocation, openRepository } from "./repository/repository.ts";
 import { listSnapshots, readNewest, type Snapshot, writeSnapshot } from "./repository/snapshot.ts";
 import { openWriter, type Writer } from "./repository/writer.ts";
@@ -136,14 +135,7 @@ async function checkOptions({
   env,
 }: BackupOptions): Promise<void> {
   checkRestored(data);
-  const real = (path: string): string =>
-    existsSync(path) || path === dirname(path) ? realpathSync(path) : join(real(dirname(path)), basename(path));
-  for (const one of [location, keysLocation])
-    if (!isAddress(one) && (real(resolve(one)) + sep).startsWith(real(resolve(data)) + sep))
-      throw new AttestryError(
-        "USAGE",
-        `${one} is in the data folder, and would be lost with it. Choose another location.`,
-      );
+  for (const one of [location, keysLocation]) checkOutside(one, data);
   const { objects } = readVaultConfig(dataFolder(data).vaultConfig);
   for (const one of [location, keysLocation]) checkApart(one, objects, env ?? process.env);
   // Tests the passphrase on a log key, since a backup encrypted with a mistyped passphrase could never be read.

@@ -5,6 +5,7 @@ import { open } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { makeFolder, syncFolderSync } from "@attestry/files";
+import { failureName, trialName } from "../../folder/backup-state.ts";
 import { lastBackupName } from "../../folder/last-backup.ts";
 import { readUpTo } from "../../vault/objects/fs-file.ts";
 import type { Repository } from "./repository/repository.ts";
@@ -28,6 +29,8 @@ const leftOut = new Set([
   "outbox.json",
   "audit.failed",
   lastBackupName,
+  failureName,
+  trialName,
 ]);
 const temporary = /(\.(tmp|keeper)|^lock-journal|\.(db|sqlite)-(wal|shm|journal))$/;
 
@@ -60,7 +63,7 @@ export function preparePath(folder: string, path: string): string {
 }
 
 /** SQLite changes pages in place, so chunks at fixed offsets mostly stay the same. */
-const chunkLength = 256 * 1024;
+export const chunkLength: number = 256 * 1024;
 
 const isKey = (path: string): boolean => /(^|\/)keys\/|\.(key|pem|token|secret)$/.test(path);
 

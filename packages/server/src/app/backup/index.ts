@@ -4,3 +4,4 @@ export type { BackupLocation } from "./repository/repository.ts";
 export type { Snapshot } from "./repository/snapshot.ts";
 export type { BackupStore, BlobLocation } from "./repository/store.ts";
 export { type RestoreOptions, type RestoreResult, readSnapshots, restore } from "./restore.ts";
+export { tryRestore } from "./trial.ts";

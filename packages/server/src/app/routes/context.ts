@@ -7,6 +7,7 @@ import type { RegisterRouteContext } from "../../registers/routes/context.ts";
 import type { OpenedAuthority } from "../../tsa/open.ts";
 import type { VaultRouteContext } from "../../vault/routes/context.ts";
 import type { Auditing } from "../audit/schedule.ts";
+import type { Backups } from "../backup/schedule.ts";
 import type { Networks } from "../networks.ts";
 
 export interface RouteContext
@@ -20,6 +21,7 @@ export interface RouteContext
   readonly authority: OpenedAuthority | undefined;
   /** Audits of the notary's own data. */
   readonly auditing: Auditing | undefined;
+  readonly backups: Backups | undefined;
   /** Plans ledger networks. */
   readonly networks: Networks | undefined;
 }

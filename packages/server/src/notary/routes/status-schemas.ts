@@ -128,6 +128,7 @@ export const statusSchema: TSchema = resource("StatusAnswer", "The log's keys, s
   guardAlarm: Type.Optional(
     Type.Boolean({ description: "Present while a guard has an alarm that nobody has acknowledged, or may have one" }),
   ),
+  backupAlarm: Type.Optional(Type.Boolean({ description: "Present while the notary's own backups fail" })),
   repairNeeded: Type.Optional(
     Type.Boolean({ description: "Present while stored data differs from the log, or the last audit has failed" }),
   ),

@@ -10,7 +10,7 @@ import { statusSchema } from "./status-schemas.ts";
 
 export interface StatusRouteContext extends NotaryRouteContext {
   /** The alarms about damaged data and about guards that the sender of this request may see. */
-  alarmsFor(request: FastifyRequest): Pick<NotaryStatus, "repairNeeded" | "alarms" | "guardAlarm">;
+  alarmsFor(request: FastifyRequest): Pick<NotaryStatus, "repairNeeded" | "alarms" | "guardAlarm" | "backupAlarm">;
 }
 
 export async function statusRoutes(app: FastifyInstance, context: StatusRouteContext): Promise<void> {

@@ -1,0 +1,47 @@
+/** The files that `attestry witness add` and `accept` write, and that a running notary or witness follows. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { encodeHex, encodeUtf8, parseVerifierKey, sha256 } from "@attestry/core";
+import { object, parsed, parseSettings, refusalOf, v } from "@attestry/core/internal/schema";
+import { writeAtomically } from "@attestry/files";
+import { readText, serverUrl } from "../settings/settings.ts";
+
+/** A notary's witness, or a witness's log. */
+export interface Party {
+  readonly url: string;
+  readonly verifierKeys: readonly string[];
+}
+
+/** In a notary's folder. */
+export const witnessesFile = (data: string): string => join(data, "witnesses.json");
+/** In a witness's folder. */
+export const logsFile = (data: string): string => join(data, "logs.json");
+
+const key = parsed(v.string(), (text) => parseVerifierKey(text).text);
+const parties = v.array(
+  object({ url: parsed(v.string(), serverUrl), verifierKeys: v.pipe(v.array(key), v.nonEmpty("it lists no key")) }),
+);
+
+/** Empty if the file does not exist. @throws USAGE, USAGE_FILE */
+export function readParties(path: string): Party[] {
+  const advice = "Remove the file, and add its entries again: attestry witness --help.";
+  return existsSync(path) ? parseSettings(readText(path), parties, refusalOf("USAGE", path, advice)) : [];
+}
+
+export function writeParties(path: string, list: readonly Party[]): Promise<void> {
+  return writeAtomically(path, `${JSON.stringify(list, undefined, 2)}\n`, { mode: 0o600, sync: "content-and-name" });
+}
+
+/** A log's origin, or a witness's name. */
+export const nameOf = ({ verifierKeys: [first = ""] }: Party): string => parseVerifierKey(first).name;
+
+/** Two entries that share an address or a key are one party, and must not count twice towards a quorum. */
+export function isSameParty(one: Party, other: Party): boolean {
+  return one.url === other.url || one.verifierKeys.some((text) => other.verifierKeys.includes(text));
+}
+
+/** 96 bits of the SHA-256 of the sorted verifier keys, which include the name: short enough to read out by telephone. */
+export function fingerprintOf(verifierKeys: readonly string[]): string {
+  const digest = sha256(encodeUtf8(verifierKeys.toSorted().join("\n")));
+  return encodeHex(digest.subarray(0, 12)).replace(/.{4}(?!$)/g, "$&-");
+}

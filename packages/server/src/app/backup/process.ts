@@ -1,0 +1,29 @@
+/**
+ * The process that makes one of the notary's own backups, or one trial of a restore. It cannot be a thread: closing a
+ * database's file would release the notary's locks on it.
+ */
+import { type BackupOptions, backUp } from "./backup.ts";
+import { tryRestore } from "./trial.ts";
+
+export interface BackupTask {
+  readonly job: "backup" | "trial";
+  readonly options: BackupOptions;
+}
+
+/** Sent once, at the end. A trial that ends notes its own result. */
+export interface BackupAnswer {
+  readonly problem?: string | undefined;
+}
+
+async function work({ job, options }: BackupTask): Promise<BackupAnswer> {
+  if (job === "trial") return tryRestore(options).then(() => ({}));
+  const [problem] = (await backUp(options)).snapshot.problems;
+  return { problem: problem && `The snapshot was written, but the notary's data is damaged. ${problem}` };
+}
+
+process.once("disconnect", () => process.exit(1)); // the notary has ended
+process.once("message", (task: BackupTask) => {
+  void work(task)
+    .catch((error: Error): BackupAnswer => ({ problem: error.message }))
+    .then((answer) => process.send?.(answer, () => process.exit(0)));
+});

@@ -1,0 +1,57 @@
+import assert from "node:assert/strict";
+import { existsSync, globSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { createAccessClient, createNotaryClient } from "@attestry/core/client";
+import { startMailServer } from "../../../test-kit/mail.ts";
+import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
+import { until } from "../../../test-kit/postgres/until.ts";
+import { readBackupState } from "../../folder/backup-state.ts";
+import { readLastBackup } from "../../folder/last-backup.ts";
+import { openRepository } from "./repository/repository.ts";
+import { listSnapshots } from "./repository/snapshot.ts";
+
+const noticeTimes = { gather: 1, quiet: 1, retry: 1 };
+
+test("a notary backs itself up when it is due, says when that fails, keeps the newest, and tries a restore", async (t) => {
+  const [smtp, data, location] = [await startMailServer(t), temporaryFolder(t), join(temporaryFolder(t), "backup")];
+  smtp.configure(data);
+  writeFileSync(location, "a file is in the way");
+  const backups = { location, every: 3600, firstAfter: 0, keep: 1 };
+  const { url, token, fetch } = await startTestServer(t, { data, backups, noticeTimes });
+  const [access, notary] = [createAccessClient({ url, token }), createNotaryClient({ url })];
+  const snapshots = async () => listSnapshots(await openRepository({ location }, "read"));
+  const ended = async (started: Promise<unknown>) => {
+    await started;
+    await until(async () => (await access.backups()).running === undefined);
+    return access.backups();
+  };
+
+  assert.match((await smtp.mailTo("duty@example.gov", /cannot be used/)).headers.join(), /the backup failed/);
+  assert.equal((await notary.status()).backupAlarm, true);
+  assert.match(readBackupState(data).failure?.message ?? "", /backup cannot be used/);
+  const failed = await ended(Promise.resolve());
+  assert.ok(Date.parse(failed.next ?? "") - Date.now() <= 600_000, "it is tried again sooner than it is due");
+  for (const path of ["/v1/backups", "/v1/backups/trial"])
+    assert.equal((await fetch(path, { method: "POST" })).status, 401);
+
+  rmSync(location);
+  const tried = await ended(access.startRestoreTrial());
+  assert.deepEqual([tried.failure, tried.trial?.snapshot, tried.trial?.problem], [undefined, 1, undefined]);
+  assert.equal(Date.parse(tried.next ?? "") / 1000, (readLastBackup(data) ?? 0) + 3600);
+  assert.equal((await notary.status()).backupAlarm, undefined);
+  assert.equal(existsSync(join(data, "trial.tmp", "copy")), false);
+  await ended(access.startBackup());
+  assert.deepEqual(await snapshots(), [2]);
+
+  for (const chunk of globSync("chunks/*/*", { cwd: location })) writeFileSync(join(location, chunk), "decayed");
+  await ended(access.startRestoreTrial());
+  assert.match(readBackupState(data).trial?.problem ?? "", /missing or damaged/);
+});
+
+test("without a location nothing is started, and one in the data folder is refused", async (t) => {
+  const { url, token } = await startTestServer(t);
+  await assert.rejects(createAccessClient({ url, token }).startBackup(), /backupTo/);
+  const data = temporaryFolder(t);
+  await assert.rejects(startTestServer(t, { data, backups: { location: join(data, "b") } }), /in the data folder/);
+});

@@ -1,0 +1,155 @@
+/** The backups that a notary makes of itself, on a schedule or on request, and its trials of a restore. One runs at a time. */
+import { type ChildProcess, fork } from "node:child_process";
+import { AttestryError } from "@attestry/core";
+import { every } from "@attestry/core/internal/every";
+import type { Logger } from "pino";
+import { type BackupState, noteFailure, noteTrial, readBackupState } from "../../folder/backup-state.ts";
+import { readLastBackup } from "../../folder/last-backup.ts";
+import { isoTime } from "../../system/iso-time.ts";
+import { lowerPriority } from "../../system/priority.ts";
+import { checkOutside } from "./apart.ts";
+import type { BackupOptions } from "./backup.ts";
+import type { BackupAnswer, BackupTask } from "./process.ts";
+
+export interface BackupPlan
+  extends Pick<BackupOptions, "location" | "keysLocation" | "connectionString" | "keep" | "scratch"> {
+  /** Seconds from one backup to the next; undefined: only on request. */
+  readonly every?: number | undefined;
+  /** Seconds after the notary's start before an overdue backup is made. Default 60. */
+  readonly firstAfter?: number;
+}
+
+/** Times are RFC 3339. */
+export interface BackupsState extends BackupState {
+  /** Whether the settings name a location. */
+  readonly isSetUp: boolean;
+  readonly running?: BackupTask["job"];
+  /** The last backup without a problem, whoever made it. */
+  readonly last?: string;
+  readonly next?: string;
+}
+
+export interface Backups {
+  state(): BackupsState;
+  /** Why the backups fail; undefined if they do not, or if none are made. */
+  failure(): string | undefined;
+  /**
+   * Starts the job after the one that is running, unless it runs or waits already. A trial without any backup makes one first.
+   * @throws CONFLICT_EXISTS when no location is set
+   */
+  start(job: BackupTask["job"]): BackupsState;
+  /** Ends the running job, which is harmless. */
+  close(): Promise<void>;
+}
+
+export interface BackupParts {
+  readonly plan: BackupPlan | undefined;
+  readonly notary: Pick<BackupOptions, "data" | "database" | "passphrase">;
+  /** False for a copy that only serves, and among the notaries of a database for all but the leader. */
+  isDuty(): boolean;
+  readonly logger: Pick<Logger, "error" | "warn" | "info">;
+}
+
+/** Seconds: until a failed backup is tried again; until a job that hangs, as on a lost share, counts as failed. */
+const [retryAfter, longest] = [600, 86_400];
+const week = 7 * 86_400;
+const now = (): number => Math.floor(Date.now() / 1000);
+
+/** @throws USAGE for a location in the data folder */
+export function openBackups({ plan, notary, isDuty, logger }: BackupParts): Backups {
+  const { data } = notary;
+  for (const place of [plan?.location, plan?.keysLocation]) if (place !== undefined) checkOutside(place, data);
+  const waiting = new Set<BackupTask["job"]>();
+  let notBefore = now() + (plan?.firstAfter ?? 60);
+  let child: ChildProcess | undefined;
+  /** A failure that a full disk did not let us note. */
+  let unnoted: BackupState["failure"];
+
+  function due(): number | undefined {
+    if (plan?.every === undefined || !isDuty()) return undefined;
+    const last = readLastBackup(data) ?? 0;
+    return Math.max(notBefore, last > now() ? 0 : last + plan.every); // a time in the future must not stop the backups
+  }
+
+  async function work(stopped: AbortSignal): Promise<void> {
+    if (now() >= (due() ?? Number.POSITIVE_INFINITY)) waiting.add("backup");
+    for (const job of waiting) {
+      if (plan === undefined || stopped.aborted) return;
+      // Once a week, what earlier backups wrote is read again, and replaced if it has decayed.
+      const reread = Math.floor((readLastBackup(data) ?? now()) / week) !== Math.floor(now() / week);
+      const { problem } = await inProcess({ job, options: { ...plan, ...notary, reread } });
+      if (!stopped.aborted) await note(job, problem).finally(() => waiting.delete(job));
+    }
+  }
+
+  async function note(job: BackupTask["job"], problem: string | undefined): Promise<void> {
+    const time = isoTime(now());
+    if (job === "trial") return problem === undefined ? undefined : noteTrial(data, { time, problem });
+    notBefore = now() + Math.min(plan?.every ?? 0, retryAfter);
+    unnoted = problem === undefined ? undefined : { time, message: problem };
+    if (unnoted === undefined) return logger.info("backed up");
+    logger.error({ problem }, "the backup failed");
+    await noteFailure(data, unnoted);
+    unnoted = undefined;
+  }
+
+  function inProcess(task: BackupTask): Promise<BackupAnswer> {
+    const started = fork(new URL("./process.ts", import.meta.url), {
+      stdio: ["ignore", "ignore", "pipe", "ipc"],
+      execArgv: [],
+      serialization: "advanced",
+    });
+    child = started;
+    started.stderr?.on("data", (text: Buffer) => logger.error({ text: String(text) }, task.job));
+    if (started.pid !== undefined) lowerPriority(started.pid);
+    const { promise, resolve } = Promise.withResolvers<BackupAnswer>();
+    const timer = setTimeout(() => {
+      started.kill("SIGKILL");
+      resolve({ problem: "It did not end within a day. Check that the backup's storage answers." });
+    }, longest * 1000);
+    let answer: BackupAnswer = { problem: "Its process ended early. The notary's log may say why." };
+    started.once("message", (last: BackupAnswer) => {
+      answer = last;
+    });
+    started.on("error", ({ message }) => resolve({ problem: `Its process failed: ${message}` }));
+    started.once("close", () => resolve(answer));
+    started.send(task);
+    return promise.finally(() => clearTimeout(timer));
+  }
+
+  const untilDue = (): number => Math.min(60, Math.max(1, (due() ?? Number.POSITIVE_INFINITY) - now())) * 1000;
+  const schedule = plan && every("backing up", untilDue, work, { logger });
+
+  function state(): BackupsState {
+    const [[running], last, next] = [waiting, readLastBackup(data), due()];
+    return {
+      isSetUp: plan !== undefined,
+      ...readBackupState(data),
+      ...(unnoted && { failure: unnoted }),
+      ...(running && { running }),
+      ...(last !== undefined && { last: isoTime(last) }),
+      ...(next !== undefined && { next: isoTime(next) }),
+    };
+  }
+
+  return {
+    state,
+    failure: () => plan && state().failure?.message,
+    start(job) {
+      if (schedule === undefined)
+        throw new AttestryError(
+          "CONFLICT_EXISTS",
+          'No place for backups is set. Set "backupTo" in settings.yaml, and restart.',
+        );
+      if (readLastBackup(data) === undefined) waiting.add("backup");
+      waiting.add(job);
+      void schedule.run();
+      return state();
+    },
+    async close() {
+      const stopping = schedule?.stop();
+      child?.kill("SIGKILL");
+      await stopping;
+    },
+  };
+}

@@ -1,0 +1,64 @@
+/** A trial of a restore: the newest snapshot is restored into a scratch folder, audited and removed. */
+import { rmSync, statfsSync } from "node:fs";
+import { join } from "node:path";
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { makeFolder } from "@attestry/files";
+import { type BackupState, noteTrial } from "../../folder/backup-state.ts";
+import { auditData } from "../audit/data-folder.ts";
+import type { BackupOptions } from "./backup.ts";
+import { chunkLength } from "./files.ts";
+import { lock } from "./lock.ts";
+import { noBackup, openRepository } from "./repository/repository.ts";
+import { listSnapshots, readNewest } from "./repository/snapshot.ts";
+import { restore } from "./restore.ts";
+import { openStoredLog } from "./stored-log.ts";
+
+export type Trial = NonNullable<BackupState["trial"]>;
+
+/** The bytes that a trial leaves free, since the notary may be writing to the same disk. */
+const reserve = 200e6;
+
+/**
+ * Only reads the backup, and may run beside the notary. The result is noted in the data folder.
+ * @throws CONFLICT_LOCKED while another trial runs; as `noteTrial`
+ */
+export async function tryRestore(options: BackupOptions): Promise<Trial> {
+  const scratch = join(options.scratch ?? options.data, "trial.tmp");
+  const copy = join(scratch, "copy");
+  makeFolder(scratch, 0o700);
+  using held = new DisposableStack();
+  held.defer(lock(scratch, "Another trial of a restore is running. Wait until it finishes."));
+  const clear = (): void => rmSync(copy, { recursive: true, force: true });
+  clear();
+  held.defer(clear);
+  const outcome = await restoreAndAudit(options, scratch, copy).catch((error: unknown) => {
+    if (!isAttestryError(error)) throw error;
+    return { problem: error.message };
+  });
+  const trial = { time: `${new Date().toISOString().slice(0, 19)}Z`, ...outcome };
+  await noteTrial(options.data, trial);
+  return trial;
+}
+
+async function restoreAndAudit(options: BackupOptions, scratch: string, copy: string): Promise<Omit<Trial, "time">> {
+  const { location, keysLocation, connectionString, env, passphrase } = options;
+  const where = { location, keysLocation, connectionString, passphrase, ...(env && { env }) };
+  const repository = await openRepository(where, "read");
+  const newest = await readNewest(repository, await listSnapshots(repository));
+  if (newest === undefined) throw noBackup(location);
+  await using live = await openStoredLog(options.data, options.database);
+  if (live.store.origin !== newest.origin)
+    return { problem: `${location} has the backup of another log: ${newest.origin}.` };
+  checkRoom(scratch, newest.files.flatMap(({ chunks }) => chunks).length * chunkLength);
+  const { snapshot, problems } = await restore({ ...where, data: copy, onRecord: () => checkRoom(scratch, 0) });
+  const found = [...problems];
+  for await (const { message } of auditData({ data: copy, passphrase })) if (found.push(message) >= 3) break;
+  return { snapshot: snapshot.number, ...(found.length > 0 && { problem: found.slice(0, 3).join(" ") }) };
+}
+
+function checkRoom(scratch: string, needed: number): void {
+  const { bavail, bsize } = statfsSync(scratch);
+  if (bavail * bsize >= needed + reserve) return;
+  const message = `${scratch} has no room for a copy of the notary. Name a larger folder: "backupScratch" in the settings.`;
+  throw new AttestryError("UNAVAILABLE_STORAGE", message);
+}

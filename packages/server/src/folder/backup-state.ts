@@ -1,0 +1,51 @@
+/** Whether a folder's backups fail, and how the last trial of a restore went: for the status and `attestry doctor`. */
+import { readFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
+import { openObject, parseJson, refusalOf, type Schema, v } from "@attestry/core/internal/schema";
+import { replacePrivateFile } from "../system/private-file.ts";
+
+export const failureName = "backup.failed";
+export const trialName = "restore.trial";
+
+/** Times are RFC 3339. */
+export interface BackupState {
+  /** Why the notary's last own backup failed; absent after any backup without a problem. */
+  readonly failure?: { readonly time: string; readonly message: string };
+  /** The last trial of a restore. Without `problem`, the snapshot was restored and passed an audit. */
+  readonly trial?: { readonly time: string; readonly snapshot?: number; readonly problem?: string };
+}
+
+const failureForm = openObject({ time: v.string(), message: v.string() });
+const trialForm = openObject({
+  time: v.string(),
+  snapshot: v.exactOptional(v.number()),
+  problem: v.exactOptional(v.string()),
+});
+
+/** A note that cannot be read counts as a failure. */
+export function readBackupState(folder: string): BackupState {
+  const failure = read(join(folder, failureName), failureForm, (time, message) => ({ time, message }));
+  const trial = read(join(folder, trialName), trialForm, (time, problem) => ({ time, problem }));
+  return { ...(failure && { failure }), ...(trial && { trial }) };
+}
+
+function read<T>(path: string, form: Schema<T>, damaged: (time: string, why: string) => T): T | undefined {
+  try {
+    return parseJson(readFileSync(path, "utf8"), form, refusalOf("USAGE_FILE", path));
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
+    return damaged(new Date().toISOString(), (error as Error).message);
+  }
+}
+
+/** @param failure undefined ends the failure @throws UNAVAILABLE_STORAGE, USAGE_FILE */
+export function noteFailure(folder: string, failure: BackupState["failure"]): Promise<void> {
+  const path = join(folder, failureName);
+  return failure === undefined ? rm(path, { force: true }) : replacePrivateFile(path, JSON.stringify(failure));
+}
+
+/** @throws UNAVAILABLE_STORAGE, USAGE_FILE */
+export function noteTrial(folder: string, trial: NonNullable<BackupState["trial"]>): Promise<void> {
+  return replacePrivateFile(join(folder, trialName), JSON.stringify(trial));
+}
