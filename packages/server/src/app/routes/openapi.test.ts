@@ -73,7 +73,8 @@ test("the OpenAPI document", async (t) => {
       const answer = await server.fetch(path, init);
       return [answer.status, (decodeCbor(new Uint8Array(await answer.arrayBuffer())) as CborMap).get(-1)];
     };
-    const post = (body: Uint8Array) => ({ method: "POST", headers: { "content-type": "application/cose" }, body });
+    const headers = { "content-type": "application/cose" };
+    const post = (body: Uint8Array) => ({ method: "POST", headers, body: body as BodyInit });
     for (const id of ["99999", "67edbefe"]) assert.deepEqual(await titleOf(`/entries/${id}`), [404, "Not Found"]);
     assert.deepEqual(await titleOf("/.well-known/scitt-keys/x"), [404, "No such key"]);
     assert.deepEqual(await titleOf("/entries", post(Uint8Array.of(1))), [400, "Malformed request"]);
