@@ -241,9 +241,13 @@ async function proposeAgain(tx: Transaction, { register, text: old, time }: Prop
   const { rules: book } = tx;
   const [wanted, { rules, text }] = [parseRules(old), book.current(register)];
   if (wanted.terms !== before.terms || rules.terms !== before.terms) return;
-  const changed = Object.entries(wanted.officials).filter(
-    ([office, parties]) => office !== "keeper" && parties.join() !== before.officials[office]?.join(),
-  );
+  // Only who joins and who leaves carries over, so that the other change is not undone.
+  const changed = Object.entries(wanted.officials).flatMap(([office, parties]) => {
+    const [earlier = [], present = []] = [before.officials[office], rules.officials[office]];
+    if (office === "keeper" || parties.join() === earlier.join()) return [];
+    const staying = present.filter((party) => parties.includes(party) || !earlier.includes(party));
+    return [[office, [...new Set([...staying, ...parties.filter((party) => !earlier.includes(party))])]] as const];
+  });
   const renamed = Object.entries(wanted.names).filter(([party, name]) => name !== before.names[party]);
   const appointed = newVersion(text, rules.version, Object.fromEntries(changed));
   const next = book.prepare(register, withNames(appointed, Object.fromEntries(renamed)));
