@@ -45,6 +45,7 @@ export const commands: readonly Entry[] = [
   { name: "clip", summary: "cut a part out of a recording, with its proof", load: () => import("./commands/clip.ts") },
   { name: "key", summary: "create, import, list and replace keys", load: () => import("./commands/key.ts") },
   { name: "issuer", summary: "manage who may register at a notary", load: () => import("./commands/issuer.ts") },
+  { name: "staff", summary: "invite people, give roles and offices", load: () => import("./commands/staff.ts") },
   { name: "token", summary: "create and revoke tokens, open the portal", load: () => import("./commands/token.ts") },
   { name: "proof", summary: "refresh proof files: add new evidence", load: () => import("./commands/proof.ts") },
   { name: "trust", summary: "make the trust file that an agency publishes", load: () => import("./commands/trust.ts") },

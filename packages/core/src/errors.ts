@@ -91,6 +91,8 @@ export type ErrorCode =
   | "POLICY_FORBIDDEN"
   | "POLICY_CROSS_SITE"
   | "POLICY_SIGN_IN"
+  | "POLICY_PASSKEY_ADDRESS"
+  | "POLICY_LOCK_OUT"
   | "POLICY_RATE"
   | "POLICY_LEDGER"
   | "POLICY_TIME_STAMP"
@@ -217,6 +219,8 @@ export const errorCatalogue: Readonly<Record<ErrorCode, CodeFacts>> = {
   POLICY_FORBIDDEN: usage(403, "None of your roles allows this. Ask an administrator."),
   POLICY_CROSS_SITE: usage(403, "The request did not come from the portal's own page. Reload the page and try again."),
   POLICY_SIGN_IN: usage(403, "The sign-in failed. Start it again; if it fails again, ask an administrator."),
+  POLICY_PASSKEY_ADDRESS: usage(409, "Passkeys need a public address with a host name and HTTPS; the notary has none."),
+  POLICY_LOCK_OUT: usage(409, "Nobody would be left to administer the notary, or to approve a register's changes."),
   POLICY_RATE: {
     status: 429,
     retry: true,

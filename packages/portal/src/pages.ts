@@ -46,6 +46,10 @@ const applicationWords = {
   en: () => import("./words/en/register-application.ts"),
   es: () => import("./words/es/register-application.ts"),
 };
+const staffWords = {
+  en: () => import("./words/en/staff.ts"),
+  es: () => import("./words/es/staff.ts"),
+};
 const recordPath = /^\/registers\/(?<register>[^/]+)\/records\/(?<number>[^/]+)$/;
 const applicationPath = /^\/registers\/(?<register>[^/]+)\/applications\/(?<number>[1-9]\d{0,15})$/;
 const extractPath = /^\/registers\/(?<register>[^/]+)\/extracts\/(?<number>[^/]+)$/;
@@ -121,6 +125,8 @@ const pages: readonly PageEntry[] = [
     en: () => import("./words/en/guards.ts"),
     es: () => import("./words/es/guards.ts"),
   }),
+  page("staff", /^\/staff$/, () => import("./pages/staff/index.tsx"), staffWords),
+  page("staff", /^\/staff\/invitation$/, () => import("./pages/staff/invitation.tsx"), staffWords),
   page("admin", /^\/admin(?:\/(?<section>[a-z]+))?$/, () => import("./pages/admin/index.tsx"), {
     en: () => import("./words/en/admin.ts"),
     es: () => import("./words/es/admin.ts"),

@@ -8,6 +8,12 @@ export interface Session {
   readonly signedIn: boolean;
   readonly name?: string;
   readonly permissions: readonly string[];
+  /** The permissions in each register to which a role is limited. */
+  readonly registers?: readonly { readonly register: string; readonly permissions: readonly string[] }[];
+  /** The key in registers of the passkey that opened the session. */
+  readonly party?: string;
+  /** The origin on which staff sign in with passkeys, if any. */
+  readonly passkeyPage?: string;
   /** The CSRF token. Every request that changes something must send it in the header `x-attestry-csrf`. */
   readonly csrf?: string;
   readonly providers: readonly { readonly id: string; readonly label: string; readonly path: string }[];
@@ -33,7 +39,13 @@ export async function change(session: Session, path: string, body: unknown): Pro
  * Whether the user has one of these permissions. It only decides what is displayed; the notary checks each request
  * itself.
  */
-export function may({ permissions }: Session, ...wanted: readonly string[]): boolean {
+export function may(session: Session, ...wanted: readonly string[]): boolean {
+  return mayIn(session, /^\/registers\/([^/]+)/.exec(location.pathname)?.[1], ...wanted);
+}
+
+/** As `may`, which asks about the register of the open page, for another register. */
+export function mayIn(session: Session, register: string | undefined, ...wanted: readonly string[]): boolean {
+  const { permissions } = session.registers?.find((one) => one.register === register) ?? session;
   return wanted.some((permission) => permissions.includes(permission));
 }
 

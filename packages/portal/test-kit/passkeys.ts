@@ -1,12 +1,15 @@
 /** People with phones that have passkeys: Chromium's virtual authenticator (Web Authentication §11). */
 import assert from "node:assert/strict";
-import { generateKeyPairSync, type KeyObject, randomBytes } from "node:crypto";
+import { generateKeyPairSync, type KeyObject } from "node:crypto";
 import type { TestContext } from "node:test";
 import { partyOf, signApproval } from "@attestry/core/register";
 import type { Page } from "playwright-core";
 import { signerOf } from "../../server/test-kit/notary.ts";
 import type { Person } from "../../server/test-kit/register.ts";
+import { addAuthenticator } from "./authenticator.ts";
 import { type OpenOptions, openPage } from "./browser.ts";
+
+export { addAuthenticator } from "./authenticator.ts";
 
 export interface PhoneOptions extends OpenOptions {
   /** A passkey (P-256) that was synced from another device. */
@@ -23,46 +26,6 @@ export async function openPhone(
   assert.ok(page);
   await (await addAuthenticator(page)).hold(passkey);
   return page;
-}
-
-export interface Authenticator {
-  /** Replaces the authenticator's passkeys with this one, or removes them all. */
-  hold(passkey: KeyObject | undefined): Promise<void>;
-  /** The private key of the authenticator's first passkey: PKCS #8, in base64. */
-  privateKey(): Promise<string>;
-}
-
-/** Gives the open page an authenticator whose user always confirms. */
-export async function addAuthenticator(page: Page): Promise<Authenticator> {
-  const device = await page.context().newCDPSession(page);
-  await device.send("WebAuthn.enable");
-  const { authenticatorId } = await device.send("WebAuthn.addVirtualAuthenticator", {
-    options: {
-      protocol: "ctap2",
-      transport: "internal",
-      hasResidentKey: true,
-      hasUserVerification: true,
-      isUserVerified: true,
-      automaticPresenceSimulation: true,
-    },
-  });
-  return {
-    async hold(passkey) {
-      await device.send("WebAuthn.clearCredentials", { authenticatorId });
-      if (passkey === undefined) return;
-      const credential = {
-        credentialId: randomBytes(16).toString("base64"),
-        isResidentCredential: true,
-        rpId: new URL(page.url()).hostname,
-        privateKey: passkey.export({ type: "pkcs8", format: "der" }).toString("base64"),
-        userHandle: randomBytes(16).toString("base64"),
-        signCount: 1,
-      };
-      await device.send("WebAuthn.addCredential", { authenticatorId, credential });
-    },
-    privateKey: async () =>
-      (await device.send("WebAuthn.getCredentials", { authenticatorId })).credentials[0]?.privateKey ?? "",
-  };
 }
 
 /** A person whose passkey can sign both in the browser and directly in the test. */

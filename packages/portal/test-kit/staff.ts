@@ -26,7 +26,7 @@ export async function sessionAt(
 ): Promise<Pick<OpenOptions, "storageState">> {
   const id = randomBytes(32).toString("base64url");
   const session = { key: hashSecret(id), name, roles: roles.join(" "), provider: null, started_at: at, seen_at: at };
-  await openSealed(sessionRows, server.access.sources).add(session);
+  await openSealed(sessionRows, server.access.sources).add({ ...session, id_token: null });
   const { hostname } = new URL(server.url);
   const cookie = { name: "attestry-session", value: id, domain: hostname, path: "/", expires: -1 };
   return { storageState: { cookies: [{ ...cookie, httpOnly: true, secure: false, sameSite: "Lax" }], origins: [] } };

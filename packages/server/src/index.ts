@@ -1,5 +1,6 @@
 /** `@attestry/server`: the notary and the witness, to run or to embed. */
 
+export { passkeyAddress } from "./access/people/address.ts";
 export { cordaLedger } from "./anchoring/corda.ts";
 export {
   type EvmLedgerSettings,

@@ -3,6 +3,7 @@ import { accessScenarios } from "./access.ts";
 import { guardScenarios } from "./guard.ts";
 import { logScenarios } from "./log.ts";
 import { registerScenarios } from "./register.ts";
+import { staffScenarios } from "./staff.ts";
 import type { Scenario } from "./trial.ts";
 import { vaultScenarios } from "./vault.ts";
 
@@ -10,6 +11,7 @@ import { vaultScenarios } from "./vault.ts";
 export const scenarios: Readonly<Record<string, Scenario>> = {
   ...logScenarios,
   ...accessScenarios,
+  ...staffScenarios,
   ...vaultScenarios,
   ...guardScenarios,
   ...registerScenarios,
@@ -37,6 +39,7 @@ export const sendingNoChange: readonly string[] = [
   ...below("proof", "absence check export refresh"),
   ...below("register", "disclose export find mine show steps work"),
   ...below("renew", "files key"),
+  ...below("staff", "list"),
   ...below("token", "list"),
   ...below("trust", "export new show"),
   ...below("vault", "classes list"),

@@ -776,7 +776,7 @@ export interface PortalSession {
   readonly id: string;
   readonly name: string;
   readonly roles: readonly string[];
-  /** Id of the OpenID provider; absent for the one-time link */
+  /** Id of the OpenID provider, or `passkey`; absent for the one-time link */
   readonly provider?: string;
   /** True for the session that makes the request */
   readonly isOwn?: boolean;
@@ -976,6 +976,47 @@ export interface RulesProposal {
   readonly proposedAt: string;
   /** ISO 8601 */
   readonly until: string;
+}
+
+/** A link that works once; it is not shown again */
+export interface StaffInvitation {
+  readonly link: string;
+  /** ISO 8601 */
+  readonly expiresAt: string;
+  readonly person: StaffMember;
+}
+
+/** A person who signs in with a passkey */
+export interface StaffMember {
+  readonly id: string;
+  readonly name: string;
+  /** `expired`: no passkey, and no link that works */
+  readonly state: "invited" | "expired" | "active" | "left";
+  /** Such as "creator", or "registrar:land" for one register */
+  readonly roles: readonly string[];
+  /** The thumbprint of their passkey */
+  readonly party?: string;
+  readonly offices: readonly StaffOffice[];
+  /** The names of the tokens that end when they leave */
+  readonly tokens: readonly string[];
+  /** ISO 8601 */
+  readonly addedAt: string;
+  /** ISO 8601 */
+  readonly expiresAt?: string;
+  /** ISO 8601 */
+  readonly leftAt?: string;
+}
+
+/** An office that a person's present or former passkey holds, or is proposed for */
+export interface StaffOffice {
+  readonly register: string;
+  readonly office: string;
+  /** 32 bytes, lower-case hexadecimal */
+  readonly party: string;
+  /** `joining` and `leaving` await approval. `stale`: a former passkey holds it, and no removal is proposed */
+  readonly state: "held" | "joining" | "leaving" | "stale";
+  /** Whether no change of the register's offices can be approved without this key */
+  readonly isNeeded: boolean;
 }
 
 /** The log's keys, size and health */

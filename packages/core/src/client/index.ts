@@ -27,6 +27,13 @@ export { createRegisterDataClient, type RegisterDataClient } from "./register-da
 export type { NewCourtOrder, SignedAnswer } from "./register-resources.ts";
 export type { HistorySpan, NotaryStatus } from "./resources.ts";
 export {
+  createStaffClient,
+  type OfficeChange,
+  type SignWithPasskey,
+  type StaffClient,
+  signInHash,
+} from "./staff-client.ts";
+export {
   createVaultClient,
   type NewUpload,
   type ObjectQuery,

@@ -104,6 +104,11 @@ export function Header(): VNode {
             ))}
         </nav>
         {session?.signedIn === true && <Person session={session} />}
+        {session?.signedIn === false && (
+          <div class="site-header__person">
+            <a href="/staff">{words.forStaff}</a>
+          </div>
+        )}
       </div>
       <UnderWay />
       {(session?.signedIn === true || page === "status") && (

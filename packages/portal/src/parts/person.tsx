@@ -18,10 +18,10 @@ export function Person({ session }: { readonly session: Session }): VNode {
   };
   return (
     <div class="site-header__person">
-      <span>
+      <a href="/staff">
         <span class="usa-sr-only">{words.signedInAs} </span>
         {session.name}
-      </span>
+      </a>
       {session.csrf !== undefined && (
         <button type="button" onClick={signOut}>
           {words.signOut}

@@ -2,6 +2,8 @@
 import type { VNode } from "preact";
 import type { Session } from "../session.ts";
 import { useShell } from "../shell.ts";
+import { useAction } from "../use-action.ts";
+import { Failure } from "./failure.tsx";
 
 /** @param text who the page is for, and who needs no account */
 export function SignIn({ text, session }: { readonly text: string; readonly session: Session }): VNode {
@@ -21,6 +23,7 @@ export function SignIn({ text, session }: { readonly text: string; readonly sess
           </a>
         </p>
       ))}
+      {session.passkeyPage !== named && <WithPasskey session={session} />}
       <p>
         {words.signIn.local} <code>attestry token link</code>
       </p>
@@ -30,5 +33,32 @@ export function SignIn({ text, session }: { readonly text: string; readonly sess
         </p>
       )}
     </section>
+  );
+}
+
+function WithPasskey({ session }: { readonly session: Session }): VNode | null {
+  const words = useShell().words.signIn;
+  const { busy, error, run } = useAction();
+  const { passkeyPage } = session;
+  if (passkeyPage === undefined) return null;
+  if (passkeyPage !== location.origin)
+    return (
+      <p>
+        {words.passkeyAt} <a href={passkeyPage + location.pathname + location.search}>{passkeyPage}</a>
+      </p>
+    );
+  async function signIn(): Promise<void> {
+    await (await import("../passkey-sign-in.ts")).signIn(session);
+    location.reload();
+  }
+  return (
+    <>
+      {error && <Failure words={words} error={error} />}
+      <p>
+        <button type="button" class="usa-button" disabled={busy} onClick={() => run(signIn)}>
+          {words.passkey}
+        </button>
+      </p>
+    </>
   );
 }

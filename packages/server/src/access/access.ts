@@ -26,6 +26,8 @@ import { openLateEndings } from "./late-endings.ts";
 import { createLocalLinks, createSharedLinks } from "./links.ts";
 import { startMarkWriter } from "./mark-writer.ts";
 import { type NotaryIssuer, openNotaryIssuer } from "./notary-issuer.ts";
+import { type Challenges, createChallenges } from "./people/challenge.ts";
+import { createPeople, type People } from "./people/people.ts";
 import { openProvider } from "./provider.ts";
 import { type ActionLog, createActionLog } from "./record-action.ts";
 import { type AccessTables, accessSchema } from "./schema.ts";
@@ -41,6 +43,9 @@ export interface Access {
   readonly identify: Identify;
   readonly credentials: Credentials;
   readonly sessions: Sessions;
+  /** The staff who sign in with passkeys. */
+  readonly people: People;
+  readonly challenges: Challenges;
   /** Enrollment codes for devices. */
   readonly invitations: Invitations;
   readonly enrollment: Enrollment;
@@ -166,7 +171,8 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
   const adminFile = { path: folder.adminToken, token: adminToken };
   const admin = await openAdminTokens({ ...adminFile, issuer: ownIssuer, late, catchUp: history, peers, logger });
   const credentials = createCredentials({ store, sources, checkCurrent, actions, now });
-  const sessions = createSessions({ store, sources, checkCurrent, actions, late, now });
+  const people = createPeople({ sources, actions, credentials, checkCurrent, now });
+  const sessions = createSessions({ store, sources, checkCurrent, actions, late, people, now });
   const invitations = createInvitations(store, sources);
   const links = isShared ? createSharedLinks({ invitations, late, now, logger }) : createLocalLinks(now);
   const address: PublicAddress = { publicUrl };
@@ -184,6 +190,8 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
     identify,
     credentials,
     sessions,
+    people,
+    challenges: createChallenges(ownIssuer, now),
     invitations,
     enrollment,
     loggedClasses: () => new Map([...(known?.expected.classes ?? [])].map(([name, one]) => [name, one.retention])),

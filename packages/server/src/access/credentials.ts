@@ -16,10 +16,9 @@ import type { HistorySources } from "./collections/recorded.ts";
 import type { ActionLog } from "./record-action.ts";
 import { isRole, localPrincipal, type Principal, type Role } from "./roles.ts";
 import { hashSecret, newSecret } from "./secrets.ts";
-import { useInterval } from "./sessions.ts";
 import { toCredential } from "./sql-store.ts";
 import { stateEnding } from "./state/endings.ts";
-import type { AccessStore, Credential, Invitation } from "./store.ts";
+import { type AccessStore, type Credential, type Invitation, useInterval } from "./store.ts";
 
 export interface NewCredential {
   /** 1 to 64 letters, digits, dots, dashes, underscores and inner spaces. */

@@ -7,7 +7,7 @@ import { AttestryError, type ErrorCode, isAttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { logRefusals } from "../http/security-hook.ts";
 import type { Identify } from "./identify.ts";
-import { can, type Permission, type Principal } from "./roles.ts";
+import { can, inRegister, type Permission, type Principal } from "./roles.ts";
 
 declare module "fastify" {
   interface FastifyContextConfig {
@@ -35,7 +35,7 @@ export function addAccessHook(app: FastifyInstance, identify: Identify): void {
     if (permission === undefined && !showsSomething(request)) return done();
     identify(request)
       .then((principal) => {
-        request.principal = principal;
+        request.principal = principal && inRegister(principal, (request.params as { register?: string }).register);
         if (permission !== undefined) checkPermission(request, permission);
       })
       .catch((error: unknown) => {
@@ -43,7 +43,7 @@ export function addAccessHook(app: FastifyInstance, identify: Identify): void {
         // may add an authorization of another scheme.
         if (permission === undefined && !hasToken(request)) {
           if (request.headers.authorization === undefined) request.unidentified = error;
-          return logRefusals(request, [error]);
+          return isArrival(request, error) ? undefined : logRefusals(request, [error]);
         }
         logRefusal(request, permission, error);
         throw error;
@@ -71,6 +71,13 @@ export function principalIfAny(request: Pick<FastifyRequest, "principal" | "unid
   // Another site's page is a stranger, whoever uses the browser.
   if (error === undefined || (isAttestryError(error) && error.code === "POLICY_CROSS_SITE")) return principal;
   throw error;
+}
+
+/** Whether the user has followed a link from another site, as on the way back from a sign-in provider. */
+function isArrival({ method, headers }: FastifyRequest, error: unknown): boolean {
+  const isPage =
+    method === "GET" && headers["sec-fetch-mode"] === "navigate" && headers["sec-fetch-dest"] === "document";
+  return isPage && isAttestryError(error) && error.code === "POLICY_CROSS_SITE";
 }
 
 const hasToken = ({ headers }: FastifyRequest): boolean => /^Bearer(\s|$)/i.test(headers.authorization ?? "");

@@ -1,8 +1,11 @@
 // Signing in through a real OpenID provider, as a browser does it, and attacks by a malicious provider or visitor.
 import assert from "node:assert/strict";
 import { generateKeyPairSync } from "node:crypto";
-import { writeFileSync } from "node:fs";
+import { once } from "node:events";
+import { readFileSync, writeFileSync } from "node:fs";
+import { get } from "node:http";
 import { join } from "node:path";
+import { json } from "node:stream/consumers";
 import { type TestContext, test } from "node:test";
 import { pino } from "pino";
 import { type Browser, createBrowser } from "../../test-kit/access/browser.ts";
@@ -35,12 +38,24 @@ interface SceneOptions extends Partial<ServeOptions> {
   readonly more?: readonly object[];
   readonly keyPem?: string;
   readonly clock?: () => number;
+  /** The notary's host name at the provider. */
+  readonly host?: string;
+  readonly publicUrl?: string;
 }
 
 /** Starts a notary with the provider `agency`, and with any providers in `more`. */
 async function createScene(
   t: TestContext,
-  { provider = {}, client = {}, more = [], keyPem = "", clock = Date.now, ...serve }: SceneOptions = {},
+  {
+    provider = {},
+    client = {},
+    more = [],
+    keyPem = "",
+    clock = Date.now,
+    host = "127.0.0.1",
+    publicUrl,
+    ...serve
+  }: SceneOptions = {},
 ): Promise<Scene> {
   const openId = await startOpenId(t);
   const data = temporaryFolder(t);
@@ -63,12 +78,12 @@ async function createScene(
   );
   const log: string[] = [];
   const logger = pino({ level: "info" }, { write: (line: string) => void log.push(line) });
-  const server = await startTestServer(t, { data, logger, clock });
+  const server = await startTestServer(t, { data, logger, clock, ...(publicUrl && { publicUrl }) });
   const registered = {
     client_id: "notary",
     client_secret: secret,
     token_endpoint_auth_method: "client_secret_post",
-    redirect_uris: [`${server.url}/auth/agency/callback`],
+    redirect_uris: [`${server.url.replace("127.0.0.1", host)}/auth/agency/callback`],
     post_logout_redirect_uris: [`${server.url}/`],
     ...client,
   };
@@ -150,6 +165,11 @@ test("a refused or role-less sign-in fails with a reason", async (t) => {
   assert.equal((await session()).signedIn, false);
   assert.ok(log.some((line) => line.includes("access_denied") && line.includes("POLICY_SIGN_IN")));
   assert.ok(log.some((line) => line.includes("agency:bo@kent.example has no role")));
+  assert.match(JSON.parse(refusalIn(log)).why, /the claim "groups" has \["Softball",.* given to \["Clerks","Admins"\]/);
+  openId.account = { sub: "19", email: "cy@kent.example" };
+  const other = { ...scene, browser: createBrowser() };
+  await other.browser.fetch((await comeBack(other)).href);
+  assert.match(JSON.parse(refusalIn(log)).why, /no claim "groups" came .* only .*email/);
 });
 
 test("an unverified e-mail address is ignored", async (t) => {
@@ -361,7 +381,39 @@ test("signing out ends the session and redirects to the provider's sign-out", as
   const next = new URL(((await answer.json()) as { next: string }).next);
   assert.equal(next.origin, openId.issuer);
   assert.equal(next.searchParams.get("post_logout_redirect_uri"), `${server.url}/`);
+  const [, claims = ""] = next.searchParams.get("id_token_hint")?.split(".") ?? [];
+  assert.equal(JSON.parse(Buffer.from(claims, "base64url").toString()).sub, "27");
+  for (const file of ["access.db", "access.db-wal"]) assert.ok(!readFileSync(join(server.data, file)).includes(claims));
   assert.equal((await session()).signedIn, false);
   browser.setCookie(server.url, "attestry-session", kept);
   assert.equal((await session()).signedIn, false, "the id is dead, not only the cookie");
+});
+
+test("arriving from another site is no refusal, but that site's own request is", async (t) => {
+  const scene = await createScene(t);
+  const { openId, browser, server } = scene;
+  openId.account = { sub: "29", groups: ["Clerks"] };
+  await browser.fetch((await comeBack(scene)).href);
+  const cookie = `attestry-session=${browser.cookies(server.url).get("attestry-session")?.value}`;
+  const refusalsAfter = async (mode: string, dest: string): Promise<number> => {
+    const headers = { cookie, "sec-fetch-site": "cross-site", "sec-fetch-mode": mode, "sec-fetch-dest": dest };
+    const [response] = await once(get(`${server.url}/v1/session`, { headers }), "response"); // fetch sets its own mode
+    assert.partialDeepStrictEqual(await json(response), { signedIn: false });
+    return readFileSync(join(server.data, "security.log"), "utf8").split("POLICY_CROSS_SITE").length - 1;
+  };
+  assert.equal(await refusalsAfter("navigate", "document"), 0);
+  assert.equal(await refusalsAfter("navigate", "iframe"), 1);
+  assert.equal(await refusalsAfter("cors", "empty"), 2);
+});
+
+test("a sign-in moves to the address that the provider knows", async (t) => {
+  const { server, openId, browser } = await createScene(t, { host: "localhost" });
+  openId.account = { sub: "30", groups: ["Clerks"] };
+  const home = server.url.replace("127.0.0.1", "localhost");
+  const { url } = await browser.follow(`${server.url}/auth/agency/login?to=/vault`, (next) => next === `${home}/vault`);
+  assert.deepEqual([url, browser.cookies(home).has("attestry-session")], [`${home}/vault`, true]);
+
+  const named = await createScene(t, { publicUrl: "https://notary.example.gov" });
+  const { headers } = await named.browser.fetch(`${named.server.url}/auth/agency/login`);
+  assert.equal(headers.get("location"), "https://notary.example.gov/auth/agency/login?to=%2F&moved=1");
 });

@@ -22,8 +22,8 @@ export interface Checks {
 /** The user's identity according to the provider, with our field names. */
 export interface SignedIn {
   readonly name: string;
-  /** May be empty. */
   readonly roles: readonly Role[];
+  readonly idToken?: string | undefined;
 }
 
 export interface Provider {
@@ -33,15 +33,29 @@ export interface Provider {
   startUrl(checks: Checks, redirectUri: string): Promise<string>;
   /**
    * Exchanges the code in the address that the browser returned to.
-   * @throws POLICY_SIGN_IN when any check fails, with `data.why` for the server's log; UNAVAILABLE_SIGN_IN
+   * @throws POLICY_SIGN_IN when any check fails and POLICY_FORBIDDEN for a user without a role, each with `data.why`
+   *   for the server's log; UNAVAILABLE_SIGN_IN
    */
   finish(cameBackTo: URL, checks: Checks): Promise<SignedIn>;
   /** The address for signing out at the provider too; undefined when it has none, or cannot be reached. */
-  endUrl(returnTo: string): Promise<string | undefined>;
+  endUrl(returnTo: string, idToken: string | undefined): Promise<string | undefined>;
 }
 
 /** Time-out of the provider's answers in seconds. */
 const patience = 10;
+/** Servers refuse longer addresses, and the sign-out would then fail. */
+const longestHint = 3500;
+
+/**
+ * Whether the provider rejects an authorization request itself, as it must if it does not know the redirect URI
+ * (RFC 6749 §4.1.2.1). A provider that cannot be asked rejects nothing.
+ */
+export async function isRejected(startUrl: string): Promise<boolean> {
+  const request = { redirect: "manual", signal: AbortSignal.timeout(patience * 1000) } as const;
+  const response = await fetch(startUrl, request).catch(() => undefined); // harmless: optional
+  await response?.body?.cancel();
+  return response?.status === 400;
+}
 
 /**
  * Reads the client's secret or key; the provider is contacted later.
@@ -92,14 +106,16 @@ export async function openProvider(config: ProviderConfig, folder: string): Prom
         const has = wanted.every((name) => Object.hasOwn(claims, name));
         const missing = !has && at.serverMetadata().userinfo_endpoint !== undefined;
         const more = missing ? await client.fetchUserInfo(at, tokens.access_token, claims.sub) : {};
-        return whoIs({ ...more, ...claims }, config);
+        return { ...whoIs({ ...more, ...claims }, config), idToken: tokens.id_token };
       }),
 
-    async endUrl(returnTo: string): Promise<string | undefined> {
+    async endUrl(returnTo, idToken): Promise<string | undefined> {
       try {
         const { client, at } = await opened();
         if (at.serverMetadata().end_session_endpoint === undefined) return undefined;
-        return client.buildEndSessionUrl(at, { post_logout_redirect_uri: returnTo }).href;
+        // RP-Initiated Logout 1.0 §2: without the hint the provider asks the user to confirm.
+        const hint = idToken === undefined || idToken.length > longestHint ? {} : { id_token_hint: idToken };
+        return client.buildEndSessionUrl(at, { post_logout_redirect_uri: returnTo, ...hint }).href;
       } catch {
         return undefined; // harmless: optional
       }
@@ -222,5 +238,16 @@ function whoIs(claims: Claims, config: ProviderConfig): SignedIn {
   const found = values.flatMap((value) =>
     typeof value === "string" && Object.hasOwn(config.roles, value) ? (config.roles[value] ?? []) : [],
   );
-  return { name: `${config.id}:${name}`, roles: [...new Set(found)] };
+  const user = `${config.id}:${name}`;
+  if (found.length > 0) return { name: user, roles: [...new Set(found)] };
+  const why = `${user} has no role: ${describeClaim(claims, claim(config.roleClaim), config)}`;
+  throw new AttestryError("POLICY_FORBIDDEN", undefined, { data: { why } });
+}
+
+/** Why the claim gives no role, so that the operator can tell a missing mapper from a wrong name. */
+function describeClaim(claims: Claims, value: unknown, { roleClaim, roles }: ProviderConfig): string {
+  if (value !== undefined)
+    return `the claim "${roleClaim}" has ${JSON.stringify(value).slice(0, 120)}, and roles are given to ${JSON.stringify(Object.keys(roles))}`;
+  if (Object.hasOwn(claims, roleClaim)) return `the claim "${roleClaim}" is not verified`;
+  return `no claim "${roleClaim}" came (no mapper for it, or the user is in no group), only ${Object.keys(claims).join(" ")}`;
 }

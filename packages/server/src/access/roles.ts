@@ -89,6 +89,14 @@ export interface Principal {
   /** How they authenticated. `local`: with the token in the data folder. */
   readonly kind: "token" | "certificate" | "session" | "local";
   readonly roles: ReadonlySet<Role>;
+  /** Roles that count only in one register. */
+  readonly limited?: readonly { readonly role: Role; readonly register: string }[];
+}
+
+/** The principal with the roles that count in a request about that register. */
+export function inRegister(principal: Principal, register: string | undefined): Principal {
+  const more = principal.limited?.filter((one) => one.register === register).map(({ role }) => role) ?? [];
+  return more.length === 0 ? principal : { ...principal, roles: new Set([...principal.roles, ...more]) };
 }
 
 /** Whether any of the principal's roles has the permission. */

@@ -22,6 +22,7 @@ export interface AccessTables {
     provider: string | null;
     started_at: number;
     seen_at: number;
+    id_token: string | null;
     seal: string | null;
   };
   programs: { name: string; salt: string; key: string };
@@ -33,6 +34,18 @@ export interface AccessTables {
     failed_at: number | null;
     failed_with: number | null;
     seal: string | null;
+  };
+  people: {
+    id: string;
+    name: string;
+    roles: string;
+    party: string | null;
+    former_parties: string;
+    invitation: string | null;
+    invited_by: string | null;
+    expires_at: number | null;
+    added_at: number;
+    left_at: number | null;
   };
   actions: { sequence: Generated<number>; event: Uint8Array; entry_index: number | null };
   invitations: { key: string; name: string; by: string; kind: string; expires_at: number; seal: string | null };
@@ -133,6 +146,25 @@ async function addPrograms({ createTable }: Migrator): Promise<void> {
   });
 }
 
+async function addPeople({ createTable, addColumn }: Migrator): Promise<void> {
+  await createTable("people", {
+    columns: {
+      id: "id",
+      name: "name",
+      roles: "long",
+      "party?": "id",
+      former_parties: "long",
+      "invitation?": "id",
+      "invited_by?": "id",
+      "expires_at?": "integer",
+      added_at: "integer",
+      "left_at?": "integer",
+    },
+    key: ["id"],
+  });
+  await addColumn("sessions", "id_token", "long");
+}
+
 const may = ["UPDATE", "DELETE"] as const;
 
 export const accessSchema: Schema<AccessTables> = {
@@ -148,6 +180,7 @@ export const accessSchema: Schema<AccessTables> = {
     programs: { may, sharedName: "access_program" },
     webhooks: { may, sharedName: "access_webhook" },
     webhook_progress: { may, sharedName: "access_webhook_progress" },
+    people: { may: ["UPDATE"], sharedName: "access_person" },
   },
   migrations: [
     { up: createTables },
@@ -155,5 +188,6 @@ export const accessSchema: Schema<AccessTables> = {
     { up: addSeals },
     { up: allowSameNames, isOptionalForReaders: true },
     { up: addPrograms, isOptionalForReaders: true },
+    { up: addPeople, isOptionalForReaders: true },
   ],
 };

@@ -1,5 +1,5 @@
 /** Random secrets that are shown once, and stored only as a hash: API tokens, session ids, one-time codes. */
-import { createHmac, hash, randomBytes, timingSafeEqual } from "node:crypto";
+import { createCipheriv, createDecipheriv, createHmac, hash, randomBytes, timingSafeEqual } from "node:crypto";
 
 /** 32 random bytes as base64url: 43 characters. */
 export function newSecret(): string {
@@ -20,4 +20,23 @@ export function matcherOf(secret: string): (given: string) => boolean {
 /** Derives a second secret for one purpose. The original secret cannot be computed from the result. */
 export function deriveSecret(secret: string, purpose: string): string {
   return createHmac("sha256", secret).update(purpose).digest("base64url");
+}
+
+const keyOf = (secret: string): Buffer => Buffer.from(deriveSecret(secret, "encryption"), "base64url");
+const [nonceLength, tagLength] = [12, 16];
+
+/** Encrypts a text for whoever has the secret: AES-256-GCM, as nonce, tag and ciphertext in base64url. */
+export function encryptFor(secret: string, text: string): string {
+  const nonce = randomBytes(nonceLength);
+  const cipher = createCipheriv("aes-256-gcm", keyOf(secret), nonce);
+  const body = Buffer.concat([cipher.update(text), cipher.final()]);
+  return Buffer.concat([nonce, cipher.getAuthTag(), body]).toString("base64url");
+}
+
+/** @throws if `encryptFor` did not make it with this secret */
+export function decryptFor(secret: string, encrypted: string): string {
+  const bytes = Buffer.from(encrypted, "base64url");
+  const decipher = createDecipheriv("aes-256-gcm", keyOf(secret), bytes.subarray(0, nonceLength));
+  decipher.setAuthTag(bytes.subarray(nonceLength, nonceLength + tagLength));
+  return Buffer.concat([decipher.update(bytes.subarray(nonceLength + tagLength)), decipher.final()]).toString();
 }

@@ -4,16 +4,19 @@
  */
 
 import { AttestryError } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { openSealed } from "../log/state/sealed.ts";
 import type { RunningSources } from "./collections/recorded.ts";
 import { sessionRows } from "./collections/sealed.ts";
 import type { LateEnding, LateEndings } from "./late-endings.ts";
+import type { People } from "./people/people.ts";
+import { type Person, principalOfPerson } from "./people/person.ts";
 import type { ActionLog } from "./record-action.ts";
 import type { Principal, Role } from "./roles.ts";
-import { deriveSecret, hashSecret, newSecret } from "./secrets.ts";
+import { decryptFor, deriveSecret, encryptFor, hashSecret, newSecret } from "./secrets.ts";
 import { toSession } from "./sql-store.ts";
-import { stateEnding } from "./state/endings.ts";
-import type { AccessStore, Session } from "./store.ts";
+import { readEnding, stateEnding } from "./state/endings.ts";
+import { type AccessStore, type Session, useInterval } from "./store.ts";
 
 /** The idle time-out and the maximum age, in seconds. */
 const sessionLimits: { readonly idle: number; readonly absolute: number } = {
@@ -21,21 +24,34 @@ const sessionLimits: { readonly idle: number; readonly absolute: number } = {
   absolute: 12 * 60 * 60,
 };
 
-/** The minimum number of seconds between two updates of a session's or token's last use. */
-export const useInterval = 60;
-
 export interface LiveSession {
   readonly principal: Principal;
   /** The token that state-changing requests must send in `x-attestry-csrf`. */
   readonly csrf: string;
+  /** The OpenID provider, and the ID token that it wants back when the user signs out. */
   readonly provider: string | undefined;
+  idToken(): string | undefined;
+  /** Set for a member of staff. */
+  readonly person: Person | undefined;
   /** When the session ends even if it is in use; seconds of Unix time. */
   readonly endsAt: number;
 }
 
+export interface SessionUser {
+  readonly name: string;
+  readonly roles: readonly Role[];
+  readonly provider?: string;
+  readonly idToken?: string | undefined;
+}
+
 export interface Sessions {
   /** Starts a session under a new id, and returns the id. */
-  start(who: { readonly name: string; readonly roles: readonly Role[]; readonly provider?: string }): Promise<string>;
+  start(who: SessionUser): Promise<string>;
+  /**
+   * Starts a session that has the person's present roles, for as long as they have this passkey.
+   * @throws POLICY_SIGN_IN if there is or was a session with that id
+   */
+  startFor(person: Person, id: string): Promise<void>;
   /** The session with that id, if it has not ended; resets its inactivity. */
   find(id: string): Promise<LiveSession | undefined>;
   /** Signs out. If the log refuses entries, the end is recorded later. */
@@ -53,6 +69,7 @@ export interface SessionsParts {
   readonly checkCurrent: ((sessionStart: number) => Promise<void>) | undefined;
   readonly actions: ActionLog;
   readonly late: LateEndings;
+  readonly people: Pick<People, "read">;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
 }
@@ -65,11 +82,32 @@ export function sessionEnding(who: LateEnding["who"], { key, name, startedAt }: 
   return { what: `session ${key}`, action: "session-ended", who: { name: who.name, kind: who.kind }, facts, time };
 }
 
-export function createSessions({ store, sources, checkCurrent, actions, late, now }: SessionsParts): Sessions {
+/** No provider's id has a space. */
+const passkeyOf = ({ id, party }: Person): string => `passkey ${id} ${party}`;
+
+export function createSessions({ store, sources, checkCurrent, actions, late, people, now }: SessionsParts): Sessions {
   const rows = openSealed(sessionRows, sources);
-  const rowOf = ({ key, name, roles, provider, startedAt, seenAt }: Session) => {
-    return { key, name, roles: roles.join(" "), provider: provider ?? null, started_at: startedAt, seen_at: seenAt };
+  const rowOf = ({ key, name, roles, provider, idToken, startedAt, seenAt }: Session) => {
+    const times = { started_at: startedAt, seen_at: seenAt };
+    return { key, name, roles: roles.join(" "), provider: provider ?? null, id_token: idToken ?? null, ...times };
   };
+
+  async function add(id: string, { name, roles, provider, idToken }: SessionUser): Promise<void> {
+    const at = now();
+    await store.removeOldSessions(at - sessionLimits.idle, at - sessionLimits.absolute);
+    const session = { key: hashSecret(id), name, roles, provider, startedAt: at, seenAt: at };
+    await rows.add(rowOf({ ...session, ...(idToken !== undefined && { idToken: encryptFor(id, idToken) }) }));
+  }
+
+  /** Who uses the session; undefined if it has ended. */
+  async function userOf(session: Session): Promise<{ principal: Principal; person?: Person } | undefined> {
+    if (!isLive(session)) return undefined;
+    const [, id] = session.provider?.split(" ") ?? [];
+    if (id === undefined) return { principal: principalOf(session) };
+    const person = await people.read(id);
+    if (person === undefined || passkeyOf(person) !== session.provider) return undefined;
+    return { principal: principalOfPerson(person), person };
+  }
 
   async function read(key: string): Promise<Session | undefined> {
     if (checkCurrent !== undefined) await sources.history(); // another notary may have recorded the session's end
@@ -82,24 +120,35 @@ export function createSessions({ store, sources, checkCurrent, actions, late, no
     !late.has(`session ${key}`) && now() < startedAt + sessionLimits.absolute && now() < seenAt + sessionLimits.idle;
 
   return {
-    async start({ name, roles, provider }): Promise<string> {
-      const at = now();
-      await store.removeOldSessions(at - sessionLimits.idle, at - sessionLimits.absolute);
+    async start(who): Promise<string> {
       const id = newSecret();
-      await rows.add(rowOf({ key: hashSecret(id), name, roles, provider, startedAt: at, seenAt: at }));
+      await add(id, who);
       return id;
+    },
+
+    async startFor(person, id): Promise<void> {
+      const used = new AttestryError("POLICY_SIGN_IN", undefined, { data: { why: "the challenge was used before" } });
+      const what = `session ${hashSecret(id)}` as const;
+      if (late.has(what) || (await readEnding(sources.own, what)) !== undefined) throw used;
+      // The row has no roles, so that an earlier version, which does not look at the person, allows nothing.
+      const adding = add(id, { name: person.name, roles: [], provider: passkeyOf(person) }).then(() => true);
+      if (!(await adding.catch(fallbackIf(hasCode("CONFLICT_EXISTS"), false)))) throw used;
     },
 
     async find(id: string): Promise<LiveSession | undefined> {
       const key = hashSecret(id);
       const session = await read(key);
-      if (session === undefined || !isLive(session)) return undefined;
-      const { provider, startedAt, seenAt } = session;
+      const { principal, person } = (session && (await userOf(session))) ?? {};
+      if (session === undefined || principal === undefined) return undefined;
+      const { provider: by, idToken, startedAt, seenAt } = session;
       const at = now();
       // A failure to store the time of use is ignored, so that a full disk does not end sessions early.
       if (at >= seenAt + useInterval) await rows.update(rowOf({ ...session, seenAt: at })).catch(() => {}); // harmless: optional
-      const principal = principalOf(session);
-      return { principal, csrf: deriveSecret(id, "csrf"), provider, endsAt: startedAt + sessionLimits.absolute };
+      return {
+        ...{ principal, person, csrf: deriveSecret(id, "csrf"), endsAt: startedAt + sessionLimits.absolute },
+        provider: person === undefined ? by : undefined,
+        idToken: () => idToken && decryptFor(id, idToken),
+      };
     },
 
     async end(id: string): Promise<void> {
@@ -109,11 +158,15 @@ export function createSessions({ store, sources, checkCurrent, actions, late, no
       await store.removeSession(key);
     },
 
-    list: async () =>
-      (await rows.find({}))
-        .map(toSession)
-        .filter(isLive)
-        .sort((a, b) => a.startedAt - b.startedAt || (a.key < b.key ? -1 : 1)),
+    async list(): Promise<Session[]> {
+      const live: Session[] = [];
+      for (const session of (await rows.find({})).map(toSession)) {
+        const { principal, person } = (await userOf(session)) ?? {};
+        if (principal !== undefined)
+          live.push({ ...session, roles: [...principal.roles], ...(person && { provider: "passkey" }) });
+      }
+      return live.sort((a, b) => a.startedAt - b.startedAt || (a.key < b.key ? -1 : 1));
+    },
 
     async endFor(who: Principal, key: string): Promise<void> {
       const session = await read(key);

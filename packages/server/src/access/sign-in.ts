@@ -37,7 +37,7 @@ export interface SignIn {
    */
   finish(provider: string, cameBackTo: URL, browser: string | undefined): Promise<SignInResult>;
   /** The address for signing out at the provider too. */
-  endUrl(provider: string, returnTo: string): Promise<string | undefined>;
+  endUrl(provider: string, returnTo: string, idToken: string | undefined): Promise<string | undefined>;
 }
 
 /** The content of the parameter `state`. The provider sees it, so it has no secret. */
@@ -110,13 +110,11 @@ export function createSignIn({ providers, links, issuer, now }: SignInParts): Si
       if (way === undefined || way.provider !== id) throw refused("there is no such sign-in, or it has expired");
       if (browser === undefined || hashSecret(browser) !== way.browser) throw refused("another browser started it");
       const who = await provider.finish(cameBackTo, { ...checksOf(browser, way), state });
-      if (who.roles.length === 0) {
-        throw new AttestryError("POLICY_FORBIDDEN", undefined, { data: { why: `${who.name} has no role` } });
-      }
       return { who: { ...who, provider: id }, returnTo: way.returnTo };
     },
 
-    endUrl: async (id, returnTo) => providers.find((provider) => provider.id === id)?.endUrl(returnTo),
+    endUrl: async (id, returnTo, idToken) =>
+      providers.find((provider) => provider.id === id)?.endUrl(returnTo, idToken),
   };
 }
 

@@ -96,8 +96,16 @@ export function toCredential(row: Omit<AccessRow<"credentials">, "place">): Cred
   };
 }
 
-export function toSession({ key, name, roles, provider, started_at, seen_at }: AccessRow<"sessions">): Session {
-  return { key, name, roles: toRoles(roles), provider: provider ?? undefined, startedAt: started_at, seenAt: seen_at };
+export function toSession({ key, name, roles, provider, id_token, ...row }: AccessRow<"sessions">): Session {
+  const times = { startedAt: row.started_at, seenAt: row.seen_at };
+  return {
+    key,
+    name,
+    roles: toRoles(roles),
+    provider: provider ?? undefined,
+    ...times,
+    ...(id_token && { idToken: id_token }),
+  };
 }
 
 function toAction({ sequence, event, entry_index }: AccessRow<"actions">): Action {

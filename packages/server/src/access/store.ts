@@ -6,6 +6,9 @@
 import type { Principal, Role } from "./roles.ts";
 import type { AccessRow } from "./schema.ts";
 
+/** The minimum number of seconds between two updates of a session's or token's last use. */
+export const useInterval = 60;
+
 /** A credential: an API token, or a certificate issued by the server's client authority. */
 export interface Credential {
   /** Its id in lists and revocations; not a secret. */
@@ -29,8 +32,10 @@ export interface Session {
   /** The principal's name. */
   readonly name: string;
   readonly roles: readonly Role[];
-  /** Id of the OpenID provider that authenticated the user; undefined for the one-time link. */
+  /** Id of the OpenID provider that authenticated the user, or `passkey ID PARTY`; undefined for the one-time link. */
   readonly provider: string | undefined;
+  /** The provider's ID token, encrypted under the session's id. */
+  readonly idToken?: string;
   readonly startedAt: number;
   readonly seenAt: number;
 }

@@ -36,6 +36,7 @@ import { verifyRoutes } from "../programs/routes/verify.ts";
 import { webhookRoutes } from "../programs/routes/webhook.ts";
 import type { Registers } from "../registers/registers.ts";
 import { registerRoutes } from "../registers/routes/routes.ts";
+import { staffRoutes } from "../staff/routes.ts";
 import type { OpenedAuthority } from "../tsa/open.ts";
 import { timeStampRoutes } from "../tsa/route.ts";
 import { labelRoutes } from "../vault/routes/labels.ts";
@@ -123,6 +124,7 @@ const groups = [
   deviceRoutes,
   guardRoutes,
   sessionRoutes,
+  staffRoutes,
   objectRoutes,
   uploadRoutes,
   labelRoutes,

@@ -8,6 +8,8 @@ import { join } from "node:path";
 import { isAttestryError, keyThumbprint } from "@attestry/core";
 import { type Logger, pino } from "pino";
 import { type Access, openAccess } from "../access/access.ts";
+import { type InvitationLink, invitationLink, pageOf, passkeyAddressOf } from "../access/people/address.ts";
+import { localPrincipal } from "../access/roles.ts";
 import { hostAmong } from "../anchoring/evm/own-chain.ts";
 import { checkNoDemo, checkNoWitness, createDataFolder, openAdminToken } from "../folder/data-folder.ts";
 import { checkRestored, whyRetired } from "../folder/folder-state.ts";
@@ -113,13 +115,22 @@ export interface RunningServer {
   readonly url: string;
   readonly notary: Notary;
   /** For reading and changing declared collections. */
-  readonly access: Pick<Access, "actions" | "sources">;
+  readonly access: Pick<Access, "actions" | "people" | "sources">;
   /** Why the notary has no registers; undefined if it has them. */
   readonly noRegisters: string | undefined;
   /** Warnings for the operator about this start. */
   readonly warnings: readonly string[];
   /** Creates a link that opens the portal as the local administrator; valid once, for ten minutes. */
   makePortalLink(): string;
+  /**
+   * Invites an administrator, who gives their own name if there is none here. A repetition replaces the link.
+   * @param invitation `address` counts if the notary has no public one; default: where it listens
+   * @throws POLICY_PASSKEY_ADDRESS; as `People.invite`
+   */
+  inviteAdministrator(invitation?: {
+    readonly name?: string | undefined;
+    readonly address?: string | undefined;
+  }): Promise<InvitationLink>;
   /** Uses another certificate for new connections. @throws USAGE, MALFORMED_CERTIFICATE; nothing changes then */
   replaceTls(tls: Tls): void;
   /** Accepts no new requests, answers running ones, closes the log. */
@@ -347,6 +358,10 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     noRegisters,
     warnings,
     makePortalLink: () => `${publicUrl ?? url}/auth/local?code=${access.signIn.makeLocalCode().code}`,
+    async inviteAdministrator({ name, address = url } = {}) {
+      const page = pageOf(passkeyAddressOf(publicUrl, address));
+      return invitationLink(page, await access.people.invite(localPrincipal, name, ["administrator"]));
+    },
     replaceTls(next: Tls): void {
       replaceTls(app, next);
       tls = next;

@@ -84,7 +84,7 @@ async function accessStatements(made: Map<string, NamedStatement>): Promise<void
   const [store, key] = [accessStore(tables), "k"];
   const sources = { tables: async () => tables, seal: async () => "s" } as unknown as RunningSources;
   const [sessions, invitations] = [openSealed(sessionRows, sources), openSealed(invitationRows, sources)];
-  const session = { key, name: "n", roles: "", provider: null, started_at: 1, seen_at: 1 };
+  const session = { key, name: "n", roles: "", provider: null, id_token: null, started_at: 1, seen_at: 1 };
   await Promise.all([sessions.add(session), sessions.update(session), sessions.find({ key }), sessions.find({})]);
   await invitations.add({ key, name: "n", by: "n", kind: "local", expires_at: 1 });
   await invitations.remove({ key });

@@ -12,6 +12,7 @@ import type { AdminContext, AdminWords } from "./context.ts";
 import { Devices } from "./devices.tsx";
 import { Issuers } from "./issuers.tsx";
 import { NetworkSection } from "./networks.tsx";
+import { People } from "./people/index.tsx";
 import { Sessions } from "./sessions.tsx";
 import { Tokens } from "./tokens.tsx";
 import { VaultSection } from "./vault.tsx";
@@ -29,6 +30,7 @@ const staff = ["issuer:manage", "access:manage", "vault:manage", "action:read", 
 
 const sections: readonly Section[] = [
   { name: "issuers", needs: staff, View: Issuers },
+  { name: "people", needs: ["access:manage"], View: People },
   { name: "tokens", needs: ["access:manage"], View: Tokens },
   { name: "sessions", needs: ["access:manage"], View: Sessions },
   { name: "devices", needs: ["device:read"], View: Devices },

@@ -3,6 +3,7 @@ import type { ApplicationQuery, ApplicationSummary } from "@attestry/core/client
 import type { VNode } from "preact";
 import { Problem } from "../../parts/problem.tsx";
 import { Time } from "../../parts/time.tsx";
+import type { OwnPasskey } from "../../passkeys.ts";
 import { useRemote } from "../../remote.ts";
 import { About } from "./about.tsx";
 import { registers } from "./api.ts";
@@ -11,7 +12,6 @@ import type { ApplicationWords } from "./context.ts";
 import { Declared } from "./declared.tsx";
 import { applicationHref, recordHref } from "./hrefs.ts";
 import { currentPass } from "./pass.ts";
-import type { OwnPasskey } from "./passkeys.ts";
 import { inRegister, say } from "./terms.ts";
 
 export interface Listed extends ApplicationSummary {

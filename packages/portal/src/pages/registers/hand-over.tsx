@@ -31,7 +31,7 @@ export function HandOver({ words, heading, text, href }: HandOverProps): VNode {
   );
 }
 
-function Qr({ text, label }: { readonly text: string; readonly label: string }): VNode {
+export function Qr({ text, label }: { readonly text: string; readonly label: string }): VNode {
   const { path, size } = useMemo(() => {
     const { data, size } = encode(text, { ecc: "L", border: 2 });
     const dots = data.flatMap((row, y) => row.flatMap((isDark, x) => (isDark ? [`M${x} ${y}h1v1h-1z`] : [])));

@@ -2,12 +2,12 @@
 import { isPublicRegister } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { Failure } from "../../parts/failure.tsx";
+import { canSignAt } from "../../passkeys.ts";
 import { useRemote } from "../../remote.ts";
 import { useAction } from "../../use-action.ts";
 import { fetchRules } from "./api.ts";
 import { Elsewhere } from "./elsewhere.tsx";
 import { currentPass, forgetPass, signPass } from "./pass.ts";
-import { canSignAt } from "./passkeys.ts";
 import type { Terms } from "./terms.ts";
 
 export interface IdentifyProps {

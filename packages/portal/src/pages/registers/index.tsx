@@ -9,7 +9,7 @@ import { ChoiceField, TextField } from "../../parts/field.tsx";
 import { FirstStep } from "../../parts/first-step.tsx";
 import { Problem } from "../../parts/problem.tsx";
 import { useRemote } from "../../remote.ts";
-import { fetchSession, may } from "../../session.ts";
+import { fetchSession, mayIn } from "../../session.ts";
 import { useShell } from "../../shell.ts";
 import { About } from "./about.tsx";
 import { registers } from "./api.ts";
@@ -26,10 +26,10 @@ const most = 50;
 export function Page({ words, route }: PageProps<RegisterWords>): VNode {
   const { value: all, problem } = useRemote(() => registers.registers(), "registers");
   const { value: session } = useRemote(fetchSession, "session");
-  const isStaff = session !== undefined && may(session, "register:read");
   const { query } = route;
   const register = query.get("in") ?? (readRoute(route).register || all?.[0]?.name) ?? "";
   const text = query.get("q") ?? "";
+  const isStaff = session !== undefined && mayIn(session, register, "register:read");
   if (all?.length === 0)
     return (
       <div class="registers">
@@ -64,7 +64,11 @@ export function Page({ words, route }: PageProps<RegisterWords>): VNode {
       {text !== "" && <Found words={words} register={register} text={text} isStaff={isStaff} />}
       {text !== "" && !isStaff && <Identify terms={words.terms} register={register} />}
       {all && text === "" && (
-        <Registers words={words} all={all} isStaff={session !== undefined && may(session, "register:decide")} />
+        <Registers
+          words={words}
+          all={all}
+          isStaff={(name) => session !== undefined && mayIn(session, name, "register:decide")}
+        />
       )}
     </div>
   );
@@ -182,7 +186,7 @@ function FoundOne({ words, register, record: { number, state, parcels, about } }
 interface RegistersProps {
   readonly words: RegisterWords;
   readonly all: readonly RegisterSummary[];
-  readonly isStaff: boolean;
+  isStaff(register: string): boolean;
 }
 
 /** Shown before the first search. */
@@ -204,7 +208,7 @@ function Registers({ words, all, isStaff }: RegistersProps): VNode {
                     ? search.empty
                     : search.records(records.toLocaleString(language))}
                 {!takesApplications(name) && ` · ${search.unstaffed}`}
-                {isStaff && (
+                {isStaff(name) && (
                   <>
                     {" · "}
                     <a href={workHref(name)}>{search.work}</a>

@@ -3,9 +3,9 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Failure } from "../../parts/failure.tsx";
 import { TextField } from "../../parts/field.tsx";
+import { canSignAt, findPasskey, makePasskey, type OwnPasskey } from "../../passkeys.ts";
 import { useAction } from "../../use-action.ts";
 import { Elsewhere } from "./elsewhere.tsx";
-import { canSignAt, findPasskey, makePasskey, type OwnPasskey } from "./passkeys.ts";
 import type { Terms } from "./terms.ts";
 
 export interface NewPasskeyProps {

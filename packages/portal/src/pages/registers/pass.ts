@@ -1,7 +1,7 @@
 /** The pass by which the notary recognizes a party in this tab. It is signed with their passkey, and expires. */
 import { encodePass, type Party, partyOf, passHash, passSeconds } from "@attestry/core/register";
 import { notary } from "../../api.ts";
-import { signAsOwner } from "./passkeys.ts";
+import { signAsOwner } from "../../passkeys.ts";
 
 const storageKey = "attestry.pass";
 

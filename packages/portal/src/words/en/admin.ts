@@ -15,6 +15,7 @@ export const words = {
   navigation: "Sections of the administration",
   sections: {
     issuers: "Issuers",
+    people: "People",
     tokens: "Roles and tokens",
     sessions: "Who is signed in",
     devices: "Recorders",
@@ -172,7 +173,7 @@ export const words = {
     you: "You",
     end: "Sign out",
     endTitle: "Sign this person out?",
-    endText: "Unsent work is lost. They can sign in again as long as their provider permits it.",
+    endText: "Unsent work is lost. They can sign in again with their passkey, or as long as their provider permits it.",
   },
   anchoring: {
     intro: "Who else vouches for the log, and whether that works.",
@@ -324,6 +325,11 @@ export const words = {
     names: {
       "token-added": "Token created or certificate enrolled",
       "admin-token-replaced": "Administrator's token replaced",
+      "staff-invited": "Person invited",
+      "staff-joined": "Passkey created",
+      "staff-roles-changed": "Person’s roles changed",
+      "staff-passkey-reset": "Passkey ended, and a new link created",
+      "staff-left": "Person has left",
       "link-used": "Sign-in link used",
       "actions-shared": "Earlier actions moved into the database",
       "token-adopted": "Token of an earlier version recorded",

@@ -20,13 +20,22 @@ export const words = {
   },
   timeZone: (name: string, place: string): string => `Dates and times are in ${name} (${place}).`,
   contact: "Contact:",
+  forStaff: "For staff",
   signedInAs: "Signed in as",
   signIn: {
     heading: "Sign in first",
     with: (label: string): string => `Sign in with ${label}`,
+    passkey: "Sign in with your passkey",
+    passkeyAt: "Staff with a passkey sign in at",
+    errors: {
+      USAGE: "Your device did not use a passkey, or you declined. Try again, or use the device that has it.",
+      POLICY_FORBIDDEN:
+        "This passkey is not of anybody on the staff, or it was ended. Ask an administrator for a link.",
+      POLICY_SIGN_IN: "The sign-in took too long, or was refused. Try again.",
+    },
     local:
-      "Staff sign in with their agency’s account, if that is set up. The operator can open the link that the notary printed when it started. This command prints a new one:",
-    moved: "If you signed in already, continue at",
+      "New staff get a link from an administrator. The operator can open the link that the notary printed when it started. This command prints a new one:",
+    moved: "If you signed in already, or have a passkey, continue at",
   },
   signOut: "Sign out",
   signOutFailed: "The sign-out failed. Try again.",

@@ -16,6 +16,7 @@ export const words: typeof en = {
   navigation: "Secciones de la administración",
   sections: {
     issuers: "Emisores",
+    people: "Personas",
     tokens: "Funciones y claves de acceso",
     sessions: "Sesiones abiertas",
     devices: "Grabadores",
@@ -173,14 +174,14 @@ export const words: typeof en = {
     intro:
       "Personas con sesión abierta en este portal. Una sesión termina tras media hora sin uso, y tras 12 horas en todo caso.",
     local: "por el enlace de un solo uso",
-    by: (provider) => `por ${provider}`,
+    by: (provider) => (provider === "passkey" ? "con llave de acceso" : `por ${provider}`),
     since: "desde el",
     seen: "última actividad el",
     you: "Usted",
     end: "Cerrar sesión",
     endTitle: "¿Cerrar la sesión de esta persona?",
     endText:
-      "Pierde lo que no haya enviado. Puede volver a iniciar sesión mientras su proveedor de identidad lo permita.",
+      "Pierde lo que no haya enviado. Puede volver a iniciar sesión con su llave de acceso, o mientras su proveedor de identidad lo permita.",
   },
   anchoring: {
     intro: "Quién responde por la bitácora además de este servicio, y si todo marcha.",
@@ -331,6 +332,11 @@ export const words: typeof en = {
     names: {
       "token-added": "Clave de acceso creada o certificado inscrito",
       "admin-token-replaced": "Clave de acceso del administrador reemplazada",
+      "staff-invited": "Persona invitada",
+      "staff-joined": "Llave de acceso creada",
+      "staff-roles-changed": "Funciones de una persona cambiadas",
+      "staff-passkey-reset": "Llave de acceso anulada y enlace nuevo creado",
+      "staff-left": "Una persona se ha ido",
       "link-used": "Enlace de acceso usado",
       "actions-shared": "Acciones anteriores trasladadas a la base de datos",
       "token-adopted": "Clave de acceso de una versión anterior registrada",

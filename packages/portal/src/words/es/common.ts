@@ -20,13 +20,23 @@ export const words: typeof en = {
   },
   timeZone: (name, place) => `Las fechas y horas se indican en ${name} (${place}).`,
   contact: "Contacto:",
+  forStaff: "Para el personal",
   signedInAs: "Sesión de",
   signIn: {
     heading: "Primero inicie sesión",
     with: (label) => `Iniciar sesión con ${label}`,
+    passkey: "Iniciar sesión con su llave de acceso",
+    passkeyAt: "El personal con llave de acceso inicia sesión en",
+    errors: {
+      USAGE:
+        "Su dispositivo no usó una llave de acceso, o usted lo rechazó. Inténtelo de nuevo, o use el dispositivo que la tiene.",
+      POLICY_FORBIDDEN:
+        "Esta llave de acceso no es de nadie del personal, o fue anulada. Pida un enlace a un administrador.",
+      POLICY_SIGN_IN: "El inicio de sesión tardó demasiado o fue rechazado. Inténtelo de nuevo.",
+    },
     local:
-      "El personal inicia sesión con la cuenta de su organismo, si está configurado. Quien opera el servicio puede abrir el enlace que mostró al iniciarse. Esta orden muestra uno nuevo:",
-    moved: "Si ya inició sesión, continúe en",
+      "El personal nuevo recibe un enlace de un administrador. Quien opera el servicio puede abrir el enlace que mostró al iniciarse. Esta orden muestra uno nuevo:",
+    moved: "Si ya inició sesión, o tiene una llave de acceso, continúe en",
   },
   signOut: "Cerrar sesión",
   signOutFailed: "No se pudo cerrar la sesión. Inténtelo de nuevo.",

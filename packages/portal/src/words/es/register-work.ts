@@ -16,10 +16,10 @@ export const words: typeof en = {
   show: "Mostrar",
   all: "Todas las que esperan",
   mine: "Las que le esperan a usted",
-  noPasskey:
-    "Para aprobar necesita una llave de acceso, y que un administrador le dé el cargo con el código de esa llave.",
+  noPasskey: "Para aprobar necesita una llave de acceso, y un administrador debe nombrarle.",
   passkey: "Crear su llave de acceso",
-  noOffice: "Su llave de acceso todavía no tiene ningún cargo en este registro. Un administrador necesita su código.",
+  noOffice:
+    "Su llave de acceso aún no tiene ningún cargo en este registro. Un administrador le elige por su nombre, en Personas.",
   code: "Su código",
   nothing:
     "No hay solicitudes pendientes. Aquí aparecen las que se envían desde la página de una inscripción; también puede iniciar una abajo.",
@@ -35,6 +35,7 @@ export const words: typeof en = {
     heading: "Otras reglas u otras personas en los cargos",
     version: (version) => `Versión ${version} de las reglas`,
     until: "Caduca el",
+    code: "El código de su clave:",
     called: "Nombre en los certificados",
     joins: "esta persona entra en el cargo",
     leaves: "esta persona deja el cargo",

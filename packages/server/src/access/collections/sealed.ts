@@ -12,7 +12,16 @@ export const sessionRows: SealedCollection<AccessRow<"sessions">> = sealed({
   name: ({ name }) => `the session of ${JSON.stringify(name)}`,
   at: ({ name = "" }) => ({ name }),
   item: () => ({ kind: "session" }),
-  content: (row) => ["session", row.key, row.name, toRoles(row.roles), row.provider, row.started_at, row.seen_at],
+  content: (row) => [
+    "session",
+    row.key,
+    row.name,
+    toRoles(row.roles),
+    row.provider,
+    row.started_at,
+    row.seen_at,
+    ...(row.id_token == null ? [] : [row.id_token]),
+  ],
   hasEnded: async ({ key }, { own }) => (await readEnding(own, `session ${key}`)) !== undefined,
   outlastsEnd: true,
 });

@@ -129,7 +129,9 @@ export const sessionList: TSchema = Type.Object({
       id: Type.String({ description: "Identifies the session; not a credential" }),
       name: Type.String(),
       roles: Type.Array(role),
-      provider: Type.Optional(Type.String({ description: "Id of the OpenID provider; absent for the one-time link" })),
+      provider: Type.Optional(
+        Type.String({ description: "Id of the OpenID provider, or `passkey`; absent for the one-time link" }),
+      ),
       isOwn: Type.Optional(Type.Boolean({ description: "True for the session that makes the request" })),
       startedAt: time,
       seenAt: time,
@@ -151,6 +153,9 @@ export interface SessionJson {
   readonly permissions: readonly Permission[];
   readonly csrf?: string;
   readonly endsAt?: string;
+  readonly party?: string;
+  readonly registers?: readonly { readonly register: string; readonly permissions: readonly Permission[] }[];
+  readonly passkeyPage?: string;
   readonly providers: readonly { readonly id: string; readonly label: string; readonly path: string }[];
 }
 export const sessionSchema: TSchema = Type.Object({
@@ -162,6 +167,13 @@ export const sessionSchema: TSchema = Type.Object({
     Type.String({ description: "Send it in the x-attestry-csrf header of every request that changes data" }),
   ),
   endsAt: Type.Optional(time),
+  party: Type.Optional(Type.String({ description: "The thumbprint of the passkey that opened the session" })),
+  registers: Type.Optional(
+    Type.Array(Type.Object({ register: Type.String(), permissions: Type.Array(permission) }), {
+      description: "The permissions in each register to which a role is limited",
+    }),
+  ),
+  passkeyPage: Type.Optional(Type.String({ description: "The origin on which staff sign in with passkeys, if any" })),
   providers: Type.Array(
     Type.Object({
       id: Type.String(),

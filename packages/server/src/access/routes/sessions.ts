@@ -8,8 +8,10 @@ import { logSecurity } from "../../http/security-hook.ts";
 import { isoTime } from "../../system/iso-time.ts";
 import type { Access } from "../access.ts";
 import { originOf } from "../browser.ts";
+import { passkeyAddressOf } from "../people/address.ts";
 import { sendProblemPage } from "../problem-page.ts";
-import { permissionsOf } from "../roles.ts";
+import { isRejected } from "../provider.ts";
+import { inRegister, permissionsOf } from "../roles.ts";
 import { newSecret } from "../secrets.ts";
 import type { SignInResult } from "../sign-in.ts";
 import type { AccessRouteContext } from "./context.ts";
@@ -53,7 +55,7 @@ function addSignInPages(pages: FastifyInstance, access: Access): void {
     return enter(request, reply, await signIn.useLocalCode(typeof code === "string" ? code : ""), access);
   });
 
-  pages.get<{ Params: ProviderParams; Querystring: { to?: string } }>(
+  pages.get<{ Params: ProviderParams; Querystring: { to?: string; moved?: string } }>(
     "/auth/:provider/login",
     options,
     async (request, reply) => {
@@ -62,6 +64,12 @@ function addSignInPages(pages: FastifyInstance, access: Access): void {
       const redirectUri = callbackOf(request, access).href;
       const returnTo = pathOfOurs(request.query.to);
       const url = await signIn.start(request.params.provider, { browser, redirectUri, returnTo });
+      // The browser's cookies belong to one host, so the whole sign-in moves. It moves once: a proxy may hide the host.
+      const home = request.query.moved === undefined ? await findRegisteredOrigin(request, url, access) : undefined;
+      if (home !== undefined) {
+        const query = new URLSearchParams({ to: returnTo, moved: "1" });
+        return reply.redirect(`${home}/auth/${request.params.provider}/login?${query}`, 303);
+      }
       signInCookie.set(request, reply, browser);
       return reply.redirect(url, 303);
     },
@@ -75,21 +83,44 @@ function addSignInPages(pages: FastifyInstance, access: Access): void {
   });
 }
 
-/** Starts a session under a new id, whatever id the browser sent: that prevents session fixation. */
+/** The address that the provider knows, if the browser has used another: the public one, or localhost for 127.0.0.1. */
+async function findRegisteredOrigin(
+  request: FastifyRequest,
+  startUrl: string,
+  { address }: Access,
+): Promise<string | undefined> {
+  const used = originOf(request, address);
+  if (address.publicUrl !== undefined) {
+    const { origin } = new URL(address.publicUrl);
+    return origin === used ? undefined : origin;
+  }
+  const { page = used } = passkeyAddressOf(undefined, used);
+  return page !== used && (await isRejected(startUrl)) ? page : undefined;
+}
+
 async function enter(
   request: FastifyRequest,
   reply: FastifyReply,
-  way: SignInResult,
+  { who, returnTo }: SignInResult,
   access: Access,
 ): Promise<FastifyReply> {
-  const { sessions, sessionCookie } = access;
+  await beginSession(request, reply, access, await access.sessions.start(who), who);
+  return reply.redirect(returnTo, 303);
+}
+
+/** Gives the browser a new session, and ends the one that it sent: that prevents session fixation. */
+export async function beginSession(
+  request: FastifyRequest,
+  reply: FastifyReply,
+  { sessions, sessionCookie }: Access,
+  id: string,
+  { name, roles, provider }: { readonly name: string; readonly roles: readonly string[]; readonly provider?: string },
+): Promise<void> {
   const before = sessionCookie.read(request);
   if (before !== undefined) await sessions.end(before);
-  sessionCookie.set(request, reply, await sessions.start(way.who));
-  const { name, roles, provider } = way.who;
+  sessionCookie.set(request, reply, id);
   request.log.info({ who: name, roles, provider, ip: request.ip }, "signed in");
   logSecurity(request, { event: "signed-in", who: name, roles, provider });
-  return reply.redirect(way.returnTo, 303);
 }
 
 /** @returns where the browser goes next: to the provider, to sign out there too, or to the front page */
@@ -103,8 +134,8 @@ async function signOut(request: FastifyRequest, reply: FastifyReply, access: Acc
   if (live === undefined) return "/";
   request.log.info({ who: live.principal.name, ip: request.ip }, "signed out");
   logSecurity(request, { event: "signed-out", who: live.principal.name });
-  const provider = live.provider;
-  const next = provider === undefined ? undefined : await signIn.endUrl(provider, `${originOf(request, address)}/`);
+  const { provider } = live;
+  const next = provider && (await signIn.endUrl(provider, `${originOf(request, address)}/`, live.idToken()));
   return next ?? "/";
 }
 
@@ -118,8 +149,14 @@ async function describeSession(request: FastifyRequest, access: Access): Promise
       return undefined;
     }));
   const providers = access.signIn.providers.map(({ id, label }) => ({ id, label, path: `/auth/${id}/login` }));
-  if (principal === undefined) return { signedIn: false, roles: [], permissions: [], providers };
-  const { name, kind, roles } = principal;
+  const { page } = passkeyAddressOf(access.address.publicUrl, originOf(request, access.address));
+  const ways = { providers, ...(page !== undefined && { passkeyPage: page }) };
+  if (principal === undefined) return { signedIn: false, roles: [], permissions: [], ...ways };
+  const { name, kind, roles, limited = [] } = principal;
+  const registers = [...new Set(limited.map(({ register }) => register))].map((register) => ({
+    register,
+    permissions: permissionsOf(inRegister(principal, register)),
+  }));
   const id = kind === "session" ? access.sessionCookie.read(request) : undefined;
   const live = id === undefined ? undefined : await access.sessions.find(id);
   return {
@@ -128,7 +165,9 @@ async function describeSession(request: FastifyRequest, access: Access): Promise
     roles: [...roles],
     permissions: permissionsOf(principal),
     ...(live === undefined ? {} : { csrf: live.csrf, endsAt: isoTime(live.endsAt) }),
-    providers,
+    ...(live?.person?.party !== undefined && { party: live.person.party }),
+    ...(registers.length > 0 && { registers }),
+    ...ways,
   };
 }
 

@@ -64,6 +64,11 @@ test("every route accepts exactly the roles that have its permission", async (t)
     ["access:manage", `/v1/tokens/${"x".repeat(16)}/revoke`, "POST"],
     ["access:manage", "/v1/sessions", "GET"],
     ["access:manage", `/v1/sessions/${"0".repeat(64)}/end`, "POST"],
+    ["access:manage", "/v1/staff", "GET"],
+    ...["", ...["roles", "reset", "leave"].map((act) => `/${"0".repeat(16)}/${act}`)].map(
+      (path) => ["access:manage", `/v1/staff${path}`, "POST"] as const,
+    ),
+    ["register:appoint", "/v1/staff/appointments", "POST"],
     ["action:read", "/v1/actions", "GET"],
     ["issuer:manage", "/v1/issuers", "POST"],
     ["issuer:manage", `/v1/issuers/${"x".repeat(43)}/revoke`, "POST"],

@@ -148,7 +148,7 @@ function addSessions(app: FastifyInstance, { sessions, sessionCookie, signIn }: 
       if (principalOf(request).kind !== "local")
         throw new AttestryError(
           "POLICY_FORBIDDEN",
-          "Only the data folder's token can create a link. Other people sign in to the portal with OpenID Connect: see docs/sign-in.md.",
+          "Only the data folder's token can create a link. Invite other people: see docs/staff.md.",
         );
       const { code, stored } = signIn.makeLocalCode();
       await stored;

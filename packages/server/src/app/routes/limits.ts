@@ -36,6 +36,7 @@ type PostGroup =
   | "compare"
   | "report"
   | "small"
+  | "passkey"
   | "apply"
   | "sign"
   | "object"
@@ -174,6 +175,15 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
     requests: rate(100, 1000),
     bytes: rate(256 * KiB, 4 * MiB),
     underWay: 16 * MiB,
+  },
+  // Each request makes or checks a signature. A sign-in takes two, an invitation three.
+  passkey: {
+    what: "signing in with a passkey, and accepting an invitation",
+    routes: post("/auth/challenge", "/auth/passkey", "/auth/invitation", "/auth/acceptance"),
+    body: 32 * KiB,
+    requests: rate(5, 200),
+    bytes: rate(32 * KiB, MiB),
+    applies: "always",
   },
   apply: {
     what: "applications and court orders",

@@ -22,6 +22,8 @@ const pages = [
   "/guards",
   "/admin",
   "/admin/*",
+  "/staff",
+  "/staff/invitation",
   "/status",
   "/help",
   "/accessibility",

@@ -131,6 +131,7 @@ async function copyRows({ db: from }: Sql<AccessTables>, on: Sql<AccessTables>, 
       .where("id", "=", row.id)
       .execute();
   }
+  await addMissingRows(on, "people", ["id"], await from.selectFrom("people").selectAll().execute());
   await addMissingRows(on, "sessions", ["key"], await from.selectFrom("sessions").selectAll().execute());
   await addMissingRows(on, "invitations", ["key"], await from.selectFrom("invitations").selectAll().execute());
 }

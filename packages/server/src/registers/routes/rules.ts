@@ -57,12 +57,16 @@ const proposal = resource(
   },
 );
 const proposalList: TSchema = Type.Object({ proposals: Type.Array(proposal) });
-const change: TSchema = resource("RulesChange", "Has no proposal when what was asked for is in force already", {
-  inForce: rulesSchema,
-  proposal: Type.Optional(proposal),
-});
+export const rulesChangeSchema: TSchema = resource(
+  "RulesChange",
+  "Has no proposal when what was asked for is in force already",
+  {
+    inForce: rulesSchema,
+    proposal: Type.Optional(proposal),
+  },
+);
 
-const answers = { 200: change, ...failures };
+const answers = { 200: rulesChangeSchema, ...failures };
 const config = { permission: "register:appoint" } as const;
 const waits =
   "The change takes effect once holders of the offices listed under `amend` have signed it, or immediately until those offices are filled.";

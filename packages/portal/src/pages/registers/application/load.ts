@@ -2,9 +2,9 @@
 import { decodeBase64Url } from "@attestry/core";
 import type { ApplicationState, RegisterRecord, RegisterValue } from "@attestry/core/client";
 import { parseStep, type Rules, type Step } from "@attestry/core/register";
+import { ownPasskeys } from "../../../passkeys.ts";
 import { fetchRules, findRecord, registers } from "../api.ts";
 import { withDeclaredValues } from "../declaration.ts";
-import { ownPasskeys } from "../passkeys.ts";
 import { createPeople, type People } from "../people.ts";
 
 export interface Loaded {

@@ -4,12 +4,12 @@ import type { VNode } from "preact";
 import { Failure } from "../../../parts/failure.tsx";
 import { Icon } from "../../../parts/icons.tsx";
 import { Time } from "../../../parts/time.tsx";
+import { ownPasskeys } from "../../../passkeys.ts";
 import { may, type Session } from "../../../session.ts";
 import { useAction } from "../../../use-action.ts";
 import { registersAs } from "../api.ts";
 import type { ApplicationWords } from "../context.ts";
 import { currentPass, signPass } from "../pass.ts";
-import { ownPasskeys } from "../passkeys.ts";
 import type { Loaded } from "./load.ts";
 import { ReasonForm } from "./reason-form.tsx";
 

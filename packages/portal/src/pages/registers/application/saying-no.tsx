@@ -6,11 +6,11 @@ import { type AnswerKind, answerHash, type Party, stepHash } from "@attestry/cor
 import type { VNode } from "preact";
 import { Failure } from "../../../parts/failure.tsx";
 import { Icon } from "../../../parts/icons.tsx";
+import { canSignAt, ownPasskeys, signWithPasskey } from "../../../passkeys.ts";
 import { may, type Session } from "../../../session.ts";
 import { useAction } from "../../../use-action.ts";
 import { registers, registersAs } from "../api.ts";
 import type { ApplicationWords } from "../context.ts";
-import { canSignAt, ownPasskeys, signWithPasskey } from "../passkeys.ts";
 import type { Loaded } from "./load.ts";
 import { ReasonForm } from "./reason-form.tsx";
 

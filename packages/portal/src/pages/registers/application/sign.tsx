@@ -2,11 +2,11 @@
 import { type Party, stepHash } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { Failure } from "../../../parts/failure.tsx";
+import { canSignAt, signWithPasskey } from "../../../passkeys.ts";
 import { useAction } from "../../../use-action.ts";
 import { registers } from "../api.ts";
 import type { ApplicationWords } from "../context.ts";
 import { Elsewhere } from "../elsewhere.tsx";
-import { canSignAt, signWithPasskey } from "../passkeys.ts";
 import type { Loaded } from "./load.ts";
 
 export interface SignProps {

@@ -4,13 +4,13 @@ import { isSameIdentification, stepHash } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Failure } from "../../../parts/failure.tsx";
+import { canSignAt, ownPasskeys, signWithPasskey } from "../../../passkeys.ts";
 import { useRemote } from "../../../remote.ts";
 import { useAction } from "../../../use-action.ts";
 import { registers } from "../api.ts";
 import { Changes } from "../changes.tsx";
 import type { ApplicationWords } from "../context.ts";
 import { applicationHref } from "../hrefs.ts";
-import { canSignAt, ownPasskeys, signWithPasskey } from "../passkeys.ts";
 import { type Loaded, loadApplication, peopleIn } from "./load.ts";
 
 export interface TogetherProps {

@@ -10,6 +10,7 @@ import { TextField } from "../../../parts/field.tsx";
 import { FileDrop } from "../../../parts/file-drop.tsx";
 import { Problem } from "../../../parts/problem.tsx";
 import { Staff } from "../../../parts/staff.tsx";
+import { canSignAt, signWithPasskey } from "../../../passkeys.ts";
 import { useRemote } from "../../../remote.ts";
 import type { Session } from "../../../session.ts";
 import { useShell } from "../../../shell.ts";
@@ -19,7 +20,6 @@ import { fetchRules, lodge, registers, registersAs, sendDocuments, whenIndexed }
 import { readParty } from "../apply/typed.ts";
 import { Elsewhere } from "../elsewhere.tsx";
 import { applicationHref, identificationHref, readRoute, workHref } from "../hrefs.ts";
-import { canSignAt, signWithPasskey } from "../passkeys.ts";
 import { say, whyRefused } from "../terms.ts";
 import "../../../style/registers.scss";
 

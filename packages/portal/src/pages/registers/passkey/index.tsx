@@ -8,6 +8,7 @@ import { useState } from "preact/hooks";
 import type { PageProps } from "../../../page.ts";
 import { Hash } from "../../../parts/hash.tsx";
 import { Problem } from "../../../parts/problem.tsx";
+import { ownPasskeys } from "../../../passkeys.ts";
 import { useRemote } from "../../../remote.ts";
 import { findSigningPage } from "../api.ts";
 import { Awaits } from "../awaits.tsx";
@@ -15,7 +16,6 @@ import type { ApplicationWords } from "../context.ts";
 import { ownHref } from "../hrefs.ts";
 import { Identify } from "../identify.tsx";
 import { NewPasskey } from "../own-passkey.tsx";
-import { ownPasskeys } from "../passkeys.ts";
 import { Sending } from "../sending.tsx";
 import "../../../style/registers.scss";
 

@@ -8,6 +8,7 @@ import { TextField } from "../../../parts/field.tsx";
 import { Problem } from "../../../parts/problem.tsx";
 import { Staff } from "../../../parts/staff.tsx";
 import { Time } from "../../../parts/time.tsx";
+import { ownPasskeys } from "../../../passkeys.ts";
 import { useRemote } from "../../../remote.ts";
 import { useShell } from "../../../shell.ts";
 import type { words as en } from "../../../words/en/register-work.ts";
@@ -26,7 +27,6 @@ import {
   workHref,
 } from "../hrefs.ts";
 import { Next } from "../next.tsx";
-import { ownPasskeys } from "../passkeys.ts";
 import { inRegister, say, titleOf } from "../terms.ts";
 import { Warnings } from "../warnings.tsx";
 import { Proposals } from "./proposals.tsx";

@@ -1,16 +1,16 @@
 /** Proposed changes of rules or office holders. The office holders approve them with their passkeys, like any step. */
 import type { RulesProposal } from "@attestry/core/client";
-import { compareRules, type Party, parseRules, type RulesDifference } from "@attestry/core/register";
+import { compareRules, type Party, parseRules, type Rules, type RulesDifference } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Failure } from "../../../parts/failure.tsx";
 import { Hash } from "../../../parts/hash.tsx";
 import { Time } from "../../../parts/time.tsx";
+import { canSignAt, signWithPasskey } from "../../../passkeys.ts";
 import { useRemote } from "../../../remote.ts";
 import { useAction } from "../../../use-action.ts";
 import type { words as en } from "../../../words/en/register-work.ts";
 import { fetchRules, registers } from "../api.ts";
-import { canSignAt, signWithPasskey } from "../passkeys.ts";
 import { say } from "../terms.ts";
 
 export interface ProposalsProps {
@@ -24,37 +24,50 @@ export function Proposals({ words, register }: ProposalsProps): VNode | null {
     const [proposals, rules] = await Promise.all([registers.proposals(register), fetchRules(register)]);
     return { proposals, rules };
   }, `${register} ${reloads}`);
-  const { busy, error, run } = useAction();
   if (value === undefined || value.proposals.length === 0) return null;
-  const { proposals, rules } = value;
+  return (
+    <section aria-labelledby="proposed">
+      <h2 id="proposed">{words.proposed.heading}</h2>
+      <ProposalList words={words} {...value} onChange={() => setReloads(reloads + 1)} />
+    </section>
+  );
+}
+
+export interface ProposalListProps {
+  readonly words: typeof en;
+  /** The rules in force. */
+  readonly rules: Rules;
+  readonly proposals: readonly RulesProposal[];
+  /** The reader's key, if it is known: they are then asked only for approvals that they can still give. */
+  readonly party?: Party | undefined;
+  onChange(): void;
+}
+
+export function ProposalList({ words, rules, proposals, party, onChange }: ProposalListProps): VNode {
+  const { busy, error, run } = useAction();
   const inOffice = new Set<Party>(rules.amend.flat().flatMap((office) => rules.officials[office] ?? []));
   const approve = ({ text }: RulesProposal): Promise<boolean> =>
     run(async () => {
       const { draft } = parseRules(text); // computed here from the text, not taken from the notary
-      await registers.approveRules(register, draft, await signWithPasskey(draft, inOffice));
-      setReloads(reloads + 1);
+      await registers.approveRules(rules.register, draft, await signWithPasskey(draft, inOffice));
+      onChange();
     });
   const { proposed, terms } = words;
+  const isAsked = ({ approvedBy }: RulesProposal): boolean =>
+    party === undefined || (inOffice.has(party) && !approvedBy.includes(party));
   return (
-    <section aria-labelledby="proposed">
-      <h2 id="proposed">{proposed.heading}</h2>
+    <>
       {error && <Failure words={proposed} error={error} />}
       <ul class="found">
         {proposals.map((proposal) => (
           <li key={proposal.id} class="found__one">
             <h3>{proposed.version(proposal.version)}</h3>
-            <ul class="changes">
-              {compareRules(rules, parseRules(proposal.text)).map((one) => (
-                <li key={JSON.stringify(one)} class="changes__one">
-                  <Difference words={words} difference={one} />
-                </li>
-              ))}
-            </ul>
+            <Differences words={words} before={rules} next={parseRules(proposal.text)} />
             <p>
               {words.waitsFor}: {proposal.missing.map(({ as }) => say(terms.needs, as)).join(", ")}. {proposed.until}{" "}
               <Time at={proposal.until} day />
             </p>
-            {canSignAt(rules.page) && (
+            {canSignAt(rules.page) && isAsked(proposal) && (
               <div class="buttons">
                 <button type="button" class="usa-button" disabled={busy} onClick={() => approve(proposal)}>
                   {proposed.approve}
@@ -64,34 +77,67 @@ export function Proposals({ words, register }: ProposalsProps): VNode | null {
           </li>
         ))}
       </ul>
-    </section>
+    </>
+  );
+}
+
+interface DifferencesProps {
+  readonly words: typeof en;
+  readonly before: Rules;
+  readonly next: Rules;
+}
+
+function Differences({ words, before, next }: DifferencesProps): VNode {
+  const all = compareRules(before, next);
+  const joining = all.flatMap((one) => (one.about === "office" && one.how === "joins" ? [one.party] : []));
+  const shown = all.filter((one) => one.about !== "name" || !joining.includes(one.party) || one.party in before.names);
+  return (
+    <ul class="changes">
+      {shown.map((one) => (
+        <li key={JSON.stringify(one)} class="changes__one">
+          <Difference words={words} difference={one} names={{ ...next.names, ...before.names }} />
+        </li>
+      ))}
+    </ul>
   );
 }
 
 interface DifferenceProps {
   readonly words: typeof en;
   readonly difference: RulesDifference;
+  readonly names: Rules["names"];
 }
 
-/**
- * Shows one proposed change. A person who is appointed to an office is shown only by their code, which approvers
- * compare with the code that was sent to them.
- */
-function Difference({ words: { proposed, terms }, difference }: DifferenceProps): VNode {
+/** A key without a name is shown by its code, which approvers compare with the code that was sent to them. */
+function Key({ words, party, names }: Omit<DifferenceProps, "difference"> & { readonly party: Party }): VNode {
+  return names[party] === undefined ? (
+    <div>
+      <Hash hex={party} />
+    </div>
+  ) : (
+    <details>
+      <summary>
+        <bdi>{names[party]}</bdi>
+      </summary>
+      {words.proposed.code} <Hash hex={party} />
+    </details>
+  );
+}
+
+function Difference({ words, difference, names: called }: DifferenceProps): VNode {
+  const { proposed, terms } = words;
   if (difference.about === "office")
     return (
       <>
         <strong>{say(terms.needs, difference.name)}</strong>: {proposed[difference.how]}
-        <br />
-        <Hash hex={difference.party} />
+        <Key words={words} party={difference.party} names={called} />
       </>
     );
   if (difference.about === "name")
     return (
       <>
         <strong>{proposed.called}</strong>: <bdi>{difference.name || "—"}</bdi>
-        <br />
-        <Hash hex={difference.party} />
+        <Key words={words} party={difference.party} names={called} />
       </>
     );
   const { about, name, how } = difference;

@@ -36,7 +36,7 @@ function isOwnPasskey(value: unknown): value is OwnPasskey {
   return typeof party === "string" && /^[0-9a-f]{64}$/.test(party) && typeof name === "string";
 }
 
-function remember(passkey: OwnPasskey): void {
+export function rememberPasskey(passkey: OwnPasskey): void {
   try {
     const others = ownPasskeys().filter(({ party }) => party !== passkey.party);
     localStorage.setItem(storageKey, JSON.stringify([passkey, ...others]));
@@ -68,7 +68,7 @@ export async function makePasskey(name: string): Promise<OwnPasskey> {
   if (spki === null) throw new AttestryError("MALFORMED_KEY", "The browser does not tell the passkey's public key.");
   // A P-256 key ends with its point (RFC 5480 §2.2).
   const passkey = { party: partyOf(publicKey("ES256", new Uint8Array(spki).slice(-65))), name };
-  remember(passkey);
+  rememberPasskey(passkey);
   return passkey;
 }
 
@@ -82,7 +82,7 @@ export async function signWithPasskey(hash: Hash, concerned: ReadonlySet<Party>)
   const key = passkeyKeys(assertion).find((one) => concerned.has(partyOf(one)));
   if (key === undefined) throw new AttestryError("NOT_FOUND", "This passkey is of nobody who is asked to sign.");
   const party = partyOf(key);
-  if (ownPasskeys().every((own) => own.party !== party)) remember({ party, name: "" });
+  if (ownPasskeys().every((own) => own.party !== party)) rememberPasskey({ party, name: "" });
   return passkeyApproval(key, assertion);
 }
 
@@ -111,7 +111,7 @@ export async function findPasskey(name: string): Promise<OwnPasskey> {
   const party = first.find((one) => second.includes(one));
   if (party === undefined) throw new AttestryError("NOT_FOUND", "Two different passkeys were used.");
   const passkey = { party, name };
-  remember(passkey);
+  rememberPasskey(passkey);
   return passkey;
 }
 

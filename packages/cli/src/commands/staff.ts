@@ -1,0 +1,169 @@
+/** `attestry staff`: the people who sign in with passkeys, with their roles and offices. */
+import { AttestryError } from "@attestry/core";
+import { createStaffClient, type OfficeChange, type StaffClient, type StaffMember } from "@attestry/core/client";
+import type { Command } from "commander";
+import { action, type ExitCode } from "../command.ts";
+import { examples } from "../help.ts";
+import { type AdministratorOptions, addAdministratorOptions, administratorToken } from "../settings/administrator.ts";
+import { notaryAt } from "../settings/behind.ts";
+import { refusedValue, wholeNumber } from "../settings/settings.ts";
+import { findMember } from "../staff/find.ts";
+import { printChange, printInvitation, printMember, printOffices } from "../staff/print.ts";
+import type { Output } from "../terminal/output.ts";
+
+interface Options extends AdministratorOptions {
+  readonly server?: string;
+  readonly role?: readonly string[];
+  readonly none?: boolean;
+  readonly all?: boolean;
+  readonly days: string;
+}
+
+const roles =
+  "reader, creator, custodian, administrator, auditor, registrar; the last two also for one register, as registrar:land";
+
+export function configure(command: Command): void {
+  command.description(
+    "Staff sign in to the portal, and sign their approvals, with a passkey. Every change is recorded in the log. Requires " +
+      "the administrator's token, which is in admin.token in the notary's data folder. The page Administration, People does the same.",
+  );
+  const add = (name: string, description: string, ...shown: readonly [string, string][]): Command => {
+    const one = command.command(name).description(description);
+    one.option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)");
+    return addAdministratorOptions(one)
+      .option("--json", "print one JSON object")
+      .addHelpText("after", examples(...shown));
+  };
+  const person = "their name, or a part that fits only them";
+  const days = ["--days <n>", "how long the link works, at most 30", "7"] as const;
+
+  const invite = add("invite", "Gives a link with which a person makes their passkey. It works once.", [
+    'attestry staff invite "Olga Reyes" --role registrar:land creator',
+    "she works in the land register, and stores records",
+  ]);
+  invite
+    .argument("<name>", "as colleagues know them")
+    .option("--role <role...>", roles)
+    .option(...days);
+  action<Options>(invite, async ({ output }, options, name) => {
+    const invited = client(options).invite(name as string, options.role ?? [], daysOf(options));
+    return printInvitation(await invited.catch(refusedValue("staff invite")), output);
+  });
+
+  const list = add("list", "Lists the staff, with their roles and offices.", ["attestry staff list", "who works here"]);
+  action<Options>(list.option("--all", "include those who have left"), ({ output }, options) =>
+    listStaff(options, output),
+  );
+
+  const setRoles = add("roles", "Replaces a person's roles, also in their open sessions.", [
+    "attestry staff roles Olga --role registrar administrator",
+    "from now on she has these two",
+  ]);
+  setRoles.argument("<name>", person).option("--role <role...>", roles).option("--none", "take all roles away");
+  action<Options>(setRoles, ({ output }, options, name) => changeRoles(options, name as string, output));
+
+  const appoint = add(
+    "appoint",
+    "Proposes a person for offices, under the register's rules. Their name becomes public.",
+    ["attestry staff appoint Olga land officer", "at once for the first officers; later those in office approve it"],
+  );
+  const dismiss = add("dismiss", "Proposes that a person leaves offices, under the register's rules.", [
+    "attestry staff dismiss Olga land officer",
+    "those in office approve it",
+  ]);
+  for (const [one, how] of [
+    [appoint, "joins"],
+    [dismiss, "leaves"],
+  ] as const) {
+    one
+      .argument("<name>", person)
+      .argument("<register>", "land, births, …")
+      .argument("<office...>", "officer, senior, …");
+    action<Options>(one, async ({ output }, options, name, register, offices) => {
+      const staff = client(options);
+      const changes = changesOf(
+        findMember(await staff.list(), name as string),
+        register as string,
+        offices as string[],
+        how,
+      );
+      const change = await staff.appoint(register as string, changes).catch(refusedValue(`staff ${one.name()}`));
+      return printChange(change, output);
+    });
+  }
+
+  const reset = add("reset", "Ends a lost passkey and its sessions, and gives a link for a new one.", [
+    "attestry staff reset Olga",
+    "her new passkey is then proposed for the old one's offices",
+  ]);
+  action<Options>(reset.argument("<name>", person).option(...days), async ({ output }, options, name) => {
+    const [staff, lifetime] = [client(options), daysOf(options)];
+    const invitation = await staff.reset(findMember(await staff.list(), name as string).id, lifetime);
+    printInvitation(invitation, output);
+    printOffices(invitation.person, output);
+    return 0;
+  });
+
+  const remove = add(
+    "remove",
+    "Records that a person has left: ends their sessions, roles and tokens, and proposes their removal from each office.",
+    ['attestry staff remove "Olga Reyes"', "repeat it to propose a removal again that has expired"],
+  );
+  action<Options>(remove.argument("<name>", "their whole name"), ({ output }, options, name) =>
+    removeMember(options, name as string, output),
+  );
+}
+
+const daysOf = ({ days }: Options): number => wholeNumber(days, "--days", 1, 30);
+
+function client(options: Options): StaffClient {
+  return createStaffClient({ ...notaryAt(options.server), token: administratorToken(options) });
+}
+
+async function listStaff(options: Options, output: Output): Promise<ExitCode> {
+  const isShown = ({ state, offices }: StaffMember): boolean => state !== "left" || offices.length > 0;
+  const people = (await client(options).list()).filter((one) => options.all === true || isShown(one));
+  output.value({ people });
+  if (people.length === 0) output.line('There is no staff yet: attestry staff invite "NAME" --role administrator');
+  for (const one of people) printMember(one, output);
+  return 0;
+}
+
+async function changeRoles(options: Options, name: string, output: Output): Promise<ExitCode> {
+  if ((options.role === undefined) !== (options.none === true))
+    throw new AttestryError("USAGE", "Give either all their roles with --role, or --none.");
+  const staff = client(options);
+  const { id } = findMember(await staff.list(), name);
+  const changed = await staff.setRoles(id, options.role ?? []).catch(refusedValue("staff roles"));
+  output.value(changed);
+  printMember(changed, output);
+  return 0;
+}
+
+async function removeMember(options: Options, name: string, output: Output): Promise<ExitCode> {
+  const staff = client(options);
+  const { id, tokens } = findMember(await staff.list(), name, { isExact: true });
+  const left = await staff.remove(id);
+  output.value({ ...left, endedTokens: tokens });
+  printMember(left, output, tokens);
+  return left.offices.some(({ state }) => state === "stale") ? 1 : 0;
+}
+
+/** @throws USAGE */
+function changesOf(
+  person: StaffMember,
+  register: string,
+  offices: readonly string[],
+  how: OfficeChange["how"],
+): OfficeChange[] {
+  const { name, party } = person;
+  return offices.flatMap((office) => {
+    if (how === "joins" && party !== undefined) return [{ office, party, how }];
+    if (how === "joins") throw new AttestryError("USAGE", `${name} has no passkey. They make one with their link.`);
+    const held = person.offices.filter(
+      (one) => one.register === register && one.office === office && one.state !== "joining",
+    );
+    if (held.length > 0) return held.map((one): OfficeChange => ({ office, party: one.party, how }));
+    throw new AttestryError("USAGE", `${name} is not ${office} of "${register}". See: attestry staff list`);
+  });
+}

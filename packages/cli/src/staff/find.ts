@@ -1,0 +1,18 @@
+/** Picks a member of staff by name. */
+import { AttestryError, tidyText } from "@attestry/core";
+import type { StaffMember } from "@attestry/core/client";
+
+/**
+ * The person with that name or id, or else the only one at work whose name contains it. Of namesakes, the latest.
+ * @throws USAGE
+ */
+export function findMember(all: readonly StaffMember[], typed: string, { isExact = false } = {}): StaffMember {
+  const wanted = tidyText(typed).toLowerCase();
+  const exact = all.findLast(({ id, name }) => id === wanted || name.toLowerCase() === wanted);
+  if (exact !== undefined) return exact;
+  const similar = all.filter(({ name, state }) => state !== "left" && name.toLowerCase().includes(wanted));
+  const [first, other] = wanted === "" ? [] : similar;
+  if (first === undefined) throw new AttestryError("USAGE", `Nobody is called "${typed}". See: attestry staff list`);
+  if (other === undefined && !isExact) return first;
+  throw new AttestryError("USAGE", `Give the whole name: ${similar.map(({ name }) => `"${name}"`).join(" or ")}.`);
+}

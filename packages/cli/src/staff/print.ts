@@ -1,0 +1,57 @@
+/** What `attestry staff` prints. */
+import type { RulesChange, StaffInvitation, StaffMember, StaffOffice } from "@attestry/core/client";
+import type { ExitCode } from "../command.ts";
+import { type Output, plain } from "../terminal/output.ts";
+
+const officeStates: Readonly<Record<StaffOffice["state"], string>> = {
+  held: "in office",
+  joining: "proposed; awaits approval",
+  leaving: "removal proposed; the passkey counts until that is approved",
+  stale: "an ended passkey still holds it, and no removal is proposed (attestry staff dismiss)",
+};
+
+export function printInvitation(invitation: StaffInvitation, output: Output): ExitCode {
+  const { link, expiresAt, person } = invitation;
+  output.value(invitation);
+  output.line(`Give this link to ${plain(person.name)} alone. It works once, until ${plain(expiresAt)}:`);
+  output.line(`\n  ${plain(link)}\n`);
+  if (new URL(link).hostname === "localhost")
+    output.line("It opens only on the notary's own machine. For other devices, give the notary --public-url first.");
+  return 0;
+}
+
+/** @param ended the names of tokens that have just ended */
+export function printMember(person: StaffMember, output: Output, ended: readonly string[] = []): void {
+  const { id, name, state, roles, expiresAt, leftAt } = person;
+  const states = {
+    active: "has a passkey",
+    invited: `invited until ${expiresAt}`,
+    expired: "needs a new link",
+    left: `left ${leftAt}`,
+  };
+  output.line(plain(`${name || id}: ${roles.join(", ") || "no role"} (${states[state]})`));
+  if (ended.length > 0) output.line(plain(`  ended tokens: ${ended.join(", ")}`));
+  printOffices(person, output);
+}
+
+export function printOffices({ offices }: StaffMember, output: Output): void {
+  for (const { register, office, state } of offices)
+    output.line(plain(`  ${register}, ${office}: ${officeStates[state]}`));
+  for (const register of new Set(offices.filter(({ isNeeded }) => isNeeded).map((one) => one.register)))
+    output.line(
+      plain(`  No change of the offices of ${register} can be approved without this passkey (docs/staff.md).`),
+    );
+}
+
+export function printChange({ inForce, proposal }: RulesChange, output: Output): ExitCode {
+  const { register, version } = inForce;
+  const { text: _, ...pending } = proposal ?? { text: "" };
+  output.value({ register, version, ...(proposal && { proposal: pending }) });
+  if (proposal === undefined) output.line(`Done. Version ${version} of the rules of ${plain(register)} is in force.`);
+  else {
+    const missing = proposal.missing.map(({ as }) => as).join(", ");
+    output.line(plain(`Proposed. Still to approve, by ${proposal.until.slice(0, 10)}: ${missing}.`));
+    output.line("They find it in the portal after signing in.");
+  }
+  return 0;
+}

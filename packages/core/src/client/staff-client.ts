@@ -1,0 +1,74 @@
+/** A notary's staff: their invitations, roles and offices, and signing in with a passkey (docs/staff.md). */
+import { encodeHex, encodeUtf8 } from "../bytes.ts";
+import { sha256 } from "../crypto/index.ts";
+import type { WrittenApproval } from "../register/written-approval.ts";
+import type { RulesChange, StaffInvitation, StaffMember } from "./api-types.ts";
+import { createSend, type HttpOptions } from "./http.ts";
+import { getJson, postJson } from "./notary-client.ts";
+
+/** One key that comes into an office of a register, or leaves it. */
+export interface OfficeChange {
+  readonly office: string;
+  readonly party: string;
+  readonly how: "joins" | "leaves";
+}
+
+/** Signs a hash with a passkey. It gives two candidates if it does not know which key is the passkey's. */
+export type SignWithPasskey = (hash: string) => Promise<readonly WrittenApproval[]>;
+
+/** The last three methods are for the portal's own pages. The others need the role administrator. */
+export interface StaffClient {
+  /** Everybody, including those who have left, in the order of their invitations. */
+  list(): Promise<readonly StaffMember[]>;
+  /**
+   * Somebody of that name who has no passkey yet gets a new link.
+   * @param roles such as "creator", or "registrar:land" for one register
+   * @throws CONFLICT_EXISTS, POLICY_PASSKEY_ADDRESS
+   */
+  invite(name: string, roles: readonly string[], days?: number): Promise<StaffInvitation>;
+  /** Replaces the roles. @throws POLICY_LOCK_OUT */
+  setRoles(id: string, roles: readonly string[]): Promise<StaffMember>;
+  /** Ends the passkey and its sessions, and gives a link for a new one. @throws POLICY_LOCK_OUT */
+  reset(id: string, days?: number): Promise<StaffInvitation>;
+  /** Ends sessions, roles and tokens, and proposes the removal from each office. Safe to repeat. @throws POLICY_LOCK_OUT */
+  remove(id: string): Promise<StaffMember>;
+  /** Proposes the changes under the register's rules. @throws POLICY_LOCK_OUT */
+  appoint(register: string, changes: readonly OfficeChange[]): Promise<RulesChange>;
+  /** Whom an invitation is for; the name is empty if they choose it. @throws POLICY_SIGN_IN */
+  readInvitation(secret: string): Promise<{ readonly name: string; readonly page: string }>;
+  /** Uses up the invitation, and signs the browser in. @throws POLICY_SIGN_IN, CONFLICT_EXISTS */
+  accept(secret: string, name: string, sign: SignWithPasskey): Promise<{ readonly party: string }>;
+  /** Signs the browser in. @throws POLICY_SIGN_IN */
+  signIn(sign: SignWithPasskey): Promise<{ readonly party: string; readonly name: string }>;
+}
+
+/** What a passkey signs to answer a notary's challenge. No step, rule file or pass has this hash. */
+export function signInHash(challenge: string): string {
+  return encodeHex(sha256(encodeUtf8(`attestry sign-in\n${challenge}\n`)));
+}
+
+/**
+ * @throws USAGE for an invalid address; the client's methods throw POLICY_UNAUTHORISED, POLICY_FORBIDDEN
+ * @example
+ * const staff = createStaffClient({ url: "https://notary.example.gov", token });
+ * const { link } = await staff.invite("Olga Reyes", ["registrar:land"]);
+ */
+export function createStaffClient(options: HttpOptions): StaffClient {
+  const send = createSend(options);
+  const pathOf = (id: string, act: string): string => `/v1/staff/${encodeURIComponent(id)}/${act}`;
+  async function answer(sign: SignWithPasskey): Promise<object> {
+    const { challenge } = await postJson<{ challenge: string }>(send, "/auth/challenge", {});
+    return { challenge, signatures: await sign(signInHash(challenge)) };
+  }
+  return {
+    list: async () => (await getJson<{ people: StaffMember[] }>(send, "/v1/staff", ["people"])).people,
+    invite: (name, roles, days) => postJson(send, "/v1/staff", { name, roles, days }),
+    setRoles: (id, roles) => postJson(send, pathOf(id, "roles"), { roles }),
+    reset: (id, days) => postJson(send, pathOf(id, "reset"), { days }),
+    remove: (id) => postJson(send, pathOf(id, "leave"), {}),
+    appoint: (register, changes) => postJson(send, "/v1/staff/appointments", { register, changes }),
+    readInvitation: (secret) => postJson(send, "/auth/invitation", { secret }),
+    accept: async (secret, name, sign) => postJson(send, "/auth/acceptance", { secret, name, ...(await answer(sign)) }),
+    signIn: async (sign) => postJson(send, "/auth/passkey", await answer(sign)),
+  };
+}

@@ -1,0 +1,19 @@
+/** The context shared by the components of the section `people`. */
+import type { StaffClient, StaffMember } from "@attestry/core/client";
+import type { words as en } from "../../../words/en/people.ts";
+import type { RegisterOffices } from "../../staff/registers.ts";
+import type { AdminContext, AdminWords } from "../context.ts";
+
+export interface PeopleContext extends Pick<AdminContext, "session"> {
+  readonly words: typeof en;
+  /** The page's words, with this section's errors. */
+  readonly admin: AdminWords;
+  readonly staff: StaffClient;
+  readonly people: readonly StaffMember[];
+  readonly registers: readonly RegisterOffices[];
+  onChange(): void;
+}
+
+export function registerTitle({ registers }: PeopleContext, register: string): string {
+  return registers.find(({ rules }) => rules.register === register)?.title ?? register;
+}

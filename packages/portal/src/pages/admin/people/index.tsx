@@ -1,0 +1,102 @@
+/** The staff: inviting people, their roles and offices, lost passkeys, and those who have left. */
+import type { StaffInvitation, StaffMember } from "@attestry/core/client";
+import { every } from "@attestry/core/internal/every";
+import type { VNode } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { Failure } from "../../../parts/failure.tsx";
+import { staffAs } from "../../../passkey-sign-in.ts";
+import { useRemote } from "../../../remote.ts";
+import { useShell } from "../../../shell.ts";
+import { fetchOffices } from "../../staff/registers.ts";
+import type { AdminContext } from "../context.ts";
+import { Done, Maker, useReading } from "../parts.tsx";
+import type { PeopleContext } from "./context.ts";
+import { Invite, Link } from "./invitation.tsx";
+import { Member } from "./member.tsx";
+import { Offices } from "./offices.tsx";
+import "../../../style/registers.scss";
+import "../../../style/people.scss";
+
+/** They include the words of the registers, which no other section needs. */
+const dictionaries = {
+  en: () => import("../../../words/en/people.ts"),
+  es: () => import("../../../words/es/people.ts"),
+};
+
+export function People({ context }: { readonly context: AdminContext }): VNode {
+  const { language } = useShell();
+  const { value, problem } = useRemote(dictionaries[language], language);
+  if (problem) return <Failure words={context.words} error={problem} />;
+  return value ? <Loaded key={language} page={context} words={value.words} /> : <p>{context.words.loading}</p>;
+}
+
+/** Milliseconds between readings while somebody may be opening their link. */
+const whileInvited = 5000;
+
+function Loaded({ page, words }: { readonly page: AdminContext; readonly words: PeopleContext["words"] }): VNode {
+  const { session } = page;
+  const staff = staffAs(session);
+  const [reloads, setReloads] = useState(0);
+  const [invitation, setInvitation] = useState<StaffInvitation>();
+  const { value, problem, again } = useReading(async () => {
+    const [people, registers] = await Promise.all([staff.list(), fetchOffices(words.work.terms)]);
+    return { people, registers };
+  });
+  useEffect(() => (invitation ? every("reading the staff", whileInvited, again).stop : undefined), [invitation]);
+  const admin = { ...page.words, errors: { ...page.words.errors, ...words.errors } };
+  const onChange = (): void => {
+    setReloads(reloads + 1);
+    again();
+  };
+  const context: PeopleContext = { words, admin, session, staff, people: [], registers: [], ...value, onChange };
+  // Somebody who has left stays in sight until their removal from each office is through.
+  const isGone = ({ state, offices }: StaffMember): boolean => state === "left" && offices.length === 0;
+  const list = (people: readonly StaffMember[]): VNode => (
+    <ul class="listed">
+      {people.map((person) => (
+        <Member key={person.id} context={context} person={person} onInvited={setInvitation} />
+      ))}
+    </ul>
+  );
+  const gone = context.people.filter(isGone);
+  const administrators = context.people.filter(({ party, roles }) => party && roles.includes("administrator"));
+  const { passkeyPage } = session;
+  return (
+    <div class="people">
+      <p>{words.intro}</p>
+      {passkeyPage === undefined && (
+        <p class="member__warning">
+          {words.noPasskeys} <a href="/manual/staff#where-passkeys-work">{words.how}</a>
+        </p>
+      )}
+      {passkeyPage !== undefined && new URL(passkeyPage).hostname === "localhost" && <p>{words.onlyHere}</p>}
+      {administrators.length === 1 && <p class="member__warning">{words.oneAdministrator}</p>}
+      {problem && <Failure words={admin} error={problem} />}
+      <Done context={page} reloads={reloads} />
+      {invitation && (
+        <Link
+          key={invitation.link}
+          context={context}
+          invitation={invitation}
+          onClose={() => setInvitation(undefined)}
+        />
+      )}
+      {value && passkeyPage !== undefined && (
+        <Maker key={reloads} title={words.invite}>
+          <Invite context={context} onInvited={setInvitation} />
+        </Maker>
+      )}
+      {value?.people.length === 0 && <p>{words.none}</p>}
+      {list(context.people.filter((one) => !isGone(one)))}
+      {gone.length > 0 && (
+        <details class="ended">
+          <summary>{words.left(gone.length)}</summary>
+          {list(gone)}
+        </details>
+      )}
+      {context.registers.map((register) => (
+        <Offices key={register.rules.register} context={context} register={register} />
+      ))}
+    </div>
+  );
+}

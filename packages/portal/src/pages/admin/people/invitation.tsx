@@ -1,0 +1,68 @@
+/** Inviting a person, and showing their link until the user dismisses it. */
+import type { StaffInvitation } from "@attestry/core/client";
+import type { VNode } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { Failure } from "../../../parts/failure.tsx";
+import { TextField } from "../../../parts/field.tsx";
+import { Time } from "../../../parts/time.tsx";
+import { useAction } from "../../../use-action.ts";
+import { Qr } from "../../registers/hand-over.tsx";
+import { Sending } from "../../registers/sending.tsx";
+import { Name } from "../parts.tsx";
+import type { PeopleContext } from "./context.ts";
+import { RoleChoices } from "./roles.tsx";
+
+export interface InviteProps {
+  readonly context: PeopleContext;
+  onInvited(invitation: StaffInvitation): void;
+}
+
+export function Invite({ context, onInvited }: InviteProps): VNode {
+  const { words, admin, staff } = context;
+  const [name, setName] = useState("");
+  const [roles, setRoles] = useState<readonly string[]>([]);
+  const { busy, error, run } = useAction();
+  const submit = async (event: Event): Promise<void> => {
+    event.preventDefault();
+    if (await run(async () => onInvited(await staff.invite(name, roles)))) context.onChange();
+  };
+  return (
+    <form onSubmit={submit}>
+      <TextField id="person-name" label={words.name} hint={words.nameHint} value={name} onInput={setName} />
+      <RoleChoices context={context} chosen={roles} onChange={setRoles} />
+      {error && <Failure words={admin} error={error} />}
+      <button type="submit" class="usa-button" disabled={busy}>
+        {words.submit}
+      </button>
+    </form>
+  );
+}
+
+export interface LinkProps {
+  readonly context: PeopleContext;
+  readonly invitation: StaffInvitation;
+  onClose(): void;
+}
+
+export function Link({ context: { words }, invitation: { link, expiresAt, person }, onClose }: LinkProps): VNode {
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => heading.current?.focus(), []);
+  return (
+    <section class="secret" aria-labelledby="invitation">
+      <h3 id="invitation" tabIndex={-1} ref={heading}>
+        {words.link.heading}: <Name text={person.name || words.unnamed} />
+      </h3>
+      <p>
+        {words.link.text} <Time at={expiresAt} />.
+      </p>
+      <Qr text={link} label={words.link.label} />
+      <p class="hand-over__link">{link}</p>
+      <Sending words={words.work.terms.handOver} copy={words.work.terms.handOver.copy} text={link} />
+      <div class="ask__buttons">
+        <button type="button" class="usa-button usa-button--outline" onClick={onClose}>
+          {words.link.done}
+        </button>
+      </div>
+    </section>
+  );
+}

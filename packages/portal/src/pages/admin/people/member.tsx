@@ -1,0 +1,96 @@
+/** One person in the list, with what can be done about them. */
+import type { StaffInvitation, StaffMember } from "@attestry/core/client";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { Time } from "../../../parts/time.tsx";
+import { say } from "../../registers/terms.ts";
+import { Act, Name } from "../parts.tsx";
+import { type PeopleContext, registerTitle } from "./context.ts";
+import { RoleChoices, roleName } from "./roles.tsx";
+
+export interface MemberProps {
+  readonly context: PeopleContext;
+  readonly person: StaffMember;
+  onInvited(invitation: StaffInvitation): void;
+}
+
+export function Member(props: MemberProps): VNode {
+  const { context, person } = props;
+  const { words, session } = context;
+  const { name, state, party, roles, offices } = person;
+  const at = { invited: person.expiresAt, expired: undefined, active: person.addedAt, left: person.leftAt }[state];
+  return (
+    <li class="listed__one member">
+      <div class="listed__words">
+        <h3>
+          <Name text={name || words.unnamed} />
+          {party !== undefined && party === session.party && <span class="usa-tag role">{words.you}</span>}
+        </h3>
+        <p>
+          {roles.map((role) => (
+            <span key={role} class="usa-tag role">
+              {roleName(context, role)}
+            </span>
+          ))}
+        </p>
+        <p>
+          {words.states[state]} {at !== undefined && <Time at={at} />}
+        </p>
+        {offices.map((one) => (
+          <p key={`${one.register} ${one.office} ${one.party}`}>
+            {registerTitle(context, one.register)}, {say(words.work.terms.needs, one.office)}:{" "}
+            {words.officeStates[one.state]}
+          </p>
+        ))}
+        <Needed {...props} />
+      </div>
+      {state !== "left" && <Acts key={roles.join()} {...props} />}
+    </li>
+  );
+}
+
+function Needed({ context, person }: MemberProps): VNode {
+  const registers = new Set(person.offices.filter(({ isNeeded }) => isNeeded).map(({ register }) => register));
+  return (
+    <>
+      {[...registers].map((register) => (
+        <p key={register} class="member__warning">
+          {context.words.needed(registerTitle(context, register))}
+        </p>
+      ))}
+    </>
+  );
+}
+
+function Acts(props: MemberProps): VNode {
+  const { context, person, onInvited } = props;
+  const { words, admin, staff, onChange } = context;
+  const { id, name, state, tokens } = person;
+  const [roles, setRoles] = useState(person.roles);
+  const common = { words: admin, of: name || words.unnamed, onDone: onChange };
+  const { tokens: ending, ...leave } = words.leave;
+  return (
+    <div class="member__acts">
+      <Act {...common} {...words.changeRoles} id={`roles-${id}`} danger={false} act={() => staff.setRoles(id, roles)}>
+        <RoleChoices context={context} chosen={roles} onChange={setRoles} />
+      </Act>
+      <Act
+        {...common}
+        {...(state === "active" ? words.lost : words.newLink)}
+        id={`reset-${id}`}
+        danger={state === "active"}
+        act={async () => onInvited(await staff.reset(id))}
+      >
+        <Needed {...props} />
+      </Act>
+      <Act {...common} {...leave} id={`leave-${id}`} act={() => staff.remove(id)}>
+        {tokens.length > 0 && (
+          <p>
+            {ending} <Name text={tokens.join(", ")} />
+          </p>
+        )}
+        <Needed {...props} />
+      </Act>
+    </div>
+  );
+}

@@ -1,0 +1,121 @@
+/** Who holds a register's offices, and changing that under its rules. People are picked by name. */
+import type { OfficeChange } from "@attestry/core/client";
+import type { Party, Rules } from "@attestry/core/register";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { Failure } from "../../../parts/failure.tsx";
+import { ChoiceField } from "../../../parts/field.tsx";
+import { useAction } from "../../../use-action.ts";
+import { say } from "../../registers/terms.ts";
+import { ProposalList } from "../../registers/work/proposals.tsx";
+import type { RegisterOffices } from "../../staff/registers.ts";
+import { Maker, Name } from "../parts.tsx";
+import type { PeopleContext } from "./context.ts";
+
+export interface OfficesProps {
+  readonly context: PeopleContext;
+  readonly register: RegisterOffices;
+}
+
+/** The notary itself is the keeper. */
+const officesOf = ({ officials }: Rules) => Object.entries(officials).filter(([office]) => office !== "keeper");
+
+/** Whether the offices that approve changes are filled. */
+const needsApproval = ({ amend, officials }: Rules): boolean =>
+  amend.length > 0 && amend.every((need) => need.some((office) => (officials[office]?.length ?? 0) > 0));
+
+function nameOf({ context: { people, words }, register: { rules } }: OfficesProps, party: Party): string {
+  const former = people.find((one) => one.party !== party && one.offices.some((office) => office.party === party));
+  if (former !== undefined) return words.offices.ended(former.name);
+  return people.find((one) => one.party === party)?.name ?? rules.names[party] ?? words.offices.key(party.slice(0, 8));
+}
+
+export function Offices(props: OfficesProps): VNode {
+  const { context, register } = props;
+  const { rules, proposals, title } = register;
+  const { offices: words, work } = context.words;
+  const approvers = rules.amend
+    .map((need) => need.map((office) => `“${say(work.terms.needs, office)}”`).join(" / "))
+    .join(", ");
+  return (
+    <section class="offices" aria-labelledby={`offices-${rules.register}`}>
+      <h2 id={`offices-${rules.register}`}>{words.heading(title)}</h2>
+      <p>{approvers === "" ? words.alone : needsApproval(rules) ? words.later(approvers) : words.first(approvers)}</p>
+      <dl class="offices__held">
+        {officesOf(rules).map(([office, holders]) => (
+          <div key={office}>
+            <dt>{say(work.terms.needs, office)}</dt>
+            <dd>
+              <Name text={holders.map((party) => nameOf(props, party)).join(", ") || words.nobody} />
+            </dd>
+          </div>
+        ))}
+      </dl>
+      {proposals.length > 0 && (
+        <>
+          <p>
+            <strong>{words.pending}</strong>
+          </p>
+          <ProposalList words={work} {...register} party={context.session.party} onChange={context.onChange} />
+        </>
+      )}
+      <Maker key={`${rules.version} ${proposals.length}`} title={words.edit}>
+        <Form {...props} />
+      </Maker>
+    </section>
+  );
+}
+
+function Form(props: OfficesProps): VNode {
+  const { context } = props;
+  const { rules } = props.register;
+  const { offices: words, work } = context.words;
+  const [changes, setChanges] = useState<readonly OfficeChange[]>([]);
+  const { busy, error, run } = useAction();
+  const toggle = (change: OfficeChange): void => {
+    const others = changes.filter(({ office, party }) => office !== change.office || party !== change.party);
+    setChanges(others.length < changes.length ? others : [...changes, change]);
+  };
+  const submit = async (event: Event): Promise<void> => {
+    event.preventDefault();
+    if (await run(() => context.staff.appoint(rules.register, changes))) context.onChange();
+  };
+  return (
+    <form onSubmit={submit}>
+      {officesOf(rules).map(([office, holders]) => {
+        const own = changes.filter((one) => one.office === office);
+        const shown = [...new Set([...holders, ...own.map(({ party }) => party)])];
+        const others = context.people.flatMap(({ party, name }) =>
+          party === undefined || shown.includes(party) ? [] : [[party, name] as const],
+        );
+        return (
+          <fieldset key={office} class="choices">
+            <legend>{say(work.terms.needs, office)}</legend>
+            {shown.map((party) => (
+              <label key={party}>
+                <input
+                  type="checkbox"
+                  checked={!own.some((one) => one.party === party && one.how === "leaves")}
+                  onChange={() => toggle({ office, party, how: "leaves" })}
+                />{" "}
+                <Name text={nameOf(props, party)} />
+              </label>
+            ))}
+            <ChoiceField
+              id={`add-${rules.register}-${office.replaceAll(" ", "-")}`}
+              label={words.add(say(work.terms.needs, office))}
+              options={[["", words.choose], ...others]}
+              value=""
+              onChange={(party) => party !== "" && toggle({ office, party, how: "joins" })}
+            />
+          </fieldset>
+        );
+      })}
+      <p>{words.public}</p>
+      {error && <Failure words={words} error={error} />}
+      <button type="submit" class="usa-button" disabled={busy || changes.length === 0}>
+        {needsApproval(rules) ? words.propose : words.appoint}
+      </button>
+    </form>
+  );
+}

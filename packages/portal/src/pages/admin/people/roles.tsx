@@ -1,0 +1,60 @@
+/** A person's roles, of which some can be limited to a register. */
+import type { VNode } from "preact";
+import { type PeopleContext, registerTitle } from "./context.ts";
+
+const roles = ["reader", "creator", "custodian", "registrar", "auditor", "administrator"] as const;
+
+/** @param role such as "creator" or "registrar:land" */
+export function roleName(context: PeopleContext, role: string): string {
+  const [whole = "", register] = role.split(":");
+  const known = roles.find((one) => one === whole);
+  const name = known === undefined ? whole : context.admin.roles[known].name;
+  return register === undefined ? name : context.words.onlyIn(name, registerTitle(context, register));
+}
+
+export interface RoleChoicesProps {
+  readonly context: PeopleContext;
+  readonly chosen: readonly string[];
+  onChange(roles: readonly string[]): void;
+}
+
+export function RoleChoices({ context, chosen, onChange }: RoleChoicesProps): VNode {
+  const { words, admin, registers } = context;
+  const limitsOf = (role: string): string[] => {
+    const isOffered = (role === "registrar" || role === "auditor") && registers.length > 1;
+    const offered = isOffered ? registers.map(({ rules }) => `${role}:${rules.register}`) : [];
+    return [...new Set([...offered, ...chosen.filter((one) => one.startsWith(`${role}:`))])];
+  };
+  const box = (role: string): VNode => (
+    <input
+      type="checkbox"
+      checked={chosen.includes(role)}
+      onChange={({ currentTarget: { checked } }) => {
+        // A role and its limited forms exclude one another.
+        const others = chosen.filter((one) => !`${one}:`.startsWith(`${role}:`) && !role.startsWith(`${one}:`));
+        onChange(checked ? [...others, role] : others);
+      }}
+    />
+  );
+  return (
+    <fieldset class="choices">
+      <legend>{words.roles}</legend>
+      <p class="field__hint">{words.rolesHint}</p>
+      {roles.flatMap((role) => [
+        // biome-ignore lint/a11y/noLabelWithoutControl: `box` is the control
+        <label key={role}>
+          {box(role)}{" "}
+          <span>
+            <strong>{admin.roles[role].name}</strong> {admin.roles[role].may}
+          </span>
+        </label>,
+        ...limitsOf(role).map((limited) => (
+          // biome-ignore lint/a11y/noLabelWithoutControl: `box` is the control
+          <label key={limited} class="choices__inner">
+            {box(limited)} <span>{roleName(context, limited)}</span>
+          </label>
+        )),
+      ])}
+    </fieldset>
+  );
+}

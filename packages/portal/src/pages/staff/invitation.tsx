@@ -1,0 +1,83 @@
+/** The page that an invitation's link opens. Opening it does not use up the link, so a mail scanner cannot. */
+import { AttestryError } from "@attestry/core";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import type { PageProps } from "../../page.ts";
+import { Failure } from "../../parts/failure.tsx";
+import { TextField } from "../../parts/field.tsx";
+import { accept, staffAs } from "../../passkey-sign-in.ts";
+import { canSignAt, findPasskey, makePasskey, type OwnPasskey } from "../../passkeys.ts";
+import { useRemote } from "../../remote.ts";
+import { fetchSession } from "../../session.ts";
+import { useAction } from "../../use-action.ts";
+import type { words as en } from "../../words/en/staff.ts";
+import { Elsewhere } from "../registers/elsewhere.tsx";
+import "../../style/registers.scss";
+
+type Words = typeof en;
+
+export function Page({ words }: PageProps<Words>): VNode {
+  const secret = location.hash.slice(1);
+  const { value, problem } = useRemote(async () => staffAs(await fetchSession()).readInvitation(secret), secret);
+  const { invitation } = words;
+  return (
+    <div class="registers">
+      <h1>{invitation.title}</h1>
+      {problem && <Failure words={invitation} error={problem} />}
+      {problem && (
+        <p>
+          <a href="/staff">{invitation.signIn}</a>
+        </p>
+      )}
+      {!value && !problem && <p role="status">{words.loading}</p>}
+      {value && value.name !== "" && <p class="intro">{invitation.forName(value.name)}</p>}
+      {value && !canSignAt(value.page) && <Elsewhere words={words.work.terms.elsewhere} page={value.page} />}
+      {value && canSignAt(value.page) && <Form key={secret} words={invitation} secret={secret} given={value.name} />}
+    </div>
+  );
+}
+
+interface FormProps {
+  readonly words: Words["invitation"];
+  readonly secret: string;
+  /** Empty if the person gives their name here. */
+  readonly given: string;
+}
+
+function Form({ words, secret, given }: FormProps): VNode {
+  const [name, setName] = useState(given);
+  const [made, setMade] = useState<OwnPasskey>(); // so that a second attempt does not leave a second passkey behind
+  const { busy, error, run } = useAction();
+  const join = (get: (name: string) => Promise<OwnPasskey>) => (event: Event) => {
+    event.preventDefault();
+    void run(async () => {
+      if (name.trim() === "") throw new AttestryError("MALFORMED_REQUEST");
+      const { party } = await get(name.trim());
+      await accept(await fetchSession(), secret, name, party);
+      location.replace(`/staff${location.search}`);
+    });
+  };
+  async function make(label: string): Promise<OwnPasskey> {
+    const passkey = made ?? (await makePasskey(label));
+    setMade(passkey);
+    return passkey;
+  }
+  return (
+    <form onSubmit={join(make)}>
+      <p>{words.what}</p>
+      <p>{words.twice}</p>
+      {given === "" && (
+        <TextField id="own-name" label={words.name} hint={words.nameHint} value={name} onInput={setName} />
+      )}
+      {error && <Failure words={words} error={error} />}
+      <div class="buttons">
+        <button type="submit" class="usa-button" disabled={busy}>
+          {made === undefined ? words.make : words.again}
+        </button>
+        <button type="button" class="usa-button usa-button--outline" disabled={busy} onClick={join(findPasskey)}>
+          {words.find}
+        </button>
+      </div>
+    </form>
+  );
+}

@@ -1,0 +1,23 @@
+/** Each register's rules and pending changes, for the pages about staff. */
+import type { RulesProposal } from "@attestry/core/client";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import type { Rules } from "@attestry/core/register";
+import { fetchRules, registers } from "../registers/api.ts";
+import { type Terms, titleOf } from "../registers/terms.ts";
+
+export interface RegisterOffices {
+  readonly title: string;
+  readonly rules: Rules;
+  readonly proposals: readonly RulesProposal[];
+}
+
+/** Empty if the notary keeps no registers. @throws UNAVAILABLE_SERVER */
+export async function fetchOffices(terms: Terms): Promise<RegisterOffices[]> {
+  const all = await registers.registers().catch(fallbackIf(hasCode("NOT_FOUND"), []));
+  return Promise.all(
+    all.map(async (one) => {
+      const [rules, proposals] = await Promise.all([fetchRules(one.name), registers.proposals(one.name)]);
+      return { title: titleOf(terms, one), rules, proposals };
+    }),
+  );
+}

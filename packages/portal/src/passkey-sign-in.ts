@@ -1,0 +1,21 @@
+/** A staff member's passkey: it signs them in, and is their key in the registers. */
+import { createStaffClient, type StaffClient } from "@attestry/core/client";
+import { type Party, writeApproval } from "@attestry/core/register";
+import { rememberPasskey, signAsOwner, signWithPasskey } from "./passkeys.ts";
+import { fetchAs, type Session } from "./session.ts";
+
+export function staffAs(session: Session): StaffClient {
+  return createStaffClient({ url: location.origin, fetch: fetchAs(session) });
+}
+
+/** @throws USAGE when the person declines; POLICY_FORBIDDEN for a passkey that is not of the staff; POLICY_SIGN_IN */
+export async function signIn(session: Session): Promise<void> {
+  rememberPasskey(await staffAs(session).signIn(async (hash) => (await signAsOwner(hash)).map(writeApproval)));
+}
+
+/** @throws as `signWithPasskey` and `StaffClient.accept` */
+export async function accept(session: Session, secret: string, name: string, party: Party): Promise<void> {
+  await staffAs(session).accept(secret, name, async (hash) => [
+    writeApproval(await signWithPasskey(hash, new Set([party]))),
+  ]);
+}

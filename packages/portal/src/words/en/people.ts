@@ -1,0 +1,89 @@
+/** English words of the section `people` of the page `admin`. */
+import { words as work } from "./register-work.ts";
+
+export const words = {
+  work: work as typeof work,
+  intro:
+    "Staff sign in with a passkey. A role says what they may see and do here; an office lets them approve changes in a register.",
+  noPasskeys:
+    "Nobody can be invited yet: passkeys need a public address with a host name and HTTPS, not a bare IP address or plain HTTP. Ask the operator to set one.",
+  how: "How to do that",
+  onlyHere: "This notary has no public address, so links open only on its own machine.",
+  oneAdministrator: "Only one administrator has a passkey. Invite a second, who can help if that passkey is lost.",
+  none: "Nobody has been invited yet.",
+  unnamed: "First administrator",
+  you: "you",
+  invite: "Invite a person",
+  name: "Name",
+  nameHint: "As colleagues know them.",
+  roles: "Roles",
+  rolesHint: "Somebody who only approves, such as a judge, needs none.",
+  onlyIn: (role: string, register: string): string => `${role}, only: ${register}`,
+  submit: "Create the link",
+  link: {
+    heading: "Invitation",
+    text: "Give it to this person alone: whoever opens it first gets their access. It is not shown again, and works once, until",
+    label: "QR code with the invitation",
+    done: "I have passed it on",
+  },
+  states: {
+    invited: "Has no passkey yet. The link works until",
+    expired: "Has no passkey, and needs a new link.",
+    active: "Has a passkey. Invited on",
+    left: "Left on",
+  },
+  officeStates: {
+    held: "in office",
+    joining: "appointment awaits approval",
+    leaving: "removal awaits approval; the passkey counts until then",
+    stale: "an ended passkey is still in office",
+  },
+  changeRoles: {
+    label: "Change roles",
+    title: "Change the roles?",
+    text: "They count at once, also in open sessions.",
+  },
+  newLink: { label: "New link", title: "Create a new link?", text: "The earlier link stops working." },
+  lost: {
+    label: "Lost passkey",
+    title: "End this passkey?",
+    text: "It can no longer sign in. You get a link for a new one, which is then proposed for the same offices. Make sure that the request comes from this person.",
+  },
+  leave: {
+    label: "Has left",
+    title: "Has this person left?",
+    text: "Their sessions, roles and unused links end at once, and their removal from each office is proposed.",
+    tokens: "These tokens end too. Programs that use them need new ones:",
+  },
+  needed: (register: string): string =>
+    `${register}: no change of its offices can be approved without this passkey, not even its own removal. While it can still sign, appoint a deputy.`,
+  left: (count: number): string => `Have left (${count})`,
+  offices: {
+    heading: (register: string): string => `Offices: ${register}`,
+    first: (offices: string): string =>
+      `Your appointments count at once, until these are filled: ${offices}. From then on they approve each change, so choose a deputy for each.`,
+    later: (offices: string): string =>
+      `Each change needs the approval of: ${offices}. They find it when they sign in.`,
+    alone: "Your appointments count at once.",
+    nobody: "Nobody",
+    add: (office: string): string => `Add a person: ${office}`,
+    choose: "Choose…",
+    ended: (name: string): string => `${name} (ended passkey)`,
+    key: (start: string): string => `A key without a name (${start}…)`,
+    edit: "Change who is in office",
+    public: "The names of office holders are public, and appear on certificates.",
+    appoint: "Appoint",
+    propose: "Propose the change",
+    pending: "Awaiting approval",
+    errors: {
+      POLICY_LOCK_OUT: "Then nobody could ever approve a change: that takes different people. Add another person.",
+      POLICY_TOO_LARGE: "Too many changes await approval. Have them decided first.",
+    },
+  },
+  errors: {
+    MALFORMED_REQUEST: "Enter a name of up to 64 characters, without colons or brackets.",
+    CONFLICT_EXISTS: "Somebody has this name already, or somebody else made a change just now. Reload this page.",
+    POLICY_LOCK_OUT: "This is the last administrator. First make somebody else an administrator who has a passkey.",
+    POLICY_PASSKEY_ADDRESS: "Passkeys do not work at this notary’s address.",
+  },
+};

@@ -1,0 +1,39 @@
+/** English words of a staff member's own page, and of their invitation. */
+import { words as work } from "./register-work.ts";
+
+export const words = {
+  title: "For staff",
+  intro: "Citizens need no account: checking a file and looking up a record are open to everybody.",
+  loading: "One moment…",
+  signIn:
+    "Use the passkey that you made with your invitation. If you have lost it, ask an administrator for a new link.",
+  work: work as typeof work,
+  welcome: (name: string): string => `Welcome, ${name}`,
+  begin: "Where to begin",
+  workList: (register: string): string => `Work list: ${register}`,
+  people: "Invite people, and give roles and offices",
+  approvals: "Applications that await your approval",
+  offices: (register: string, offices: string): string => `${register}: you approve as ${offices}.`,
+  nothing: "You have no role or office yet. An administrator can give you one.",
+  waiting: (register: string): string => `${register}: changes that await your approval`,
+  invitation: {
+    title: "Your invitation",
+    forName: (name: string): string => `This invitation is for ${name}. If that is not you, close this page.`,
+    what: "You will sign in and approve with a passkey: a key in your phone or computer, which you use with your finger, face or PIN. There is no password.",
+    twice: "Use a device that only you can unlock. It will ask you twice: to create the passkey, and to sign in.",
+    name: "Your name",
+    nameHint: "As your colleagues know you.",
+    make: "Create my passkey",
+    again: "Sign in with the new passkey",
+    find: "Use a passkey that I already have here",
+    signIn: "Already have your passkey? Sign in",
+    errors: {
+      POLICY_SIGN_IN: "This link was used, has expired, or was replaced. Ask an administrator for a new one.",
+      POLICY_PASSKEY_ADDRESS: "Passkeys do not work at this address. Ask an administrator for a new link.",
+      USAGE: "Your device did not create or use a passkey, or you declined. Try again.",
+      NOT_FOUND: "You used two different passkeys. Use the same one each time.",
+      MALFORMED_REQUEST: "Enter your name: up to 64 characters, without colons or brackets.",
+      CONFLICT_EXISTS: "This name or passkey is or was in use here. Choose another name, or create a new passkey.",
+    },
+  },
+};

@@ -1,0 +1,91 @@
+/** Spanish words of the section `people` of the page `admin`. */
+import type { words as en } from "../en/people.ts";
+import { words as work } from "./register-work.ts";
+
+export const words: typeof en = {
+  work,
+  intro:
+    "El personal inicia sesión con una llave de acceso. Una función dice qué puede ver y hacer aquí; un cargo le permite aprobar cambios en un registro.",
+  noPasskeys:
+    "Aún no se puede invitar a nadie: las llaves de acceso necesitan una dirección pública con nombre de host y HTTPS, no una dirección IP ni HTTP sin cifrar. Pida al operador que la configure.",
+  how: "Cómo hacerlo",
+  onlyHere: "Este servicio no tiene dirección pública, así que los enlaces solo se abren en su propia máquina.",
+  oneAdministrator:
+    "Solo un administrador tiene llave de acceso. Invite a otro, que podrá ayudar si esa llave se pierde.",
+  none: "Aún no se ha invitado a nadie.",
+  unnamed: "Primer administrador",
+  you: "usted",
+  invite: "Invitar a una persona",
+  name: "Nombre",
+  nameHint: "Como la conocen sus colegas.",
+  roles: "Funciones",
+  rolesHint: "Quien solo aprueba, como un juez, no necesita ninguna.",
+  onlyIn: (role, register) => `${role}, solo: ${register}`,
+  submit: "Crear el enlace",
+  link: {
+    heading: "Invitación",
+    text: "Entréguela solo a esta persona: quien la abra primero obtiene su acceso. No se volverá a mostrar y sirve una vez, hasta el",
+    label: "Código QR con la invitación",
+    done: "Ya la entregué",
+  },
+  states: {
+    invited: "Aún no tiene llave de acceso. El enlace sirve hasta el",
+    expired: "No tiene llave de acceso y necesita un enlace nuevo.",
+    active: "Tiene llave de acceso. Se le invitó el",
+    left: "Se fue el",
+  },
+  officeStates: {
+    held: "en el cargo",
+    joining: "el nombramiento espera aprobación",
+    leaving: "el cese espera aprobación; hasta entonces la llave sigue valiendo",
+    stale: "una llave anulada sigue en el cargo",
+  },
+  changeRoles: {
+    label: "Cambiar funciones",
+    title: "¿Cambiar las funciones?",
+    text: "Valen de inmediato, también en las sesiones abiertas.",
+  },
+  newLink: { label: "Enlace nuevo", title: "¿Crear un enlace nuevo?", text: "El enlace anterior deja de servir." },
+  lost: {
+    label: "Llave perdida",
+    title: "¿Anular esta llave de acceso?",
+    text: "Ya no podrá iniciar sesión. Recibirá un enlace para una nueva, que luego se propone para los mismos cargos. Asegúrese de que lo pide esta persona.",
+  },
+  leave: {
+    label: "Se ha ido",
+    title: "¿Se ha ido esta persona?",
+    text: "Sus sesiones, funciones y enlaces sin usar terminan de inmediato, y se propone su cese en cada cargo.",
+    tokens: "Estos tokens también terminan. Los programas que los usan necesitan otros:",
+  },
+  needed: (register) =>
+    `${register}: sin esta llave no se puede aprobar ningún cambio de sus cargos, ni siquiera su propio cese. Mientras aún pueda firmar, nombre a un suplente.`,
+  left: (count) => `Se han ido (${count})`,
+  offices: {
+    heading: (register) => `Cargos: ${register}`,
+    first: (offices) =>
+      `Sus nombramientos valen de inmediato, hasta que se cubran estos cargos: ${offices}. Desde entonces ellos aprueban cada cambio, así que elija un suplente para cada uno.`,
+    later: (offices) => `Cada cambio necesita la aprobación de: ${offices}. Lo verán al iniciar sesión.`,
+    alone: "Sus nombramientos valen de inmediato.",
+    nobody: "Nadie",
+    add: (office) => `Añadir a una persona: ${office}`,
+    choose: "Elija…",
+    ended: (name) => `${name} (llave anulada)`,
+    key: (start) => `Una clave sin nombre (${start}…)`,
+    edit: "Cambiar quién ocupa los cargos",
+    public: "Los nombres de quienes ocupan un cargo son públicos y aparecen en los certificados.",
+    appoint: "Nombrar",
+    propose: "Proponer el cambio",
+    pending: "Esperan aprobación",
+    errors: {
+      POLICY_LOCK_OUT:
+        "Así nadie podría aprobar nunca un cambio: hacen falta personas distintas. Añada a otra persona.",
+      POLICY_TOO_LARGE: "Hay demasiados cambios esperando aprobación. Primero deben decidirse.",
+    },
+  },
+  errors: {
+    MALFORMED_REQUEST: "Escriba un nombre de hasta 64 caracteres, sin dos puntos ni paréntesis.",
+    CONFLICT_EXISTS: "Alguien ya tiene este nombre, u otra persona acaba de hacer un cambio. Recargue esta página.",
+    POLICY_LOCK_OUT: "Es el último administrador. Primero haga administrador a otra persona que tenga llave de acceso.",
+    POLICY_PASSKEY_ADDRESS: "Las llaves de acceso no funcionan en la dirección de este servicio.",
+  },
+};

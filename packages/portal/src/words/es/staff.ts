@@ -1,0 +1,41 @@
+/** Spanish words of a staff member's own page, and of their invitation. */
+import type { words as en } from "../en/staff.ts";
+import { words as work } from "./register-work.ts";
+
+export const words: typeof en = {
+  title: "Para el personal",
+  intro: "La ciudadanía no necesita cuenta: cualquiera puede comprobar un archivo o consultar un expediente.",
+  loading: "Un momento…",
+  signIn: "Use la llave de acceso que creó con su invitación. Si la perdió, pida un enlace nuevo a un administrador.",
+  work,
+  welcome: (name) => `Le damos la bienvenida, ${name}`,
+  begin: "Por dónde empezar",
+  workList: (register) => `Lista de trabajo: ${register}`,
+  people: "Invitar a personas y asignar funciones y cargos",
+  approvals: "Solicitudes que esperan su aprobación",
+  offices: (register, offices) => `${register}: usted aprueba como ${offices}.`,
+  nothing: "Aún no tiene ninguna función ni cargo. Un administrador puede asignárselos.",
+  waiting: (register) => `${register}: cambios que esperan su aprobación`,
+  invitation: {
+    title: "Su invitación",
+    forName: (name) => `Esta invitación es para ${name}. Si no es usted, cierre esta página.`,
+    what: "Iniciará sesión y aprobará con una llave de acceso: una clave en su teléfono o computadora, que usa con su dedo, su cara o un PIN. No hay contraseña.",
+    twice:
+      "Use un dispositivo que solo usted pueda desbloquear. Le preguntará dos veces: para crear la llave y para iniciar sesión.",
+    name: "Su nombre",
+    nameHint: "Como le conocen sus colegas.",
+    make: "Crear mi llave de acceso",
+    again: "Iniciar sesión con la llave nueva",
+    find: "Usar una llave de acceso que ya tengo aquí",
+    signIn: "¿Ya tiene su llave de acceso? Inicie sesión",
+    errors: {
+      POLICY_SIGN_IN: "Este enlace ya se usó, venció o fue reemplazado. Pida uno nuevo a un administrador.",
+      POLICY_PASSKEY_ADDRESS:
+        "Las llaves de acceso no funcionan en esta dirección. Pida un enlace nuevo a un administrador.",
+      USAGE: "Su dispositivo no creó ni usó una llave de acceso, o usted lo rechazó. Inténtelo de nuevo.",
+      NOT_FOUND: "Usó dos llaves de acceso distintas. Use la misma cada vez.",
+      MALFORMED_REQUEST: "Escriba su nombre: hasta 64 caracteres, sin dos puntos ni paréntesis.",
+      CONFLICT_EXISTS: "Este nombre o esta llave está o estuvo en uso aquí. Elija otro nombre o cree una llave nueva.",
+    },
+  },
+};

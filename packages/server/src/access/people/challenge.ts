@@ -1,0 +1,53 @@
+/**
+ * Proof that a browser has a passkey (Web Authentication Level 3, §7.2). The challenge is not stored: the notary seals
+ * it, so any notary of the log can check the answer. It works in one browser, for ten minutes.
+ */
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { signInHash } from "@attestry/core/client";
+import { checkApprovals, type Party, readApproval, type WrittenApproval } from "@attestry/core/register";
+import type { NotaryIssuer } from "../notary-issuer.ts";
+import { hashSecret } from "../secrets.ts";
+
+export interface Answer {
+  readonly challenge: string;
+  /** Two if the browser does not know which of the keys that fit the signature is the passkey's. */
+  readonly signatures: readonly WrittenApproval[];
+}
+
+export interface Challenges {
+  /** @param browser a new secret, in a cookie that must return with the answer */
+  make(browser: string): Promise<string>;
+  /** The keys that have signed on that page, after verifying their user. @throws POLICY_SIGN_IN */
+  check(answer: Answer, browser: string, page: string): Promise<Party[]>;
+}
+
+/** Seconds. */
+const lifetime = 10 * 60;
+
+/** @param now whole seconds of Unix time */
+export function createChallenges(issuer: Pick<NotaryIssuer, "seal" | "isSealed">, now: () => number): Challenges {
+  return {
+    async make(browser) {
+      const until = String(now() + lifetime);
+      return `${until}.${await issuer.seal(["challenge", hashSecret(browser), until])}`;
+    },
+    async check({ challenge, signatures }, browser, page) {
+      const [until = "", seal] = challenge.split(".");
+      if (!(await issuer.isSealed(["challenge", hashSecret(browser), until], seal)))
+        throw refused("the challenge is not this browser's");
+      if (now() >= Number(until)) throw refused("the challenge has expired");
+      try {
+        const approvals = signatures.map(readApproval);
+        if (approvals.every(({ kind }) => kind === "passkey"))
+          return await checkApprovals(signInHash(challenge), approvals, page);
+      } catch (error) {
+        if (!isAttestryError(error)) throw error;
+      }
+      throw refused(`no passkey has signed the challenge at ${page}`);
+    },
+  };
+}
+
+function refused(why: string): AttestryError {
+  return new AttestryError("POLICY_SIGN_IN", undefined, { data: { why } });
+}

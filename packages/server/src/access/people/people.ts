@@ -1,0 +1,232 @@
+/** The staff who sign in with passkeys: invitations, roles, lost passkeys, and leaving (docs/staff.md). */
+import { AttestryError } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { createLock } from "@attestry/core/lock";
+import type { Party } from "@attestry/core/register";
+import { openDerived } from "../../log/state/derived.ts";
+import { findRows } from "../../log/state/rows.ts";
+import type { ActionName } from "../action-event.ts";
+import { personRows } from "../collections/people.ts";
+import type { RunningSources } from "../collections/recorded.ts";
+import type { Credentials } from "../credentials.ts";
+import type { ActionLog } from "../record-action.ts";
+import type { Principal } from "../roles.ts";
+import type { AccessRow } from "../schema.ts";
+import { hashSecret, newSecret } from "../secrets.ts";
+import type { Credential } from "../store.ts";
+import { isAdministrator, isSameName, type Person, parseName, principalOfPerson, toPerson, toRow } from "./person.ts";
+import { findTokens } from "./tokens.ts";
+
+export interface Invited {
+  readonly person: Person;
+  /** The link's secret, which is not returned again. */
+  readonly secret: string;
+  readonly expiresAt: number;
+}
+
+/**
+ * Each change is in the log and durable when it resolves, and counts on every notary from then on. All methods throw
+ * UNAVAILABLE_MISMATCH for an edited row; changes also NOT_FOUND, and as `ActionLog.perform`.
+ */
+export interface People {
+  /** Everybody, including those who have left, in the order of their invitations. */
+  list(): Promise<Person[]>;
+  read(id: string): Promise<Person | undefined>;
+  /** Whose passkey this is now. */
+  findByParty(party: Party): Promise<Person | undefined>;
+  /** @throws POLICY_SIGN_IN if the link does not work */
+  findInvited(secret: string): Promise<Person>;
+  /** Whether the person's link works. */
+  isInvited(person: Person): Promise<boolean>;
+  /** The tokens that end when the person leaves. */
+  tokensOf(person: Person): Promise<Credential[]>;
+  /**
+   * Somebody of that name who has no passkey gets a new link, and these roles.
+   * @param name undefined to let the person give it
+   * @throws MALFORMED_REQUEST, CONFLICT_EXISTS
+   */
+  invite(who: Principal, name: string | undefined, roles: readonly string[], days?: number): Promise<Invited>;
+  /** @param name counts only if the invitation has none @throws POLICY_SIGN_IN, CONFLICT_EXISTS */
+  accept(secret: string, party: Party, name: string): Promise<Person>;
+  /** @throws POLICY_LOCK_OUT */
+  setRoles(who: Principal, id: string, roles: readonly string[]): Promise<Person>;
+  /** Ends the passkey, and invites the person to make another. @throws POLICY_LOCK_OUT */
+  reset(who: Principal, id: string, days?: number): Promise<Invited>;
+  /** Ends passkey, sessions, roles, tokens and links. Safe to repeat. @throws POLICY_LOCK_OUT */
+  leave(who: Principal, id: string): Promise<Person>;
+}
+
+export interface PeopleParts {
+  readonly sources: RunningSources;
+  readonly actions: ActionLog;
+  readonly credentials: Credentials;
+  /** On a shared database: rejects if that may be an older copy, in which somebody has not left yet. */
+  readonly checkCurrent: (() => Promise<void>) | undefined;
+  /** Whole seconds of Unix time. */
+  readonly now: () => number;
+}
+
+export function createPeople({ sources, actions, credentials, checkCurrent, now }: PeopleParts): People {
+  const lock = createLock();
+  const rows = openDerived(personRows, sources);
+  const list = async (): Promise<Person[]> => (await rows.list()).map(toPerson);
+  const tokensOf = (person: Person): Promise<Credential[]> => findTokens(person, credentials, actions);
+
+  async function read(id: string): Promise<Person | undefined> {
+    const row = await rows.read({ id });
+    return row && toPerson(row);
+  }
+
+  /** The table only suggests the row, so that one edited row does not lock everybody out. */
+  async function findBy(column: "party" | "invitation", value: string): Promise<Person | undefined> {
+    await checkCurrent?.();
+    for (const { id } of await findRows(await sources.tables(personRows.schema), personRows, { [column]: value })) {
+      const row: AccessRow<"people"> | undefined = await rows.read({ id: String(id) });
+      if (row?.[column] === value) return toPerson(row);
+    }
+    return undefined;
+  }
+
+  async function isInvited({ invitation }: Person): Promise<boolean> {
+    if (invitation === undefined || now() >= invitation.expiresAt) return false;
+    return invitation.by === undefined || (await read(invitation.by))?.leftAt === undefined;
+  }
+
+  async function findInvited(secret: string): Promise<Person> {
+    const person = await findBy("invitation", hashSecret(secret));
+    if (person !== undefined && (await isInvited(person))) return person;
+    const message = "This link was used, has expired, or was replaced. Ask an administrator for a new one.";
+    throw new AttestryError("POLICY_SIGN_IN", message, { data: { why: "no such invitation" } });
+  }
+
+  /** @param who undefined if the person acts themselves */
+  function change(
+    who: Principal | undefined,
+    action: ActionName,
+    decide: (all: readonly Person[]) => Person | Promise<Person>,
+  ): Promise<Person> {
+    return lock.run(async () => {
+      // The table's version is read before the decision, so the action fails if another notary changes anybody meanwhile.
+      const { states } = await rows.remove({ id: "" });
+      const person = await decide(await list());
+      const facts = { id: person.id, name: person.name, roles: [...person.roles], passkey: person.party ?? null };
+      const { details } = await rows.put(toRow(person));
+      await actions.perform(who ?? principalOfPerson(person), { action, facts, details, states });
+      return person;
+    });
+  }
+
+  async function withLink(
+    who: Principal,
+    action: ActionName,
+    days: number,
+    decide: (all: readonly Person[]) => Person,
+  ): Promise<Invited> {
+    const [secret, expiresAt] = [newSecret(), now() + days * 86_400];
+    const person = await change(who, action, (all) => {
+      const invitation = { key: hashSecret(secret), by: named(all, who.name)?.id, expiresAt };
+      return { ...decide(all), invitation };
+    });
+    return { person, secret, expiresAt };
+  }
+
+  async function revokeTokens(who: Principal, person: Person): Promise<void> {
+    for (const { id } of await tokensOf(person))
+      await credentials.revoke(who, id).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
+  }
+
+  return {
+    list,
+    read,
+    isInvited,
+    findInvited,
+    tokensOf,
+    findByParty: (party) => findBy("party", party),
+
+    invite: (who, typed, roles, days = usualDays) =>
+      withLink(who, "staff-invited", days, (all) => {
+        const name = typed === undefined ? "" : parseName(typed);
+        const known = named(all, name);
+        if (known?.party !== undefined) throw nameTaken(known);
+        const blank = { party: undefined, formerParties: [], invitation: undefined, leftAt: undefined };
+        return { ...(known ?? { ...blank, id: newId(), name, addedAt: now() }), roles };
+      }),
+
+    accept: (secret, party, typed) =>
+      change(undefined, "staff-joined", async (all) => {
+        const person = await findInvited(secret);
+        const name = person.name === "" ? parseName(typed) : person.name;
+        const other = named(all, name);
+        if (other !== undefined && other.id !== person.id) throw nameTaken(other);
+        if (all.some((one) => one.party === party || one.formerParties.includes(party)))
+          throw new AttestryError("CONFLICT_EXISTS", "This passkey is or was in use here. Make a new one.");
+        return { ...person, name, party, invitation: undefined };
+      }),
+
+    setRoles: (who, id, roles) =>
+      change(who, "staff-roles-changed", (all) => {
+        const person = present(all, id);
+        if (!roles.includes("administrator")) checkNotLast(all, person);
+        return { ...person, roles };
+      }),
+
+    reset: (who, id, days = usualDays) =>
+      withLink(who, "staff-passkey-reset", days, (all) => {
+        const person = present(all, id);
+        if (who.name === person.name) checkNotLast(all, person); // anybody else who may do this stays able to
+        return withoutPasskey(person);
+      }),
+
+    async leave(who, id) {
+      const decide = (all: readonly Person[]): Person => {
+        const person = present(all, id);
+        checkNotLast(all, person);
+        return { ...withoutPasskey(person), roles: [], invitation: undefined, leftAt: now() };
+      };
+      const known = await read(id);
+      // Tokens end first, so that nobody is listed as gone while theirs work; and again, for one made meanwhile.
+      if (known?.leftAt === undefined) await revokeTokens(who, decide(await list()));
+      const person = known?.leftAt === undefined ? await change(who, "staff-left", decide) : known;
+      await revokeTokens(who, person);
+      return person;
+    },
+  };
+}
+
+/** How long a link works. */
+const usualDays = 7;
+
+const newId = (): string => hashSecret(newSecret()).slice(0, 16);
+
+function named(all: readonly Person[], name: string): Person | undefined {
+  return all.find((one) => one.leftAt === undefined && isSameName(one.name, name));
+}
+
+/** @throws NOT_FOUND */
+function present(all: readonly Person[], id: string): Person {
+  const person = all.find((one) => one.id === id);
+  if (person === undefined) throw new AttestryError("NOT_FOUND", "Nobody has this id.");
+  if (person.leftAt !== undefined) throw new AttestryError("NOT_FOUND", `${person.name} has left. Invite them again.`);
+  return person;
+}
+
+function withoutPasskey(person: Person): Person {
+  const { party, formerParties } = person;
+  return {
+    ...person,
+    party: undefined,
+    formerParties: party === undefined ? formerParties : [...formerParties, party],
+  };
+}
+
+function nameTaken({ name }: Person): AttestryError {
+  const message = `${name} is on the staff already. For another person, add an initial; for a lost passkey, reset it.`;
+  return new AttestryError("CONFLICT_EXISTS", message, { data: { reason: "name" } });
+}
+
+/** @throws POLICY_LOCK_OUT */
+function checkNotLast(all: readonly Person[], person: Person): void {
+  if (!isAdministrator(person) || all.some((other) => other.id !== person.id && isAdministrator(other))) return;
+  const message = `${person.name} is the last administrator. First make somebody an administrator who has a passkey.`;
+  throw new AttestryError("POLICY_LOCK_OUT", message);
+}

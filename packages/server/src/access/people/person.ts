@@ -1,0 +1,111 @@
+/** A member of staff: their row, name and roles. */
+import { AttestryError, tidyText } from "@attestry/core";
+import type { Party } from "@attestry/core/register";
+import { isRole, localPrincipal, type Principal, type Role } from "../roles.ts";
+import type { AccessRow } from "../schema.ts";
+
+export interface Person {
+  /** Not a secret. */
+  readonly id: string;
+  /** Unique among those who have not left. Empty for a first administrator who has not given it yet. */
+  readonly name: string;
+  /** Each is a role, or `role:register`. */
+  readonly roles: readonly string[];
+  /** The thumbprint of their passkey, which is also their key in registers. */
+  readonly party: Party | undefined;
+  /** The passkeys that they had before. None of them ever signs in again. */
+  readonly formerParties: readonly Party[];
+  readonly invitation: OpenInvitation | undefined;
+  /** Whole seconds of Unix time, as all times here. */
+  readonly addedAt: number;
+  readonly leftAt: number | undefined;
+}
+
+interface OpenInvitation {
+  /** SHA-256 of the link's secret, in hexadecimal. */
+  readonly key: string;
+  /** The id of the person who made the link, and so has seen it; undefined if that was no member of staff. */
+  readonly by: string | undefined;
+  readonly expiresAt: number;
+}
+
+const words = (text: string): string[] => text.split(" ").filter((word) => word !== "");
+
+export function toPerson(row: AccessRow<"people">): Person {
+  const { id, name, invitation: key, invited_by: by, expires_at: expiresAt } = row;
+  return {
+    id,
+    name,
+    roles: words(row.roles),
+    party: row.party ?? undefined,
+    formerParties: words(row.former_parties),
+    invitation: key === null || expiresAt === null ? undefined : { key, by: by ?? undefined, expiresAt },
+    addedAt: row.added_at,
+    leftAt: row.left_at ?? undefined,
+  };
+}
+
+export function toRow({ id, name, roles, invitation, ...person }: Person): AccessRow<"people"> {
+  return {
+    id,
+    name,
+    roles: roles.join(" "),
+    party: person.party ?? null,
+    former_parties: person.formerParties.join(" "),
+    invitation: invitation?.key ?? null,
+    invited_by: invitation?.by ?? null,
+    expires_at: invitation?.expiresAt ?? null,
+    added_at: person.addedAt,
+    left_at: person.leftAt ?? null,
+  };
+}
+
+/** Whether they can sign in, and manage the others. */
+export function isAdministrator({ party, roles }: Person): boolean {
+  return party !== undefined && roles.includes("administrator");
+}
+
+const roles: readonly Role[] = ["reader", "creator", "custodian", "administrator", "auditor", "registrar"];
+const rolesOfRegisters: readonly Role[] = ["registrar", "auditor"];
+
+/** Returns the roles without repetitions. @throws MALFORMED_REQUEST */
+export function parseRoles(given: readonly string[], registers: readonly string[]): string[] {
+  const wrong = (text: string): AttestryError => new AttestryError("MALFORMED_REQUEST", text);
+  for (const one of given) {
+    const [role, register] = splitRole(one);
+    if (!isRole(role) || !roles.includes(role)) throw wrong(`People's roles are ${roles.join(", ")}; not "${one}".`);
+    if (register === undefined) continue;
+    if (!rolesOfRegisters.includes(role))
+      throw wrong(`Only ${rolesOfRegisters.join(" and ")} can be limited to a register; not "${role}".`);
+    if (!registers.includes(register))
+      throw wrong(`There is no register "${register}". This notary keeps ${registers.join(", ") || "none"}.`);
+  }
+  return [...new Set(given)];
+}
+
+function splitRole(text: string): readonly [role: string, register: string | undefined] {
+  const at = text.indexOf(":");
+  return at < 0 ? [text, undefined] : [text.slice(0, at), text.slice(at + 1)];
+}
+
+/** A role that this version does not know allows nothing. */
+export function principalOfPerson({ name, roles: given }: Person): Principal {
+  const parts = given.map(splitRole);
+  const limited = parts.flatMap(([role, register]) =>
+    isRole(role) && register !== undefined ? [{ role, register }] : [],
+  );
+  return { name, kind: "session", roles: new Set(given.filter(isRole)), limited };
+}
+
+/** Whether two names could be taken for one another. */
+export function isSameName(one: string, other: string): boolean {
+  return one.toLowerCase() === other.toLowerCase();
+}
+
+/** The names of OpenID users have a colon, and those of the notary itself a bracket. @throws MALFORMED_REQUEST */
+export function parseName(text: string): string {
+  const name = tidyText(text).replaceAll(/ +/g, " ");
+  if (/^[^\p{C}\u2028\u2029:()]{1,64}$/u.test(name) && !isSameName(name, localPrincipal.name)) return name;
+  const message = `A name has 1 to 64 characters on one line, without colons and brackets, and is not "${localPrincipal.name}".`;
+  throw new AttestryError("MALFORMED_REQUEST", message);
+}

@@ -1,0 +1,113 @@
+/** The staff's offices in the registers. Every change is a proposal under the register's own rules. */
+import { AttestryError } from "@attestry/core";
+import type { OfficeChange, RulesChange, StaffOffice } from "@attestry/core/client";
+import { locksItself, missingForAmendment, type Party, parseRules, type Rules } from "@attestry/core/register";
+import type { Access } from "../access/access.ts";
+import type { Person } from "../access/people/person.ts";
+import type { Principal } from "../access/roles.ts";
+import { anybody } from "../registers/audience/viewer.ts";
+import type { Registers } from "../registers/registers.ts";
+
+export interface Offices {
+  registers(): Promise<string[]>;
+  /** Reads the registers once, and returns what finds a person's offices in them. */
+  survey(): Promise<(person: Person) => StaffOffice[]>;
+  /** @throws NOT_FOUND, MALFORMED_REQUEST, POLICY_LOCK_OUT; as `Registers.proposeOfficials` */
+  propose(who: Principal, register: string, changes: readonly OfficeChange[]): Promise<RulesChange>;
+  /**
+   * Proposes, in every register, that the person's former passkeys leave their offices, and that their present one, if
+   * any, takes them over. Safe to repeat.
+   * @returns what the registers refused
+   */
+  handOver(who: Principal, person: Person): Promise<unknown[]>;
+}
+
+export function createOffices({ people, actions }: Access, registers: Registers | undefined): Offices {
+  const names = async (): Promise<string[]> => (await registers?.list(anybody))?.map(({ name }) => name) ?? [];
+  const kept = (): Registers => {
+    if (registers === undefined) throw new AttestryError("NOT_FOUND", "This notary keeps no registers.");
+    return registers;
+  };
+  const rulesOf = (register: string): Rules => parseRules(kept().rules(register).text);
+
+  async function propose(who: Principal, register: string, changes: readonly OfficeChange[]): Promise<RulesChange> {
+    const rules = rulesOf(register);
+    const officials = officialsAfter(rules, changes);
+    if (locksItself({ amend: rules.amend, officials: { ...rules.officials, ...officials } })) {
+      const offices = rules.amend.map((need) => need.join(" or ")).join(" and ");
+      const message = `The offices of "${register}" could never change again: that takes different people as ${offices}. Appoint another person too.`;
+      throw new AttestryError("POLICY_LOCK_OUT", message);
+    }
+    const called: Record<Party, string> = {};
+    for (const { party } of changes.filter(({ how }) => how === "joins")) {
+      const person = await people.findByParty(party);
+      if (person === undefined)
+        throw new AttestryError("MALFORMED_REQUEST", "Only staff with a passkey can be picked.");
+      called[party] = person.name;
+    }
+    const lists = Object.entries(officials).map(([office, keys]) => `${office}: ${keys.join(" ")}`);
+    const announce = () => actions.record(who, "officials-appointed", { register, officials: lists.join("; ") });
+    return kept().proposeOfficials(register, officials, announce, called);
+  }
+
+  return {
+    registers: names,
+    propose,
+
+    async survey() {
+      const all = await Array.fromAsync(await names(), async (register) => ({
+        rules: rulesOf(register),
+        proposed: (await kept().proposals(register)).map(({ text }) => parseRules(text)),
+      }));
+      return (person) => all.flatMap(({ rules, proposed }) => officesOf(person, rules, proposed));
+    },
+
+    async handOver(who, { party, formerParties }) {
+      const refusals: unknown[] = [];
+      for (const register of formerParties.length === 0 ? [] : await names()) {
+        const changes = seatsOf(rulesOf(register), formerParties).flatMap((seat): OfficeChange[] => [
+          { ...seat, how: "leaves" },
+          ...(party === undefined ? [] : [{ office: seat.office, party, how: "joins" } as const]),
+        ]);
+        if (changes.length > 0) await propose(who, register, changes).catch((error: unknown) => refusals.push(error));
+      }
+      return refusals;
+    },
+  };
+}
+
+/** The holders of the offices that change. */
+function officialsAfter({ officials }: Rules, changes: readonly OfficeChange[]): Record<string, readonly Party[]> {
+  const [before, after] = [new Map(Object.entries(officials)), new Map<string, readonly Party[]>()];
+  for (const { office, party, how } of changes) {
+    const holders = after.get(office) ?? before.get(office) ?? [];
+    after.set(office, how === "joins" ? [...new Set([...holders, party])] : holders.filter((one) => one !== party));
+  }
+  return Object.fromEntries(after);
+}
+
+function seatsOf({ officials }: Rules, parties: readonly Party[]): Pick<OfficeChange, "office" | "party">[] {
+  return Object.entries(officials).flatMap(([office, holders]) =>
+    parties.filter((party) => holders.includes(party)).map((party) => ({ office, party })),
+  );
+}
+
+function officesOf({ party: current, formerParties }: Person, rules: Rules, proposed: readonly Rules[]): StaffOffice[] {
+  const parties = current === undefined ? formerParties : [...formerParties, current];
+  const seats = [rules, ...proposed].flatMap((version) => seatsOf(version, parties));
+  const distinct = new Map(seats.map((seat) => [`${seat.office} ${seat.party}`, seat]));
+  return [...distinct.values()].map(({ office, party }) => {
+    const holds = ({ officials }: Rules): boolean => officials[office]?.includes(party) === true;
+    const stays = party === current ? "held" : "stale";
+    const state = holds(rules) ? (proposed.every(holds) ? stays : "leaving") : "joining";
+    return { register: rules.register, office, party, state, isNeeded: isNeeded(rules, party) };
+  });
+}
+
+/** Whether the others in office are too few to approve a change. */
+function isNeeded(rules: Rules, party: Party): boolean {
+  const all = Object.values(rules.officials).flat();
+  const changed = { ...rules, ownRules: "" };
+  const others = all.filter((one) => one !== party);
+  return all.includes(party) && missingForAmendment(rules, changed, others).length > 0;
+}

@@ -1,0 +1,84 @@
+/** Accepting an invitation, and signing in with a passkey. Only the portal's own pages call these routes. */
+import { AttestryError } from "@attestry/core";
+import type { Party } from "@attestry/core/register";
+import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { Type } from "typebox";
+import type { Access } from "../access/access.ts";
+import { createCookie, isForeign } from "../access/browser.ts";
+import { pageFor } from "../access/people/address.ts";
+import type { Answer } from "../access/people/challenge.ts";
+import { type Person, principalOfPerson } from "../access/people/person.ts";
+import { beginSession } from "../access/routes/sessions.ts";
+import { deriveSecret, newSecret } from "../access/secrets.ts";
+import { strict } from "../registers/routes/values.ts";
+import type { Offices } from "./offices.ts";
+
+const text = (maxLength: number) => Type.String({ maxLength });
+const signature = Type.Object(
+  { key: text(256), signature: text(256), authenticator: text(2048), client: text(5500) },
+  strict,
+);
+const answer = (maxItems: number) => ({
+  challenge: text(200),
+  signatures: Type.Array(signature, { minItems: 1, maxItems }),
+});
+const options = (members: Parameters<typeof Type.Object>[0]) => ({
+  schema: { hide: true, body: Type.Object(members, strict) },
+});
+
+export function addPasskeyRoutes(app: FastifyInstance, access: Access, offices: Offices): void {
+  const { people, challenges, sessions, address } = access;
+  const cookie = createCookie("attestry-challenge", address);
+
+  async function signersOf(request: FastifyRequest<{ Body: Answer }>): Promise<Party[]> {
+    if (isForeign(request, address)) throw new AttestryError("POLICY_CROSS_SITE");
+    return challenges.check(request.body, cookie.read(request) ?? "", pageFor(request, address));
+  }
+
+  async function enter(request: FastifyRequest, reply: FastifyReply, person: Person): Promise<object> {
+    // The session's id follows from the challenge's secret, so a challenge opens one session, whichever notary is asked.
+    const id = deriveSecret(cookie.read(request) ?? newSecret(), "session");
+    await sessions.startFor(person, id);
+    await beginSession(request, reply, access, id, { name: person.name, roles: person.roles, provider: "passkey" });
+    cookie.clear(request, reply);
+    return { name: person.name, party: person.party };
+  }
+
+  app.post("/auth/challenge", options({}), async (request, reply) => {
+    if (isForeign(request, address)) throw new AttestryError("POLICY_CROSS_SITE");
+    const browser = newSecret();
+    cookie.set(request, reply, browser);
+    return { challenge: await challenges.make(browser) };
+  });
+
+  app.post<{ Body: Answer }>("/auth/passkey", options(answer(2)), async (request, reply) => {
+    for (const party of await signersOf(request)) {
+      const person = await people.findByParty(party);
+      if (person !== undefined) return enter(request, reply, person);
+    }
+    const message = "This passkey is not of anybody on the staff. Ask an administrator for a new link.";
+    throw new AttestryError("POLICY_FORBIDDEN", message, { data: { why: "the passkey is unknown, or has ended" } });
+  });
+
+  app.post<{ Body: { readonly secret: string } }>(
+    "/auth/invitation",
+    options({ secret: text(100) }),
+    async (request) => {
+      const { name } = await people.findInvited(request.body.secret);
+      return { name, page: pageFor(request, address) };
+    },
+  );
+
+  app.post<{ Body: Answer & { readonly secret: string; readonly name: string } }>(
+    "/auth/acceptance",
+    options({ ...answer(1), secret: text(100), name: text(200) }),
+    async (request, reply) => {
+      const [party] = await signersOf(request);
+      const person = await people.accept(request.body.secret, party as Party, request.body.name);
+      // The list of people shows such an office as stale.
+      for (const err of await offices.handOver(principalOfPerson(person), person))
+        request.log.warn({ err }, "a new passkey was not proposed for its offices");
+      return enter(request, reply, person);
+    },
+  );
+}

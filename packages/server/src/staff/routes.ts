@@ -1,0 +1,163 @@
+/** The staff, for administrators: invitations, roles, offices, lost passkeys, and leaving. */
+import type { OfficeChange, StaffInvitation, StaffMember, StaffOffice } from "@attestry/core/client";
+import type { FastifyInstance, FastifyRequest } from "fastify";
+import { Type } from "typebox";
+import { principalOf } from "../access/hook.ts";
+import { invitationLink, pageFor } from "../access/people/address.ts";
+import type { Invited, People } from "../access/people/people.ts";
+import { type Person, parseRoles } from "../access/people/person.ts";
+import { forbidCaching } from "../http/no-store.ts";
+import { failures } from "../http/schemas.ts";
+import type { RegisterRouteContext } from "../registers/routes/context.ts";
+import { rulesChangeSchema } from "../registers/routes/rules.ts";
+import { isoTime } from "../system/iso-time.ts";
+import { createOffices } from "./offices.ts";
+import { addPasskeyRoutes } from "./passkey-routes.ts";
+import {
+  appointmentsBody,
+  invitationSchema,
+  inviteBody,
+  memberSchema,
+  personParams,
+  resetBody,
+  rolesBody,
+} from "./schemas.ts";
+
+interface Params {
+  readonly id: string;
+}
+interface InviteBody {
+  readonly name: string;
+  readonly roles: readonly string[];
+  readonly days?: number;
+}
+
+const config = { permission: "access:manage" } as const;
+const common = { tags: ["staff"], security: [{ administrator: [] }] };
+const member = { 200: memberSchema, ...failures };
+const invitation = { 200: invitationSchema, ...failures };
+
+export async function staffRoutes(app: FastifyInstance, { access, registers }: RegisterRouteContext): Promise<void> {
+  if (access === undefined) return;
+  forbidCaching(app);
+  const { people, address } = access;
+  const offices = createOffices(access, registers);
+  addPasskeyRoutes(app, access, offices);
+  const show = async (person: Person): Promise<StaffMember> => describe(people, person, await offices.survey());
+
+  async function withLink(request: FastifyRequest, invite: () => Promise<Invited>): Promise<StaffInvitation> {
+    const page = pageFor(request, address);
+    const invited = await invite();
+    return { ...invitationLink(page, invited), person: await show(invited.person) };
+  }
+
+  app.get("/v1/staff", {
+    config,
+    schema: {
+      ...common,
+      summary: "List the staff, including those who have left",
+      response: { 200: Type.Object({ people: Type.Array(memberSchema) }), ...failures },
+    },
+    async handler() {
+      const officesOf = await offices.survey();
+      return { people: await Array.fromAsync(await people.list(), (one) => describe(people, one, officesOf)) };
+    },
+  });
+
+  app.post<{ Body: InviteBody }>("/v1/staff", {
+    config,
+    schema: {
+      ...common,
+      summary: "Invite a person to make a passkey",
+      description: "Somebody of that name who has no passkey yet gets a new link, and these roles.",
+      body: inviteBody,
+      response: invitation,
+    },
+    async handler(request) {
+      const { name, days } = request.body;
+      const roles = parseRoles(request.body.roles, await offices.registers());
+      return withLink(request, () => people.invite(principalOf(request), name, roles, days));
+    },
+  });
+
+  app.post<{ Params: Params; Body: Pick<InviteBody, "roles"> }>("/v1/staff/:id/roles", {
+    config,
+    schema: {
+      ...common,
+      summary: "Replace a person's roles",
+      description: "They count from the next request on, also in open sessions.",
+      params: personParams,
+      body: rolesBody,
+      response: member,
+    },
+    async handler(request) {
+      const roles = parseRoles(request.body.roles, await offices.registers());
+      return show(await people.setRoles(principalOf(request), request.params.id, roles));
+    },
+  });
+
+  app.post<{ Params: Params; Body: Pick<InviteBody, "days"> }>("/v1/staff/:id/reset", {
+    config,
+    schema: {
+      ...common,
+      summary: "End a person's passkey, and invite them to make another",
+      description: "Once they have, the new passkey is proposed for the old one's offices.",
+      params: personParams,
+      body: resetBody,
+      response: invitation,
+    },
+    handler: (request) =>
+      withLink(request, () => people.reset(principalOf(request), request.params.id, request.body.days)),
+  });
+
+  app.post<{ Params: Params }>("/v1/staff/:id/leave", {
+    config,
+    schema: {
+      ...common,
+      summary: "Record that a person has left",
+      description:
+        "Ends their sessions, roles and tokens, and proposes their removal from each office. Safe to repeat.",
+      params: personParams,
+      response: member,
+    },
+    async handler(request) {
+      const who = principalOf(request);
+      const person = await people.leave(who, request.params.id);
+      // The answer lists such an office as stale.
+      for (const err of await offices.handOver(who, person)) request.log.warn({ err }, "a removal was not proposed");
+      return show(person);
+    },
+  });
+
+  app.post<{ Body: { readonly register: string; readonly changes: readonly OfficeChange[] } }>(
+    "/v1/staff/appointments",
+    {
+      config: { permission: "register:appoint" },
+      schema: {
+        ...common,
+        summary: "Propose that people come into offices, or leave them",
+        description: "The names of those who come into office become public in the register's rules.",
+        body: appointmentsBody,
+        response: { 200: rulesChangeSchema, ...failures },
+      },
+      handler: (request) => offices.propose(principalOf(request), request.body.register, request.body.changes),
+    },
+  );
+}
+
+async function describe(
+  people: People,
+  person: Person,
+  officesOf: (person: Person) => StaffOffice[],
+): Promise<StaffMember> {
+  const { id, name, roles, party, invitation: open, addedAt, leftAt } = person;
+  const waiting = (await people.isInvited(person)) ? "invited" : "expired";
+  return {
+    ...{ id, name, roles, addedAt: isoTime(addedAt), offices: officesOf(person) },
+    state: leftAt !== undefined ? "left" : party === undefined ? waiting : "active",
+    tokens: (await people.tokensOf(person)).map((token) => token.name),
+    ...(party !== undefined && { party }),
+    ...(open !== undefined && { expiresAt: isoTime(open.expiresAt) }),
+    ...(leftAt !== undefined && { leftAt: isoTime(leftAt) }),
+  };
+}
