@@ -1,10 +1,12 @@
 /** Tests the demo: its tour in a browser, its commands in a shell, and its restart after a crash. */
+
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
+import { hasGeth } from "@attestry/network/internal/geth";
 import type { Locator, Page } from "playwright-core";
 import { buildIfNeeded } from "../../portal/build.ts";
 import { checkNoSideways, look, openPage, screenshot, widths } from "../../portal/test-kit/browser.ts";
@@ -106,11 +108,18 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   assert.equal((await fetch(`${url}/v1/status`)).status, 503);
 
   await page.getByLabel("Regions").selectOption("3");
+  assert.equal(await page.locator(".terminal[open]").count(), 0);
+  await page.locator('#network [data-step="plan"] .terminal > summary').click();
   await page.locator("#network .terminal__commands").getByText("usgovarizona").waitFor();
   await take("network/plan", /^It can lose 1 nodeIt stops if its largest region is lost/);
   assert.equal(await page.locator(".region").count(), 3);
   await take("network/files", /^\d+ files written/);
-  await take("network/run", /^4 nodes made blocks|^The nodes did not start.*attestry install geth/);
+  const lastStep = page.locator('#network [data-step="run"]');
+  if (await hasGeth()) await take("network/run", /^4 nodes made blocks/);
+  else {
+    await lastStep.getByText(/^Optional.*attestry install geth/).waitFor();
+    assert.equal(await lastStep.locator('button[aria-disabled="false"], .step__mark svg, .outcome').count(), 0);
+  }
   await page.locator('.contents [href="#network"][data-done="true"]').waitFor();
   assert.equal(await page.locator('.contents [data-done="true"]').count(), 7);
   await look(page, "tour-desktop");
@@ -131,7 +140,7 @@ async function takeStep(page: Page, name: string, outcome: RegExp): Promise<void
   const item = page.locator(`#${chapter} [data-step="${step}"]`);
   await item.locator('button[type="submit"]').click();
   assert.match((await item.locator(".outcome").textContent()) ?? "", outcome, name);
-  assert.match((await item.locator(".terminal__commands").textContent()) ?? "", /\n\.\/(attestry|sql|notary) /);
+  assert.match((await item.locator(".terminal__commands").textContent()) ?? "", /^(cd .*\n)(\.\/[a-z-]+\b.*\n)+$/);
 }
 
 /** The cut copy plays, shows where its gap is, and has pictures again after it. */

@@ -19,6 +19,8 @@ export interface DemoOptions {
   readonly program: readonly string[];
   /** Runs a command of `attestry` in this process. */
   run(args: readonly string[]): Promise<Ran>;
+  /** Whether this machine has the program of a trial network's nodes. */
+  hasGeth(): Promise<boolean>;
   /** Called before a county is made, which takes some seconds. */
   onFilling(): void;
 }
@@ -49,7 +51,13 @@ export async function startDemo(options: DemoOptions): Promise<RunningDemo> {
   const { openNotary } = await import("./stage/notary.ts");
   const notary = opening.use(await openNotary({ folder, publicUrl: url, portal: options.portal }));
   front.forwardTo(notary);
-  const stage = createStage({ folder, notary, chainUrl: shell.server + chainPath, run: options.run });
+  const stage = createStage({
+    folder,
+    notary,
+    chainUrl: shell.server + chainPath,
+    run: options.run,
+    hasGeth: options.hasGeth,
+  });
   if (!folder.isFilled) {
     await fillCounty(stage);
     for (const chapter of chapters) await chapter.prepare?.(stage);

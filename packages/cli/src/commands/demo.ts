@@ -55,6 +55,7 @@ async function demo({ output, untilInterrupted }: Context, options: Options, com
     portal,
     program: [process.execPath, ...process.argv.slice(1, 2)],
     run: (args) => runCaptured(commands, args),
+    hasGeth: async () => (await import("@attestry/network/internal/geth")).hasGeth(),
     onFilling: () => output.note("Making Larkspur County: parcels, deeds, births, court orders and recordings …"),
   });
   const running = await Promise.race([starting, interrupted]);

@@ -3,8 +3,7 @@ import { existsSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import { eleanorsHouse } from "../county/land.ts";
 import { castMember, nameOf } from "../county/people.ts";
-import { commandLine } from "../stage/scripts.ts";
-import { line } from "../stage/stage.ts";
+import { tool } from "../stage/stage.ts";
 import { type Chapter, trusted } from "./chapter.ts";
 
 export interface GuardView {
@@ -38,10 +37,7 @@ export const guard: Chapter<GuardView> = {
     const rows = first.all() as unknown as GuardView["rows"];
     const isLowered = rows.some((row) => row.account === account && row.value === lowered);
     const update = `UPDATE assessments SET value = ${isLowered ? lowered / 10 : lowered} WHERE account = ${account}`;
-    const edit = line(commandLine(["./sql", database, update]), () => {
-      using writing = new DatabaseSync(path(database), { timeout: 5000 });
-      return `Rows changed: ${writing.prepare(update).run().changes}`;
-    });
+    const edit = tool("sql", database, update);
     const source = ["--source", `sqlite:${database}`, "--table", "assessments"];
     const add = attestry("guard", "add", name, ...source, "--rule", "assessments:fixed:value", "--vault", "general");
     const scan = attestry("guard", "scan", name);

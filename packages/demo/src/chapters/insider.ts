@@ -4,8 +4,7 @@
 import { DatabaseSync } from "node:sqlite";
 import { eleanorsHouse } from "../county/land.ts";
 import { castMember } from "../county/people.ts";
-import { commandLine } from "../stage/scripts.ts";
-import { line } from "../stage/stage.ts";
+import { tool } from "../stage/stage.ts";
 import type { Chapter } from "./chapter.ts";
 
 export interface InsiderView {
@@ -29,10 +28,7 @@ export const insider: Chapter<InsiderView> = {
     const { attestry, path } = stage;
     const [owner, thief] = [await castMember(stage, "eleanor"), await castMember(stage, "insider")];
     const update = `UPDATE records SET state = json_set(state, ${ownerPath}, '${thief.party}') ${row}`;
-    const edit = line(commandLine(["./sql", database, update]), () => {
-      using db = new DatabaseSync(path(database), { timeout: 5000 });
-      return `Rows changed: ${db.prepare(update).run().changes}`;
-    });
+    const edit = tool("sql", database, update);
     using db = new DatabaseSync(path(database), { readOnly: true, timeout: 5000 });
     const party = String(db.prepare(`SELECT state ->> ${ownerPath} AS party FROM records ${row}`).get()?.["party"]);
     const stored = { party, name: [owner, thief].find((one) => one.party === party)?.name };

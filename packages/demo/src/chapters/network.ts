@@ -2,32 +2,35 @@
  * The chapter in which the visitor plans a ledger network of several agencies, writes its files for Azure Government,
  * and runs it if geth is installed.
  */
-import { existsSync, rmSync } from "node:fs";
-import { line } from "../stage/stage.ts";
+import { existsSync } from "node:fs";
+import { tool } from "../stage/stage.ts";
 import { type Chapter, numberFrom } from "./chapter.ts";
+
+export interface NetworkView {
+  /** The command that gets geth, if it is missing. */
+  readonly install: string | undefined;
+}
 
 const agencies = ["county", "court", "police", "state", "health", "archive"];
 const regions = ["usgovvirginia", "usgovtexas", "usgovarizona"];
 const [folder, out] = ["network", "azure"];
 
-export const network: Chapter = {
+export const network: Chapter<NetworkView> = {
   name: "network",
-  async read({ attestry, path }, input) {
+  async read({ attestry, path, hasGeth }, input) {
     const first = (names: readonly string[], name: string, usual: number): string =>
       names.slice(0, numberFrom(input, name, usual, names.length)).join();
     const isPlanned = existsSync(path(`${folder}/network.yaml`));
     const down = attestry("network", "down", folder);
-    const remove = line(`rm -rf ${folder} ${out}`, () => {
-      for (const name of [folder, out]) rmSync(path(name), { recursive: true, force: true });
-      return "";
-    });
+    const remove = tool("forget-network");
     const chosen = ["--members", first(agencies, "members", 4), "--regions", first(regions, "regions", 2)];
+    const canRun = await hasGeth();
     const steps = {
       plan: [...(isPlanned ? [down] : []), remove, attestry("network", "new", folder, "--kind", "ethereum", ...chosen)],
       files: isPlanned && [attestry("network", "files", folder, "--for", "azure", "--out", out)],
       // The nodes would outlive the demo, so the step stops them too.
-      run: isPlanned && [attestry("network", "up", folder), attestry("network", "status", folder), down],
+      run: isPlanned && canRun && [attestry("network", "up", folder), attestry("network", "status", folder), down],
     };
-    return { steps };
+    return { view: { install: canRun ? undefined : attestry("install", "geth").text }, steps };
   },
 };

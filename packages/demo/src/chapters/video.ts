@@ -1,8 +1,8 @@
 /** The chapter in which the visitor cuts four seconds out of a body camera's video, and the verdict names them. */
-import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, readFileSync } from "node:fs";
 import { readHeader } from "@attestry/core/camera";
 import { keyFile } from "../county/people.ts";
-import { line } from "../stage/stage.ts";
+import { tool } from "../stage/stage.ts";
 import { type Chapter, numberFrom, trusted } from "./chapter.ts";
 
 export interface VideoView {
@@ -28,10 +28,7 @@ export const video: Chapter<VideoView> = {
     const starts = fragmentStarts(bytes);
     const from = numberFrom(input, "from", 8, starts.length - cutSeconds);
     const [keep = 0, resume = bytes.length] = [starts[from], starts[from + cutSeconds]];
-    const edit = line(`{ head -c ${keep} ${original}; tail -c +${resume + 1} ${original}; } > ${cut}`, () => {
-      writeFileSync(path(cut), Buffer.concat([bytes.subarray(0, keep), bytes.subarray(resume)]));
-      return "";
-    });
+    const edit = tool("cut-bytes", original, cut, String(keep), String(resume));
     const steps = {
       verify: [attestry("verify", original, ...trusted)],
       cut: [edit, attestry("verify", cut, "--proof", `${original}.proof`, ...trusted)],

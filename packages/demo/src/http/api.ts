@@ -11,7 +11,7 @@ import { createLock } from "@attestry/core/lock";
 import type { Chapter, Scene } from "../chapters/chapter.ts";
 import { readMap } from "../county/map.ts";
 import type { ChapterState, DemoState, Input, RanLine } from "../stage/protocol.ts";
-import { commandLine } from "../stage/scripts.ts";
+import { enterLine } from "../stage/scripts.ts";
 import { notaryStopped, type Stage } from "../stage/stage.ts";
 import { type Answer, json } from "./answer.ts";
 
@@ -27,7 +27,7 @@ export function createApi(stage: Stage, chapters: readonly Chapter[]): Api {
   const routes = new Map<string, (input: Input, last: string) => Promise<Answer>>();
   const route = (name: string, read: (input: Input, last: string) => unknown): void =>
     void routes.set(name, async (input, last) => json(await read(input, last)));
-  const enter = commandLine(["cd", stage.path(".")]);
+  const enter = enterLine(stage.path("."));
   route(
     "GET demo",
     (): DemoState => ({ county: stage.origin, enter, isRunning: stage.notary.running() !== undefined }),

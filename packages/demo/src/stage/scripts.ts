@@ -1,10 +1,15 @@
 /**
- * Three small shell scripts in the demo's folder. They keep the tour's commands short, and keep a pasted command away
- * from the user's own notary, database and keys.
+ * Small scripts in the demo's folder, for a POSIX shell or for cmd and PowerShell. They keep the tour's commands short,
+ * and keep a pasted command away from the user's own notary, database and keys.
  */
+
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { EOL } from "node:os";
+import { join, sep } from "node:path";
+import { fileURLToPath } from "node:url";
 import { writeAtomicallySync } from "@attestry/files";
+import { quoteWord } from "@attestry/files/internal/quote";
+import { tools } from "./tools.ts";
 
 export interface Shell {
   readonly folder: string;
@@ -12,14 +17,26 @@ export interface Shell {
   readonly program: readonly string[];
 }
 
-/** Quotes and joins the words, so that a POSIX shell parses them back unchanged. */
+const isWindows = process.platform === "win32";
+
+/** Quotes and joins the words, so that this system's shells parse them back unchanged. */
 export function commandLine(words: readonly string[]): string {
   return words.map(quote).join(" ");
 }
 
+/** The command line that runs a script of the demo's folder. */
+export function scriptLine(name: string, ...args: readonly string[]): string {
+  return commandLine([`.${sep}${name}`, ...args]);
+}
+
+/** The command line that enters a folder. In cmd, `cd` would stay on its drive. */
+export function enterLine(folder: string): string {
+  return commandLine([isWindows ? "pushd" : "cd", folder]);
+}
+
+/** SQL with its single quotes reads better between double ones. */
 function quote(word: string): string {
-  if (/^[\w@%+=:,./-]+$/.test(word)) return word;
-  return word.includes("'") && !/["\\`!]|\$[^.]/.test(word) ? `"${word}"` : `'${word.replaceAll("'", "'\\''")}'`;
+  return word.includes("'") && !/["\\`!]|\$[^.]/.test(word) ? `"${word}"` : quoteWord(word);
 }
 
 /** Gives this process the folder and the variables that `./attestry` gives its command. */
@@ -31,17 +48,23 @@ export function enterFolder({ folder, server }: Shell): void {
 
 const templates = new URL("./shell/", import.meta.url);
 
-/** Copies the files of `shell/` into the demo's folder, with each `@NAME@` filled in. */
+const tool = fileURLToPath(new URL("./tool.ts", import.meta.url));
+
+/** Writes a script for `attestry` and for each tool, from the files of `shell/`, with each `@NAME@` filled in. */
 export function writeScripts({ folder, server, program }: Shell): void {
-  const values: Readonly<Record<string, string>> = {
-    "@FOLDER@": quote(folder),
-    "@SERVER@": quote(server),
-    "@PROGRAM@": commandLine(program),
-    "@NODE@": quote(process.execPath),
-  };
-  for (const name of ["attestry", "sql", "notary"]) {
-    const template = readFileSync(new URL(`${name}.sh`, templates), "utf8");
-    const script = template.replace(/@[A-Z]+@/g, (mark) => values[mark] ?? mark);
-    writeAtomicallySync(join(folder, name), script, { mode: 0o700 });
+  // In a batch file, only the percent sign means something between quotes.
+  const inScript = (word: string): string => (isWindows ? `"${word.replaceAll("%", "%%")}"` : quote(word));
+  for (const name of ["attestry", "notary", ...Object.keys(tools)]) {
+    const values: Readonly<Record<string, readonly string[]>> = {
+      "@FOLDER@": [folder],
+      "@SERVER@": [server],
+      "@PROGRAM@": program,
+      "@TOOL@": [process.execPath, "--no-warnings", tool, folder, server, name],
+    };
+    const template = new URL(`${name === "attestry" ? name : "tool"}.${isWindows ? "cmd" : "sh"}`, templates);
+    const script = readFileSync(template, "utf8")
+      .replace(/\r?\n/g, EOL)
+      .replace(/@[A-Z]+@/g, (mark) => values[mark]?.map(inScript).join(" ") ?? mark);
+    writeAtomicallySync(join(folder, isWindows ? `${name}.cmd` : name), script, { mode: 0o700 });
   }
 }

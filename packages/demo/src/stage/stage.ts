@@ -7,7 +7,8 @@ import { dataFolder } from "@attestry/server/folder";
 import type { DemoFolder } from "./folder.ts";
 import type { DemoNotary } from "./notary.ts";
 import type { Ran } from "./protocol.ts";
-import { commandLine } from "./scripts.ts";
+import { commandLine, scriptLine } from "./scripts.ts";
+import { type ToolName, tools } from "./tools.ts";
 
 /** A command line: its text for a shell in the demo's folder, and a function that does the same without a shell. */
 export interface Line {
@@ -21,6 +22,8 @@ export interface Stage {
   readonly origin: string;
   /** The chain's address for commands. It stays the same when the chain is restarted on another port. */
   readonly chainUrl: string;
+  /** Whether this machine has the program of a trial network's nodes. */
+  hasGeth(): Promise<boolean>;
   /** The absolute path of a file of the demo's folder. */
   path(name: string): string;
   /** How a client reaches the notary as its administrator. @throws UNAVAILABLE_SERVER while it is stopped */
@@ -36,34 +39,40 @@ export interface Stage {
  * A command line of a program other than `attestry`.
  * @param act does the same without a shell, and returns what the program prints
  */
-export function line(text: string, act: () => Promise<string> | string): Line {
+function line(text: string, act: () => Promise<string> | string): Line {
   return { text, run: async () => ({ code: 0, printed: await act() }) };
 }
 
-export interface StageParts extends Pick<Stage, "notary" | "chainUrl"> {
+/** A command line of one of the tour's tools. */
+export function tool(name: ToolName, ...args: string[]): Line {
+  return line(scriptLine(name, ...args), () => tools[name].run(...args));
+}
+
+export interface StageParts extends Pick<Stage, "notary" | "chainUrl" | "hasGeth"> {
   readonly folder: DemoFolder;
   run(args: readonly string[]): Promise<Ran>;
 }
 
-export function createStage({ folder: { path: folder, origin }, notary, chainUrl, run }: StageParts): Stage {
+export function createStage({ folder: { path: folder, origin }, notary, chainUrl, hasGeth, run }: StageParts): Stage {
   const token = readFileSync(dataFolder(folder).adminToken, "utf8").trim();
   return {
     notary,
     origin,
     chainUrl,
+    hasGeth,
     path: (name) => join(folder, name),
     connection() {
       const url = notary.running()?.url;
       if (url === undefined) throw notaryStopped();
       return { url, token };
     },
-    attestry: (...args) => ({ text: commandLine(["./attestry", ...args]), run: () => run(args) }),
+    attestry: (...args) => ({ text: scriptLine("attestry", ...args), run: () => run(args) }),
     async must(...args) {
       const { code, printed } = await run(args);
       if (code !== 0) throw new Error(`The county cannot be made: attestry ${commandLine(args)} says: ${printed}`);
     },
-    stop: line("./notary stop", () => notary.stop().then(() => "Notary, witness and chain are stopped.")),
-    start: line("./notary start", () => notary.start().then(notary.chain).then(describeStart)),
+    stop: line(scriptLine("notary", "stop"), () => notary.stop().then(() => "Notary, witness and chain are stopped.")),
+    start: line(scriptLine("notary", "start"), () => notary.start().then(notary.chain).then(describeStart)),
   };
 }
 
@@ -74,5 +83,8 @@ function describeStart(chain: string | undefined): string {
 }
 
 export function notaryStopped(): AttestryError {
-  return new AttestryError("UNAVAILABLE_SERVER", "The demo's notary is stopped. Start it in the tour: ./notary start");
+  return new AttestryError(
+    "UNAVAILABLE_SERVER",
+    `The demo's notary is stopped. Start it in the tour: ${scriptLine("notary", "start")}`,
+  );
 }

@@ -6,7 +6,8 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
-import { AttestryError } from "@attestry/core";
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { fallbackIf } from "@attestry/core/internal/fallback";
 import { type EvmNetwork, evmPathsOf, type NodeCard, ownNodes, settingsOf } from "../evm/cards.ts";
 import { type NetworkFolder, pathsOf, writeWhole } from "../folder.ts";
 import { curedBy, installedGeth } from "../install/install.ts";
@@ -42,6 +43,11 @@ export async function findGeth(): Promise<string> {
   if (/^1\.1[0-3]\./.test(version)) return found;
   const why = "From 1.14 on, geth needs a second program to make blocks.";
   throw new AttestryError("UNAVAILABLE_LEDGER", `${found} is geth ${version}. ${why} Use 1.13.15: ${how}.`, offer);
+}
+
+export function hasGeth(): Promise<boolean> {
+  const isUnusable = (error: unknown): boolean => isAttestryError(error) && error.code === "UNAVAILABLE_LEDGER";
+  return findGeth().then(Boolean).catch(fallbackIf(isUnusable, false));
 }
 
 /** Starts this machine's stopped nodes, and connects them to one another and to `others`. */

@@ -2,7 +2,9 @@
  * The chapter in which the visitor plans a ledger network of several agencies, writes its files for Azure Government,
  * and runs it if geth is installed.
  */
+
 import type { VNode } from "preact";
+import type { NetworkView } from "../../chapters/network.ts";
 import type { RanLine } from "../../stage/protocol.ts";
 import { useWords } from "../parts/language.ts";
 import { Outcome, Unexpected } from "../parts/outcome.tsx";
@@ -29,8 +31,7 @@ const en = {
     "Each agency has its own folder in azure/. These templates run Besu, and are a preview. Nothing was deployed.",
   ran: (count: number) => `${count} ${count === 1 ? "node" : "nodes"} made blocks`,
   stopped: "They were real geth nodes, with the contract for anchors. They are stopped again.",
-  notRun: "The nodes did not start",
-  install: "This step needs geth, which the demo does not download. To get it, run",
+  install: "Optional. This step needs geth, which the demo does not download. To get it, run",
   block: (height: number) => `reached block ${height}`,
   caveat: "All keys are in the demo’s folder. In real use, each agency makes its own.",
 };
@@ -56,8 +57,7 @@ const es: typeof en = {
     "Cada organismo tiene su carpeta en azure/. Estas plantillas ejecutan Besu y son preliminares. No se desplegó nada.",
   ran: (count) => `${count} ${count === 1 ? "nodo creó" : "nodos crearon"} bloques`,
   stopped: "Eran nodos reales de geth, con el contrato de los anclajes. Ya están detenidos.",
-  notRun: "Los nodos no se iniciaron",
-  install: "Este paso necesita geth, que la demo no descarga. Para obtenerlo, ejecute",
+  install: "Opcional. Este paso necesita geth, que la demo no descarga. Para obtenerlo, ejecute",
   block: (height) => `llegó al bloque ${height}`,
   caveat: "Todas las claves están en la carpeta de la demo. En un uso real, cada organismo crea las suyas.",
 };
@@ -86,7 +86,7 @@ const resultOf = <Value,>(line: RanLine | undefined): Value | undefined =>
 function Body(): VNode {
   const words = useWords({ en, es });
   const [choice, setChoice] = useSaved("network choice", { members: "4", regions: "2" });
-  const chapter = useChapter("network", choice);
+  const chapter = useChapter<NetworkView>("network", choice);
   const { results, forget } = chapter;
   const planned = resultOf<Planned>(results["plan"]?.at(-1));
   const files = resultOf<{ readonly written: readonly string[] }>(results["files"]?.at(-1));
@@ -110,15 +110,6 @@ function Body(): VNode {
       </Outcome>
     );
   const ran = (lines: readonly RanLine[]): VNode => {
-    const { error } = (lines[0]?.value ?? {}) as { error?: { data?: { install?: string } } };
-    if (error?.data?.install === "geth")
-      return (
-        <Outcome tone="caution" title={words.notRun}>
-          <p>
-            {words.install} <code>./attestry install geth</code>
-          </p>
-        </Outcome>
-      );
     if (status === undefined || lines.at(-1)?.code !== 0) return <Unexpected lines={lines} />;
     return (
       <Outcome tone="good" title={words.ran(status.nodes.length)}>
@@ -126,6 +117,15 @@ function Body(): VNode {
       </Outcome>
     );
   };
+  const install = chapter.view?.install;
+  const whyNotRun =
+    install === undefined ? (
+      words.planFirst
+    ) : (
+      <>
+        {words.install} <code>{install}</code>
+      </>
+    );
   const field = (name: keyof typeof choice, most: number): VNode => (
     <label class="field">
       {words[name]}
@@ -151,8 +151,8 @@ function Body(): VNode {
         {field("members", 6)}
         {field("regions", 3)}
       </Step>
-      <Step chapter={chapter} name="files" {...words.files} hint={words.planFirst} outcome={written} />
-      <Step chapter={chapter} name="run" {...words.run} hint={words.planFirst} outcome={ran} />
+      <Step chapter={chapter} name="files" {...words.files} needsNoNotary hint={words.planFirst} outcome={written} />
+      <Step chapter={chapter} name="run" {...words.run} needsNoNotary hint={whyNotRun} outcome={ran} />
     </Scene>
   );
 }

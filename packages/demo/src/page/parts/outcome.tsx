@@ -30,12 +30,14 @@ const icons = { good: "check", bad: "cross", caution: "warning", open: "info" } 
 export interface OutcomeProps {
   readonly tone: "good" | "bad" | "caution" | "open";
   readonly title: string;
+  /** The step did not do what it promised, and so gets no tick. */
+  readonly isFailure?: boolean;
   readonly children?: ComponentChildren;
 }
 
-export function Outcome({ tone, title, children }: OutcomeProps): VNode {
+export function Outcome({ tone, title, isFailure, children }: OutcomeProps): VNode {
   return (
-    <div class={`outcome outcome--${tone}`}>
+    <div class={`outcome outcome--${tone}`} data-failure={isFailure}>
       <span class="outcome__symbol">
         <Icon name={icons[tone]} />
       </span>
@@ -54,7 +56,7 @@ const es: typeof en = { verified: "Verificado", altered: "Alterado", unexpected:
 export function Unexpected({ lines }: { readonly lines: readonly RanLine[] }): VNode {
   const said = (lines.findLast(({ code }) => code !== 0) ?? lines.at(-1))?.printed.split("\n")[0];
   return (
-    <Outcome tone="caution" title={useWords({ en, es }).unexpected}>
+    <Outcome tone="caution" title={useWords({ en, es }).unexpected} isFailure>
       <p lang="en">{said}</p>
     </Outcome>
   );

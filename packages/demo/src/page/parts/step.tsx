@@ -56,7 +56,9 @@ export interface StepProps {
   readonly title: string;
   readonly button: string;
   /** Why the step cannot be taken yet, if that is the case. */
-  readonly hint?: string;
+  readonly hint?: ComponentChildren;
+  /** If set, a stopped notary is not the reason. */
+  readonly needsNoNotary?: boolean;
   /** If set, the step's result stays visible and the step cannot be taken again. */
   readonly isClosed?: boolean;
   /** Called when the button is pressed. */
@@ -66,7 +68,18 @@ export interface StepProps {
   readonly children?: ComponentChildren;
 }
 
-export function Step({ chapter, name, title, button, hint, isClosed, onTake, outcome, children }: StepProps): VNode {
+export function Step({
+  chapter,
+  name,
+  title,
+  button,
+  hint,
+  needsNoNotary,
+  isClosed,
+  onTake,
+  outcome,
+  children,
+}: StepProps): VNode {
   const words = useWords({ en, es });
   const isStopped = useTour().demo?.isRunning === false;
   const lines = chapter.results[name];
@@ -96,13 +109,13 @@ export function Step({ chapter, name, title, button, hint, isClosed, onTake, out
         >
           {isRunning ? words.working : button}
         </button>
-        {commands === undefined && <span class="step__hint">{isStopped ? words.stopped : hint}</span>}
+        {commands === undefined && <span class="step__hint">{isStopped && !needsNoNotary ? words.stopped : hint}</span>}
       </form>
       <div aria-live="polite">
         {error === undefined ? (
           lines && !isRunning && outcome(lines)
         ) : (
-          <Outcome tone="caution" title={words.failed}>
+          <Outcome tone="caution" title={words.failed} isFailure>
             {error instanceof Refusal ? <p lang="en">{error.message}</p> : <p>{words.gone}</p>}
           </Outcome>
         )}

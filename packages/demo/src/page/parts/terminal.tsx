@@ -1,4 +1,4 @@
-/** The command lines that do the same as a step, to copy, and what they printed. */
+/** The command lines that do the same as a step, to copy, and what they printed. Folded away at first. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { RanLine } from "../../stage/protocol.ts";
@@ -29,13 +29,11 @@ export function Terminal({ commands, lines }: TerminalProps): VNode {
       () => {}, // harmless: optional
     );
   return (
-    <div class="terminal">
-      <div class="terminal__head">
-        <span>{words.title}</span>
-        <button type="button" onClick={copy} onBlur={() => setCopied(undefined)}>
-          {copied === text ? words.copied : words.copy}
-        </button>
-      </div>
+    <details class="terminal">
+      <summary>{words.title}</summary>
+      <button type="button" class="terminal__copy" onClick={copy} onBlur={() => setCopied(undefined)}>
+        {copied === text ? words.copied : words.copy}
+      </button>
       <pre class="terminal__commands" translate={false}>
         <Command text={enter} />
         {commands.map((command) => (
@@ -48,7 +46,7 @@ export function Terminal({ commands, lines }: TerminalProps): VNode {
           <pre lang="en">{lines.map(({ command, printed }) => `$ ${command}\n${printed}`.trim()).join("\n\n")}</pre>
         </details>
       )}
-    </div>
+    </details>
   );
 }
 

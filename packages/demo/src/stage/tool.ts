@@ -1,0 +1,38 @@
+/** The program behind the scripts in the demo's folder: `tool FOLDER SERVER NAME ARGUMENT…`. */
+import { type ToolName, tools } from "./tools.ts";
+
+const [folder = "", server = "", name = "", ...args] = process.argv.slice(2);
+
+function usage(takes: string): number {
+  console.error(`Usage: ${name} ${takes}`);
+  return 2;
+}
+
+/** Stops or starts the demo's notary. A real one is stopped with Ctrl-C. */
+async function notary(): Promise<number> {
+  const [verb] = args;
+  if (verb !== "stop" && verb !== "start") return usage("stop|start");
+  const request = { method: "POST", headers: { "content-type": "application/json" } };
+  const answer = await fetch(`${server}/tour/api/notary/${verb}`, request).catch((cause: unknown) => {
+    throw new Error("The demo is not running.", { cause });
+  });
+  const { printed, detail } = (await answer.json()) as { printed?: string; detail?: string };
+  console.log(printed ?? detail);
+  return answer.ok ? 0 : 3;
+}
+
+function tool(): number {
+  const { takes, run } = tools[name as ToolName];
+  if (args.length !== takes.length) return usage(takes.join(" "));
+  process.chdir(folder);
+  const printed = run(...args);
+  if (printed !== "") console.log(printed);
+  return 0;
+}
+
+try {
+  process.exitCode = name === "notary" ? await notary() : tool();
+} catch (error) {
+  console.error((error as Error).message);
+  process.exitCode = 3;
+}

@@ -1,0 +1,55 @@
+/** What the tour does to files and databases. Its buttons call these functions, and so do its scripts, in any shell. */
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { DatabaseSync } from "node:sqlite";
+import { dollars } from "../county/deeds.ts";
+
+export interface Tool {
+  /** The names of its arguments, all of which it needs. */
+  readonly takes: readonly string[];
+  /** Paths are relative to the demo's folder, which is the working folder. @returns what it prints */
+  run(...args: string[]): string;
+}
+
+export type ToolName = "sql" | "set-price" | "cut-bytes" | "forget-network";
+
+export const tools: Readonly<Record<ToolName, Tool>> = {
+  sql: {
+    takes: ["FILE", "STATEMENT"],
+    run(file, statement) {
+      if (!existsSync(file)) throw new Error(`${file} does not exist.`);
+      using db = new DatabaseSync(file, { timeout: 5000 });
+      return `Rows changed: ${db.prepare(statement).run().changes}`;
+    },
+  },
+  "set-price": {
+    takes: ["FILE", "COPY", "DOLLARS"],
+    run(file, copy, amount) {
+      const price = `Price: ${dollars(wholeNumber(amount))}`;
+      writeFileSync(
+        copy,
+        readFileSync(file, "utf8").replace(/Price: .*/, () => price),
+      );
+      return "";
+    },
+  },
+  "cut-bytes": {
+    takes: ["FILE", "COPY", "FROM", "TO"],
+    run(file, copy, from, to) {
+      const bytes = readFileSync(file);
+      writeFileSync(copy, Buffer.concat([bytes.subarray(0, wholeNumber(from)), bytes.subarray(wholeNumber(to))]));
+      return "";
+    },
+  },
+  "forget-network": {
+    takes: [],
+    run() {
+      for (const name of ["network", "azure"]) rmSync(name, { recursive: true, force: true, maxRetries: 5 });
+      return "";
+    },
+  },
+};
+
+function wholeNumber(text: string): number {
+  if (/^\d{1,15}$/.test(text)) return Number(text);
+  throw new Error(`"${text}" is not a whole number.`);
+}
