@@ -208,7 +208,7 @@ async function benchEngine(
       const at = { number: 1_000_000_000 + index, time: now };
       const step = { ...about, register: "land", rules: rules.hash, record, instruments: ["1".repeat(64)], at };
       const approvals = await Promise.all(signers.map((signer) => signApproval(stepHash(step), signer)));
-      return { rules, record: await store.readRecord("land", record), step, approvals, now };
+      return { rules, record: (await store.readItems("record", "land", [record])).get(record), step, approvals, now };
     }),
   );
   await store.close();

@@ -51,6 +51,7 @@ import { unconfirmedWarnings } from "./unconfirmed.ts";
 import { copyAccess, findAccessUpgrade } from "./upgrade/access.ts";
 import { openNotary } from "./upgrade/notary.ts";
 import { adoptFirstSigner } from "./upgrade/own-keys.ts";
+import { registersUpgrade } from "./upgrade/registers/index.ts";
 import { upgradeAuthorityRoot } from "./upgrade/tsa-root.ts";
 
 export interface ServerOptions
@@ -263,6 +264,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     alertNetworks: options.alertNetworks,
     mail: notices.publicMail,
     strangerLimits: options.strangerLimits,
+    upgrade: registersUpgrade,
     passphrase,
     now,
     logger,

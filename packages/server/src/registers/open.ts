@@ -13,7 +13,6 @@ import { isLoopback } from "../system/loopback.ts";
 import { createMailAlerts } from "./alerts/mail.ts";
 import { createAlerts } from "./alerts/webhooks.ts";
 import { advanceAlone, reconsider, reconsiderWaiting } from "./applications/advance.ts";
-import { checkNewest, startRegisters } from "./derive/start.ts";
 import { createRegisterLedgers } from "./ledger/ledgers.ts";
 import { createRegisters } from "./operations.ts";
 import { doubtOfEntry, doubtOfRecord } from "./records/ledger-doubts.ts";
@@ -27,6 +26,7 @@ import { isDecided, isPending } from "./state/application.ts";
 import type { ReadContext, RegisterContext, Transaction } from "./state/context.ts";
 import { createLikenessIndex } from "./state/likeness-index.ts";
 import { openRegisterState } from "./state/open.ts";
+import { checkNewest, type RegistersUpgrade, startRegisters } from "./state/start.ts";
 import { createWordIndex } from "./state/word-index.ts";
 import { openRegisterStore } from "./store.ts";
 
@@ -51,6 +51,8 @@ export interface OpenRegistersOptions extends RegistersLocation {
   /** Whole seconds of Unix time. */
   readonly now: () => number;
   readonly logger: Logger;
+  /** Needed unless this version made the registers. */
+  readonly upgrade?: RegistersUpgrade | undefined;
   /** Limits that replace the default ones. */
   readonly strangerLimits?: StrangerLimits | undefined;
 }
@@ -80,6 +82,7 @@ export async function openRegisters({
   now,
   logger,
   strangerLimits,
+  upgrade,
   ...location
 }: OpenRegistersOptions): Promise<Registers> {
   const storage = await openStorage(location.folder, database);
@@ -101,7 +104,7 @@ export async function openRegisters({
     now,
   });
   opening.defer(state.idle);
-  await startRegisters(state, { store, issuer, logger });
+  await startRegisters(state, { store, issuer, logger }, upgrade);
   await checkNewest(state);
   const { reader, rules, secrets } = state;
   const ledgers = createRegisterLedgers({

@@ -9,39 +9,24 @@ import type { Storage } from "../db/storage.ts";
 import { openTables } from "../db/tables.ts";
 import * as applications from "./store/applications.ts";
 import type { StoreContext } from "./store/context.ts";
-import * as extracts from "./store/extracts.ts";
-import { readItems } from "./store/items.ts";
+import { type ItemKind, type ItemValues, readItems } from "./store/item-kinds.ts";
 import * as news from "./store/news.ts";
-import * as objections from "./store/objections.ts";
-import * as orders from "./store/orders.ts";
 import * as pending from "./store/pending.ts";
-import * as proposals from "./store/proposals.ts";
 import { createRawRows, type RawRows } from "./store/raw-rows.ts";
 import * as records from "./store/records.ts";
 import { type RegisterTables, registersSchema } from "./store/schema.ts";
 import * as secrets from "./store/secrets.ts";
 import * as steps from "./store/steps.ts";
-import type { ItemKind, ItemValues } from "./store/values.ts";
 import { checkMayChange, createWriteLock } from "./store/write-lock.ts";
 
+export type { NewPending, Pending } from "./store/effects.ts";
 export { isRequestEvent, requestEventsOf, timeOfEvent } from "./store/events.ts";
+export type { ItemChange, ItemKind, ItemValues } from "./store/item-kinds.ts";
 export * from "./store/values.ts";
 
-type Functions = typeof applications &
-  typeof extracts &
-  typeof news &
-  typeof objections &
-  typeof orders &
-  typeof pending &
-  typeof proposals &
-  typeof records &
-  typeof secrets &
-  typeof steps;
+type Functions = typeof applications & typeof news & typeof pending & typeof records & typeof secrets & typeof steps;
 
-const functions: Functions = {
-  ...{ ...applications, ...extracts, ...news, ...objections, ...orders },
-  ...{ ...pending, ...proposals, ...records, ...secrets, ...steps },
-};
+const functions: Functions = { ...applications, ...news, ...pending, ...records, ...secrets, ...steps };
 
 /** The functions of `store/`, with their first parameter (the store's context) bound. */
 export type StoreMethods = BoundFunctions & {

@@ -107,6 +107,10 @@ function put<K extends ItemKind>(store: RegisterStore, kind: K, id: string, valu
   return store.putItems([{ kind, register, id, value } as ItemChange]);
 }
 
+async function read<K extends ItemKind>(store: RegisterStore, kind: K, id: string): Promise<ItemValues[K] | undefined> {
+  return (await store.readItems(kind, register, [id])).get(id);
+}
+
 /** @param records record numbers; an empty string stands for the whole register */
 function follow(store: RegisterStore, id: string, ...records: string[]): Promise<void> {
   const followed = records.map((record) => ({ record, afterNumber: 0 }));
@@ -141,7 +145,7 @@ export async function useRegisters(store: RegisterStore): Promise<void> {
     const pending = await store.addPending([pendingStep(1, sampleRecord("1", { version: 2 })), pendingStep(2)], []);
     await store.settle(pending.slice(0, 1), [0]);
     await store.withdraw(pending.slice(1));
-    await store.putDerived(register, [{ number: 1, after: [sampleRecord("1", { version: 2 })] }]);
+    await put(store, "record", "1", sampleRecord("1", { version: 2 }));
     await put(store, "extracts", "1", [{ entry: 0, leafHash: new Uint8Array(32), register, record: "1", version: 1 }]);
     await put(store, "extracts", "1", []);
     await store.addBlinding(new Uint8Array(32));
@@ -206,10 +210,10 @@ export function testRegisterStore(
       );
       const pending = await store.addPending(first, [sampleSecret("a"), sampleSecret("a")]);
       assert.deepEqual(await store.listPending(), pending);
-      assert.deepEqual(await store.readRecord(register, "4711"), undefined);
+      assert.deepEqual(await read(store, "record", "4711"), undefined);
       await store.settle(pending, [10, 11, 12, 13, 14]);
       assert.deepEqual([await store.listPending(), await store.countRecords(register)], [[], 5]);
-      assert.deepEqual(await store.readRecord(register, "4711"), sampleRecord("4711"));
+      assert.deepEqual(await read(store, "record", "4711"), sampleRecord("4711"));
 
       const [old, buyer] = [`party:${party}`, hash("B. Diaz")];
       const sold = sampleRecord("4711", {
@@ -220,11 +224,14 @@ export function testRegisterStore(
       });
       const change = { ...pendingStep(6, sold, sampleRecord("4712")), body: encodeUtf8("sale") };
       await settle(store, 20, change);
-      assert.deepEqual(await store.readRecord(register, "4711"), sold);
+      assert.deepEqual(await read(store, "record", "4711"), sold);
       assert.deepEqual(await store.findRecords(register, [`party:${buyer}`, "parcel:P-4712"], 9), ["4711", "4712"]);
       assert.deepEqual(await store.findRecords(register, [old], 2), ["4711a", "4712"]);
       assert.deepEqual(await store.findRecords(register, ["parcel:P-4711"], 9), []);
-      assert.deepEqual(await store.keysOf(register, "4711"), [`party:${buyer}`]);
+      assert.deepEqual(
+        (await store.rows.find("found_by", { register, record: "4711" })).map(({ key }) => key),
+        [`party:${buyer}`],
+      );
       assert.deepEqual(await store.findRecords("births", [old], 9), []);
       assert.deepEqual(
         (await store.readSteps(register, "4711")).map(({ number, entry }) => [number, entry]),
@@ -235,10 +242,9 @@ export function testRegisterStore(
       );
       const histories = await store.readHistories(register, ["4711", "4712", "none"]);
       assert.deepEqual(
-        ["4711", "4712", "none"].map((record) => histories.get(record)?.steps.map(({ number }) => number)),
+        ["4711", "4712", "none"].map((record) => histories.get(record)?.map(({ number }) => number) ?? []),
         [[1, 6], [6], []],
       );
-      assert.deepEqual(histories.get("4711")?.keys, [`party:${buyer}`]);
       const places = ["4712", "4711a"].map((number) => sha256(encodeUtf8(`place of ${number}`)));
       assert.deepEqual(await store.findPlaces(register, places), ["4711a", "4712"]);
     },
@@ -263,7 +269,7 @@ export function testRegisterStore(
     assert.deepEqual(await store.searchRecords(register, "P-\uff11", 2), ["\uff11"]);
     assert.deepEqual(await store.searchRecords(register, "P-%", 2), []);
     const many = Array.from({ length: 2500 }, (_, at) => `none ${at}`);
-    assert.deepEqual((await store.readRecords(register, [...many, "9"])).length, 1);
+    assert.deepEqual((await store.readItems("record", register, [...many, "9"])).size, 1);
   });
 
   promise("steps, rule files and erasures are read by their log entries, and erased values are gone", async (store) => {
@@ -347,7 +353,7 @@ export function testRegisterStore(
       assert.deepEqual(numbersOf(await store.listWaiting(register, ["1", "3"])), [1]);
       assert.deepEqual(numbersOf(await store.listApplications(register, { record: "2" }, 9)), [2]);
       assert.deepEqual(numbersOf(await store.listApplications(register, { before: 2, state: "waiting" }, 9)), [1]);
-      assert.deepEqual((await store.readApplications(register, [1]))[0], sampleApplication(1, "1", {}, "2"));
+      assert.deepEqual(await read(store, "application", "1"), sampleApplication(1, "1", {}, "2"));
 
       const known = async (one: Secret, number?: number): Promise<number> =>
         (await store.readSecrets([encodeHex(one.digest)], number === undefined ? undefined : { register, number }))
@@ -356,11 +362,11 @@ export function testRegisterStore(
       await settle(store, 0, registering(sampleApplication(1, "1", {}, "2"), sampleRecord("1")));
       await putApplication(store, sampleApplication(2, "2", { state: "refused", reason: "no" }));
       assert.deepEqual([await known(name), await known(gone, 2)], [1, 0]);
-      assert.deepEqual((await store.readApplications(register, [1]))[0]?.state, "registered");
+      assert.deepEqual((await read(store, "application", "1"))?.state, "registered");
       await putApplication(store, sampleApplication(7, "1", { state: "received" }));
       assert.equal(await store.lastReceived(register), 7);
       await store.dropReceived(1_900_000_000);
-      assert.equal((await store.readApplications(register, [7]))[0], undefined);
+      assert.equal(await read(store, "application", "7"), undefined);
     },
   );
 
@@ -405,7 +411,13 @@ export function testRegisterStore(
     await follow(store, "f", "2", "4", "5");
     await put(store, "subscription", "all", undefined);
     assert.equal(await store.countFollows(), 1);
-    assert.deepEqual([...(await store.readItems("followers", register, ["", "4"]))], [["4", ["f"]]]);
+    assert.deepEqual(
+      [...(await store.readItems("followers", register, ["", "4"]))],
+      [
+        ["", []],
+        ["4", ["f"]],
+      ],
+    );
     await putApplication(store, sampleApplication(3, "5"));
     assert.equal((await store.listDue(60, 9, 3600)).length, 1);
   });
@@ -470,12 +482,12 @@ export function testRegisterStore(
   );
 
   promise("if one of several concurrent writes fails, the others still succeed", async (store, fixture) => {
-    const one = { id: "1", url: "", time: 1 };
+    const withoutUrl = { id: "4", url: null as never, time: 1, followed: [] };
     const outcomes = await Promise.allSettled([
-      store.rows.add("follows", one),
-      store.rows.add("follows", { ...one, id: "2" }),
-      store.rows.add("follows", one),
-      store.rows.add("follows", { ...one, id: "3" }),
+      follow(store, "1"),
+      follow(store, "2"),
+      put(store, "subscription", "4", withoutUrl),
+      follow(store, "3"),
     ]);
     assert.deepEqual(
       outcomes.map(({ status }) => status),

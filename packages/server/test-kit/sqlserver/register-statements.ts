@@ -3,6 +3,7 @@ import { encodeUtf8 } from "@attestry/core";
 import { encodeErasure, encodeOrder, encodeStep, type RecordState } from "@attestry/core/register";
 import { storageOf } from "../../src/db/storage.ts";
 import { dataFolder } from "../../src/folder/data-folder.ts";
+import { type ItemKind, items } from "../../src/registers/store/item-kinds.ts";
 import { registersSchema } from "../../src/registers/store/schema.ts";
 import { type Application, openRegisterStore, type Pending, type StoreMethods } from "../../src/registers/store.ts";
 import type { NamedStatement } from "./named-statement.ts";
@@ -108,8 +109,6 @@ export async function callAll(store: StoreMethods, isFound: boolean): Promise<vo
   const delivery = { id: 1, follow: "f", news: 1, attempts: 0, due: 1 };
   const calls: Record<keyof typeof store, () => Promise<unknown>> = {
     listRules: () => store.listRules(),
-    readRecord: () => store.readRecord(register, record),
-    readRecords: () => store.readRecords(register, [record, "2"]),
     countRecords: () => store.countRecords(register),
     findRecords: () => Promise.all([["k"], ["k", "l"]].map((keys) => store.findRecords(register, keys, 5))),
     searchRecords: () => store.searchRecords(register, "1", 5),
@@ -120,8 +119,6 @@ export async function callAll(store: StoreMethods, isFound: boolean): Promise<vo
     scanEntries: () => store.scanEntries(0, 5),
     scanSteps: () => store.scanSteps(0, 5),
     newestStep: () => store.newestStep(),
-    putDerived: () => store.putDerived(register, [pending]),
-    keysOf: () => store.keysOf(register, record),
     addPending: () => store.addPending([pending], [secret]),
     listPending: () => store.listPending(),
     listPendingIds: () => store.listPendingIds(),
@@ -133,11 +130,8 @@ export async function callAll(store: StoreMethods, isFound: boolean): Promise<vo
     putKey: () => store.putKey(encodeUtf8("key")),
     replaceKey: () => store.replaceKey({ wrapped: bytes, reseal: () => secret, added: [secret] }),
     listErasures: () => store.listErasures(register, record),
-    readApplications: () => store.readApplications(register, [number, 2]),
-    scanApplications: () => store.scanApplications(register, 0, 5),
     readReceived: () => store.readReceived(register, number),
     lastReceived: () => store.lastReceived(register),
-    listSupplied: () => store.listSupplied(register, number),
     putReceived: () => store.putReceived(application, "", [secret]),
     putItems: () =>
       store.putItems([
@@ -161,13 +155,10 @@ export async function callAll(store: StoreMethods, isFound: boolean): Promise<vo
       ]),
     async rows() {
       await store.rows.hasAny("secrets");
-      const [found] = await store.rows.find("places", { register, digest: bytes, record });
-      await store.rows.find("steps", { register, number: [1, 2] });
-      if (found !== undefined) await store.rows.remove("places", found);
+      await store.rows.find("places", { register, digest: bytes, record });
     },
     async readItems() {
-      for (const kind of ["titles", "subscription", "followers"] as const)
-        await store.readItems(kind, register, ["P", "Q"]);
+      for (const kind of Object.keys(items) as ItemKind[]) await store.readItems(kind, register, ["1", "2"]);
     },
     async listApplications() {
       await store.listApplications(register, {}, 5);
@@ -179,12 +170,6 @@ export async function callAll(store: StoreMethods, isFound: boolean): Promise<vo
     },
     dropUnlisted: () => store.dropUnlisted(register, [1]),
     dropReceived: () => store.dropReceived(time),
-    listOpenExtracts: () => store.listOpenExtracts(register, record),
-    listObjections: () => store.listObjections(register, 1),
-    readOrder: () => store.readOrder(register, record),
-    listOrderNumbers: () => Promise.all([store.listOrderNumbers(register), store.listOrderNumbers(register, record)]),
-    listProposals: () => store.listProposals(register),
-    readNewsTimes: () => store.readNewsTimes(register, number),
     listBlindings: () => store.listBlindings(),
     addBlinding: () => store.addBlinding(bytes),
     async listNews() {
@@ -192,7 +177,6 @@ export async function callAll(store: StoreMethods, isFound: boolean): Promise<vo
       await store.listNews(register, { record, after: 1, before: 9 }, 5);
     },
     readNews: () => store.readNews(1),
-    putFollowed: () => store.putFollowed([{ register, record, follow: "f", after_number: 0, seal: "s" }]),
     listFollows: () => store.listFollows(),
     listSealedFollows: () => store.listSealedFollows(),
     countFollows: () => store.countFollows(),

@@ -19,8 +19,6 @@ import { auditMapRoots } from "../../log/audit/map-roots.ts";
 import { createNoteChecker } from "../../log/audit/notes.ts";
 import { openOwnEvents } from "../../log/audit/own-events.ts";
 import { auditPredecessors } from "../../log/audit/predecessors.ts";
-import { auditedLog } from "../../log/audit/read-log.ts";
-import { openAuditedState } from "../../log/audit/state.ts";
 import { isCorrection } from "../../log/clock-correction.ts";
 import { createHeadVerifier, readLogPublicKeys } from "../../log/heads.ts";
 import { needsChain } from "../../log/issuers/chains.ts";
@@ -99,6 +97,9 @@ export async function* auditData(options: AuditDataOptions): AsyncGenerator<Find
   }
 }
 
+/** The content types of the events that stored data is compared with. Those of the registers all begin alike. */
+const ownKinds = [actionContentType, custodyContentType, "application/vnd.attestry.register-"];
+
 const parts = {
   beside: { name: "issuers, tokens and anchors", files: ["issuers.db", "access.db", "anchors.db"] },
   vault: { name: "the vault", files: ["vault.db"] },
@@ -139,20 +140,20 @@ async function* auditAll(
   const inherited = yield* auditPredecessors({ data: folder.folder, log: store, own: issuers, isShared });
   const damage = await checkFiles(storage, schemas);
   yield* damage;
-  using own = await openOwnEvents(store, await readOwnKeys(folder), [actionContentType, custodyContentType]);
+  using own = await openOwnEvents(store, await readOwnKeys(folder), ownKinds);
   const besideSteps = auditBeside(storage, store, own, { certificates, isLogWhole: summary.findings === 0 });
   const beside = (yield* auditPart(parts.beside, damage, besideSteps)) ?? { unknown: [], limits: [] };
   const { auditVaultData } = await import("../../vault/audit/open.ts");
   const vaultSteps = auditVaultData({ folder, storage, passphrase, own, onProgress: onObjects });
   const vault = yield* auditPart(parts.vault, damage, vaultSteps);
   const { auditRegisters } = await import("../../registers/audit/audit.ts");
+  const { registersUpgrade } = await import("../upgrade/registers/index.ts");
   const registerSteps = auditRegisters({
     storage,
     location: { data: folder.folder, database },
-    log: auditedLog(store),
-    issuers,
-    openState:
-      summary.findings > 0 ? undefined : async () => openAuditedState(store, verifier, await readOwnKeys(folder)),
+    own,
+    isLogWhole: summary.findings === 0,
+    upgrade: registersUpgrade,
     passphrase,
   });
   const counted = yield* auditPart(parts.registers, damage, registerSteps);

@@ -34,6 +34,7 @@ import { maxNamed, mendedNote } from "../audit/report.ts";
 import { lock } from "../backup/lock.ts";
 import { removeMovedAccess } from "../upgrade/access.ts";
 import { openNotary } from "../upgrade/notary.ts";
+import { registersUpgrade } from "../upgrade/registers/index.ts";
 import { announceWriteOff } from "./announce.ts";
 import { createEvidence, type Evidence } from "./evidence.ts";
 import { dropPlantedCode, restoreContent, restoreRenewals } from "./files.ts";
@@ -202,7 +203,7 @@ async function repairFeatures(job: Job): Promise<Pick<KeyWrapper, "unwrap"> | un
   const announce = (register: string, what: string) => announceWriteOff(parts, { register, what, reason });
   const writeOff = names && { names, announce };
   const registers = await attempt(job, "the registers", ["registers.db"], () =>
-    repairRegisters({ ...parts, writeOff }),
+    repairRegisters({ ...parts, writeOff, upgrade: registersUpgrade }),
   );
   note(job, registers);
   job.writtenOff.push(...(registers?.writtenOff ?? []));

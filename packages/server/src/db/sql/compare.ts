@@ -10,6 +10,8 @@ export type AnyRow = Record<string, unknown>;
 export interface Keyed {
   readonly table: string;
   readonly key: readonly [string, ...string[]];
+  /** Only the rows with these values. */
+  readonly where?: AnyRow;
 }
 
 const pageSize = 1024;
@@ -20,8 +22,10 @@ export async function* readInOrder(on: Sql<AnyTables>, keyed: Keyed): AsyncGener
 }
 
 /** As `readInOrder`, a page at a time. */
-export async function* readPages({ db, dialect }: Sql<AnyTables>, { table, key }: Keyed): AsyncGenerator<AnyRow[]> {
-  const all = key.reduce((query, column) => query.orderBy(column), db.selectFrom(table).selectAll());
+export async function* readPages({ db, dialect }: Sql<AnyTables>, keyed: Keyed): AsyncGenerator<AnyRow[]> {
+  const { table, key, where = {} } = keyed;
+  let all = key.reduce((query, column) => query.orderBy(column), db.selectFrom(table).selectAll());
+  for (const [column, value] of Object.entries(where)) all = all.where(column, "=", value);
   // One query for each length of the common prefix, the longest first: each is a range of the index.
   const after = (row: AnyRow): (typeof all)[] =>
     key

@@ -4,7 +4,7 @@
  */
 import { readPages } from "../../db/sql/compare.ts";
 import type { Collection, Expected, Sources } from "./collection.ts";
-import { differingColumns, findRows, keyOf, withTable } from "./rows.ts";
+import { differingColumns, findRows, keyOf, withOwnNames, withTable } from "./rows.ts";
 
 export interface Comparison<Row extends object = object> {
   /** What identifies the row, also if none is stored. */
@@ -35,6 +35,7 @@ export async function* compare<Given extends Sources>(
     if (!fits(found) || found.expected.lacks !== undefined) yield found;
   }
   for await (const page of tables === undefined ? [] : readPages(tables, collection)) {
+    withOwnNames(collection, page);
     const fitting = await collection.screen?.(page, sources);
     for (const [at, row] of page.entries()) if (fitting?.[at] !== true) yield* check(row, row);
   }

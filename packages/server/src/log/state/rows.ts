@@ -69,7 +69,17 @@ export function hasKey(
 
 /** The rows with that row's key: several if a unique index was dropped. */
 export async function findRows(on: Sql<AnyTables> | undefined, of: Table, row: object): Promise<AnyRow[]> {
-  return (await on?.db.selectFrom(of.table).selectAll().where(hasKey(of, row)).execute()) ?? [];
+  return withOwnNames(of, (await on?.db.selectFrom(of.table).selectAll().where(hasKey(of, row)).execute()) ?? []);
+}
+
+/** Gives the columns that a shared database names differently their usual names. */
+export function withOwnNames({ schema, table }: Omit<Table, "key">, rows: AnyRow[]): AnyRow[] {
+  for (const [column, shared] of Object.entries(schema.tables[table]?.sharedColumns ?? {}))
+    for (const row of rows) {
+      if (shared in row) row[column] = row[shared];
+      delete row[shared];
+    }
+  return rows;
 }
 
 /** The columns of `values` in which the row has something else. A column that an earlier version lacks is null. */

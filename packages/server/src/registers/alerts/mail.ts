@@ -16,7 +16,7 @@ import { anybody, type Viewer } from "../audience/viewer.ts";
 import { findOwnRecords } from "../records/own.ts";
 import { noRecord, type RegisterContext, type Transaction } from "../state/context.ts";
 import { wholeRegister } from "../state/subscriptions.ts";
-import { partyTarget } from "../store/subscriptions.ts";
+import { partyTarget } from "../store/values.ts";
 import type { RegisterStore } from "../store.ts";
 import { checkSeesAllNews } from "../view/queries.ts";
 import { viewFor } from "../view/view.ts";

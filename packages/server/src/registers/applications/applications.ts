@@ -31,11 +31,11 @@ import {
   createApplication,
   hashOf,
   isDecided,
+  longestUnsigned,
   type ReasonCode,
   transition,
 } from "../state/application.ts";
 import { noApplication, type ReadContext, type RegisterContext, type Transaction } from "../state/context.ts";
-import { longestUnsigned } from "../state/seal.ts";
 import type { Secret } from "../store.ts";
 import { advance, advanceAlone, approveAsNotary, type Outcome, reconsiderAfter, reconsiderWaiting } from "./advance.ts";
 import { commit } from "./commit.ts";

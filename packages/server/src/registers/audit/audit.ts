@@ -1,24 +1,26 @@
 /**
- * Audits the registers. Every step and rule file whose hash is in the log must be stored unchanged, and no others.
- * Replaying each record's steps under the rules then in force must give the stored record.
+ * Audits the registers. Every table must be as the log has it, and replaying each record's steps under the rules then in
+ * force must give the stored record.
  */
-
-import { encodeHex, equalBytes, isAttestryError, type Statement, sha256 } from "@attestry/core";
-import { erasureContentType, stepContentType } from "@attestry/core/register";
+import { isAttestryError } from "@attestry/core";
+import { parseErasure, rulesContentType } from "@attestry/core/register";
 import type { Storage } from "../../db/storage.ts";
-import { dataFolder } from "../../folder/data-folder.ts";
 import type { Finding } from "../../log/audit/finding.ts";
-import type { AuditedLog } from "../../log/audit/read-log.ts";
 import { reasonOf } from "../../log/audit/scan.ts";
 import type { OwnState } from "../../log/map/own-state.ts";
+import { auditCollections } from "../../log/state/audit.ts";
 import { fitOfKeyring, lacksKey } from "../../vault/keyring-fit.ts";
-import type { RegisterStore, StoredEntry } from "../store.ts";
-import { openRegisterStore } from "../store.ts";
+import { documentCollections, histories, itemTables, keyCollections } from "../examine/collections.ts";
+import { createExaminer, type Examiner } from "../examine/examiner.ts";
+import { openExistingSecrets } from "../secrets/key.ts";
+import { createBlinding } from "../state/blinding.ts";
+import { describeItem } from "../state/facts.ts";
+import { orNone } from "../state/follower.ts";
+import { createRuleFiles } from "../state/rule-files.ts";
+import type { RegistersUpgrade } from "../state/start.ts";
+import { openRegisterStore, type RegisterStore } from "../store.ts";
 import { auditAmendments } from "./amendments.ts";
-import { watchErasures } from "./erasures.ts";
-import { cure } from "./records.ts";
-import { auditSteps } from "./steps.ts";
-import { auditTables } from "./tables.ts";
+import { cure, findUnstored } from "./records.ts";
 import { checkRecords, type StorageLocation } from "./threads.ts";
 
 export interface RegistersAuditSummary {
@@ -34,168 +36,127 @@ export interface RegistersAuditOptions {
   readonly storage: Storage;
   /** Where the store is, so that worker threads can open it. */
   readonly location: StorageLocation;
-  /** The log, which was audited before. */
-  readonly log: AuditedLog;
-  /** Names of the notary's own keys, past ones too. */
-  readonly issuers: readonly string[];
-  /** Builds the map of current state; undefined if the log is damaged. */
-  readonly openState: (() => Promise<OwnState & AsyncDisposable>) | undefined;
+  /** It must have the events of all the registers' content types. */
+  readonly own: OwnState;
+  /** Whether the log has passed its audit. If not, its facts may be incomplete. */
+  readonly isLogWhole: boolean;
+  readonly upgrade: RegistersUpgrade;
   readonly passphrase?: string | undefined;
 }
 
-const pageSize = 1000;
+type Audit<Result> = AsyncGenerator<Finding, Result>;
 
-/** Yields each inconsistency. Returns undefined if there never was a register. */
-export async function* auditRegisters(
-  options: RegistersAuditOptions,
-): AsyncGenerator<Finding, RegistersAuditSummary | undefined> {
-  const { storage, log, issuers } = options;
+/** Yields each inconsistency, but only one for each record. Returns undefined if there never was a register. */
+export async function* auditRegisters(options: RegistersAuditOptions): Audit<RegistersAuditSummary | undefined> {
+  const { storage, own } = options;
   let store: RegisterStore;
   try {
     store = await openRegisterStore(storage, { readOnly: true });
   } catch (error) {
     const location = storage.isShared ? "the database" : "registers.db";
-    if (isAttestryError(error) && error.code === "NOT_FOUND") return yield* auditWithout(log, issuers, location);
-    const message = `The registers in ${location} cannot be read: ${reasonOf(error)} ${cure}`;
-    yield { record: "storage", problem: "unreadable", at: {}, message };
-    return { records: 0, steps: 0, erased: 0, limits: [] };
+    if (!isAttestryError(error) || error.code !== "NOT_FOUND") {
+      const message = `The registers in ${location} cannot be read: ${reasonOf(error)} ${cure}`;
+      yield { record: "storage", problem: "unreadable", at: {}, message };
+      return { records: 0, steps: 0, erased: 0, limits: [] };
+    }
+    for await (const entry of own.scanEvents(rulesContentType)) {
+      const message = `No registers are in ${location}, and the log has steps of registers from entry ${entry} on. ${cure}`;
+      yield { record: "storage", problem: "missing", at: { entry }, message };
+      break;
+    }
+    return undefined;
   }
   try {
-    const found: Finding[] = [];
-    const replay = auditReplay(store, options);
-    let next = await replay.next();
-    for (; next.done !== true; next = await replay.next()) {
-      if (found.length < maxRemembered) found.push(next.value);
-      yield next.value;
+    const named = new Set<string>();
+    for (const audit = auditStore(store, options); ; ) {
+      const { done, value } = await audit.next();
+      if (done) return value;
+      const { register, record } = value.at;
+      if (record === undefined || named.size < named.add(`${register}/${record}`).size) yield value;
     }
-    const { records, steps, erased } = next.value;
-    if (steps === 0 && records === 0 && found.length === 0 && (await isEmpty(store))) return undefined;
-    await using state = await options.openState?.();
-    const { folder } = storage;
-    const limits = state
-      ? yield* auditTables({ store, state, folder, passphrase: options.passphrase, found })
-      : [unchecked];
-    return { records, steps, erased, limits };
   } finally {
     await store.close();
   }
 }
 
-const maxRemembered = 10_000;
-const unchecked = "Applications, orders and names in registers were not checked, since the log is damaged.";
-
-async function isEmpty({ rows }: RegisterStore): Promise<boolean> {
-  return !(await Promise.all((["applications", "orders", "proposals"] as const).map(rows.hasAny))).includes(true);
-}
-
-async function* auditReplay(
+async function* auditStore(
   store: RegisterStore,
   options: RegistersAuditOptions,
-): AsyncGenerator<Finding, Omit<RegistersAuditSummary, "limits">> {
-  const { steps, erased, altered } = yield* auditEntries(store, options);
-  const registers = new Set((await store.listRules()).map(({ register }) => register));
-  yield* auditAmendments(store, registers);
-  const records = yield* checkRecords({ location: options.location, store }, registers);
-  yield* auditSteps(store, altered);
-  yield* auditKey(store, options.location.data);
-  return { records, steps, erased };
-}
-
-/**
- * Reports a keyring that lacks the registers' key. A missing keyring is not reported, since an auditor's copy may have
- * none.
- */
-async function* auditKey(store: RegisterStore, data: string): AsyncGenerator<Finding> {
+): Audit<RegistersAuditSummary | undefined> {
+  const { storage, own, location } = options;
+  const { folder } = storage;
+  await own.log.refresh();
+  const blinding = createBlinding({ store, state: own, path: folder.registersBlinding, readOnly: true });
+  const parts = { store, own, blinding, registers: [], earlier: undefined, opens: async () => true };
+  yield* auditCollections(documentCollections, createExaminer(parts));
+  const files = await store.listRules();
+  const stored = new Set(files.map(({ register }) => String(register)));
+  yield* auditAmendments(store, stored);
+  const records = yield* checkRecords({ location, store }, stored);
+  yield* findUnstored(store);
+  yield* auditCollections([histories], createExaminer(parts));
+  // A missing keyring is not reported, since an auditor's copy may have none.
   const wrapped = await store.readKey();
-  if (wrapped === undefined || fitOfKeyring(dataFolder(data), wrapped) !== "other") return;
-  const message = `${lacksKey} It is from before a replacement of that key, or one of the two was changed.`;
-  yield { record: "storage", problem: "changed", at: { file: "keys/registers.keyring" }, message };
-}
-
-async function* auditWithout(
-  log: AuditedLog,
-  issuers: readonly string[],
-  location: string,
-): AsyncGenerator<Finding, undefined> {
-  for await (const { index } of log.registered(issuers)) {
-    const message = `No registers are in ${location}, and the log has steps of registers from entry ${index} on. ${cure}`;
-    yield { record: "storage", problem: "missing", at: { entry: index }, message };
-    return undefined;
+  if (wrapped !== undefined && fitOfKeyring(folder, wrapped) === "other") {
+    const message = `${lacksKey} It is from before a replacement of that key, or one of the two was changed.`;
+    yield { record: "storage", problem: "changed", at: { file: "keys/registers.keyring" }, message };
   }
-  return undefined;
+  const used = (["rules", "steps", "applications", "orders", "proposals"] as const).map(store.rows.hasAny);
+  if (!(await Promise.all(used)).includes(true)) return undefined;
+
+  const counts = await count(store);
+  const summary = (...limits: string[]) => ({ ...counts, records, steps: counts.steps + files.length, limits });
+  const unchecked = "Applications, orders and names in registers";
+  if (!options.isLogWhole) return summary(`${unchecked} were not checked, since the log is damaged.`);
+  const rules = await createRuleFiles(own, store)([...stored]);
+  const earlier = await options.upgrade.inspect(store, own, rules);
+  if (earlier.lacksFacts)
+    return summary(`${unchecked}: the log has no facts about them until this version has started once.`);
+
+  const opened = await openExistingSecrets({ folder, passphrase: options.passphrase }, store).catch(
+    (error: unknown) => {
+      if (!isAttestryError(error)) throw error;
+      return error;
+    },
+  );
+  // Any other error means that the auditor lacks the keyring or its passphrase.
+  const isDamaged = opened instanceof Error && /^(FATAL_CORRUPT|VERIFY_|MALFORMED_)/.test(opened.code);
+  const secrets = opened instanceof Error ? undefined : opened;
+  const on = createExaminer({
+    ...parts,
+    registers: [...rules.keys()],
+    earlier,
+    secrets,
+    opens: async () => !isDamaged,
+  });
+  yield* auditCollections(keyCollections, on);
+  if ((await blinding.find().catch(() => "lost")) === "lost") return summary(); // harmless: reported
+  yield* auditItems(on);
+  return summary(
+    "Unsigned applications are not in the log: a deleted one is not noticed.",
+    ...(opened instanceof Error && !isDamaged ? [`The names in registers were not decrypted: ${opened.message}`] : []),
+  );
 }
 
-interface Compared extends Pick<RegistersAuditSummary, "steps" | "erased"> {
-  /** Entries whose stored content does not match the hash in the log. */
-  readonly altered: ReadonlySet<number>;
-}
-
-/** Compares the hashes in the log with the stored content. */
-async function* auditEntries(
-  store: RegisterStore,
-  { log, issuers }: RegistersAuditOptions,
-): AsyncGenerator<Finding, Compared> {
-  const ends = await log.replaced(issuers);
-  const stored = entriesOf(store);
-  let row = await stored.next();
-  let [steps, erased] = [0, 0];
-  const altered = new Set<number>();
-  const erasures = watchErasures(store);
-  for await (const { index, statement } of log.registered(issuers)) {
-    // Statements by a replaced key do not count.
-    if (index >= (ends.get(statement.issuer) ?? Number.POSITIVE_INFINITY)) continue;
-    for (; row.done !== true && row.value.entry < index; row = await stored.next())
-      yield* checkExtra(log, row.value, store.location);
-    if (row.done === true || row.value.entry !== index) {
-      if (!(await isRecordedSince(store, index, statement))) yield missing(index, statement, store.location);
-      continue;
+async function* auditItems(on: Examiner): Audit<void> {
+  const reported = new Set<string>();
+  function* reportDamaged(): Generator<Finding> {
+    for (const [name, item] of on.damaged) {
+      if (reported.size === reported.add(name).size) continue;
+      const message = `What is stored of ${describeItem(item)} differs from the log. ${cure}`;
+      const at = { register: item.register, [item.kind]: item.id };
+      yield { record: item.kind === "record" ? "record" : "casework", problem: "changed", at, message };
     }
-    const digest = sha256(row.value.bytes);
-    if (!equalBytes(digest, statement.digest)) {
-      const at = { entry: index, subject: statement.subject };
-      const hashes = { expected: encodeHex(statement.digest), found: encodeHex(digest) };
-      const message = `What ${store.location} has of ${statement.subject} is not what entry ${index} of the log is the hash of. ${cure}`;
-      altered.add(index);
-      yield { record: "step", problem: "changed", at, ...hashes, message };
-    }
-    if (statement.contentType === erasureContentType) erased += await erasures.add(index, row.value.bytes);
-    else {
-      steps += 1;
-      if (statement.contentType === stepContentType && !altered.has(index)) erasures.afterStep(row.value.bytes);
-    }
-    row = await stored.next();
   }
-  for (; row.done !== true; row = await stored.next()) yield* checkExtra(log, row.value, store.location);
-  yield* erasures.findings();
-  return { steps, erased, altered };
+  await itemTables.survey(on);
+  yield* reportDamaged();
+  yield* auditCollections(itemTables.collections, on);
+  yield* reportDamaged();
 }
 
-/** Yields the stored steps, rule files and erasures in the order of their log entries. */
-async function* entriesOf(store: RegisterStore): AsyncGenerator<StoredEntry, undefined> {
-  for (let after = -1; ; ) {
-    const page = await store.scanEntries(after, pageSize);
-    yield* page;
-    const last = page.at(-1);
-    if (last === undefined) return undefined;
-    after = last.entry;
-  }
-}
-
-/** Checks a stored row that the audit did not see in the log. It may have been registered since. */
-async function* checkExtra(log: AuditedLog, { entry, bytes }: StoredEntry, location: string): AsyncGenerator<Finding> {
-  const statement = await log.entry(entry);
-  if (statement !== undefined && equalBytes(statement.digest, sha256(bytes))) return;
-  const message = `Something in ${location} says to be entry ${entry} of the log, which is no step of a register. ${cure}`;
-  yield { record: "step", problem: "extra", at: { entry }, message };
-}
-
-function missing(entry: number, { subject }: Statement, location: string): Finding {
-  const message = `Entry ${entry} of the log is a step or rule file of ${subject}, which ${location} does not have. ${cure}`;
-  return { record: "step", problem: "missing", at: { entry, subject }, message };
-}
-
-/** Whether the row is being recorded right now, or was recorded after the rows were read. */
-async function isRecordedSince(store: RegisterStore, entry: number, { digest }: Statement): Promise<boolean> {
-  if ((await store.scanEntries(entry - 1, 1)).some((row) => row.entry === entry)) return true;
-  return (await store.listPending()).some(({ body }) => equalBytes(sha256(body), digest));
+async function count({ tables: { db } }: RegisterStore): Promise<Pick<RegistersAuditSummary, "steps" | "erased">> {
+  const query = db.selectFrom("steps").select(({ fn }) => fn.countAll<number>().as("steps"));
+  const erasures = await db.selectFrom("erasures").select("body").execute();
+  const erased = erasures.flatMap(({ body }) => orNone(() => [...parseErasure(body).digests])).length;
+  return { steps: (await query.executeTakeFirstOrThrow()).steps, erased };
 }

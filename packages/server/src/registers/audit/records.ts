@@ -4,10 +4,12 @@
 import { isDeepStrictEqual } from "node:util";
 import { isAttestryError } from "@attestry/core";
 import { createReplay, parseRules, type Rules } from "@attestry/core/register";
+import type { JoinBuilder } from "kysely";
 import type { Finding } from "../../log/audit/finding.ts";
 import { relatedSteps } from "../records/related-steps.ts";
 import { type HistoryStep, parseHistoryStep } from "../state/history.ts";
-import { keysOf, type RegisterStore } from "../store.ts";
+import type { RegisterTables } from "../store/schema.ts";
+import type { RegisterStore } from "../store.ts";
 
 /** A range of a register's record numbers: those after `after`, up to `to` or, without `to`, up to the end. */
 export interface RecordRange {
@@ -47,7 +49,7 @@ export function createRangeCheck(store: RegisterStore): CheckRange {
     const of = { register, number: record };
     let problem = await checkRecord(ahead, of, state, await rulesOf(register));
     const mayHaveChanged = problem !== undefined && parseStored(state) !== undefined;
-    const now = mayHaveChanged ? JSON.stringify(await store.readRecord(register, record)) : undefined;
+    const now = mayHaveChanged ? (await store.rows.find("records", { register, record }))[0]?.state : undefined;
     if (now !== undefined && now !== state) {
       known.delete(register); // the record changed while its steps were read, perhaps under newer rules
       problem = await checkRecord(store, of, now, await rulesOf(register));
@@ -76,15 +78,23 @@ export function createRangeCheck(store: RegisterStore): CheckRange {
   };
 }
 
-type RecordStore = Pick<RegisterStore, "readSteps" | "keysOf">;
+type RecordStore = Pick<RegisterStore, "readSteps">;
 
-/** Prefetches the data of these records, because each round trip to a database is slow. */
+/** Prefetches the steps of these records, because each round trip to a database is slow. */
 async function lookAhead(store: RegisterStore, register: string, records: readonly string[]): Promise<RecordStore> {
   const histories = await store.readHistories(register, records);
-  return {
-    readSteps: async (of, record) => [...(histories.get(record)?.steps ?? (await store.readSteps(of, record)))],
-    keysOf: async (of, record) => [...(histories.get(record)?.keys ?? (await store.keysOf(of, record)))],
-  };
+  return { readSteps: async (of, record) => [...(histories.get(record) ?? (await store.readSteps(of, record)))] };
+}
+
+/** The replay starts from the records, so by itself it would miss one that was deleted. */
+export async function* findUnstored({ tables: { db } }: RegisterStore): AsyncGenerator<Finding> {
+  const stored = (on: JoinBuilder<RegisterTables, "touched" | "records">) =>
+    on.onRef("records.register", "=", "touched.register").onRef("records.record", "=", "touched.record");
+  const query = db.selectFrom("touched").leftJoin("records", stored).where("records.record", "is", null);
+  for (const { register, record } of await query.select(["touched.register", "touched.record"]).execute()) {
+    const message = `The storage has steps of record ${record} of the register "${register}", but not the record. ${cure}`;
+    yield { record: "record", problem: "missing", at: { register, record }, message };
+  }
 }
 
 async function readRules(store: RegisterStore, register: string): Promise<RulesInForce> {
@@ -121,17 +131,7 @@ async function checkRecord(
       problem: "changed",
       message: `${name} was edited: its steps come to something else. ${cure}`,
     };
-  const found = await store.keysOf(of.register, of.number);
-  if (inOrder(found) !== inOrder(keysOf(derived)))
-    return {
-      problem: "changed",
-      message: `${name} is found by other holders or parcels than it has. ${cure}`,
-    };
   return undefined;
-}
-
-function inOrder(keys: readonly string[]): string {
-  return [...new Set(keys)].sort().join("\n");
 }
 
 function parseStored(text: string): unknown {

@@ -19,5 +19,5 @@ test("the audit reports a title that was reverted to its seller by removing the 
   for (const table of tables) database.exec(`DELETE FROM ${table}; INSERT INTO ${table} SELECT * FROM old_${table}`);
   const findings = await Array.fromAsync(auditData({ data: server.data }), ({ message }) => message);
   assert.equal(findings.length, 1, findings.join("\n"));
-  assert.match(findings[0] ?? "", /omits entry \d+ from the history of record 4711/);
+  assert.match(findings[0] ?? "", /^Step \d+ in the history of record 4711 .* is missing/);
 });

@@ -1,4 +1,4 @@
-// A record is the result of replaying its steps. A missing record is derived again; one that cannot be derived is not
+// A record is the result of replaying its steps. The repair derives a missing record again; one that cannot be derived is not
 // restarted from scratch.
 import assert from "node:assert/strict";
 import { rmSync } from "node:fs";
@@ -10,6 +10,7 @@ import type { Change } from "@attestry/core/register";
 import { startTestServer } from "../../../test-kit/notary.ts";
 import { person, startRegister } from "../../../test-kit/register.ts";
 import { auditData } from "../../app/audit/data-folder.ts";
+import { repair } from "../../app/repair/repair.ts";
 
 test("missing records are derived from their steps, and a lost register is not silently restarted", async (t) => {
   const { server, apply, ownTitle, officer, registrar } = await startRegister(t);
@@ -29,20 +30,22 @@ test("missing records are derived from their steps, and a lost register is not s
   const path = join(data, "registers.db");
   const read = (): unknown[] => {
     const database = new DatabaseSync(path);
-    const rows = ["records", "found_by", "touched"].map((table) => database.prepare(`SELECT * FROM ${table}`).all());
+    const rows = ["records", "found_by", "touched"].map((table) =>
+      database.prepare(`SELECT * FROM ${table} ORDER BY 1, 2, 3`).all(),
+    );
     database.close();
     return rows;
   };
   const before = read();
   for (const lost of [
     "DELETE FROM records; DELETE FROM found_by; DELETE FROM touched",
-    // As after an interrupted rebuild.
+    // Only the newest ones.
     "DELETE FROM records WHERE record LIKE 'T%'; DELETE FROM touched WHERE record LIKE 'T%'",
   ]) {
     const database = new DatabaseSync(path);
     database.exec(lost);
     database.close();
-    await (await startTestServer(t, { data })).close();
+    assert.ok((await repair({ data })).ok);
     assert.deepEqual(read(), before);
   }
   assert.deepEqual(await Array.fromAsync(auditData({ data })), []);

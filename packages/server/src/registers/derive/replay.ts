@@ -1,5 +1,5 @@
 /**
- * Derives the registers from the log. It goes through the notary's own entries, takes each step's bytes from a store if
+ * Derives the registers from the log. It goes through the notary's own entries, takes each step's bytes from the store if
  * they have the entry's hash, and replays them under the rules then in force, with every signature checked.
  */
 import {
@@ -27,7 +27,7 @@ import { outdatedContentType } from "../state/changes.ts";
 import type { Tally } from "../state/facts.ts";
 import { parseHistoryStep } from "../state/history.ts";
 import type { RuleFiles } from "../state/rule-files.ts";
-import { type LoggedStep, parcelsOpenedBy, type RegisterStore } from "../store.ts";
+import { parcelsOpenedBy, type RegisterStore } from "../store.ts";
 import { createScratch, type Scratch } from "./scratch.ts";
 
 export interface Derived extends Disposable {
@@ -35,23 +35,20 @@ export interface Derived extends Disposable {
   readonly tallies: ReadonlyMap<string, Tally>;
   /** Oldest first. */
   readonly erasures: readonly { readonly erasure: Erasure; readonly body: Uint8Array; readonly entry: number }[];
-  /** Entries whose step or erasure no store has, or whose step the rules did not allow. */
+  /** Entries whose step or erasure the store lacks, or whose step the rules did not allow. */
   readonly broken: readonly { readonly entry: number; readonly subject: string; readonly why: string }[];
 }
 
 export interface ReplayParts {
   readonly state: OwnState;
   readonly rules: RuleFiles;
-  /** Where to look for the bytes, in this order. */
-  readonly stores: readonly Pick<RegisterStore, "scanEntries">[];
-  /** Called for each step that the rules allowed, with the records after it. */
-  readonly onStep?: (step: LoggedStep, after: readonly RecordState[]) => Promise<void>;
+  readonly store: Pick<RegisterStore, "scanEntries">;
   /** Called after each run of entries, with the index of the next one. */
   readonly onProgress?: (index: number) => void;
 }
 
 /** @throws FATAL_CORRUPT when the log itself is damaged; UNAVAILABLE_STORAGE */
-export async function deriveRegisters({ state, rules, stores, onStep, onProgress }: ReplayParts): Promise<Derived> {
+export async function deriveRegisters({ state, rules, store, onProgress }: ReplayParts): Promise<Derived> {
   using opening = new DisposableStack();
   const scratch = opening.use(createScratch());
   const tallies = new Map<string, Tally>();
@@ -114,7 +111,6 @@ export async function deriveRegisters({ state, rules, stores, onStep, onProgress
     }
     scratch.putStep(register, at.number, encodeHex(sha256(registered.step)));
     for (const record of after) put(register, record.number, record, named);
-    await onStep?.({ register, number: at.number, step: bytes, entry }, after);
   }
 
   function addExtract(entry: number, statement: Statement): void {
@@ -125,7 +121,12 @@ export async function deriveRegisters({ state, rules, stores, onStep, onProgress
   }
 
   for await (const { from, entries } of state.log.scan(0)) {
-    const bytesOf = createBytesFinder(stores, from, entries.length);
+    let stored: Map<number, Uint8Array> | undefined; // most runs of entries have nothing of registers
+    const bytesOf = async (index: number, { digest }: Statement): Promise<Uint8Array | undefined> => {
+      stored ??= new Map((await store.scanEntries(from - 1, entries.length)).map(({ entry, bytes }) => [entry, bytes]));
+      const bytes = stored.get(index);
+      return bytes instanceof Uint8Array && equalBytes(sha256(bytes), digest) ? bytes : undefined;
+    };
     for (const [at, bytes] of entries.entries()) {
       const [index, statement] = [from + at, parseOwn(state, bytes)];
       if (statement === undefined) continue;
@@ -166,21 +167,4 @@ function parseOwn(state: OwnState, entry: Uint8Array): Statement | undefined {
   if (!Buffer.from(entry.buffer, entry.byteOffset, entry.length).includes(mark)) return undefined;
   const statement = parseStatement(entry);
   return state.isOwnKey(statement.key.thumbprint) ? statement : undefined;
-}
-
-/** Reads each store's rows for a run of entries once, when they are first needed. */
-function createBytesFinder(
-  stores: ReplayParts["stores"],
-  from: number,
-  length: number,
-): (index: number, statement: Statement) => Promise<Uint8Array | undefined> {
-  const pages: Map<number, Uint8Array>[] = [];
-  return async (index, { digest }) => {
-    for (const [at, store] of stores.entries()) {
-      pages[at] ??= new Map((await store.scanEntries(from - 1, length)).map(({ entry, bytes }) => [entry, bytes]));
-      const bytes = pages[at].get(index);
-      if (bytes instanceof Uint8Array && equalBytes(sha256(bytes), digest)) return bytes;
-    }
-    return undefined;
-  };
 }

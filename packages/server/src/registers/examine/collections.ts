@@ -1,89 +1,156 @@
-/**
- * The registers' tables as collections, for the audit and the repair of their stored rows. Items that are missing, or that
- * span several rows, are found by `lacking.ts`.
- */
-import { encodeHex } from "@attestry/core";
-import { createSealCheck } from "../../keys/seal.ts";
-import type { Collection, Sources, TablesOf } from "../../log/state/collection.ts";
-import { keyOfRow, primaryKeys, type TableName, withOwnNames } from "../store/raw-rows.ts";
+/** The registers' tables as collections, in the three groups in which they depend on each other. */
+import { encodeUtf8, equalBytes, parseStatement, sha256 } from "@attestry/core";
+import { fallbackIf, isRefusal } from "@attestry/core/internal/fallback";
+import {
+  erasureContentType,
+  parseErasure,
+  parseRules,
+  recordsOf,
+  rulesContentType,
+  stepContentType,
+} from "@attestry/core/register";
+import { readPages } from "../../db/sql/compare.ts";
+import type { AnyTables, Sql } from "../../db/sql/schema.ts";
+import type { Collection } from "../../log/state/collection.ts";
+import { type Documents, documents } from "../../log/state/documents.ts";
+import { collectionsOf, patient, type Surveyed, surveyed, unaccounted } from "../../log/state/item-collections.ts";
+import { findByIds, type Item } from "../../log/state/items.ts";
+import { orNone } from "../state/follower.ts";
+import { isLogged, parseHistoryStep } from "../state/history.ts";
+import { items } from "../store/item-kinds.ts";
 import { type RegisterTables, registersSchema } from "../store/schema.ts";
+import { deliveries, news } from "./alerts.ts";
+import { declare } from "./declare.ts";
 import type { Examiner } from "./examiner.ts";
-import { rules } from "./row-rules.ts";
+import { appliedSecrets, secrets } from "./values.ts";
 
-export interface RegisterSources extends Sources {
-  readonly on: Examiner;
-  /** Whether the row belongs to something that has been reported already. */
-  readonly isReported?: ((row: { register?: string; record?: string; entry?: number }) => boolean) | undefined;
-}
+type Of<T extends keyof RegisterTables> = Collection<RegisterTables[T], Examiner>;
 
-export function sourcesOf(on: Examiner, isReported?: RegisterSources["isReported"]): RegisterSources {
-  const tables = (async () => on.store.tables) as TablesOf; // every collection here has the same schema
-  return { on, isReported, tables, own: on.state, isSealed: createSealCheck(on.state.keys) };
-}
-
-const derivedTables: readonly TableName[] = ["touched", "records", "found_by", "likenesses", "places", "also_about", "news", "extracts", "ordered", "deliveries"]; // biome-ignore format: one line
-
-/** For each table, the values that may make a damaged row right again. Any other damaged row is removed. */
-const corrections: {
-  readonly [T in TableName]?: (on: Examiner, row: RegisterTables[T]) => Partial<RegisterTables[T]>;
-} = {
-  applications: () => ({ seal: "" }), // one that is in the log needs no seal
-  secrets: searchKeyOf,
-  applied_secrets: searchKeyOf,
+const rules: Documents<RegisterTables["rules"]> = {
+  ...declare("rules", ["entry"]),
+  ...{ record: "step", noun: "rule file", contentType: rulesContentType },
+  body: ({ text }) => encodeUtf8(String(text)),
+  row(body, entry) {
+    const text = Buffer.from(body).toString();
+    return { entry, register: parseRules(text).register, text };
+  },
 };
 
-function searchKeyOf({ secrets, store }: Examiner, { digest, sealed }: RegisterTables["secrets"]) {
-  try {
-    const resealed = secrets?.sealAs(digest, secrets.unseal(digest, sealed));
-    return resealed ? { look_up: resealed.lookUp ?? (store.isShared ? new Uint8Array() : null) } : {};
-  } catch {
-    return {}; // harmless: probe
-  }
+const steps: Documents<RegisterTables["steps"]> = {
+  ...declare("steps", ["register", "number"]),
+  ...{ record: "step", noun: "step", contentType: stepContentType },
+  body: ({ step }) => step,
+  row(step, entry) {
+    const { register, at } = parseHistoryStep({ number: 0, step, entry }).parsed;
+    return { register, number: at.number, step, entry };
+  },
+};
+
+const erasures: Documents<RegisterTables["erasures"]> = {
+  ...declare("erasures", ["entry"]),
+  ...{ record: "step", noun: "erasure", contentType: erasureContentType },
+  body: ({ body }) => body,
+  row(body, entry) {
+    const { register, record } = parseErasure(body);
+    return { entry, register, record, body };
+  },
+};
+
+/** What the log has the hashes of. */
+export const documentCollections: readonly Collection<object, Examiner>[] = documents([rules, steps, erasures]);
+
+type Touched = RegisterTables["touched"];
+
+const textOf = ({ register, record, number }: Partial<Touched>): string => JSON.stringify([register, record, number]);
+
+/** A step that cannot be read touches nothing. */
+function touchedBy(rows: readonly object[]): Touched[] {
+  return (rows as RegisterTables["steps"][]).flatMap(({ register, number, step, entry }) => {
+    const records = orNone(() => recordsOf(parseHistoryStep({ number, step, entry }).parsed));
+    return [...new Set(records)].map((record) => ({ register, record, number }));
+  });
 }
 
-/** The most rows that a rule gets, since it may name them all in one query. */
-const mostAtOnce = 400;
-
-function declare<T extends TableName>(table: T): Collection<RegisterTables[T], RegisterSources> {
-  type Row = RegisterTables[T];
-  async function screen(rows: readonly Row[], { on }: RegisterSources): Promise<boolean[]> {
-    const fitting: boolean[] = [];
-    for (let at = 0; at < rows.length; at += mostAtOnce)
-      fitting.push(...(await rules[table](on, withOwnNames(table, rows.slice(at, at + mostAtOnce)))));
-    return fitting;
+async function areTouched(rows: readonly Partial<Touched>[], { store }: Examiner): Promise<boolean[]> {
+  const right = new Set<string>();
+  for (const [register, own] of Map.groupBy(rows, (row) => String(row.register))) {
+    const found = await findByIds(store.tables, { table: "steps", id: "number" }, register, own.map((row) => row.number)); // biome-ignore format: one line
+    for (const row of touchedBy(found)) right.add(textOf(row));
   }
-  const keyTexts = (row: Partial<Row>): [string, string][] =>
-    Object.entries(keyOfRow(table, row as Row)).map(([column, value]) => [
-      column,
-      value instanceof Uint8Array ? encodeHex(value) : String(value),
-    ]);
-  return {
-    schema: registersSchema,
-    table,
-    key: primaryKeys[table],
-    trust: derivedTables.includes(table) ? "derived" : "logged",
-    record: "casework",
-    secrets: ["sealed"],
-    name: (row) =>
-      `a row of the registers' table ${table} (${keyTexts(row)
-        .map((pair) => pair.join(" "))
-        .join(", ")})`,
-    at: (row) => ({ table, ...Object.fromEntries(keyTexts(row)) }),
-    screen,
-    async expect(_wanted, { stored }, sources) {
-      if (stored === undefined || sources.isReported?.(stored as object)) return { is: "any" };
-      const isRight = async (row: Row): Promise<boolean> => (await screen([row], sources))[0] === true;
-      await sources.on.prover.settled(); // a row is written after its entry
-      if (await isRight(stored)) return { is: "any" };
-      const finding = { problem: "extra", says: "was added or changed: the log does not account for it" } as const;
-      const row = corrections[table]?.(sources.on, stored);
-      return row && (await isRight({ ...stored, ...row }))
-        ? { is: "present", row, finding }
-        : { is: "absent", finding };
-    },
-  };
+  return rows.map((row) => right.has(textOf(row)));
 }
 
-export const registerCollections: readonly Collection<object, RegisterSources>[] = (
-  Object.keys(rules) as TableName[]
-).map(declare);
+/** Each step is in the history of every record that it changed. Otherwise a record could be set back with its history. */
+const touched: Of<"touched"> = {
+  ...declare("touched", ["register", "record", "number"]),
+  ...{ trust: "derived", screen: areTouched },
+  name: ({ register, record, number }) =>
+    `step ${number} in the history of record ${record} of the register "${register}"`,
+  async expect(wanted, _copies, on) {
+    const { register = "", number = 0 } = wanted;
+    const [step] = await on.store.rows.find("steps", { register, number });
+    if (step !== undefined && !(await isLogged(on.own, step.entry, stepContentType, step.step))) return { is: "any" };
+    if ((await areTouched([wanted], on))[0]) return { is: "present", row: wanted };
+    return { is: "absent", finding: unaccounted, mayBeNeeded: true };
+  },
+  async *required({ store }) {
+    for await (const page of readPages(store.tables as unknown as Sql<AnyTables>, steps))
+      for (const [register, wanted] of Map.groupBy(touchedBy(page), (row) => row.register)) {
+        const records = [...new Set(wanted.map(({ record }) => record))];
+        const stored = new Set((await findByIds(store.tables, { table: "touched", id: "record" }, register, records)).map(textOf)); // biome-ignore format: one line
+        yield* wanted.filter((row) => !stored.has(textOf(row)));
+      }
+  },
+};
+
+export const histories: Collection<object, Examiner> = patient<Examiner>(touched);
+
+/** Any secret may be stored: a crash can leave an unused one, and the log says which is in use. */
+const blinding: Of<"blinding"> = {
+  ...declare("blinding", ["secret"]),
+  ...{ trust: "logged", record: "storage", at: () => ({ table: "blinding" }) },
+  name: () => "the secret of the registers' facts",
+  screen: async (rows) => rows.map(() => true),
+  async *required(on) {
+    const secret = await on.blinding.secret().catch(fallbackIf(isRefusal, new Uint8Array()));
+    if (secret !== undefined) yield { secret };
+  },
+  expect: async (row) => (row.secret?.length ? { is: "present", row } : { is: "lost" }),
+};
+
+const secretsKey: Of<"secrets_key"> = {
+  ...declare("secrets_key", ["id"]),
+  ...{ trust: "logged", record: "storage" },
+  name: () => "the key of the registers' names",
+  async *required({ store }) {
+    if ((await store.rows.hasAny("secrets")) || (await store.readKey()) !== undefined) yield { id: 1 };
+  },
+  async expect({ id }, { stored }, { store, backup, opens }) {
+    if (id !== 1) return { is: "absent", finding: unaccounted, mayBeNeeded: true };
+    for (const wrapped of [stored?.wrapped, await store.readKey(), await backup?.readKey()])
+      if (wrapped !== undefined && (await opens(wrapped))) return { is: "present", row: { id, wrapped } };
+    return { is: "lost", finding: stored && { problem: "changed", says: "is damaged" } };
+  },
+};
+
+/** What facts and names cannot be read without. */
+export const keyCollections: readonly Collection<object, Examiner>[] = [blinding, secretsKey];
+
+const pending: Of<"pending"> = {
+  ...declare("pending", ["place"]),
+  trust: "sealed",
+  async expect(_wanted, { stored }, { own }) {
+    if (stored === undefined) return { is: "any" };
+    const { key, digest, relation } = parseStatement(stored.statement);
+    const isOwn = own.isOwnKey(key.thumbprint) && equalBytes(digest, sha256(relation?.target ?? stored.body));
+    return isOwn ? { is: "any" } : { is: "absent", finding: unaccounted };
+  },
+};
+
+const kinds = items as unknown as Readonly<Record<string, Item<unknown>>>;
+
+/** The items' tables, and those that depend on items. */
+export const itemTables: Surveyed<Examiner> = surveyed<Examiner>(registersSchema, kinds, [
+  ...collectionsOf<Examiner>(kinds, declare),
+  ...[secrets, appliedSecrets, news, deliveries, pending],
+]);

@@ -1,75 +1,147 @@
-/** The shared context with which the audit and the repair examine the tables. */
-import type { RecordState } from "@attestry/core/register";
+/** What the audit and the repair compare the registers' rows with. */
+import { equalBytes, sha256 } from "@attestry/core";
+import { readPages } from "../../db/sql/compare.ts";
+import type { AnyTables, Sql } from "../../db/sql/schema.ts";
+import { createSealCheck, type IsSealed } from "../../keys/seal.ts";
 import type { Fact, OwnState } from "../../log/map/own-state.ts";
+import type { TablesOf } from "../../log/state/collection.ts";
+import type { DocumentSources } from "../../log/state/documents.ts";
+import { doubtful, type ItemSources } from "../../log/state/item-collections.ts";
+import { fits, type ItemId, nameOf } from "../../log/state/item-facts.ts";
+import { findByIds } from "../../log/state/items.ts";
 import type { KeyedSecrets } from "../secrets/secrets.ts";
-import { type Application, parseApplication } from "../state/application.ts";
+import { type Application, parseApplication, receivedContent } from "../state/application.ts";
 import type { Blinding } from "../state/blinding.ts";
+import { parseTally, tallyName } from "../state/facts.ts";
 import { othersSettle } from "../state/log-writer.ts";
 import { createProver, type Prover } from "../state/prover.ts";
-import { isSealed } from "../state/seal.ts";
+import type { EarlierForms } from "../state/start.ts";
+import { fromApplicationRow } from "../store/application-rows.ts";
+import type { RegisterTables } from "../store/schema.ts";
 import type { ItemKind, ItemValues, RegisterStore } from "../store.ts";
-
-/** Stands for an item whose rows do not match the log. Nothing that depends on such an item can be checked. */
-export const doubtful: unique symbol = Symbol("doubtful");
 
 export type Examined<T> = T | undefined | typeof doubtful;
 
-export interface Examiner {
+export interface ExaminerParts {
   readonly store: RegisterStore;
-  readonly state: OwnState;
-  readonly prover: Prover;
+  /** A backup's copy, which is only read. */
+  readonly backup?: RegisterStore | undefined;
+  readonly own: OwnState;
+  readonly registers: readonly string[];
+  readonly blinding: Blinding;
+  readonly earlier: EarlierForms | undefined;
   /** Undefined without the keyring's passphrase. */
-  readonly secrets: KeyedSecrets | undefined;
-  /** Examines these items, and returns the results by id. */
+  readonly secrets?: KeyedSecrets | undefined;
+  /** False if that key of the names is damaged. */
+  opens(wrapped: Uint8Array): Promise<boolean>;
+  /** The item's value as the log's steps make it, if they do. */
+  derive?(item: ItemId): Promise<unknown>;
+}
+
+/** Serves one comparison of the tables. */
+export interface Examiner extends ExaminerParts, ItemSources, DocumentSources {
+  readonly prover: Prover;
   items<K extends ItemKind>(
     kind: K,
     register: string,
     ids: readonly string[],
   ): Promise<Map<string, Examined<ItemValues[K]>>>;
-  records(register: string, numbers: readonly string[]): Promise<Map<string, Examined<RecordState>>>;
   /** An application that is in the log, or has a valid seal. */
   application(register: string, number: number): Promise<Examined<Application>>;
   /** Whether the fact's entry is still pending, as after a crash: the next start writes its rows. */
-  isPending(fact: Fact): Promise<boolean>;
+  awaitsRows(fact: Fact): Promise<boolean>;
+  /** The items met so far whose rows do not match the log, by their facts' names. */
+  readonly damaged: ReadonlyMap<string, ItemId<ItemKind>>;
+  /** The records and applications of which a name or value is lost. */
+  readonly incomplete: ItemId<ItemKind>[];
 }
 
-export function createExaminer(
-  parts: Pick<Examiner, "store" | "state" | "secrets"> & { readonly blinding: Blinding },
-): Examiner {
-  const { store, state, secrets, blinding } = parts;
+const pageLength = 400;
+
+export function createExaminer(parts: ExaminerParts): Examiner {
+  const { store, backup, own, blinding, earlier } = parts;
+  const damaged = new Map<string, ItemId<ItemKind>>();
+  const isSealedNow = createSealCheck(own.keys);
+  const isSealed: IsSealed = async (...seal) =>
+    (await isSealedNow(...seal)) || (await earlier?.isSealed(...seal)) === true;
   let isStopped = false;
   const settled = async (): Promise<void> => {
     if (!isStopped) isStopped = !(await othersSettle(store)); // if the notary is stopped, wait only once
-    await state.log.refresh();
+    await own.log.refresh();
   };
-  const prover = createProver({ store, state, blinding, settled });
+  const prover = createProver({ store, state: own, blinding, settled });
 
-  const items: Examiner["items"] = async (kind, register, ids) => {
-    const unique = [...new Set(ids)];
-    const checked = await prover.check(kind, register, unique);
-    return new Map(checked.map((one, at) => [unique[at] as string, one instanceof Error ? doubtful : one.value]));
-  };
+  async function awaitsRows({ index }: Fact): Promise<boolean> {
+    if (index === undefined) return false;
+    const { signature } = (await own.log.entry(index)).statement;
+    return (await store.listPending()).some(({ statement }) => Buffer.from(statement).includes(Buffer.from(signature)));
+  }
+
+  /** The value of an item whose rows do not match the log, from another copy that does. */
+  async function findCopy(item: ItemId<ItemKind>): Promise<unknown> {
+    const [fact] = (await prover.facts([nameOf(item)])) as [Fact];
+    if (await awaitsRows(fact)) return doubtful;
+    damaged.set(fact.name, item);
+    const older = (await backup?.readItems(item.kind, item.register, [item.id]))?.get(item.id);
+    const copy = fits(fact, older) ? older : await parts.derive?.(item);
+    return fits(fact, copy) ? copy : doubtful;
+  }
+
+  /** The applications that have a valid seal, each with that seal. */
+  async function readSealed(register: string, ids: readonly string[]): Promise<Map<string, unknown>> {
+    const sealed = new Map<string, unknown>();
+    const rows = await findByIds(store.tables, { table: "applications", id: "number", isNumber: true }, register, ids);
+    for (const row of rows as RegisterTables["applications"][]) {
+      const value = fromApplicationRow(row);
+      if (row.seal && (await isSealed(receivedContent(value), String(row.seal))))
+        sealed.set(String(row.number), { ...value, seal: row.seal });
+    }
+    return sealed;
+  }
+
+  async function examine(kind: ItemKind, register: string, given: readonly string[]): Promise<Map<string, unknown>> {
+    const ids = [...new Set(given)];
+    // Sealed rows are read first, so that an application which enters the log meanwhile is found.
+    const found = kind === "application" ? await readSealed(register, ids) : new Map<string, unknown>();
+    for (const [at, one] of (await prover.check(kind, register, ids)).entries()) {
+      const id = ids[at] as string;
+      found.set(id, one instanceof Error ? await findCopy({ kind, register, id }) : (one.value ?? found.get(id)));
+    }
+    return found;
+  }
+
+  const items = examine as Examiner["items"];
+  const tablesOf = ({ tables }: RegisterStore) => (async () => tables) as TablesOf; // all collections have one schema
 
   return {
-    store,
-    state,
-    prover,
-    secrets,
-    items,
-    records: (register, numbers) => items("record", register, numbers),
+    ...parts,
+    ...{ prover, items, damaged, incomplete: [], isSealed, settled, awaitsRows },
+    tables: tablesOf(store),
+    older: backup && tablesOf(backup),
+    awaitsUpgrade: async (table, row) => (await earlier?.has(table, row, prover)) === true,
+    isPending: async (digest) => (await store.listPending()).some(({ body }) => equalBytes(sha256(body), digest)),
     async application(register, number) {
-      const received = await store.readReceived(register, number);
-      const logged = (await items("application", register, [String(number)])).get(String(number));
-      if (logged !== undefined) return logged === doubtful ? logged : parseApplication(logged);
-      const isOwn = received !== undefined && (await isSealed(received.application, received.seal, state.keys));
-      return isOwn ? parseApplication(received.application) : undefined;
+      const found = (await items("application", register, [String(number)])).get(String(number));
+      return found === undefined || found === doubtful ? found : parseApplication(found);
     },
-    async isPending({ index }) {
-      if (index === undefined) return false;
-      const { signature } = (await state.log.entry(index)).statement;
-      return (await store.listPending()).some(({ statement }) =>
-        Buffer.from(statement).includes(Buffer.from(signature)),
-      );
+    async listRegisters() {
+      // A register can be followed before the log has its rules.
+      const followed = await store.tables.db.selectFrom("followed").select("register").distinct().execute();
+      return [...new Set([...parts.registers, ...followed.map(({ register }) => String(register))])];
+    },
+    async *listIds(register) {
+      // The records are those of the steps, which are compared with the log before.
+      const touched = { table: "touched", key: ["record", "number"], where: { register } } as const;
+      for await (const page of readPages(store.tables as unknown as Sql<AnyTables>, touched))
+        yield ["record", page.map((row) => String(row["record"]))];
+      const { lastNumber } = parseTally((await prover.facts([tallyName(register)]))[0] as Fact);
+      const last = Math.max(lastNumber, Math.min(await store.lastReceived(register), lastNumber + 100_000));
+      for (let from = 1; from <= last; from += pageLength)
+        yield [
+          "application",
+          Array.from({ length: Math.min(pageLength, last + 1 - from) }, (_, at) => String(from + at)),
+        ];
+      yield ["register", [""]];
     },
   };
 }

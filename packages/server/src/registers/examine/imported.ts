@@ -19,7 +19,7 @@ export async function listImported(on: Examiner, { register, number }: RecordSta
   try {
     const { name, record, change, at } = parseHistoryStep(row).parsed;
     if (name !== takeOver || record !== number || (await on.application(register, at.number)) !== undefined) return [];
-    if (!(await isLogged(on.state, row.entry, stepContentType, row.step))) return [];
+    if (!(await isLogged(on.own, row.entry, stepContentType, row.step))) return [];
     return importedBy(change);
   } catch (error) {
     if (isAttestryError(error) && error.code.startsWith("MALFORMED_")) return [];

@@ -3,29 +3,27 @@
  * has only a hash is taken from a backup, if the hash matches. Each row is saved as evidence before it is deleted or
  * replaced.
  */
-
-import { isAttestryError } from "@attestry/core";
-import { fallbackIf, isRefusal } from "@attestry/core/internal/fallback";
+import { equalBytes, isAttestryError } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { Logger } from "pino";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
-import type { SaveEvidence } from "../../db/mending.ts";
+import type { Repaired, SaveEvidence } from "../../db/mending.ts";
 import type { Storage } from "../../db/storage.ts";
+import type { Fact } from "../../log/map/own-state.ts";
+import type { Collection } from "../../log/state/collection.ts";
+import { digestOf, type ItemId, unknown } from "../../log/state/item-facts.ts";
 import { repairCollections } from "../../log/state/repair.ts";
-import { deriveRegisters } from "../derive/replay.ts";
-import { startRegisters } from "../derive/start.ts";
-import { registerCollections, sourcesOf } from "../examine/collections.ts";
-import { createExaminer } from "../examine/examiner.ts";
-import { findLacking, type Lack } from "../examine/lacking.ts";
+import { type Derived, deriveRegisters } from "../derive/replay.ts";
+import { documentCollections, histories, itemTables, keyCollections } from "../examine/collections.ts";
+import { createExaminer, type Examiner, type ExaminerParts } from "../examine/examiner.ts";
 import { createSecretsKey, openExistingSecrets } from "../secrets/key.ts";
 import { createBlinding } from "../state/blinding.ts";
+import { stateEntry } from "../state/entries.ts";
 import { describeItem } from "../state/facts.ts";
 import { openRegisterState } from "../state/open.ts";
-import { createRuleFiles, type LoggedRules } from "../state/rule-files.ts";
-import { openRegisterStore, type RegisterStore } from "../store.ts";
-import { createMender, type Mender } from "./mender.ts";
-import { type Restoring, restoreItem, restoreValues } from "./restore.ts";
-import { restoreAlerts, restoreFollowers } from "./subscriptions.ts";
-import { listLosses, type WriteOff, writeOff } from "./write-off.ts";
+import { type RegistersUpgrade, startRegisters } from "../state/start.ts";
+import { openRegisterStore } from "../store.ts";
+import { listLosses, type StateFacts, type WriteOff, writeOff } from "./write-off.ts";
 
 export interface RepairRegistersParts {
   readonly storage: Storage;
@@ -35,13 +33,12 @@ export interface RepairRegistersParts {
   readonly older?: Storage | undefined;
   readonly saveEvidence: SaveEvidence;
   readonly writeOff?: WriteOff | undefined;
+  /** Needed unless this version made the registers. */
+  readonly upgrade?: RegistersUpgrade | undefined;
   readonly logger: Logger;
 }
 
-/** The result of a repair. The lists contain descriptions for people to read. */
-export interface RegistersRepair {
-  readonly mended: string[];
-  readonly needsBackup: string[];
+export interface RegistersRepair extends Repaired {
   /**
    * The lost items that were written off, and (`canWriteOff`) those that could be. They are named like `land/48` for an
    * application, `land/proposals` for proposed rules, and `land/subscriptions`.
@@ -50,117 +47,108 @@ export interface RegistersRepair {
   readonly canWriteOff: string[];
 }
 
+/** One restored row can call for others: an event for its alerts, or a removed row for the one whose key it had. */
+const mostRounds = 6;
+
 /**
  * The log itself must be intact.
  * @throws the errors of `openRegisterStore` and `RegisterContext.transact`
  */
 export async function repairRegisters(parts: RepairRegistersParts): Promise<RegistersRepair> {
-  const { storage, issuer, passphrase, logger } = parts;
-  const { folder } = storage;
+  const { storage, issuer, passphrase, logger, upgrade } = parts;
+  const [{ folder }, own] = [storage, issuer.state];
   await using opened = new AsyncDisposableStack();
   const store = opened.adopt(await openRegisterStore(storage), (one) => one.close());
-  const older = opened.adopt(await openOlder(parts.older), (one) => one?.close());
-  const mender = createMender(store, older, parts.saveEvidence);
+  const older = parts.older && openRegisterStore(parts.older, { readOnly: true });
+  const backup = opened.adopt(await older?.catch(fallbackIf(hasCode("NOT_FOUND"), undefined)), (one) => one?.close());
+  const mended = new Set<string>();
+
+  /** Repeats the comparison until it changes nothing. The last examiner then knows what is lost. */
+  async function mend(collections: readonly Collection<object, Examiner>[], given: ExaminerParts) {
+    for (let round = 1; ; round++) {
+      const on = createExaminer(given);
+      const result = await repairCollections(collections, on, parts.saveEvidence);
+      for (const what of result.mended) mended.add(what);
+      if (result.mended.length === 0 || round === mostRounds) return { on, lost: result.needsBackup };
+    }
+  }
+
+  const openSecrets = (from: typeof store) =>
+    openExistingSecrets({ folder, passphrase }, from).catch((error: unknown) => {
+      if (isAttestryError(error) && !/^(USAGE|UNAVAILABLE_STORAGE)/.test(error.code)) return undefined;
+      throw error;
+    });
+  const listBlindings = async () => [...(await store.listBlindings()), ...((await backup?.listBlindings()) ?? [])];
+  const blindingPath = folder.registersBlinding;
+  const basis: ExaminerParts = {
+    ...{ store, backup, own, registers: [], earlier: undefined },
+    blinding: createBlinding({ store: { ...store, listBlindings }, state: own, path: blindingPath }),
+    opens: async (wrapped) => (await openSecrets({ ...store, readKey: async () => wrapped })) !== undefined,
+  };
+  // The registers cannot be opened without these.
+  const mendBasis = () => mend([...documentCollections, histories, ...keyCollections], basis);
+  const needsBackup = (await store.durably(() => store.withWriteLock(mendBasis, async () => {}))).lost;
   const [writtenOff, canWriteOff]: [string[], string[]] = [[], []];
-  const stores = older === undefined ? [store] : [store, older];
-  const names = (await Promise.all(stores.map((one) => one.listRules())))
-    .flat()
-    .map(({ register }) => String(register));
-  const rules = await createRuleFiles(issuer.state, stores)(names);
-  await store.durably(() => store.withWriteLock(() => restoreRules(mender, rules), async () => {})); // biome-ignore format: one line
-  const lists = async (): Promise<Uint8Array[]> => (await Promise.all(stores.map((one) => one.listBlindings()))).flat();
-  const anywhere = { listBlindings: lists, addBlinding: store.addBlinding };
-  const known = await createBlinding({ store: anywhere, state: issuer.state, path: folder.registersBlinding })
-    .secret()
-    .catch(fallbackIf(isRefusal, undefined));
-  if (known !== undefined) await mender.restoreBlinding(known);
+  const result = (): RegistersRepair => ({ mended: [...mended], needsBackup, writtenOff, canWriteOff });
 
   const key = createSecretsKey({ folder, passphrase }, store);
   const now = (): number => Math.floor(Date.now() / 1000);
-  const state = await openRegisterState({
-    store,
-    issuer,
-    key,
-    blindingPath: folder.registersBlinding,
-    keeper: "",
-    page: undefined,
-    now,
-  });
-  const { blinding } = state;
+  const state = await openRegisterState({ store, issuer, key, blindingPath, keeper: "", page: undefined, now });
+  const { blinding, logWriter, ruleFiles: rules } = state;
   try {
-    await startRegisters(state, { store, issuer, logger }, { mayRebuild: false });
+    await startRegisters(state, { store, issuer, logger }, upgrade);
     await blinding.find();
   } catch (error) {
     if (!isAttestryError(error) || !["USAGE", "UNAVAILABLE_MISMATCH"].includes(error.code)) throw error;
-    mender.lacks(`the registers as a whole (${error.message})`);
-    return { ...mender.result(), writtenOff, canWriteOff };
+    needsBackup.push(`the registers as a whole (${error.message})`);
+    return result();
   }
+
+  let replay: Promise<Derived> | undefined;
+  async function derive({ kind, register, id }: ItemId): Promise<unknown> {
+    if (kind !== "record" && kind !== "extracts") return undefined;
+    replay ??= deriveRegisters({ state: own, rules, store }).then((derived) => opened.use(derived));
+    const { scratch } = await replay;
+    return kind === "record" ? scratch.readRecord(register, id)?.state : scratch.listExtracts(register, id);
+  }
+
+  const stateFacts: StateFacts = async (register, next) => {
+    const facts = await blinding.open(issuer);
+    const known = await facts.read([...next.keys()]);
+    const stated = known.map((fact) => facts.next(fact, digestOf(next.get(fact.name))));
+    await logWriter.write([stateEntry(register, { changes: [], facts: stated })]);
+  };
+
   await state.transact(async () => {
-    const secrets = await mender.restoreKey((from) => openExistingSecrets({ folder, passphrase }, from));
-    const on = createExaminer({ store, state: issuer.state, blinding, secrets });
-    using derived = await deriveRegisters({ state: issuer.state, rules, stores, onStep: mender.restoreStep });
-    for (const { entry, subject, why } of derived.broken)
-      mender.lacks(`entry ${entry} of the log, about ${subject} (${why})`);
-    for (const { erasure, body, entry } of derived.erasures)
-      await mender.put("erasures", { entry, register: erasure.register, record: erasure.record, body });
-    const lacking = async function* () {
-      for (const register of rules.keys()) {
-        const pages = Iterator.from(derived.scratch.listRecords(register)).map((page) =>
-          page.map(({ number }) => number),
-        );
-        yield* findLacking(on, register, pages);
-      }
-    };
-    const restoring = { mender, on, derived, issuer, blinding, logWriter: state.logWriter };
-    const removeStray = async (): Promise<void> => {
-      const { mended } = await repairCollections(registerCollections, sourcesOf(on), parts.saveEvidence);
-      for (const what of mended) mender.mended(what);
-    };
-    // Items are restored first, since they determine which other rows are stray. The second round restores the rows
-    // that could not be inserted while a stray row had their key.
-    for (const round of ["items", "indexes"]) {
-      for await (const lack of lacking()) await restore(restoring, lack);
-      if (round === "items") await removeStray();
-    }
-    const findLeft = async () => Map.groupBy(await Array.fromAsync(lacking()), ({ item }) => item.register);
-    let left = await findLeft();
-    for (const [register, lacks] of left)
-      if (parts.writeOff !== undefined)
-        writtenOff.push(...(await writeOff(restoring, parts.writeOff, register, lacks)));
-    if (writtenOff.length > 0) {
-      await removeStray();
-      left = await findLeft();
-    }
-    for (const [register, lacks] of left) {
-      for (const { item, of } of lacks)
-        mender.lacks(`${of === "values" ? "a name or value of " : ""}${describeItem(item)}`);
-      canWriteOff.push(...(await listLosses(on, register, lacks)).keys());
-    }
+    const [secrets, earlier] = [await openSecrets(store), await upgrade?.inspect(store, own, rules)];
+    const mendItems = () =>
+      mend(itemTables.collections, { ...basis, blinding, registers: [...rules.keys()], secrets, earlier, derive });
+    const lossesOf = ({ damaged, incomplete }: Examiner) =>
+      Map.groupBy([...damaged.values(), ...incomplete], ({ register }) => register);
+    let left = await mendItems();
+    if (await stateDerived(left.on, stateFacts)) left = await mendItems();
+    for (const [register, lost] of lossesOf(left.on))
+      if (parts.writeOff) writtenOff.push(...(await writeOff(left.on, stateFacts, parts.writeOff, register, lost)));
+    if (writtenOff.length > 0) left = await mendItems();
+    needsBackup.push(...left.on.damaged.values().map(describeItem), ...left.lost);
+    for (const [register, lost] of lossesOf(left.on))
+      canWriteOff.push(...(await listLosses(left.on, register, lost)).keys());
   });
   await store.purge();
-  return { ...mender.result(), writtenOff, canWriteOff };
+  return result();
 }
 
-function restore(parts: Restoring, lack: Lack): Promise<void> {
-  if (lack.of === "values") return restoreValues(parts, lack);
-  if (lack.of === "alerts") return restoreAlerts(parts, lack);
-  return (lack.item.kind === "followers" ? restoreFollowers : restoreItem)(parts, lack);
-}
-
-async function openOlder(storage: Storage | undefined): Promise<RegisterStore | undefined> {
-  if (storage === undefined) return undefined;
-  return openRegisterStore(storage, { readOnly: true }).catch((error: unknown) => {
-    if (isAttestryError(error) && error.code === "NOT_FOUND") return undefined;
-    throw error;
-  });
-}
-
-async function restoreRules(
-  mender: Mender,
-  rules: ReadonlyMap<string, readonly LoggedRules[] | "damaged">,
-): Promise<void> {
-  for (const [register, files] of rules) {
-    if (files === "damaged") mender.lacks(`the rules of the register "${register}"`);
-    else for (const { entry, text } of files) await mender.put("rules", { entry, register, text });
+/**
+ * A record's fact is `unknown` if one of its steps was missing when the log first got facts. States the real fact of each
+ * such record whose steps are complete now, and returns whether there was one.
+ */
+async function stateDerived({ damaged, prover, derive }: Examiner, stateFacts: StateFacts): Promise<boolean> {
+  let isChanged = false;
+  for (const [name, item] of damaged) {
+    const [{ value }] = (await prover.facts([name])) as [Fact];
+    const derived = value !== undefined && equalBytes(value, unknown) ? await derive?.(item) : undefined;
+    if (derived !== undefined) await stateFacts(item.register, new Map([[name, derived]]));
+    isChanged ||= derived !== undefined;
   }
+  return isChanged;
 }

@@ -4,15 +4,14 @@
  * Anything that a court ordered can never be written off.
  */
 import { recordsOf } from "@attestry/core/register";
-import type { Fact } from "../../log/map/own-state.ts";
-import { doubtful, type Examiner } from "../examine/examiner.ts";
-import type { Lack } from "../examine/lacking.ts";
+import { doubtful } from "../../log/state/item-collections.ts";
+import { type ItemId, nameOf } from "../../log/state/item-facts.ts";
+import type { Examiner } from "../examine/examiner.ts";
 import { isDecided, isPending, parseApplication } from "../state/application.ts";
-import { stateEntry } from "../state/entries.ts";
-import { digestOf, type ItemId, nameOf } from "../state/facts.ts";
 import { parcelsOpenedBy } from "../store.ts";
-import type { Restoring } from "./restore.ts";
-import { deriveFollowers } from "./subscriptions.ts";
+
+/** Logs the next values of items, by their facts' names. It writes no rows. */
+export type StateFacts = (register: string, next: ReadonlyMap<string, unknown>) => Promise<void>;
 
 export interface WriteOff {
   /** The losses to write off, named like `land/48` (an application), `land/proposals` or `land/subscriptions`. */
@@ -28,17 +27,20 @@ type Losses = Map<string, ItemId[]>;
  * The names of the losses that can be written off in one register.
  * @param lacks everything that was found missing in that register
  */
-export async function listLosses(on: Examiner, register: string, lacks: readonly Lack[]): Promise<Losses> {
+export async function listLosses(on: Examiner, register: string, lacks: readonly ItemId[]): Promise<Losses> {
   const losses: Losses = new Map();
-  const ordered = await listOrdered(on, register, await on.store.listOrderNumbers(register));
-  for (const { item, of } of lacks) {
+  const ordered = await listOrdered(
+    on,
+    register,
+    (await on.store.rows.find("orders", { register })).map(({ number }) => number),
+  );
+  for (const item of lacks) {
     const { kind, id } = item;
     if (kind === "proposals") losses.set(`${register}/proposals`, [item]);
     if (kind === "subscription" || kind === "followers") {
       const name = `${register}/subscriptions`;
       losses.set(name, [...(losses.get(name) ?? []), ...(kind === "subscription" ? [item] : [])]);
     }
-    if (of === "index" || of === "alerts") continue;
     if ((kind !== "application" && kind !== "objections") || ordered.includes(Number(id))) continue;
     const application = await on.application(register, Number(id));
     const isClosed = application !== doubtful && (application === undefined || isDecided(application));
@@ -65,34 +67,32 @@ async function listOrdered(on: Examiner, register: string, numbers: readonly str
  * @returns the names of the losses that were written off
  */
 export async function writeOff(
-  parts: Restoring,
+  on: Examiner,
+  stateFacts: StateFacts,
   { names, announce }: WriteOff,
   register: string,
-  lacks: readonly Lack[],
+  lacks: readonly ItemId[],
 ): Promise<string[]> {
-  const { on, issuer, blinding, logWriter } = parts;
   const losses = await listLosses(on, register, lacks);
   if (losses.size === 0 || !losses.keys().every((name) => names.includes(name))) return [];
   // A subscription is reported once for each record that it follows.
   const ended = [...new Map([...losses.values()].flat().map((item) => [nameOf(item), item])).values()];
   const lists = [...(await deriveLists(on, register, lacks, ended)), ...(await deriveFollowers(on, register, lacks))];
   const next = [...ended.map((item) => ({ item, value: [] })), ...lists];
-  const [facts, known] = [await blinding.open(issuer), await on.prover.facts(next.map(({ item }) => nameOf(item)))];
-  const stated = next.map(({ value }, at) => facts.next(known[at] as Fact, digestOf(value)));
   for (const name of losses.keys()) await announce(register, name.slice(register.length + 1));
-  await logWriter.write([stateEntry(register, { changes: [], facts: stated })]);
+  await stateFacts(register, new Map(next.map(({ item, value }) => [nameOf(item), value])));
   return [...losses.keys()];
 }
 
 /** Rebuilds the lists of pending applications on records and parcels, omitting those being written off. */
-async function deriveLists(on: Examiner, register: string, lacks: readonly Lack[], ended: readonly ItemId[]) {
+async function deriveLists(on: Examiner, register: string, lacks: readonly ItemId[], ended: readonly ItemId[]) {
   const numbers = (await on.store.listWaiting(register)).map(({ number }) => String(number));
   const pending = [...(await on.items("application", register, numbers)).values()]
     .flatMap((row) => (row === undefined || row === doubtful ? [] : parseApplication(row)))
     .filter(isPending);
   const ends = ({ number }: { number: number }): boolean =>
     ended.some(({ kind, id }) => kind === "application" && id === String(number));
-  const idsOf = (kind: string): string[] => lacks.flatMap(({ item }) => (item.kind === kind ? item.id : []));
+  const idsOf = (kind: string): string[] => lacks.flatMap((item) => (item.kind === kind ? item.id : []));
   const staying = pending.filter((one) => !ends(one));
   const lists: { item: ItemId; value: number[] }[] = [];
   for (const id of new Set([...idsOf("line"), ...pending.filter(ends).flatMap(({ step }) => recordsOf(step))])) {
@@ -116,4 +116,27 @@ async function mayAwaitOrder(on: Examiner, register: string, record: string): Pr
     return true;
   const applications = await on.items("application", register, (await listOrdered(on, register, numbers)).map(String));
   return applications.values().some((one) => one === doubtful || one === undefined);
+}
+
+/**
+ * The lists of followers that change when the lost subscriptions are written off. Each `value` has the ids of the
+ * subscriptions that remain.
+ */
+async function deriveFollowers(
+  on: Examiner,
+  register: string,
+  lacks: readonly ItemId[],
+): Promise<{ item: ItemId; value: string[] }[]> {
+  const records = new Set(lacks.flatMap((item) => (item.kind === "followers" ? item.id : [])));
+  for (const item of lacks.filter(({ kind }) => kind === "subscription"))
+    for (const { record } of await on.store.rows.find("followed", { register, follow: item.id })) records.add(record);
+  const lists = [];
+  for (const id of records) {
+    const stored = (await on.store.rows.find("followed", { register, record: id })).map(({ follow }) => follow);
+    const remaining = [...(await on.items("subscription", register, stored)).values()].flatMap((one) =>
+      one === undefined || one === doubtful ? [] : one.id,
+    );
+    lists.push({ item: { kind: "followers", register, id } as const, value: remaining.sort() });
+  }
+  return lists;
 }

@@ -132,7 +132,7 @@ const officersOf = (registers: Registers): readonly string[] =>
 /** Checks that register and ledger agree on the title, and that the audit finds nothing. */
 async function checkAgreement({ data, ledger }: Stage, version: number): Promise<void> {
   const store = await openRegisterStore(filesIn(data), { readOnly: true });
-  const [record] = await store.readRecords("land", ["1"]);
+  const record = (await store.readItems("record", "land", ["1"])).get("1");
   const text = (await store.listRules()).findLast(({ register }) => register === "land")?.text ?? "";
   await store.close();
   assert.ok(record);

@@ -6,7 +6,7 @@
 import { isAttestryError } from "@attestry/core";
 import { createRateLimiter, networkOf, type RateLimiter } from "../../http/rate-limit.ts";
 import { isLoopback } from "../../system/loopback.ts";
-import { longestUnsigned } from "./seal.ts";
+import { longestUnsigned } from "./application.ts";
 
 const [KiB, MiB] = [1024, 1024 * 1024];
 

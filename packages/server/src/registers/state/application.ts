@@ -8,6 +8,8 @@ import {
   type WaitReason,
   type WrittenApproval,
 } from "@attestry/core/register";
+import type { SealedContent } from "../../keys/seal.ts";
+import { digestOf } from "../../log/state/item-facts.ts";
 import type { Application as StoredApplication } from "../store.ts";
 
 export type ApplicationPhase = "received" | "waiting" | "submitted" | "registered" | "refused";
@@ -94,6 +96,17 @@ export function isPending({ state }: Pick<Status, "state">): boolean {
 /** The hash that approvers sign. */
 export function hashOf({ bytes }: Pick<Application, "bytes">): Hash {
   return encodeHex(sha256(bytes));
+}
+
+/** Seconds that an unsigned application is stored. */
+export const longestUnsigned: number = 24 * 3600;
+
+/**
+ * What the seal of an application covers while no concerned party has signed it. It is not in the log, since anybody can
+ * make one. Its number still decides its later priority, so its row must not be forgeable.
+ */
+export function receivedContent(application: StoredApplication): SealedContent {
+  return ["received application", digestOf(application)];
 }
 
 /** @throws MALFORMED_STEP */

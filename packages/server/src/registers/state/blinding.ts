@@ -19,8 +19,6 @@ export interface Blinding {
   find(): Promise<Facts | undefined>;
   /** @throws as `find` */
   secret(): Promise<Uint8Array | undefined>;
-  /** Whether the database has the secret, or none is needed yet. */
-  isStored(): Promise<boolean>;
   /** Makes the secret if there is none. For a notary that may change the registers. @throws as `NotaryIssuer.register` */
   open(issuer: Pick<NotaryIssuer, "register">): Promise<Facts>;
 }
@@ -65,12 +63,6 @@ export function createBlinding({ store, state, path, readOnly = false }: Blindin
   return {
     find,
     secret: () => find().then(() => found),
-    async isStored() {
-      const [index] = await state.indexesOf(stateContentType, blindingSubject);
-      if (index === undefined) return true;
-      const { digest } = (await state.log.entry(index)).statement;
-      return (await store.listBlindings()).some((one) => equalBytes(sha256(one), digest));
-    },
     async open(issuer) {
       if ((await find()) === undefined) {
         making ??= make(issuer).finally(() => {

@@ -10,12 +10,12 @@ import {
   stepContentType,
   valuesIn,
 } from "@attestry/core/register";
+import type { ItemId } from "../../log/state/item-facts.ts";
 import { type Extract, parcelsOpenedBy, type Secret } from "../store.ts";
 import { type Application, encodeApplication, isPending } from "./application.ts";
-import type { Draft } from "./draft.ts";
 import type { NewEntry } from "./entries.ts";
-import type { ItemId, ValueMark } from "./facts.ts";
-import type { Prover } from "./prover.ts";
+import type { ValueMark } from "./facts.ts";
+import type { Draft, Prover } from "./prover.ts";
 import { draftSuccession } from "./subscriptions.ts";
 import { hashesOf, markValues, newHashes } from "./values.ts";
 

@@ -6,7 +6,7 @@
 import { recordsOf } from "@attestry/core/register";
 import type { IsSealed, SealedContent } from "../../keys/seal.ts";
 import type { RegisterTables } from "../store/schema.ts";
-import { partyTargetsOf } from "../store/subscriptions.ts";
+import { partyTargetsOf } from "../store/values.ts";
 import { type Delivery, type NewsItem, type RegisterStore, requestEventsOf } from "../store.ts";
 import type { Application } from "./application.ts";
 import { newsOf } from "./reader.ts";
@@ -43,6 +43,12 @@ export function followedRecordsOf({ step }: Application): string[] {
   return [wholeRegister, ...recordsOf(step), ...partyTargetsOf(step)];
 }
 
+/** The events that the application has had, in their order, without their ids. */
+export function eventsOf(application: Application): NewsItem[] {
+  const states = ["waiting", ...requestEventsOf(application).keys(), "registered", "refused"] as const;
+  return states.flatMap((state) => newsOf({ id: 0, state }, application) ?? []);
+}
+
 /**
  * The alerts about an application that are neither queued nor sent. `news` is undefined if the event's own row is
  * missing too.
@@ -54,9 +60,7 @@ export async function findMissingAlerts(
   now: number,
 ): Promise<{ readonly follow: string; readonly news: number | undefined }[]> {
   const { register, number } = application;
-  const events = (["waiting", "registered", "refused", ...requestEventsOf(application).keys()] as const)
-    .flatMap((state) => newsOf({ id: 0, state }, application) ?? [])
-    .filter(({ time }) => time > now - alertsCheckedFor);
+  const events = eventsOf(application).filter(({ time }) => time > now - alertsCheckedFor);
   const records = followedRecordsOf(application);
   const followers = events.length === 0 ? [] : await listFollowers(register, records);
   if (followers.length === 0) return [];

@@ -1,13 +1,12 @@
 /** The entries that registers add to the log, and how they are signed. */
 import { randomBytes } from "node:crypto";
-import type { StatedFact } from "@attestry/core/map";
 import type { EventKind, NotaryIssuer } from "../../access/notary-issuer.ts";
 import { padFacts } from "../../log/map/own-state.ts";
-import type { NewPending } from "../store.ts";
-import type { Drafted } from "./draft.ts";
+import type { Drafted } from "../../log/state/item-draft.ts";
+import type { ItemValues, NewPending } from "../store.ts";
 import { stateContentType, stateSubject } from "./facts.ts";
 
-export interface NewEntry extends Omit<NewPending, "statement">, Pick<Drafted, "facts"> {
+export interface NewEntry extends Omit<NewPending, "statement" | "facts">, Pick<Drafted<ItemValues>, "facts"> {
   readonly about: Omit<EventKind, "facts">;
   /**
    * The number of the application that the entry concerns, and how many records the entry opens: both go into the
@@ -25,17 +24,14 @@ const padding = 16;
 const maxFacts = 800;
 
 /** An entry that only states facts. Its subject and body do not reveal what has changed. */
-export function stateEntry(register: string, { changes, facts }: Drafted, application?: number): NewEntry {
+export function stateEntry(register: string, { changes, facts }: Drafted<ItemValues>, application?: number): NewEntry {
   const about = { contentType: stateContentType, subject: stateSubject };
   const body = new Uint8Array(randomBytes(16));
   return { kind: "state", register, number: 0, body, after: [], changes, facts, about, application };
 }
 
 /** Signs the entries. If an entry has too many facts, the surplus goes into extra entries before it. */
-export function signEntries(
-  issuer: Pick<NotaryIssuer, "sign">,
-  entries: readonly NewEntry[],
-): Promise<{ readonly pending: NewPending; readonly facts: readonly StatedFact[] }[]> {
+export function signEntries(issuer: Pick<NotaryIssuer, "sign">, entries: readonly NewEntry[]): Promise<NewPending[]> {
   const fitting = entries.flatMap((entry) => {
     const pieces: NewEntry[] = [];
     let rest = entry.facts;
@@ -50,7 +46,7 @@ export function signEntries(
         ...about,
         ...(facts.length > 0 && { facts }),
       });
-      return { pending: { kind, register, number, statement, body, after, changes }, facts };
+      return { kind, register, number, statement, body, after, changes, facts };
     }),
   );
 }

@@ -64,7 +64,8 @@ export function createFollower<Index>(
     const touched = steps.flatMap((step) =>
       step.register === register ? orNone(() => recordsOf(parseHistoryStep(step).parsed)) : [],
     );
-    if (touched.length > 0) await add(own.index, await store.readRecords(register, [...new Set(touched)]), register);
+    const changed = await store.readItems("record", register, [...new Set(touched)]);
+    if (changed.size > 0) await add(own.index, [...changed.values()], register);
     own.entry = steps.at(-1)?.entry ?? own.entry;
     return steps.length === pageLength;
   }

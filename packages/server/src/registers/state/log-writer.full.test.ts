@@ -94,7 +94,7 @@ test("the audit names what was edited, removed or added in registers.db", async 
   ]);
   const damage = `${keep}; UPDATE steps SET step = (SELECT step FROM steps WHERE number = 1) WHERE number = 2`;
   assert.deepEqual(await edit(damage, restore), ["step changed", "record changed"]);
-  assert.deepEqual(await edit("DELETE FROM found_by WHERE record = '3'", "SELECT 1"), ["record changed"]);
+  assert.deepEqual(await edit("DELETE FROM found_by WHERE record = '3'", "SELECT 1"), ["record missing"]);
 });
 
 test("when the notary's own key was replaced, extracts still prove every step, and imports continue", async (t) => {

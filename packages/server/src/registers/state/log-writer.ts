@@ -1,16 +1,15 @@
 /**
- * Writes the registers' entries to the log in batches. They are first stored as pending, then registered in the log,
- * and only then get their rows. A statement that is found pending after a crash is submitted again, which returns the
- * same entry. It is never signed again, since anybody who can write the database could have put it there.
+ * Writes the registers' entries through the journal, in batches: while one is registered, the next one gathers. An entry
+ * that fails stays in the queue, so that none overtakes it.
  */
-import { AttestryError, isAttestryError, parseStatement, type Statement, sha256 } from "@attestry/core";
-import type { StatedFact } from "@attestry/core/map";
+import { AttestryError, isAttestryError } from "@attestry/core";
 import { pause } from "@attestry/core/retry";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
+import { openJournal } from "../../log/state/journal.ts";
 import type { Pending, RegisterStore, Secret } from "../store.ts";
 import type { Blinding } from "./blinding.ts";
 import type { NewEntry } from "./entries.ts";
-import { createStaging, type Staged } from "./staging.ts";
+import { createStaging } from "./staging.ts";
 
 export interface RegisterLogWriter {
   /**
@@ -46,7 +45,8 @@ const batchLength = 2048;
 const [longestWait, lookInterval] = [3000, 10];
 
 /** A pending entry with its waiting caller. */
-interface Waiting extends Staged {
+interface Waiting {
+  readonly pending: Pending;
   readonly done: PromiseWithResolvers<number>;
 }
 
@@ -55,16 +55,24 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
   /** The store's pending entries, oldest first. */
   const queue: Waiting[] = [];
   const staging = createStaging(parts);
+  const journal = openJournal<Pending>({
+    issuer,
+    apply,
+    withdraw(refused) {
+      staging.forgetTallies();
+      return store.withdraw(refused);
+    },
+  });
   let working: Promise<void> | undefined;
   let settling: Promise<void> | undefined;
   /** Whether the log failed to accept a batch, or the previous run's pending entries have not been checked yet. */
   let isStuck = true;
   let isRead = false;
 
-  function enqueue(pending: Pending, facts: readonly StatedFact[]): Promise<number> {
+  function enqueue(pending: Pending): Promise<number> {
     const done = Promise.withResolvers<number>();
     done.promise.catch(() => {}); // harmless: awaited elsewhere; an entry from an earlier run has no waiting caller
-    queue.push({ pending, facts, done });
+    queue.push({ pending, done });
     return done.promise;
   }
 
@@ -87,22 +95,8 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
   }
 
   async function settleBatch(batch: readonly Waiting[]): Promise<void> {
-    const outcomes = await issuer.submitAll(batch.map(({ pending }) => pending.statement));
-    const results: (number | AttestryError)[] = [];
-    for (const [at, one] of batch.entries()) {
-      const outcome = outcomes[at] as (typeof outcomes)[number];
-      results.push(
-        "index" in outcome ? await unlessOvertaken(one, outcome.index) : await findOrRefuse(one, outcome.error),
-      );
-    }
-    const taken = batch.filter((_, at) => typeof results[at] === "number").map(({ pending }) => pending);
-    const refused = batch.filter((_, at) => typeof results[at] !== "number").map(({ pending }) => pending);
-    await apply(taken, results.filter((result) => typeof result === "number")); // biome-ignore format: one line
-    if (refused.length > 0) {
-      staging.forgetTallies();
-      await store.withdraw(refused);
-    }
-    if (taken.some(({ kind }) => kind === "rules")) await parts.onRules();
+    const results = await journal.settle(batch.map(({ pending }) => pending));
+    if (batch.some(({ pending }) => pending.kind === "rules")) await parts.onRules();
     queue.splice(0, batch.length);
     for (const [at, { done }] of batch.entries()) {
       const result = results[at];
@@ -129,70 +123,18 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
     }
   }
 
-  async function unlessOvertaken({ pending, facts }: Waiting, index: number): Promise<number | AttestryError> {
-    if (facts.length === 0 || (await issuer.state.counts({ index, statement: { facts } }))) return index;
-    const twin = await issuer.state.findEvent(parseStatement(pending.statement));
-    if (twin !== undefined) return twin;
-    return new AttestryError("CONFLICT_EXISTS", "Another change came first, so this one was not made. Try again.");
-  }
-
-  /**
-   * Returns a refused statement's index if it is in the log after all, or else the error. An earlier attempt may have
-   * succeeded although its response was lost.
-   */
-  async function findOrRefuse({ pending }: Waiting, error: unknown): Promise<number | AttestryError> {
-    if (!isAttestryError(error) || !/^(MALFORMED|POLICY|VERIFY)_/.test(error.code) || error.facts.retry) throw error;
-    return (await issuer.state.findEvent(parseStatement(pending.statement))) ?? error;
-  }
-
-  /**
-   * Queues the entries that an earlier run or another notary left pending. Discards those that this notary did not
-   * sign, or that can no longer take effect.
-   */
-  async function readLeftOver(): Promise<void> {
-    const discarded: Pending[] = [];
-    for (const pending of await store.listPending()) {
-      const statement = parseOwn(pending);
-      if (statement !== undefined && (await canCount(statement))) void enqueue(pending, statement.facts ?? []);
-      else discarded.push(pending);
-    }
-    if (discarded.length > 0) await store.withdraw(discarded);
-  }
-
   async function hasLoggedPending(): Promise<boolean> {
     // An embedded store does not list entries whose rows await a commit, although that commit may fail.
     const queued = store.isShared ? [] : queue.map(({ pending }) => pending);
-    for (const pending of [...queued, ...(await store.listPending())]) {
-      const statement = parseOwn(pending);
-      if (statement !== undefined && (await issuer.state.findEvent(statement)) !== undefined) return true;
-    }
+    for (const pending of [...queued, ...(await store.listPending())])
+      if ((await journal.find(pending)) !== undefined) return true;
     return false;
-  }
-
-  /**
-   * Whether a pending statement is in the log or can still take effect. It cannot if an earlier key signed it, or if
-   * another entry has stated its facts since.
-   */
-  async function canCount(statement: Statement): Promise<boolean> {
-    if ((await issuer.state.findEvent(statement)) !== undefined) return true;
-    return statement.issuer === issuer.name && (await issuer.state.hasStated(statement.facts ?? [])) !== "others";
-  }
-
-  function parseOwn({ statement: bytes, body }: Pending): Statement | undefined {
-    try {
-      const statement = parseStatement(bytes);
-      const isOfBody = Buffer.compare(statement.digest, sha256(statement.relation?.target ?? body)) === 0;
-      return isOfBody && issuer.state.isOwnKey(statement.key.thumbprint) ? statement : undefined;
-    } catch (error) {
-      if (isAttestryError(error)) return undefined;
-      throw error;
-    }
   }
 
   async function settle(): Promise<void> {
     if (!isStuck) return;
     settling ??= (async () => {
-      if (!isRead) await readLeftOver();
+      if (!isRead) for (const pending of await journal.leftOver(await store.listPending())) void enqueue(pending);
       isRead = true;
       await work();
     })().finally(() => {
@@ -219,7 +161,7 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
           staging.forgetTallies();
           throw error;
         });
-      const indexes = stored.map(({ pending, facts }) => enqueue(pending, facts));
+      const indexes = stored.map(enqueue);
       work().catch(() => {}); // harmless: awaited elsewhere; each waiting caller gets the error
       const failure = (await Promise.allSettled(indexes)).find(({ status }) => status === "rejected");
       if (failure !== undefined) throw (failure as PromiseRejectedResult).reason;

@@ -3,13 +3,14 @@ import type { AttestryError } from "@attestry/core";
 import { createKeyedLock } from "@attestry/core/lock";
 import type { Step } from "@attestry/core/register";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
+import type { ReadSet } from "../../log/state/item-prover.ts";
 import type { SecretsKey } from "../secrets/key.ts";
 import type { RegisterStore } from "../store.ts";
 import { type Blinding, createBlinding } from "./blinding.ts";
 import { lockKeysOf, type ReadContext, type Transaction } from "./context.ts";
 import { createRegisterLogWriter, type RegisterLogWriter } from "./log-writer.ts";
 import { createNumbering } from "./numbering.ts";
-import { createProver, type ReadSet } from "./prover.ts";
+import { createProver } from "./prover.ts";
 import { createReader } from "./reader.ts";
 import { openRuleBook, type RuleBook } from "./rule-book.ts";
 import { createRuleFiles, type RuleFiles } from "./rule-files.ts";
@@ -54,7 +55,7 @@ export async function openRegisterState(parts: RegisterStateParts): Promise<Regi
   const { store, issuer, key, now } = parts;
   const { state } = issuer;
   const blinding = createBlinding({ store, state, path: parts.blindingPath });
-  const readFiles = createRuleFiles(state, [store]);
+  const readFiles = createRuleFiles(state, store);
   const ruleFiles = await readFiles((await store.listRules()).map(({ register }) => String(register)));
   const refusal = (register: string): AttestryError =>
     state.log.mismatches.report({ part: "registers", kind: "rules", register });

@@ -5,6 +5,7 @@
  */
 import { encodeHex } from "@attestry/core";
 import { type Hash, type RecordState, recordsOf } from "@attestry/core/register";
+import { createSealCheck } from "../../keys/seal.ts";
 import type { Incomplete, Listing } from "../../log/map/incomplete.ts";
 import type { Fact, Proved } from "../../log/map/own-state.ts";
 import type { Secrets } from "../secrets/secrets.ts";
@@ -20,12 +21,11 @@ import {
   type StoredOrder,
   timeOfEvent,
 } from "../store.ts";
-import { type Application, parseApplication } from "./application.ts";
+import { type Application, longestUnsigned, parseApplication, receivedContent } from "./application.ts";
 import { parseTally, type Tally, tallyName } from "./facts.ts";
 import { type HistoryStep, type LoggedErasure, proveErasures, proveSteps } from "./history.ts";
 import { skipMismatch } from "./mismatch.ts";
 import type { Prover } from "./prover.ts";
-import { isSealed, longestUnsigned } from "./seal.ts";
 import { type SubscriptionReader, subscriptionReader } from "./subscriptions.ts";
 
 /**
@@ -44,6 +44,8 @@ export interface RegisterReader extends SubscriptionReader {
    * it only where a search is not enough, and while no step is registered.
    */
   filterRecords(register: string, isMeant: (record: RecordState) => boolean): Promise<Listing<Proved<RecordState>>>;
+  /** An item of any declared kind (`store/items.ts`); undefined if there is none, or if it is an empty list. */
+  readItem<K extends ItemKind>(kind: K, register: string, id: string): Promise<Proved<ItemValues[K]> | undefined>;
   readRecord(register: string, record: string): Promise<Proved<RecordState> | undefined>;
   /** Reads the records with these numbers, and leaves out those that do not exist. */
   readRecords(register: string, records: readonly string[]): Promise<Proved<RecordState>[]>;
@@ -128,6 +130,9 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
   const fitting = async (register: string, numbers: readonly number[]) =>
     parsed(await prover.fitting("application", register, [...new Set(numbers)].map(String)));
 
+  const isSealed = (row: ItemValues["application"], seal: string): Promise<boolean> =>
+    createSealCheck(prover.state.keys)(receivedContent(row), String(seal));
+
   async function tally(register: string): Promise<Tally> {
     return parseTally((await prover.facts([tallyName(register)]))[0] as Fact);
   }
@@ -138,7 +143,7 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
     const logged = await one("application", register, number);
     if (logged !== undefined || received === undefined) return parsed(logged ? [logged] : [])[0];
     const { application, seal } = received;
-    if (!(await isSealed(application, seal, prover.state.keys)))
+    if (!(await isSealed(application, seal)))
       throw prover.refusal({ kind: "application", register, id: String(number) });
     return application.time < now() - longestUnsigned
       ? undefined
@@ -184,6 +189,7 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
   }
 
   return {
+    readItem: one,
     readRecord: (register, record) => one("record", register, record),
     readRecords: (register, records) => all("record", register, records),
     readIntact: (register, records) => prover.fitting("record", register, records),
@@ -213,7 +219,7 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
     readApplication,
     async isReceived(register, number) {
       const received = await store.readReceived(register, number);
-      return received !== undefined && isSealed(received.application, received.seal, prover.state.keys);
+      return received !== undefined && isSealed(received.application, received.seal);
     },
     async listApplications(register, filter, limit) {
       const { record, state } = filter;

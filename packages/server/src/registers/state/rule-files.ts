@@ -16,15 +16,10 @@ export interface LoggedRules {
 /** By register, oldest first; `damaged` if the text of one of the register's files is missing or changed. */
 export type RuleFiles = ReadonlyMap<string, readonly LoggedRules[] | "damaged">;
 
-type Texts = Pick<RegisterStore, "listRules" | "listPending">;
-
-/**
- * Returns a function that reads the rule files that the log has now. Texts that were checked once are not read again.
- * @param stores where to look for the texts
- */
+/** Returns a function that reads the rule files that the log has now. Texts that were checked once are not read again. */
 export function createRuleFiles(
   state: OwnState,
-  stores: readonly Texts[],
+  store: Pick<RegisterStore, "listRules" | "listPending">,
 ): (more?: readonly string[]) => Promise<RuleFiles> {
   const files = new Map<number, LoggedRules>();
   const names = new Set(shippedRules.keys());
@@ -33,11 +28,9 @@ export function createRuleFiles(
   /** Reads pending texts first: a text moves from the table of pending entries to the table of rules, never back. */
   async function readTexts(): Promise<Map<string, string>> {
     const texts: string[] = [];
-    for (const store of stores) {
-      for (const { kind, body } of await store.listPending())
-        if (kind === "rules") texts.push(Buffer.from(body).toString());
-      for (const { text } of await store.listRules()) texts.push(String(text));
-    }
+    for (const { kind, body } of await store.listPending())
+      if (kind === "rules") texts.push(Buffer.from(body).toString());
+    for (const { text } of await store.listRules()) texts.push(String(text));
     return new Map(texts.map((text) => [encodeHex(sha256(encodeUtf8(text))), text]));
   }
 

@@ -2,7 +2,6 @@
  * The first half of a write: signs entries and stores them as pending. While one batch is being signed, new writes
  * collect in the next, so that concurrent steps share one sync to disk and one signed head in the log.
  */
-import type { StatedFact } from "@attestry/core/map";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { Fact } from "../../log/map/own-state.ts";
 import type { Pending, RegisterStore, Secret } from "../store.ts";
@@ -10,18 +9,12 @@ import type { Blinding } from "./blinding.ts";
 import { type NewEntry, signEntries } from "./entries.ts";
 import { encodeTally, parseTally, tallyName } from "./facts.ts";
 
-/** A pending entry, with the facts that its statement states. */
-export interface Staged {
-  readonly pending: Pending;
-  readonly facts: readonly StatedFact[];
-}
-
 export interface Staging {
   /**
    * Signs the entries and stores them as pending. Calls resolve in the order in which they were made. The rows are
    * durable when the store's `durably` resolves.
    */
-  stage(entries: readonly NewEntry[], secrets: readonly Secret[]): Promise<readonly Staged[]>;
+  stage(entries: readonly NewEntry[], secrets: readonly Secret[]): Promise<readonly Pending[]>;
   /** Call it when a staged entry may never reach the log: the next tallies are then read from the log again. */
   forgetTallies(): void;
 }
@@ -35,7 +28,7 @@ export interface StagingParts {
 interface Write {
   readonly entries: readonly NewEntry[];
   readonly secrets: readonly Secret[];
-  readonly done: PromiseWithResolvers<readonly Staged[]>;
+  readonly done: PromiseWithResolvers<readonly Pending[]>;
 }
 
 /** By register: the fact with its tally, which is its number of records and its highest application number. */
@@ -79,14 +72,10 @@ export function createStaging({ store, issuer, blinding }: StagingParts): Stagin
     const results = await Promise.allSettled(counted.map((entries) => signEntries(issuer, entries)));
     const signed = results.filter((result) => result.status === "fulfilled").map(({ value }) => value);
     if (signed.length < writes.length) return requeueSigned(writes, results);
-    const added = await store.addPending(
-      signed.flat().map(({ pending }) => pending),
-      writes.flatMap(({ secrets }) => secrets),
-    );
+    const added = await store.addPending(signed.flat(), writes.flatMap(({ secrets }) => secrets)); // biome-ignore format: one line
     for (const [register, fact] of next) tallies.set(register, fact);
-    let position = 0;
-    for (const [at, own] of signed.entries())
-      writes[at]?.done.resolve(own.map(({ facts }) => ({ pending: added[position++] as Pending, facts })));
+    const rest = [...added];
+    for (const [at, own] of signed.entries()) writes[at]?.done.resolve(rest.splice(0, own.length));
   }
 
   /** A write that cannot be signed fails alone. The others are queued again, since their tallies depended on it. */
@@ -109,7 +98,7 @@ export function createStaging({ store, issuer, blinding }: StagingParts): Stagin
 
   return {
     stage(entries, secrets) {
-      const done = Promise.withResolvers<readonly Staged[]>();
+      const done = Promise.withResolvers<readonly Pending[]>();
       queue.push({ entries, secrets, done });
       if (!isWorking) void work();
       return done.promise;

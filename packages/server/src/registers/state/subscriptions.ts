@@ -4,11 +4,10 @@
  */
 import type { RecordState } from "@attestry/core/register";
 import type { Fact, Proved } from "../../log/map/own-state.ts";
-import { byRecord } from "../store/subscriptions.ts";
+import { byRecord } from "../store/values.ts";
 import type { Follow, Subscription } from "../store.ts";
-import type { Draft } from "./draft.ts";
 import { parseTally, tallyName } from "./facts.ts";
-import type { Prover } from "./prover.ts";
+import type { Draft, Prover } from "./prover.ts";
 
 /** The record number under which somebody follows a whole register. */
 export const wholeRegister = "";

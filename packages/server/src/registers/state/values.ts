@@ -6,7 +6,6 @@ import { encodeHex, equalBytes, isAttestryError } from "@attestry/core";
 import type { Hash, RecordState } from "@attestry/core/register";
 import type { Openings, Secrets } from "../secrets/secrets.ts";
 import type { Secret } from "../store.ts";
-import type { Draft } from "./draft.ts";
 import {
   encodeValueMark,
   fitsTag,
@@ -17,7 +16,7 @@ import {
   type ValueMark,
   valueName,
 } from "./facts.ts";
-import type { Prover } from "./prover.ts";
+import type { Draft, Prover } from "./prover.ts";
 import type { RegisterReader } from "./reader.ts";
 
 type Open = Parameters<Secrets["open"]>;

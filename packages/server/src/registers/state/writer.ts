@@ -2,7 +2,7 @@
  * The one way to change the state of registers. Only a transaction has these methods (`RegisterContext.transact`). Each
  * change is in the log, with the facts about its rows, before the rows are written.
  */
-import { encodeBase64, encodeUtf8, sha256 } from "@attestry/core";
+import { encodeUtf8, sha256 } from "@attestry/core";
 import type { KeyedLock } from "@attestry/core/lock";
 import {
   erasureContentType,
@@ -16,6 +16,10 @@ import {
 } from "@attestry/core/register";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { Fact } from "../../log/map/own-state.ts";
+import { createDraft } from "../../log/state/item-draft.ts";
+import type { ItemId } from "../../log/state/item-facts.ts";
+import type { ReadSet } from "../../log/state/item-prover.ts";
+import { hasOwnRows } from "../store/item-kinds.ts";
 import {
   byTime,
   type Extract,
@@ -28,18 +32,24 @@ import {
   type Secret,
   type StoredOrder,
 } from "../store.ts";
-import { type Application, encodeApplication, isDecided, isPending, type Status, transition } from "./application.ts";
+import {
+  type Application,
+  encodeApplication,
+  isDecided,
+  isPending,
+  receivedContent,
+  type Status,
+  transition,
+} from "./application.ts";
 import type { Blinding } from "./blinding.ts";
 import { draftApplication, draftSteps, type NewStep, sharedHashes } from "./changes.ts";
-import { createDraft, type Draft } from "./draft.ts";
 import { type NewEntry, stateEntry } from "./entries.ts";
-import { type ItemId, registersSubject, rulesName } from "./facts.ts";
+import { registersSubject, rulesName } from "./facts.ts";
 import type { RegisterLogWriter } from "./log-writer.ts";
 import type { Numbering } from "./numbering.ts";
-import type { Prover, ReadSet } from "./prover.ts";
+import type { Draft, Prover } from "./prover.ts";
 import type { RegisterReader } from "./reader.ts";
 import type { RuleBook, RuleFile, RuleWriter } from "./rule-book.ts";
-import { sealApplication } from "./seal.ts";
 import { draftEnding, draftFollowing, type Following } from "./subscriptions.ts";
 import { hashesOf, markValues } from "./values.ts";
 
@@ -48,6 +58,8 @@ import { hashesOf, markValues } from "./values.ts";
  * does not match the log.
  */
 export interface RegisterWriter {
+  /** Changes an item that no other depends on (`store/items.ts`). The transaction must lock what it belongs to. */
+  updateItem<K extends ItemKind>(item: ItemId<K>, next: (value?: ItemValues[K]) => ItemValues[K]): Promise<void>;
   /** The register's next application number. It is used up only by an application or step that has it. */
   nextNumber(register: string): Promise<number>;
   /** Calls `use` with the next application number. Concurrent transactions each get a different number. */
@@ -127,7 +139,7 @@ export function createWriter(parts: WriterParts, { prover, seen, reader }: Readi
     make: (draft: Draft) => Promise<readonly NewEntry[]>,
     secrets?: readonly Secret[],
   ): Promise<number | undefined> {
-    const draft = createDraft(prover, seen, await blinding.open(issuer));
+    const draft = createDraft(prover, seen, await blinding.open(issuer), hasOwnRows);
     const entries = await make(draft);
     const index = await logWriter.write(entries, secrets);
     draft.commit();
@@ -198,10 +210,11 @@ export function createWriter(parts: WriterParts, { prover, seen, reader }: Readi
     });
   }
 
-  const putProposals = (register: string, next: (all: readonly Proposal[]) => Proposal[]): Promise<void> =>
-    writeState(register, (draft) => update(draft, { kind: "proposals", register, id: "" }, (all = []) => next(all)));
+  const updateItem: RegisterWriter["updateItem"] = (item, next) =>
+    writeState(item.register, (draft) => update(draft, item, next));
 
   return {
+    updateItem,
     nextNumber,
     withNextNumber: (register, use) => numbering.withNumber(register, () => nextNumber(register), use),
     async putApplication(application, status, secrets = []) {
@@ -210,7 +223,7 @@ export function createWriter(parts: WriterParts, { prover, seen, reader }: Readi
       const [logged] = await prover.items("application", register, [String(number)]);
       if (next.state === "received" && logged?.value === undefined) {
         const row = encodeApplication(next);
-        await store.putReceived(row, encodeBase64(await sealApplication(row, issuer.signer)), secrets);
+        await store.putReceived(row, await issuer.seal(receivedContent(row)), secrets);
       } else await writeState(register, (draft) => draftApplication(draft, next), number);
       return next;
     },
@@ -265,17 +278,15 @@ export function createWriter(parts: WriterParts, { prover, seen, reader }: Readi
     beginRegister: (register) => rules.begin(register, writeRules),
     putRules: (register, text) => rules.put(register, text, writeRules),
     putProposal: (proposal) =>
-      putProposals(proposal.register, (all) =>
+      updateItem({ kind: "proposals", register: proposal.register, id: "" }, (all = []) =>
         [...all.filter(({ id }) => id !== proposal.id), proposal].sort(byTime(({ id }) => id)),
       ),
-    dropProposals: (register) => putProposals(register, () => []),
+    dropProposals: (register) => updateItem({ kind: "proposals", register, id: "" }, () => []),
 
     addExtract(extract) {
       const item = { kind: "extracts", register: extract.register, id: extract.record } as const;
       const others = (all: readonly Extract[]): Extract[] => all.filter(({ entry }) => entry !== extract.entry);
-      return writeState(item.register, (draft) =>
-        update(draft, item, (all = []) => [...others(all), extract].sort((a, b) => a.entry - b.entry)),
-      );
+      return updateItem(item, (all = []) => [...others(all), extract].sort((a, b) => a.entry - b.entry));
     },
     addFollowing: (register, all) => writeState(register, (draft) => draftFollowing({ draft, prover }, register, all)),
     endSubscription: (register, id) => writeState(register, (draft) => draftEnding(draft, register, id)),

@@ -1,40 +1,14 @@
 /** Applications, with the values that came with them. */
-import { encodeHex } from "@attestry/core";
-import type { Hash } from "@attestry/core/register";
 import { take } from "../../db/sql/dialect.ts";
-import { inPieces, putRows } from "../../db/sql/rows.ts";
-import { fromJson, type RegisterSql, type StoreContext } from "./context.ts";
-import { writeApplication } from "./item-rows.ts";
-import type { RegisterTables } from "./schema.ts";
-import { toSecretRow } from "./secret-rows.ts";
-import type { Application, Secret } from "./values.ts";
+import { inPieces } from "../../db/sql/rows.ts";
+import { fromApplicationRow as fromRow } from "./application-rows.ts";
+import type { RegisterSql, StoreContext } from "./context.ts";
+import type { Application } from "./values.ts";
 
 /** The states of applications that have priority over later ones. */
 const pending = ["waiting", "submitted"];
 
-/** Reads the applications with these numbers, in any order, and leaves out those that do not exist. */
-export async function readApplications(
-  { db, dialect }: RegisterSql,
-  register: string,
-  numbers: readonly number[],
-): Promise<Application[]> {
-  const query = db.selectFrom("applications").selectAll().where("register", "=", register);
-  const pages = inPieces(dialect, numbers).map((some) => query.where("number", "in", some).execute());
-  return (await Promise.all(pages)).flat().map(fromRow);
-}
-
-/** All applications, by number. */
-export async function scanApplications(
-  { db, dialect }: RegisterSql,
-  register: string,
-  after: number,
-  limit: number,
-): Promise<Application[]> {
-  const query = db.selectFrom("applications").selectAll().where("register", "=", register).where("number", ">", after);
-  return (await take(dialect, query.orderBy("number"), limit).execute()).map(fromRow);
-}
-
-/** An application that is not in the log, with the notary's signature over it in base64. */
+/** An application that is not in the log, with its seal. */
 export async function readReceived(
   { db }: RegisterSql,
   register: string,
@@ -49,27 +23,6 @@ export async function readReceived(
 export async function lastReceived({ db }: RegisterSql, register: string): Promise<number> {
   const query = db.selectFrom("applications").select(({ fn }) => fn.max("number").as("last"));
   return (await query.where("register", "=", register).executeTakeFirst())?.last ?? 0;
-}
-
-/** Inserts or replaces an application that is not in the log. @param secrets the values behind its step's hashes */
-export function putReceived(
-  { write }: StoreContext,
-  application: Application,
-  seal: string,
-  secrets: readonly Secret[],
-): Promise<void> {
-  const { register, number } = application;
-  return write(async (on) => {
-    await writeApplication(on, application, seal);
-    const applied = secrets.map((secret) => ({ register, number, ...toSecretRow(on, secret) }));
-    await putRows(on, "applied_secrets", ["register", "number", "digest"], applied);
-  });
-}
-
-/** The hashes of the values that are stored with an open application. */
-export async function listSupplied({ db }: RegisterSql, register: string, number: number): Promise<Hash[]> {
-  const query = db.selectFrom("applied_secrets").select("digest").where("register", "=", register);
-  return (await query.where("number", "=", number).execute()).map(({ digest }) => encodeHex(digest)).sort();
 }
 
 export interface ApplicationFilter {
@@ -151,13 +104,4 @@ export function dropUnlisted({ write }: StoreContext, register: string, numbers:
     }
     return count;
   });
-}
-
-function fromRow(row: RegisterTables["applications"]): Application {
-  const { register, number, record, time, step, reason, reason_code: reasonCode } = row;
-  const lists = { approvals: fromJson<never>(row.approvals), supplied: fromJson<never>(row.supplied) };
-  const times = { signedAt: row.signed_at || undefined, decidedAt: row.decided_at || undefined };
-  const notes = row.notes ? { notes: fromJson<never>(row.notes) } : {};
-  const state = row.state as Application["state"];
-  return { register, number, record, time, step, state, reason, reasonCode, ...lists, ...times, ...notes };
 }

@@ -1,12 +1,34 @@
 /** Writes the rows that follow from an entry once it is in the log. Everything here runs within a transaction. */
 import { decodeHex } from "@attestry/core";
+import type { StatedFact } from "@attestry/core/map";
 import { parseErasure, type RecordState } from "@attestry/core/register";
-import { addMissingRows, inPieces, putRows } from "../../db/sql/rows.ts";
-import { likenessOf } from "../fields/likeness.ts";
-import { filedFieldsOf } from "../fields/places.ts";
+import { addMissingRows, inPieces } from "../../db/sql/rows.ts";
+import { writeItems } from "../../log/state/items.ts";
 import type { RegisterSql } from "./context.ts";
-import { writeItem } from "./items.ts";
-import { type DerivedStep, keysOf, type Pending } from "./values.ts";
+import { type ItemChange, items, writeItem } from "./item-kinds.ts";
+
+/** An entry waiting to enter the log, with its signed statement. */
+export interface NewPending {
+  /** `outdated`: marks an extract as no longer current. `state`: has only facts. */
+  readonly kind: "rules" | "step" | "outdated" | "erasure" | "state";
+  readonly register: string;
+  /** The step's number, the rule file's version, or the outdated extract's log entry; otherwise 0. */
+  readonly number: number;
+  readonly statement: Uint8Array;
+  /** The statement's facts, to spare parsing it. They have no column. */
+  readonly facts?: readonly StatedFact[];
+  /** The rule file, the registered step, or the erasure; empty for `outdated`, and random bytes for `state`. */
+  readonly body: Uint8Array;
+  /** The records as they are after the step, its own first. */
+  readonly after: readonly RecordState[];
+  /** The other items as they are after the entry. */
+  readonly changes: readonly ItemChange[];
+}
+
+export interface Pending extends NewPending {
+  /** The position in the queue. Entries are settled in this order. */
+  readonly place: number;
+}
 
 interface Logged extends Pending {
   readonly entry: number;
@@ -46,37 +68,8 @@ async function erase(on: RegisterSql, { body, entry }: Logged): Promise<void> {
 async function addSteps(on: RegisterSql, register: string, steps: readonly Logged[]): Promise<void> {
   const rows = steps.map(({ number, body, entry }) => ({ register, number, step: body, entry }));
   await addMissingRows(on, "steps", ["register", "number"], rows);
-  await writeDerived(on, register, steps, { mayExist: false });
-}
-
-/**
- * Writes the records that result from steps, and their search keys.
- * @param mayExist whether even records of version 1 may have rows already
- */
-export async function writeDerived(
-  on: RegisterSql,
-  register: string,
-  steps: readonly DerivedStep[],
-  { mayExist }: { readonly mayExist: boolean },
-): Promise<void> {
   const touched = steps.flatMap(({ number, after }) => after.map((one) => ({ register, record: one.number, number })));
   await addMissingRows(on, "touched", ["register", "record", "number"], touched);
-  const newest = [...new Map(steps.flatMap(({ after }) => after).map((one) => [one.number, one])).values()];
-  const records = newest.map((one) => ({ register, record: one.number, state: JSON.stringify(one) }));
-  await putRows(on, "records", ["register", "record"], records);
-
-  const changed = newest.filter(({ version }) => mayExist || version > 1).map(({ number }) => number);
-  for (const some of inPieces(on.dialect, changed))
-    for (const table of ["found_by", "likenesses"] as const)
-      await on.db.deleteFrom(table).where("register", "=", register).where("record", "in", some).execute();
-  const keys = newest.flatMap((one) => keysOf(one).map((key) => ({ register, key, record: one.number })));
-  await addMissingRows(on, "found_by", ["register", "key", "record"], keys);
-  const digests = (fieldsOf: (record: RecordState) => RecordState["fields"]) =>
-    newest.flatMap((one) =>
-      fieldsOf(one).map(({ digest }) => ({ register, digest: decodeHex(digest), record: one.number })),
-    );
-  await addMissingRows(on, "likenesses", ["register", "record", "digest"], digests(likenessOf));
-  // Rows for a record's earlier places stay, since they cannot be found from the record. Readers check the record's
-  // current content.
-  await addMissingRows(on, "places", ["register", "digest", "record"], digests(filedFieldsOf));
+  const newest = new Map(steps.flatMap(({ after }) => after).map((one) => [one.number, one]));
+  await writeItems(on, items.record, register, newest, ({ version }) => version === 1);
 }

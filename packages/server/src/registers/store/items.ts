@@ -1,114 +1,292 @@
-/** Reads and writes the rows of items (`ItemValues`). Nothing that is read here is checked yet. */
-import { isAttestryError } from "@attestry/core";
-import { parseOrder, parseStep, recordsOf, type Step } from "@attestry/core/register";
-import { inPieces } from "../../db/sql/rows.ts";
-import { listWaiting, readApplications } from "./applications.ts";
-import type { RegisterSql } from "./context.ts";
-import { listOpenExtracts } from "./extracts.ts";
-import { writeApplication, writeObjections, writeOpenExtracts, writeOrder, writeProposals } from "./item-rows.ts";
-import { listObjections } from "./objections.ts";
-import { listOrderNumbers, readOrder } from "./orders.ts";
-import { listProposals } from "./proposals.ts";
-import { readRecords } from "./records.ts";
-import { listErasures } from "./steps.ts";
-import { readFollowers, readSubscriptions, writeSubscription } from "./subscriptions.ts";
-import { type Application, type ItemChange, type ItemKind, type ItemValues, parcelsOpenedBy } from "./values.ts";
+/**
+ * The kinds of item in a register: each export declares one, under its name. To add one, declare it here and add its
+ * table (CONTRIBUTING.md, "Add stored state").
+ */
+import { decodeHex, encodeHex } from "@attestry/core";
+import {
+  hashesIn,
+  parseOrder,
+  parseRegisteredStep,
+  parseStep,
+  type RecordState,
+  recordsOf,
+} from "@attestry/core/register";
+import type { Item } from "../../log/state/items.ts";
+import { findByIds } from "../../log/state/items.ts";
+import { likenessOf } from "../fields/likeness.ts";
+import { othersOf } from "../fields/other-records.ts";
+import { filedFieldsOf, soughtFieldsOf } from "../fields/places.ts";
+import { afterApplication, fromApplicationRow, numbersBy, toApplicationRow } from "./application-rows.ts";
+import { listWaiting } from "./applications.ts";
+import { fromJson } from "./context.ts";
+import type { RegisterTables } from "./schema.ts";
+import { readSteps } from "./steps.ts";
+import {
+  type Application,
+  byRecord,
+  byTime,
+  type Extract,
+  keysOf,
+  type Objection,
+  type Proposal,
+  parcelsOpenedBy,
+  partyTargetsOf,
+  type StoredOrder,
+  type Subscription,
+} from "./values.ts";
 
-interface ItemRows<Value> {
-  /** Reads the items as pairs of id and value. An item without rows may be left out. */
-  read(on: RegisterSql, register: string, ids: readonly string[]): Promise<Iterable<readonly [string, Value]>>;
-  /** Omitted if the rows are written with those of another item. */
-  write?(on: RegisterSql, register: string, id: string, value: Value): Promise<void>;
-}
+type Of<Value> = Item<Value, RegisterTables>;
+type Rows<T extends keyof RegisterTables> = readonly RegisterTables[T][];
 
-const rows: { readonly [K in ItemKind]: ItemRows<ItemValues[K]> } = {
-  record: {
-    read: async (on, register, ids) => (await readRecords(on, register, ids)).map((one) => [one.number, one]),
-  },
-  titles: { read: readTitles },
-  application: {
-    read: async (on, register, ids) =>
-      (await readApplications(on, register, ids.map(Number))).map((one) => [String(one.number), one]),
-    write: (on, _register, _id, application) => writeApplication(on, application),
-  },
-  objections: {
-    read: oneByOne((on, register, id) => listObjections(on, register, Number(id))),
-    write: (on, register, id, objections) => writeObjections(on, register, Number(id), objections),
-  },
-  line: {
-    read: async (on, register, ids) => numbersBy(ids, await listWaiting(on, register, ids), recordsOf),
-  },
-  claims: {
-    async read(on, register, ids) {
-      const submitted = (await listWaiting(on, register)).filter(({ state }) => state === "submitted");
-      return numbersBy(ids, submitted, parcelsOpenedBy);
+const digestRows = (fieldsOf: (record: RecordState) => RecordState["fields"]) => (one: RecordState, register: string) =>
+  fieldsOf(one).map(({ digest }) => ({ register, digest: decodeHex(digest), record: one.number }));
+
+/** By its number. It is the result of its steps, stored so that reading it needs no replay. */
+export const record: Of<RecordState> = {
+  per: ["record"],
+  tables: [
+    {
+      table: "records",
+      key: ["register", "record"],
+      id: "record",
+      rows: (one, register) => [{ register, record: one.number, state: JSON.stringify(one) }],
     },
+  ],
+  parse([row]: Rows<"records">) {
+    const stored = row && fromJson<RecordState | null>(row.state);
+    return stored?.number === row?.record ? (stored ?? undefined) : undefined;
   },
-  order: {
-    read: oneByOne(readOrder),
-    write: (on, _register, _id, order) => writeOrder(on, order, parseOrder(order.body).records),
-  },
-  orders: { read: oneByOne(listOrderNumbers) },
-  proposals: { read: oneByOne(listProposals), write: (on, register, _id, all) => writeProposals(on, register, all) },
-  erasures: { read: oneByOne(async (...key) => (await listErasures(...key)).map(({ body }) => body)) },
-  extracts: { read: oneByOne(listOpenExtracts), write: writeOpenExtracts },
-  subscription: { read: readSubscriptions, write: writeSubscription },
-  followers: { read: readFollowers },
+  indexes: [
+    {
+      table: "found_by",
+      key: ["register", "key", "record"],
+      id: "record",
+      rows: (one, register) => keysOf(one).map((key) => ({ register, key, record: one.number })),
+    },
+    { table: "likenesses", key: ["register", "record", "digest"], id: "record", rows: digestRows(likenessOf) },
+    {
+      table: "places",
+      key: ["register", "digest", "record"],
+      id: "record",
+      foundBy: "digest",
+      rows: digestRows(filedFieldsOf),
+      required: digestRows(soughtFieldsOf),
+      // A record's earlier places and names stay, since they cannot be found from the record.
+      isAddedOnly: true,
+      isEarlier: async (on, { register, record, digest }: RegisterTables["places"]) =>
+        (await readSteps(on, register, record)).some(({ step }) =>
+          hashesIn(parseStep(parseRegisteredStep(step).step).change).has(encodeHex(digest)),
+        ),
+    },
+  ],
+  names: ({ parcels }) => ({ titles: parcels.map(({ number }) => number) }),
 };
 
-export async function readItems<K extends ItemKind>(
-  on: RegisterSql,
-  kind: K,
-  register: string,
-  ids: readonly string[],
-): Promise<Map<string, ItemValues[K]>> {
-  return new Map(ids.length === 0 ? [] : await rows[kind].read(on, register, ids));
-}
+/** By parcel: the numbers of the records that have it, open or closed; sorted. */
+export const titles: Of<readonly string[]> = {
+  tables: [],
+  async read(on, register, parcels) {
+    const keys = parcels.map((parcel) => `parcel:${parcel}`);
+    const rows = (await findByIds(
+      on,
+      { table: "found_by", id: "key" },
+      register,
+      keys,
+    )) as RegisterTables["found_by"][];
+    const byParcel = Map.groupBy(rows, ({ key }) => key.slice("parcel:".length));
+    return new Map(parcels.map((parcel) => [parcel, (byParcel.get(parcel) ?? []).map((row) => row.record).sort()]));
+  },
+};
 
-/** Writes an item's rows. Call it within a transaction. */
-export async function writeItem<K extends ItemKind>(on: RegisterSql, change: ItemChange<K>): Promise<void> {
-  await rows[change.kind].write?.(on, change.register, change.id, change.value);
-}
+/** By its number. One that no concerned party has signed has the same rows, but a seal in place of a fact. */
+export const application: Of<Application> = {
+  per: ["application"],
+  tables: [
+    {
+      table: "applications",
+      key: ["register", "number"],
+      id: "number",
+      isNumber: true,
+      rows: (one) => [toApplicationRow(one)],
+    },
+  ],
+  parse: ([row]: Rows<"applications">) => row && fromApplicationRow(row),
+  indexes: [
+    {
+      table: "also_about",
+      key: ["register", "record", "number"],
+      id: "number",
+      isNumber: true,
+      isAddedOnly: true,
+      rows: ({ step, number }, register) => othersOf(step).map((record) => ({ register, record, number })),
+    },
+  ],
+  names({ step: bytes, state }) {
+    const step = parseStep(bytes);
+    const isPending = state === "waiting" || state === "submitted";
+    return { followers: partyTargetsOf(step), claims: isPending ? parcelsOpenedBy(step) : [] };
+  },
+  afterWrite: (on, _id, one) => afterApplication(on, one),
+};
 
-/** Whether this kind of item has rows of its own for `writeItem` to write. */
-export function hasOwnRows({ kind }: Pick<ItemChange, "kind">): boolean {
-  return rows[kind].write !== undefined;
-}
+/** By application, oldest first. */
+export const objections: Of<readonly Objection[]> = {
+  per: ["application"],
+  tables: [
+    {
+      table: "objections",
+      key: ["register", "application", "party"],
+      id: "application",
+      isNumber: true,
+      rows: (all, register) =>
+        all.map(({ application, party, reason, time, signed, settled = null }) => {
+          return { register, application, party, reason, time, signed: JSON.stringify(signed), settled };
+        }),
+    },
+  ],
+  parse: (rows: Rows<"objections">) =>
+    rows
+      .map((row): Objection => ({ ...row, signed: fromJson(row.signed), settled: row.settled ?? undefined }))
+      .sort(byTime(({ party }) => party)),
+};
 
-function oneByOne<Value>(
-  read: (on: RegisterSql, register: string, id: string) => Promise<Value | undefined>,
-): ItemRows<Value>["read"] {
-  return async (on, register, ids) => {
-    const values = await Promise.all(ids.map((id) => read(on, register, id)));
-    return ids.flatMap((id, at) => (values[at] === undefined ? [] : [[id, values[at]] as const]));
-  };
-}
+/** By record: the numbers of the pending applications that touch it, ascending. */
+export const line: Of<readonly number[]> = {
+  per: ["record"],
+  tables: [],
+  read: async (on, register, ids) => numbersBy(ids, await listWaiting(on, register, ids), recordsOf),
+};
 
-async function readTitles(
-  { db, dialect }: RegisterSql,
-  register: string,
-  parcels: readonly string[],
-): Promise<[string, string[]][]> {
-  const query = db.selectFrom("found_by").select(["key", "record"]).where("register", "=", register);
-  const keys = parcels.map((parcel) => `parcel:${parcel}`);
-  const pages = await Promise.all(inPieces(dialect, keys).map((some) => query.where("key", "in", some).execute()));
-  const byKey = Map.groupBy(pages.flat(), ({ key }) => key);
-  return parcels.map((parcel) => [parcel, (byKey.get(`parcel:${parcel}`) ?? []).map(({ record }) => record).sort()]);
-}
+/** By parcel: the numbers of the submitted applications that open a title for it, ascending. */
+export const claims: Of<readonly number[]> = {
+  tables: [],
+  async read(on, register, ids) {
+    const submitted = (await listWaiting(on, register)).filter(({ state }) => state === "submitted");
+    return numbersBy(ids, submitted, parcelsOpenedBy);
+  },
+};
 
-/** For each id, the numbers of the applications whose steps name it. A step that cannot be read names nothing. */
-function numbersBy(
-  ids: readonly string[],
-  applications: readonly Application[],
-  named: (step: Step) => readonly string[],
-): [string, number[]][] {
-  const numbers = new Map(ids.map((id): [string, number[]] => [id, []]));
-  for (const { number, step } of applications) {
-    try {
-      for (const id of new Set(named(parseStep(step)))) numbers.get(id)?.push(number);
-    } catch (error) {
-      if (!isAttestryError(error)) throw error;
-    }
-  }
-  return [...numbers];
-}
+/** By its number. */
+export const order: Of<StoredOrder> = {
+  tables: [
+    {
+      table: "orders",
+      key: ["register", "number"],
+      id: "number",
+      rows({ number, body, time, ended = null, ...lists }, register) {
+        const [approvals, applications] = [lists.approvals, lists.applications].map((list) => JSON.stringify(list));
+        return [{ register, number, body, time, ended, approvals, applications }];
+      },
+    },
+  ],
+  parse([row]: Rows<"orders">) {
+    if (row === undefined) return undefined;
+    const { approvals, ended, applications } = row;
+    return { ...row, approvals: fromJson(approvals), ended: ended ?? undefined, applications: fromJson(applications) };
+  },
+  indexes: [
+    {
+      table: "ordered",
+      key: ["register", "record", "number"],
+      id: "number",
+      foundBy: "record",
+      isAddedOnly: true,
+      rows: ({ body, number }, register) => parseOrder(body).records.map((record) => ({ register, record, number })),
+    },
+  ],
+};
+
+/** By record: the numbers of the orders that name it; sorted. */
+export const orders: Of<readonly string[]> = {
+  per: ["record"],
+  tables: [{ table: "ordered", id: "record" }],
+  parse: (rows: Rows<"ordered">) => rows.map(({ number }) => number).sort(),
+  names: (order) => ({ order }),
+};
+
+/** The earliest first. */
+export const proposals: Of<readonly Proposal[]> = {
+  per: ["register"],
+  tables: [
+    {
+      table: "proposals",
+      key: ["register", "id"],
+      rows: (all, register) =>
+        all.map(({ id, text, approvals, time }) => ({
+          register,
+          id,
+          text,
+          approvals: JSON.stringify(approvals),
+          time,
+        })),
+    },
+  ],
+  parse: (rows: Rows<"proposals">) =>
+    rows.map((row): Proposal => ({ ...row, approvals: fromJson(row.approvals) })).sort(byTime(({ id }) => id)),
+};
+
+/** By record: its erasures, each encoded by `encodeErasure`, oldest first. */
+export const erasures: Of<readonly Uint8Array[]> = {
+  per: ["record"],
+  tables: [{ table: "erasures", id: "record" }],
+  parse: (rows: Rows<"erasures">) => rows.toSorted((a, b) => a.entry - b.entry).map(({ body }) => body),
+};
+
+/** By record: its extracts that are not outdated, oldest first. */
+export const extracts: Of<readonly Extract[]> = {
+  per: ["record"],
+  tables: [
+    {
+      table: "extracts",
+      key: ["entry"],
+      id: "record",
+      zero: "is_outdated",
+      rows: (all, register) =>
+        all.map(({ entry, leafHash, record, version }) => {
+          return { entry, leaf_hash: leafHash, register, record, version, is_outdated: 0 };
+        }),
+    },
+  ],
+  parse: (rows: Rows<"extracts">) =>
+    rows
+      .map(({ entry, leaf_hash: leafHash, register, record, version }) => ({
+        entry,
+        leafHash,
+        register,
+        record,
+        version,
+      }))
+      .sort((a, b) => a.entry - b.entry),
+};
+
+/** By its id; undefined once it has ended. A row of `followed` that has a seal is not upgraded yet, and is in no item. */
+export const subscription: Of<Subscription | undefined> = {
+  tables: [
+    { table: "follows", key: ["id"], id: "id", isUnique: true, rows: ({ id, url, time }) => [{ id, url, time }] },
+    {
+      table: "followed",
+      key: ["register", "record", "follow"],
+      id: "follow",
+      isUnique: true,
+      rows: ({ id: follow, followed }, register) =>
+        followed.map(({ record, afterNumber }) => ({ register, record, follow, after_number: afterNumber, seal: "" })),
+    },
+  ],
+  parse([follow]: Rows<"follows">, rows: Rows<"followed">) {
+    const followed = rows.flatMap(({ record, after_number, seal }) =>
+      seal ? [] : { record, afterNumber: after_number },
+    );
+    return follow && { ...follow, followed: followed.sort(byRecord) };
+  },
+  async afterWrite({ db }, id, value) {
+    if (value === undefined) await db.deleteFrom("deliveries").where("follow", "=", id).execute();
+  },
+};
+
+/** By record, or by an empty id for the whole register: the ids of the subscriptions that follow it; sorted. */
+export const followers: Of<readonly string[]> = {
+  per: ["record", "register"],
+  tables: [{ table: "followed", id: "record" }],
+  parse: (rows: Rows<"followed">) => rows.flatMap(({ follow, seal }) => (seal ? [] : follow)).sort(),
+  names: (subscription) => ({ subscription }),
+};

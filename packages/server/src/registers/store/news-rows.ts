@@ -4,8 +4,8 @@ import { take } from "../../db/sql/dialect.ts";
 import { inPieces, insertRows } from "../../db/sql/rows.ts";
 import type { RegisterSql } from "./context.ts";
 import { timeOfEvent } from "./events.ts";
-import { partyTargetsOf } from "./subscriptions.ts";
 import type { Application, Delivery, NewsItem } from "./values.ts";
+import { partyTargetsOf } from "./values.ts";
 
 /**
  * Stores the event, unless it is stored already, and queues its alerts. A
@@ -32,18 +32,20 @@ export async function addNews(on: RegisterSql, state: NewsItem["state"], applica
   await addDeliveries(on, [...follows].map((follow) => ({ follow, news: id }))); // biome-ignore format: one line
 }
 
+/** The state of an alert that is not sent yet. */
+export const queued = { due: 0, attempts: 0, sent_at: 0, seal: "" } as const;
+
 export async function addDeliveries(
   on: RegisterSql,
   alerts: readonly Pick<Delivery, "follow" | "news">[],
 ): Promise<void> {
   if (alerts.length === 0) return;
   const first = await nextId(on, "deliveries");
-  const queued = { due: 0, attempts: 0, sent_at: 0, seal: "" };
   await insertRows(on, "deliveries", alerts.map((alert, at) => ({ id: first + at, ...alert, ...queued }))); // biome-ignore format: one line
 }
 
 /** The table's next free id. Writes run one after the other, so no other write can take the same id. */
-async function nextId({ db }: RegisterSql, table: "news" | "deliveries"): Promise<number> {
+export async function nextId({ db }: RegisterSql, table: "news" | "deliveries"): Promise<number> {
   const query = db.selectFrom(table).select(({ fn }) => fn.max("id").as("last"));
   return ((await query.executeTakeFirst())?.last ?? 0) + 1;
 }

@@ -1,9 +1,7 @@
 /** Events of applications, their subscribers, and the queue of deliveries. */
 import { take as first } from "../../db/sql/dialect.ts";
-import { putRows } from "../../db/sql/rows.ts";
 import type { RegisterSql, StoreContext } from "./context.ts";
 import { addDeliveries } from "./news-rows.ts";
-import type { RegisterTables } from "./schema.ts";
 import type { Delivery, NewsItem } from "./values.ts";
 
 export interface NewsFilter {
@@ -39,11 +37,6 @@ export async function listNews(
 
 export async function readNews({ db }: RegisterSql, id: number): Promise<NewsItem | undefined> {
   return (await db.selectFrom("news").selectAll().where("id", "=", id).executeTakeFirst()) as NewsItem | undefined;
-}
-
-/** Inserts or replaces the rows that say which records each subscription follows. */
-export function putFollowed({ write }: StoreContext, rows: readonly RegisterTables["followed"][]): Promise<void> {
-  return write((on) => putRows(on, "followed", ["register", "record", "follow"], rows));
 }
 
 /** The ids of all subscriptions. */
@@ -150,16 +143,4 @@ export function dropSent({ writeAnytime }: StoreContext, before: number): Promis
   return writeAnytime(async ({ db }) => {
     await db.deleteFrom("deliveries").where("sent_at", ">", 0).where("sent_at", "<", before).execute();
   });
-}
-
-/** When an application had each of its events. */
-export async function readNewsTimes(
-  { db }: RegisterSql,
-  register: string,
-  application: number,
-): Promise<Map<string, number>> {
-  const query = db.selectFrom("news").select(["state", "time"]).where("register", "=", register);
-  return new Map(
-    (await query.where("application", "=", application).execute()).map(({ state, time }) => [state, time]),
-  );
 }

@@ -1,11 +1,11 @@
 /** Pending entries: they wait to enter the log, and take effect once they are in it. */
 import { decodeBase64, encodeBase64 } from "@attestry/core";
-import { inPieces, insertRows } from "../../db/sql/rows.ts";
+import { inPieces, insertRows, putRows } from "../../db/sql/rows.ts";
 import type { RegisterSql, StoreContext } from "./context.ts";
-import { applyLogged, writeDerived } from "./effects.ts";
-import { writeItem } from "./items.ts";
+import { applyLogged, type NewPending, type Pending } from "./effects.ts";
+import { type ItemChange, writeItem } from "./item-kinds.ts";
 import { putSecrets, toSecretRow } from "./secret-rows.ts";
-import type { DerivedStep, ItemChange, NewPending, Pending, Secret } from "./values.ts";
+import type { Application, Secret } from "./values.ts";
 
 /** The fewest entries for which it is worth starting another thread to write them. */
 const fewestInBulk = 400;
@@ -64,9 +64,20 @@ export function withdraw({ write }: StoreContext, pending: readonly Pending[]): 
   return write((on) => remove(on, pending));
 }
 
-/** Stores the state derived from existing steps, replacing what is stored for these records. */
-export function putDerived({ write }: StoreContext, register: string, steps: readonly DerivedStep[]): Promise<void> {
-  return write((on) => writeDerived(on, register, steps, { mayExist: true }));
+/** Inserts or replaces an application that is not in the log. @param secrets the values behind its step's hashes */
+export function putReceived(
+  { write }: StoreContext,
+  application: Application,
+  seal: string,
+  secrets: readonly Secret[],
+): Promise<void> {
+  const { register, number } = application;
+  const value = { ...application, seal };
+  return write(async (on) => {
+    await writeItem(on, { kind: "application", register, id: String(number), value });
+    const applied = secrets.map((secret) => ({ register, number, ...toSecretRow(on, secret) }));
+    await putRows(on, "applied_secrets", ["register", "number", "digest"], applied);
+  });
 }
 
 /** Replaces the rows of items by values that the log already vouches for. */

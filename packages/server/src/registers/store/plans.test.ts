@@ -13,7 +13,7 @@ import { openRegisterStore } from "../store.ts";
 const large = "steps|touched|records|found_by|secrets|places|likenesses";
 const readsAll = new RegExp(`^SCAN (${large})\\b|^SEARCH (${large}) .*\\(register=\\?\\)`);
 /** The statements that may scan a table: counts, and reads of the first or last row of an index. */
-const mayReadAll = /count\(\*\)|max\(number\)|order by "(entry" desc|digest") limit/;
+const mayReadAll = /count\(\*\)|max\(number\)|order by "(entry" desc|digest") limit|^select \* from "secrets" limit/;
 
 test("no statement reads all rows of a register to find a few", async (t) => {
   const folder = temporaryFolder(t);

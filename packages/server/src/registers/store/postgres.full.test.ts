@@ -42,8 +42,10 @@ test("notaries write one at a time, and one that lost the lock writes nothing", 
       order.push(name);
     }, caughtUp(name));
   const proposal = { register: "land", id: "a", text: "", approvals: [], time: 1 };
+  const listProposals = async (store: RegisterStore) =>
+    (await store.readItems("proposals", "land", [""])).get("") ?? [];
   const propose = async (store: typeof one, next: typeof proposal): Promise<void> => {
-    const value = [...(await store.listProposals("land")), next];
+    const value = [...(await listProposals(store)), next];
     await store.putItems([{ kind: "proposals", register: "land", id: "", value }]);
   };
   const begun = Promise.withResolvers<void>();
@@ -70,7 +72,7 @@ test("notaries write one at a time, and one that lost the lock writes nothing", 
   });
   await locked(one, "one", () => propose(one, { ...proposal, id: "c" }));
   assert.deepEqual(
-    (await two.listProposals("land")).map(({ id }) => id),
+    (await listProposals(two)).map(({ id }) => id),
     ["a", "c"],
   );
 });

@@ -1,28 +1,9 @@
-/** Reads and searches records. A record is the result of its steps, stored so that reading it needs no replay. */
+/** Searches and scans records. */
 import { encodeHex } from "@attestry/core";
-import type { RecordState } from "@attestry/core/register";
 import { take, unindexed } from "../../db/sql/dialect.ts";
 import { inPieces } from "../../db/sql/rows.ts";
-import { fromJson, type RegisterSql } from "./context.ts";
+import type { RegisterSql } from "./context.ts";
 import type { StoredRecord } from "./values.ts";
-
-export async function readRecord(on: RegisterSql, register: string, record: string): Promise<RecordState | undefined> {
-  return (await readRecords(on, register, [record]))[0];
-}
-
-/** The records that exist, in any order. A row with another record's state is left out. */
-export async function readRecords(
-  { db, dialect }: RegisterSql,
-  register: string,
-  records: readonly string[],
-): Promise<RecordState[]> {
-  const query = db.selectFrom("records").select(["record", "state"]).where("register", "=", register);
-  const pages = inPieces(dialect, records).map((some) => query.where("record", "in", some).execute());
-  return (await Promise.all(pages)).flat().flatMap(({ record, state }) => {
-    const stored = fromJson<RecordState | null>(state);
-    return stored?.number === record ? stored : [];
-  });
-}
 
 export async function countRecords({ db }: RegisterSql, register: string): Promise<number> {
   const query = db.selectFrom("records").select(({ fn }) => fn.countAll<number>().as("count"));
@@ -96,12 +77,6 @@ export async function skipRecords(
   const all = db.selectFrom("records").select("record").where("register", "=", register).where("record", ">", after);
   const rest = all.orderBy("record").offset(count - 1);
   return (await (dialect.name === "sqlserver" ? rest.fetch(1) : rest.limit(1)).executeTakeFirst())?.record;
-}
-
-/** A record's stored search keys. */
-export async function keysOf({ db }: RegisterSql, register: string, record: string): Promise<string[]> {
-  const query = db.selectFrom("found_by").select("key").where("register", "=", register).where("record", "=", record);
-  return (await query.execute()).map(({ key }) => key);
 }
 
 /**

@@ -49,7 +49,7 @@ export interface RegisterTables {
     register: string;
     record: string;
     version: number;
-    /** 1 only in rows that earlier versions of Attestry wrote. Nothing reads those rows. */
+    /** 0, once the registers are upgraded. */
     is_outdated: number;
   };
   erasures: { entry: number; register: string; record: string; body: Uint8Array };

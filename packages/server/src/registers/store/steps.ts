@@ -3,7 +3,7 @@ import { encodeUtf8 } from "@attestry/core";
 import { take } from "../../db/sql/dialect.ts";
 import { inPieces } from "../../db/sql/rows.ts";
 import type { RegisterSql } from "./context.ts";
-import type { LoggedStep, RecordHistory, StoredEntry, StoredRules, StoredStep } from "./values.ts";
+import type { LoggedStep, StoredEntry, StoredRules, StoredStep } from "./values.ts";
 
 /** Oldest first. @param after only rule files whose log entry is later than this one */
 export function listRules({ db }: RegisterSql, after = -1): Promise<StoredRules[]> {
@@ -16,20 +16,14 @@ export async function readSteps(on: RegisterSql, register: string, record: strin
   return (await stepsOf(on, register, [record])).map(({ number, step, entry }) => ({ number, step, entry }));
 }
 
-/** Reads the steps and the stored search keys of many records at once. */
+/** As `readSteps`, for many records at once. */
 export async function readHistories(
   on: RegisterSql,
   register: string,
   records: readonly string[],
-): Promise<ReadonlyMap<string, RecordHistory>> {
-  const histories = new Map(records.map((record) => [record, { steps: [] as StoredStep[], keys: [] as string[] }]));
-  const keys = on.db.selectFrom("found_by").select(["record", "key"]).where("register", "=", register);
-  for (const some of inPieces(on.dialect, [...histories.keys()])) {
-    const [steps, found] = await Promise.all([stepsOf(on, register, some), keys.where("record", "in", some).execute()]);
-    for (const { record, ...step } of steps) histories.get(record)?.steps.push(step);
-    for (const { record, key } of found) histories.get(record)?.keys.push(key);
-  }
-  return histories;
+): Promise<ReadonlyMap<string, readonly StoredStep[]>> {
+  const pages = await Promise.all(inPieces(on.dialect, records).map((some) => stepsOf(on, register, some)));
+  return Map.groupBy(pages.flat(), ({ record }) => record);
 }
 
 async function stepsOf({ db }: RegisterSql, register: string, records: readonly string[]) {

@@ -1,7 +1,7 @@
 /** The types that the store of registers takes and returns. */
 
 import type { Hash, Party, RecordState, Step, WrittenApproval } from "@attestry/core/register";
-import { parcelsIn } from "@attestry/core/register";
+import { parcelsIn, partiesIn } from "@attestry/core/register";
 
 /** A stored record. */
 export interface StoredRecord {
@@ -16,27 +16,6 @@ export interface StoredEntry {
   readonly bytes: Uint8Array;
 }
 
-/** An entry waiting to enter the log, with its signed statement. */
-export interface NewPending {
-  /** `outdated`: marks an extract as no longer current. `state`: has only facts. */
-  readonly kind: "rules" | "step" | "outdated" | "erasure" | "state";
-  readonly register: string;
-  /** The step's number, the rule file's version, or the outdated extract's log entry; otherwise 0. */
-  readonly number: number;
-  readonly statement: Uint8Array;
-  /** The rule file, the registered step, or the erasure; empty for `outdated`, and random bytes for `state`. */
-  readonly body: Uint8Array;
-  /** The records as they are after the step, its own first. */
-  readonly after: readonly RecordState[];
-  /** The other items as they are after the entry. */
-  readonly changes: readonly ItemChange[];
-}
-
-export interface Pending extends NewPending {
-  /** The position in the queue. Entries are settled in this order. */
-  readonly place: number;
-}
-
 /** A step that is in the log. */
 export interface StoredStep {
   /** The number of its application. */
@@ -48,17 +27,6 @@ export interface StoredStep {
 
 export interface LoggedStep extends StoredStep {
   readonly register: string;
-}
-
-export interface RecordHistory {
-  readonly steps: readonly StoredStep[];
-  readonly keys: readonly string[];
-}
-
-export interface DerivedStep {
-  readonly number: number;
-  /** The records as they are after the step, its own first. */
-  readonly after: readonly RecordState[];
 }
 
 export interface StoredRules {
@@ -228,48 +196,6 @@ export interface Delivery {
   readonly due: number;
 }
 
-/** The units of a register's state that each have a fact in the log, by kind. Each has an id within its register. */
-export interface ItemValues {
-  /** By its number. */
-  record: RecordState;
-  /** Keyed by parcel: the numbers of the records that have it, open or closed; sorted. */
-  titles: readonly string[];
-  /** Keyed by application number. Applications that no concerned party has signed are not items. */
-  application: Application;
-  /** By application. */
-  objections: readonly Objection[];
-  /** Keyed by record: the numbers of the pending applications that touch it, ascending. */
-  line: readonly number[];
-  /** Keyed by parcel: the numbers of the submitted applications that open a title for it, ascending. */
-  claims: readonly number[];
-  /** By its number. */
-  order: StoredOrder;
-  /** Keyed by record: the numbers of the orders that name it; sorted. */
-  orders: readonly string[];
-  /** A register has only one such item, whose id is empty. */
-  proposals: readonly Proposal[];
-  /** Keyed by record: its erasures, each encoded by `encodeErasure`, oldest first. */
-  erasures: readonly Uint8Array[];
-  /** Keyed by record: its extracts that are not outdated, oldest first. */
-  extracts: readonly Extract[];
-  /** Keyed by subscription id; undefined once the subscription has ended. */
-  subscription: Subscription | undefined;
-  /** Keyed by record, or by an empty id for the whole register: the ids of the subscriptions that follow it; sorted. */
-  followers: readonly string[];
-}
-
-export type ItemKind = keyof ItemValues;
-
-/** An item's next value. */
-export type ItemChange<K extends ItemKind = ItemKind> = {
-  [Kind in K]: {
-    readonly kind: Kind;
-    readonly register: string;
-    readonly id: string;
-    readonly value: ItemValues[Kind];
-  };
-}[K];
-
 /** Orders by time, and within a second by a key, so that every database gives one order. */
 export function byTime<T extends { readonly time: number }>(keyOf: (one: T) => string): (a: T, b: T) => number {
   return (a, b) => a.time - b.time || (keyOf(a) < keyOf(b) ? -1 : 1);
@@ -278,3 +204,12 @@ export function byTime<T extends { readonly time: number }>(keyOf: (one: T) => s
 export function parcelsOpenedBy({ change }: Pick<Step, "change">): string[] {
   return parcelsIn(change).map(({ number }) => number);
 }
+
+/** A pseudo record number. A subscription follows it to get alerts about applications that name this party. */
+export const partyTarget = (party: Party): string => `key:${party}`;
+
+export function partyTargetsOf({ applicant, change }: Step): string[] {
+  return [...new Set([applicant, ...partiesIn(change)])].map(partyTarget);
+}
+
+export const byRecord = (a: { record: string }, b: { record: string }): number => (a.record < b.record ? -1 : 1);

@@ -5,16 +5,18 @@
  */
 import { encodeUtf8 } from "@attestry/core";
 import { alsoKind } from "@attestry/core/map";
-import type { NotaryIssuer } from "../../access/notary-issuer.ts";
-import { createSealCheck, type SealedContent } from "../../keys/seal.ts";
-import type { OwnState } from "../../log/map/own-state.ts";
-import { blindingSubject } from "../state/blinding.ts";
-import { nameOf, sealedSubscriptionsSubject, stateContentType } from "../state/facts.ts";
-import type { Prover } from "../state/prover.ts";
-import type { Following } from "../state/subscriptions.ts";
-import type { RegisterWriter } from "../state/writer.ts";
-import type { RegisterTables } from "../store/schema.ts";
-import type { Follow, RegisterStore } from "../store.ts";
+import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
+import { putRows } from "../../../db/sql/rows.ts";
+import { createSealCheck, type SealedContent } from "../../../keys/seal.ts";
+import type { OwnState } from "../../../log/map/own-state.ts";
+import { nameOf } from "../../../log/state/item-facts.ts";
+import { blindingSubject } from "../../../registers/state/blinding.ts";
+import { sealedSubscriptionsSubject, stateContentType } from "../../../registers/state/facts.ts";
+import type { Prover } from "../../../registers/state/prover.ts";
+import type { Following } from "../../../registers/state/subscriptions.ts";
+import type { RegisterWriter } from "../../../registers/state/writer.ts";
+import type { RegisterTables } from "../../../registers/store/schema.ts";
+import type { Follow, RegisterStore } from "../../../registers/store.ts";
 
 type Followed = RegisterTables["followed"];
 
@@ -52,7 +54,9 @@ export async function sealSubscriptions(
     const rows = (await store.rows.find("followed", { follow: id })).filter(({ seal }) => seal === "");
     if (follow === undefined || rows.length === 0) continue;
     const sealed = async (row: Followed) => ({ ...row, seal: await issuer.seal(sealedContent(follow, row)) });
-    if (hasRegisters) await store.putFollowed(await Promise.all(rows.map(sealed)));
+    const next = await Promise.all(rows.map(sealed));
+    if (hasRegisters)
+      await store.tables.transaction((on) => putRows(on, "followed", ["register", "record", "follow"], next));
     else await store.putItems([{ kind: "subscription", register: "", id, value: undefined }]);
   }
   // If there is no blinding secret yet, no entry is needed here: the secret's entry will have the same subject.

@@ -5,39 +5,33 @@
  */
 import { encodeUtf8 } from "@attestry/core";
 import { recordSubject, rulesContentType, rulesSubject } from "@attestry/core/register";
-import type { Logger } from "pino";
-import type { NotaryIssuer } from "../../access/notary-issuer.ts";
-import type { OwnState } from "../../log/map/own-state.ts";
-import { type Blinding, blindingSubject } from "../state/blinding.ts";
-import { outdatedEntry } from "../state/changes.ts";
-import { stateEntry } from "../state/entries.ts";
+import type { OwnState } from "../../../log/map/own-state.ts";
+import { digestOf, nameOf, unknown } from "../../../log/state/item-facts.ts";
+import { type Derived, deriveRegisters } from "../../../registers/derive/replay.ts";
+import type { DerivedRecord } from "../../../registers/derive/scratch.ts";
+import { type Blinding, blindingSubject } from "../../../registers/state/blinding.ts";
+import { outdatedEntry } from "../../../registers/state/changes.ts";
+import { stateEntry } from "../../../registers/state/entries.ts";
 import {
-  digestOf,
   encodeTally,
   encodeValueMark,
   hashesWithValues,
-  nameOf,
   registersSubject,
   stateContentType,
   storedItem,
   tallyName,
-  unknown,
   valueName,
-} from "../state/facts.ts";
-import type { RegisterLogWriter } from "../state/log-writer.ts";
-import type { LoggedRules, RuleFiles } from "../state/rule-files.ts";
-import { hasOwnRows } from "../store/items.ts";
-import type { ItemChange, RegisterStore } from "../store.ts";
+} from "../../../registers/state/facts.ts";
+import type { RegisterLogWriter } from "../../../registers/state/log-writer.ts";
+import type { LoggedRules, RuleFiles } from "../../../registers/state/rule-files.ts";
+import type { StartParts } from "../../../registers/state/start.ts";
+import { hasOwnRows } from "../../../registers/store/item-kinds.ts";
+import type { ItemChange } from "../../../registers/store.ts";
 import { checkCasework } from "./casework.ts";
-import { type Derived, deriveRegisters } from "./replay.ts";
-import type { DerivedRecord } from "./scratch.ts";
 
-export interface AdoptParts {
-  readonly store: RegisterStore;
-  readonly issuer: NotaryIssuer;
+export interface AdoptParts extends StartParts {
   readonly blinding: Blinding;
   readonly logWriter: RegisterLogWriter;
-  readonly logger: Logger;
 }
 
 /** A fact's first value, and the rows that go with it. */
@@ -82,7 +76,7 @@ export async function adoptRegisters(
     told = performance.now();
     logger.warn({ entry }, "the registers are being derived from the log");
   };
-  using derived = await deriveRegisters({ state: issuer.state, rules, stores: [store], onProgress });
+  using derived = await deriveRegisters({ state: issuer.state, rules, store, onProgress });
   for (const { entry, why } of derived.broken)
     logger.error({ entry, why }, "a step of a register does not follow from the log");
   for (const [register, files] of rules) await adoptRegister(parts, derived, register, files);

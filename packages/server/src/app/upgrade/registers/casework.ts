@@ -2,7 +2,7 @@
  * Checks the casework that an earlier version stored: applications, objections, orders and proposed rules. That version
  * did not log casework, so it can be checked only by its signatures, and against the steps that are in the log.
  */
-import { encodeBase64, encodeHex, isAttestryError, sha256 } from "@attestry/core";
+import { encodeHex, isAttestryError, sha256 } from "@attestry/core";
 import {
   answerHash,
   checkApprovals,
@@ -15,7 +15,9 @@ import {
   recordsOf,
   type WrittenApproval,
 } from "@attestry/core/register";
-import type { NotaryIssuer } from "../../access/notary-issuer.ts";
+import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
+import type { ItemId } from "../../../log/state/item-facts.ts";
+import type { Scratch } from "../../../registers/derive/scratch.ts";
 import {
   type Application,
   encodeApplication,
@@ -23,17 +25,16 @@ import {
   isDecided,
   isPending,
   parseApplication,
-} from "../state/application.ts";
-import { type ItemId, storedItem } from "../state/facts.ts";
-import type { LoggedRules } from "../state/rule-files.ts";
-import { sealApplication } from "../state/seal.ts";
+  receivedContent,
+} from "../../../registers/state/application.ts";
+import { storedItem } from "../../../registers/state/facts.ts";
+import type { LoggedRules } from "../../../registers/state/rule-files.ts";
 import {
   type ItemChange,
   parcelsOpenedBy,
   type RegisterStore,
   type Application as StoredApplication,
-} from "../store.ts";
-import type { Scratch } from "./scratch.ts";
+} from "../../../registers/store.ts";
 
 export interface CaseworkParts {
   readonly store: RegisterStore;
@@ -52,18 +53,17 @@ const pageLength = 200;
 export async function* checkCasework(parts: CaseworkParts): AsyncGenerator<ItemChange[]> {
   const { store, issuer, register } = parts;
   const lists = { line: new Map<string, number[]>(), claims: new Map<string, number[]>() };
-  for (let after = -1; ; ) {
-    const rows = await store.scanApplications(register, after, pageLength);
-    if (rows.length === 0) break;
-    after = (rows.at(-1) as StoredApplication).number;
+  const query = store.tables.db.selectFrom("applications").select("number").where("register", "=", register);
+  const ids = (await query.orderBy("number").execute()).map(({ number }) => String(number));
+  for (let at = 0; at < ids.length; at += pageLength) {
+    const rows = (await store.readItems("application", register, ids.slice(at, at + pageLength))).values();
     const changes: ItemChange[] = [];
     for (const row of rows) {
       const application = await checkApplication(parts, row);
       if (application === undefined) continue;
       const { number, step, state } = application;
       const [id, value] = [String(number), encodeApplication(application)];
-      if (state === "received")
-        await store.putReceived(value, encodeBase64(await sealApplication(value, issuer.signer)), []);
+      if (state === "received") await store.putReceived(value, await issuer.seal(receivedContent(value)), []);
       else changes.push({ kind: "application", register, id, value });
       const objections = await checkObjections(parts, application);
       if (objections.length > 0) changes.push({ kind: "objections", register, id, value: objections });
@@ -91,11 +91,14 @@ async function checkApplication(parts: CaseworkParts, row: StoredApplication): P
     return at.number === row.number && at.time === row.time && record === row.record && own === register && parsed;
   });
   if (stored === undefined) return undefined;
-  const times = await store.readNewsTimes(register, row.number);
+  const news = await store.rows.find("news", { register, application: row.number });
+  const times = new Map(news.map(({ state, time }) => [state, time]));
   const hashes = [...hashesIn(stored.step.change)];
-  const supplied = isDecided(stored)
-    ? []
-    : (await store.listSupplied(register, row.number)).filter((hash) => hashes.includes(hash));
+  const applied = isDecided(stored) ? [] : await store.rows.find("applied_secrets", { register, number: row.number });
+  const supplied = applied
+    .map(({ digest }) => encodeHex(digest))
+    .filter((hash) => hashes.includes(hash))
+    .sort();
   const signedAt = times.get("waiting") ?? (isPending(stored) ? row.time : undefined);
   const application = { ...stored, supplied, notes: undefined, signedAt, decidedAt: times.get(stored.state) };
   const logged = scratch.readStep(register, row.number);
@@ -115,7 +118,8 @@ async function checkApplication(parts: CaseworkParts, row: StoredApplication): P
 async function checkObjections(parts: CaseworkParts, application: Application) {
   const { register, number } = application;
   const valid = [];
-  for (const objection of await parts.store.listObjections(register, number)) {
+  const stored = await parts.store.readItems("objections", register, [String(number)]);
+  for (const objection of stored.get(String(number)) ?? []) {
     const hash = (): Hash => answerHash({ kind: "objection", about: hashOf(application), reason: objection.reason });
     const item = { kind: "objections", register, id: String(number) } as const;
     if (await orReport(parts, item, () => areValid(parts, hash(), [objection.signed]))) valid.push(objection);
@@ -127,15 +131,14 @@ async function checkOrders(parts: CaseworkParts): Promise<ItemChange[]> {
   const { store, register } = parts;
   const changes: ItemChange[] = [];
   const byRecord = new Map<string, string[]>();
-  for (const id of await store.listOrderNumbers(register)) {
-    const value = await store.readOrder(register, id);
+  const numbers = (await store.rows.find("orders", { register })).map(({ number }) => number).sort();
+  for (const [id, value] of await store.readItems("order", register, numbers)) {
     const order = await orReport(parts, { kind: "order", register, id }, async () => {
-      if (value === undefined) return false;
       const parsed = parseOrder(value.body);
       const isOwn = parsed.number === id && parsed.register === register;
       return isOwn && (await areValid(parts, encodeHex(sha256(value.body)), value.approvals)) && parsed;
     });
-    if (value === undefined || order === undefined) continue;
+    if (order === undefined) continue;
     changes.push({ kind: "order", register, id, value });
     addTo(byRecord, order.records, id);
   }
@@ -149,7 +152,7 @@ async function checkOrders(parts: CaseworkParts): Promise<ItemChange[]> {
 async function checkProposals(parts: CaseworkParts): Promise<ItemChange[]> {
   const { store, register, files } = parts;
   const item = { kind: "proposals", register, id: "" } as const;
-  const stored = await store.listProposals(register);
+  const stored = (await store.readItems("proposals", register, [""])).get("") ?? [];
   const value = [];
   for (const proposal of stored) {
     const { id, text, approvals } = proposal;

@@ -1,40 +1,49 @@
 /** Collects the changes of items for the next entries of the log, each as the next version of its fact. */
 import type { StatedFact } from "@attestry/core/map";
-import type { Facts } from "../../log/map/own-state.ts";
-import { hasOwnRows } from "../store/items.ts";
-import type { ItemChange, ItemKind, ItemValues } from "../store.ts";
-import { digestOf, type ItemId, nameOf } from "./facts.ts";
-import type { ProvedItem, Prover, ReadSet } from "./prover.ts";
+import type { Facts } from "../map/own-state.ts";
+import { digestOf, type ItemId, nameOf } from "./item-facts.ts";
+import type { ItemProver, Kind, ProvedItem, ReadSet } from "./item-prover.ts";
+
+/** An item's next value. */
+export type ItemChange<Values, K extends Kind<Values> = Kind<Values>> = {
+  [One in K]: ItemId<One> & { readonly value: Values[One] };
+}[K];
 
 /** The changes of one entry. */
-export interface Drafted {
-  readonly changes: readonly ItemChange[];
+export interface Drafted<Values> {
+  readonly changes: readonly ItemChange<Values>[];
   readonly facts: readonly StatedFact[];
 }
 
-export interface Draft {
-  /** Reads the items that the transaction has not read yet. @throws as `Prover.items` */
-  load(kind: ItemKind, register: string, ids: Iterable<string>): Promise<void>;
+export interface ItemDraft<Values> {
+  /** Reads the items that the transaction has not read yet. @throws as `ItemProver.items` */
+  load(kind: Kind<Values>, register: string, ids: Iterable<string>): Promise<void>;
   /** A loaded item, with the changes so far. */
-  get<K extends ItemKind>(item: ItemId<K>): ItemValues[K] | undefined;
+  get<K extends Kind<Values>>(item: ItemId<K>): Values[K] | undefined;
   /** Changes a loaded item, unless it already has that value. */
-  set<K extends ItemKind>(item: ItemId<K>, value: ItemValues[K]): void;
+  set<K extends Kind<Values>>(item: ItemId<K>, value: Values[K]): void;
   /** Adds a fact that has no rows. */
   state(fact: Parameters<Facts["next"]>[0], value: Uint8Array): void;
   /** The changes since the last call. */
-  take(): Drafted;
+  take(): Drafted<Values>;
   /** Applies the changes to the transaction's read set, so that later writes build on them. Call it once they are logged. */
   commit(): void;
 }
 
-export function createDraft(prover: Prover, seen: ReadSet, facts: Facts): Draft {
+/** @param hasOwnRows whether a change of the item must be stored */
+export function createDraft<Values>(
+  prover: ItemProver<Values>,
+  seen: ReadSet,
+  facts: Facts,
+  hasOwnRows: (item: ItemId<Kind<Values>>) => boolean,
+): ItemDraft<Values> {
   const changed: ReadSet = new Map();
-  let drafted: { changes: ItemChange[]; facts: StatedFact[] } = { changes: [], facts: [] };
+  let drafted: { changes: ItemChange<Values>[]; facts: StatedFact[] } = { changes: [], facts: [] };
 
-  function loaded<K extends ItemKind>(item: ItemId<K>): ProvedItem<K> {
+  function loaded<K extends Kind<Values>>(item: ItemId<K>): ProvedItem<Values[K]> {
     const found = changed.get(nameOf(item)) ?? seen.get(nameOf(item));
     if (found === undefined) throw new TypeError(`${nameOf(item)} is not loaded`);
-    return found as ProvedItem<K>;
+    return found as ProvedItem<Values[K]>;
   }
 
   return {
@@ -43,12 +52,12 @@ export function createDraft(prover: Prover, seen: ReadSet, facts: Facts): Draft 
       await prover.items(kind, register, unread);
     },
     get: (item) => loaded(item).value,
-    set<K extends ItemKind>(item: ItemId<K>, value: ItemValues[K]) {
+    set<K extends Kind<Values>>(item: ItemId<K>, value: Values[K]) {
       const { fact } = loaded(item);
       const digest = digestOf(value);
       if (Buffer.compare(digest, fact.value ?? digestOf(undefined)) === 0) return;
       drafted.facts.push(facts.next(fact, digest));
-      if (hasOwnRows(item)) drafted.changes.push({ ...item, value } as ItemChange);
+      if (hasOwnRows(item)) drafted.changes.push({ ...item, value } as ItemChange<Values>);
       const next = { ...fact, version: fact.version + 1, value: digest };
       changed.set(fact.name, { fact: next, value } as ProvedItem);
     },

@@ -1,0 +1,58 @@
+/** Brings the registers of any released version into today's form, at each start. */
+import { AttestryError, isAttestryError } from "@attestry/core";
+import type { RegisterState } from "../../../registers/state/open.ts";
+import { createProver } from "../../../registers/state/prover.ts";
+import type { LoggedRules } from "../../../registers/state/rule-files.ts";
+import { checkRuleFiles, type RegistersUpgrade, type StartParts } from "../../../registers/state/start.ts";
+import { adoptRegisters, needsAdoption } from "./adopt.ts";
+import { createEarlierSealCheck, isOutdatedExtract, removeOutdatedExtracts, renewSeals } from "./rows.ts";
+import { logSubscriptions, readEarlierSubscription, sealSubscriptions } from "./subscriptions.ts";
+
+export const registersUpgrade: RegistersUpgrade = {
+  async run(state, parts) {
+    const { store, issuer, logger } = parts;
+    const mustAdopt = await needsAdoption(issuer.state, state.ruleFiles);
+    if (mustAdopt) checkRuleFiles(state, store);
+    // A log that currently refuses entries must not keep the notary from starting. The next start tries again.
+    const attempt = (change: Parameters<RegisterState["transact"]>[0]): Promise<unknown> =>
+      state.transact(change).catch((error: unknown) => {
+        logger.error({ err: error }, "an earlier version's data of the registers could not be upgraded");
+      });
+    await attempt(async () => {
+      await renewSeals(parts);
+      await removeOutdatedExtracts(parts);
+      await sealSubscriptions(parts, state.ruleFiles.size > 0);
+    });
+    if (mustAdopt) await adopt(state, parts);
+    const sources = { store, state: issuer.state };
+    const prover = createProver({ ...sources, blinding: state.blinding, settled: state.logWriter.settled });
+    await attempt((tx) => logSubscriptions({ ...sources, prover }, tx));
+  },
+  inspect: async (store, state, rules) => ({
+    lacksFacts: await needsAdoption(state, rules),
+    isSealed: createEarlierSealCheck(state.keys),
+    async has(table, row, prover) {
+      if (table === "extracts") return isOutdatedExtract(state, row);
+      if (!["follows", "followed", "deliveries"].includes(table)) return false;
+      const earlier = await readEarlierSubscription({ store, state, prover }, String(row["follow"] ?? row["id"]));
+      if (earlier === undefined || table !== "followed") return earlier !== undefined;
+      return earlier.register === row["register"] && earlier.records.includes(String(row["record"]));
+    },
+  }),
+};
+
+/** Writes the facts for an earlier version's registers. Without them, the log would prove that no record exists. */
+async function adopt(state: RegisterState, parts: StartParts): Promise<void> {
+  const { rules, blinding, logWriter, ruleFiles } = state;
+  try {
+    await state.transact(async () => {
+      if (!(await needsAdoption(parts.issuer.state, ruleFiles))) return; // another notary has adopted the registers meanwhile
+      const files = [...ruleFiles.keys()].map((name) => [name, rules.all(name) as readonly LoggedRules[]] as const);
+      await adoptRegisters({ ...parts, blinding, logWriter }, new Map(files));
+    });
+  } catch (error) {
+    if (!isAttestryError(error)) throw error;
+    const message = `The registers are from an earlier version, and could not be derived from the log. ${error.message} The next start tries again.`;
+    throw new AttestryError("USAGE", message, { cause: error });
+  }
+}

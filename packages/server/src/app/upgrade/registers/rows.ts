@@ -1,0 +1,50 @@
+/** Rows in earlier forms. Only one that passes the earlier version's check is changed; the audit reports any other. */
+import { concatBytes, encodeUtf8, equalBytes, type PublicKey, verifySignature } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { recordSubject } from "@attestry/core/register";
+import type { AnyRow } from "../../../db/sql/compare.ts";
+import type { IsSealed } from "../../../keys/seal.ts";
+import type { OwnState } from "../../../log/map/own-state.ts";
+import { receivedContent } from "../../../registers/state/application.ts";
+import type { StartParts } from "../../../registers/state/start.ts";
+import { fromApplicationRow } from "../../../registers/store/application-rows.ts";
+import type { RegisterTables } from "../../../registers/store/schema.ts";
+
+/** Version 0.2.0 sealed unsigned applications in a format of their own. It is in base64 with padding. */
+export function createEarlierSealCheck(keys: readonly PublicKey[]): IsSealed {
+  return async ([kind, digest], seal = "") => {
+    if (kind !== "received application" || !(digest instanceof Uint8Array)) return false;
+    const signed = concatBytes(encodeUtf8("attestry received application 1\n"), digest);
+    for (const key of keys) if (await verifySignature(key, signed, Buffer.from(seal, "base64"))) return true;
+    return false;
+  };
+}
+
+/** Replaces each valid seal of that format. Call it under the write lock. */
+export async function renewSeals({ store, issuer }: StartParts): Promise<void> {
+  const isSealed = createEarlierSealCheck(issuer.state.keys);
+  const received = store.tables.db.selectFrom("applications").selectAll().where("state", "=", "received");
+  for (const row of await received.where("seal", "like", "%=").execute()) {
+    const application = fromApplicationRow(row);
+    const content = receivedContent(application);
+    if (await isSealed(content, String(row.seal))) await store.putReceived(application, await issuer.seal(content), []);
+  }
+}
+
+/** Version 0.1.0 kept the rows of outdated extracts. */
+export async function isOutdatedExtract(state: OwnState, row: AnyRow): Promise<boolean> {
+  const { entry, leaf_hash, register, record, version, is_outdated } = row as RegisterTables["extracts"];
+  if (is_outdated !== 1 || !(leaf_hash instanceof Uint8Array)) return false;
+  const logged = await state.log.entry(entry).catch(fallbackIf(hasCode("MALFORMED_REQUEST"), undefined));
+  if (logged === undefined || !equalBytes(logged.leafHash, leaf_hash)) return false;
+  const { key, subject, extract } = logged.statement;
+  const isOwn = state.isOwnKey(key.thumbprint) && subject === recordSubject(register, record);
+  return isOwn && (extract?.version ?? version) === version;
+}
+
+/** Call it under the write lock. */
+export async function removeOutdatedExtracts({ store, issuer }: StartParts): Promise<void> {
+  for (const row of await store.rows.find("extracts", { is_outdated: 1 }))
+    if (await isOutdatedExtract(issuer.state, row))
+      await store.tables.transaction(({ db }) => db.deleteFrom("extracts").where("entry", "=", row.entry).execute());
+}

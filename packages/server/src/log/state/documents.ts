@@ -1,0 +1,116 @@
+/**
+ * Collections of documents: each row has the bytes whose hash is one of the notary's events, and that event's entry. Its
+ * other columns follow from those two.
+ */
+import { equalBytes, isAttestryError, type Statement, sha256 } from "@attestry/core";
+import { type Collection, type Declared, once, type Sources } from "./collection.ts";
+import { differingColumns, findRows, keyOf, withTable } from "./rows.ts";
+
+interface DocumentRow {
+  readonly entry: number;
+}
+
+export interface Documents<Row extends DocumentRow> extends Omit<Declared<Row>, "name"> {
+  readonly contentType: string;
+  /** What the documents are called: "step". */
+  readonly noun: string;
+  /** Whatever the row has in place of the bytes, if it was edited. */
+  body(row: Row): unknown;
+  row(body: Uint8Array, entry: number): Row;
+}
+
+export interface DocumentSources extends Sources {
+  /** Whether bytes with this hash wait for their row, as while the notary writes, or after a crash. */
+  isPending(digest: Uint8Array): Promise<boolean>;
+}
+
+/** Makes the collections together, since one pass over the log finds the missing documents of all. */
+export function documents(all: readonly Documents<DocumentRow>[]): Collection<DocumentRow, DocumentSources>[] {
+  const mentions = once(async ({ own }: Sources) => {
+    const found = new Map(all.map(({ contentType }) => [contentType, [] as number[]]));
+    for await (const { from, entries } of own.log.scan(0))
+      for (const [at, entry] of entries.entries()) {
+        const bytes = Buffer.from(entry.buffer, entry.byteOffset, entry.length);
+        for (const [contentType, indexes] of found) if (bytes.includes(contentType)) indexes.push(from + at);
+      }
+    return found;
+  });
+  return all.map((declared) => collectionOf(declared, mentions));
+}
+
+function collectionOf(
+  declared: Documents<DocumentRow>,
+  mentions: (sources: Sources) => Promise<ReadonlyMap<string, readonly number[]>>,
+): Collection<DocumentRow, DocumentSources> {
+  const { contentType, noun } = declared;
+  const named = { ...declared, name: ({ entry }: Partial<DocumentRow>) => `the ${noun} of entry ${entry}` };
+  const fitting = once((_: Sources) => new Set<number>());
+
+  /** `damaged` if the entry cannot be read, which the log's own audit reports. */
+  async function eventAt(index: unknown, { own }: Sources): Promise<Statement | "damaged" | undefined> {
+    if (typeof index !== "number" || !Number.isInteger(index)) return undefined;
+    try {
+      const entry = await own.log.entry(index);
+      return entry.statement.contentType === contentType && (await own.counts(entry)) ? entry.statement : undefined;
+    } catch (error) {
+      if (isAttestryError(error) && error.code === "MALFORMED_REQUEST") return undefined; // the log has no such entry
+      if (isAttestryError(error) && error.code === "FATAL_CORRUPT") return "damaged";
+      throw error;
+    }
+  }
+
+  function rowFrom(copies: readonly object[], entry: number, { digest }: Statement): DocumentRow | undefined {
+    const bodies = copies.map((copy) => declared.body(copy as DocumentRow));
+    const body = bodies.find((one) => one instanceof Uint8Array && equalBytes(sha256(one), digest));
+    return body === undefined ? undefined : declared.row(body as Uint8Array, entry);
+  }
+
+  async function findRow(entry: number, event: Statement, sources: Sources): Promise<DocumentRow | undefined> {
+    const copies: object[] = [];
+    for (const tables of [sources.tables, sources.older])
+      copies.push(...(await findRows(await withTable(tables, declared), { ...declared, key: ["entry"] }, { entry })));
+    return rowFrom(copies, entry, event);
+  }
+
+  return {
+    ...named,
+    trust: "logged",
+    at: ({ entry }) => ({ entry: Number(entry) }),
+    async screen(rows, sources) {
+      const results: boolean[] = [];
+      for (const stored of rows) {
+        const event = await eventAt(stored.entry, sources);
+        const row = typeof event === "object" ? rowFrom([stored], stored.entry, event) : undefined;
+        results.push(row !== undefined && differingColumns(stored, row).length === 0);
+        if (results.at(-1)) fitting(sources).add(stored.entry);
+      }
+      return results;
+    },
+    async *required(sources) {
+      for (const entry of (await mentions(sources)).get(contentType) ?? []) {
+        const event = fitting(sources).has(entry) ? undefined : await eventAt(entry, sources);
+        if (typeof event === "object") yield (await findRow(entry, event, sources)) ?? { entry };
+      }
+    },
+    async expect(wanted, { stored, older }, sources) {
+      let mayBeNeeded = true; // until it shows whose bytes the row has
+      // The backup knows the entry of a row whose own was edited.
+      for (const entry of [wanted.entry, older?.entry].filter((one) => one !== undefined)) {
+        const event = await eventAt(entry, sources);
+        if (event === "damaged") return { is: "any" };
+        if (event === undefined) continue;
+        const [{ subject }, row] = [event, await findRow(entry, event, sources)];
+        const about = { name: `the ${noun} of entry ${entry} (${subject})`, at: { subject } };
+        if (row === undefined) {
+          if (stored === undefined && (await sources.isPending(event.digest))) return { is: "any" };
+          const finding = stored && ({ problem: "changed", says: "does not have the hash in the log" } as const);
+          const lacks = `entry ${entry} of the log, about ${subject} (Its ${noun} is missing.)`;
+          return { is: "lost", ...about, finding, lacks };
+        }
+        if (differingColumns(row, keyOf(declared, wanted)).length === 0) return { is: "present", row, ...about };
+        mayBeNeeded = false;
+      }
+      return { is: "absent", mayBeNeeded };
+    },
+  };
+}

@@ -1,0 +1,76 @@
+/**
+ * The fact of an item (docs/format/map.md). It holds the hash of the item's value, so a row that was edited, deleted or
+ * rolled back no longer matches.
+ */
+import { encodeHex, encodeUtf8, equalBytes, sha256 } from "@attestry/core";
+import type { Fact } from "../map/own-state.ts";
+
+export interface ItemId<K extends string = string> {
+  readonly kind: K;
+  readonly register: string;
+  readonly id: string;
+}
+
+export function nameOf({ kind, register, id }: ItemId): string {
+  return `${kind} ${register}/${id}`;
+}
+
+/** The value of an item that does not exist, or of an empty list. */
+const nothing = new Uint8Array(32);
+
+/** The value of an item that could not be derived from the log. No row matches it. */
+export const unknown: Uint8Array = new Uint8Array(32).fill(255);
+
+export function digestOf(value: unknown): Uint8Array {
+  const isEmpty = value === undefined || (Array.isArray(value) && value.length === 0);
+  return isEmpty ? nothing : sha256(encodeUtf8(canonical(value)));
+}
+
+export function isNothing({ value = nothing }: Pick<Fact, "value">): boolean {
+  return equalBytes(value, nothing);
+}
+
+export function fits({ value = nothing }: Pick<Fact, "value">, stored: unknown): boolean {
+  return equalBytes(value, digestOf(stored));
+}
+
+/** Canonical JSON: members are sorted, undefined ones are omitted, and bytes are written as `x` followed by hex. */
+function canonical(value: unknown): string {
+  if (typeof value === "string") return quoted(value);
+  if (typeof value !== "object" || value === null) return JSON.stringify(value) ?? "null";
+  if (value instanceof Uint8Array) return `x${encodeHex(value)}`;
+  let text = "";
+  if (Array.isArray(value)) {
+    for (const item of value) text += text === "" ? canonical(item) : `,${canonical(item)}`;
+    return `[${text}]`;
+  }
+  for (const { name, label } of membersOf(Object.keys(value))) {
+    const member = (value as Record<string, unknown>)[name];
+    if (member !== undefined) text += (text === "" ? label : `,${label}`) + canonical(member);
+  }
+  return `{${text}}`;
+}
+
+interface Member {
+  readonly name: string;
+  /** The quoted name and its colon. */
+  readonly label: string;
+}
+
+/** A cache of sorted, quoted member names. Items have few shapes, and sorting and quoting cost more than hashing. */
+const shapes: { readonly names: readonly string[]; readonly members: readonly Member[] }[] = [];
+const mostShapes = 64;
+
+function membersOf(names: readonly string[]): readonly Member[] {
+  for (const shape of shapes)
+    if (shape.names.length === names.length && shape.names.every((name, at) => name === names[at]))
+      return shape.members;
+  const members = names.toSorted().map((name) => ({ name, label: `${JSON.stringify(name)}:` }));
+  if (shapes.push({ names, members }) > mostShapes) shapes.shift();
+  return members;
+}
+
+/** The text as a database stores it, as a JSON string. Text that needs no escapes skips the slower `JSON.stringify`. */
+function quoted(text: string): string {
+  return /[^ !#-[\]-~]/.test(text) ? JSON.stringify(text.toWellFormed()) : `"${text}"`;
+}

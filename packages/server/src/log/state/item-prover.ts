@@ -1,0 +1,154 @@
+/**
+ * Checked reading of items, many at a time. An item is returned only if it matches its fact in the log. A row is written
+ * after its entry, so a difference counts as a mismatch only if it remains after the running writes have finished.
+ */
+import type { AttestryError } from "@attestry/core";
+import type { Fact, Facts, OwnState, Proved } from "../map/own-state.ts";
+import type { StoredItem } from "../map/stored-item.ts";
+import { fits, type ItemId, isNothing, nameOf } from "./item-facts.ts";
+
+/** The name of a kind of item. `Values` has the type of each kind's value. */
+export type Kind<Values> = keyof Values & string;
+
+/** An item as the log has it now. */
+export interface ProvedItem<Value = unknown> {
+  readonly fact: Fact;
+  /** Undefined if it does not exist, or is an empty list. */
+  readonly value: Proved<Value> | undefined;
+}
+
+/** All methods throw UNAVAILABLE_STORAGE, FATAL_CORRUPT. */
+export interface ItemProver<Values> {
+  readonly state: OwnState;
+  /**
+   * Returns the items in the order of the ids. An item that does not match the log is reported, and replaced by an
+   * error.
+   */
+  check<K extends Kind<Values>>(
+    kind: K,
+    register: string,
+    ids: readonly string[],
+  ): Promise<(ProvedItem<Values[K]> | AttestryError)[]>;
+  /**
+   * Returns the items in the order of the ids.
+   * @throws UNAVAILABLE_MISMATCH if one of them does not match the log
+   */
+  items<K extends Kind<Values>>(kind: K, register: string, ids: readonly string[]): Promise<ProvedItem<Values[K]>[]>;
+  /**
+   * The values of the items that exist and match the log, for searches and lists. The others are reported, and left
+   * out.
+   */
+  fitting<K extends Kind<Values>>(kind: K, register: string, ids: readonly string[]): Promise<Proved<Values[K]>[]>;
+  facts(names: readonly string[]): Promise<Fact[]>;
+  /**
+   * Checks rows against what was read from the log earlier. If the check fails, repeats it after the running writes
+   * have finished.
+   * @param check resolves to undefined if the rows do not match
+   */
+  confirm<T>(item: Omit<StoredItem, "part">, check: () => Promise<T | undefined>): Promise<T>;
+  /** Resolves when everything that is in the log by now has its rows. */
+  settled(): Promise<void>;
+  /** Reports a mismatch, and returns the error with which the request is refused. */
+  refusal(item: Omit<StoredItem, "part">): AttestryError;
+}
+
+export interface ProverParts<Values> {
+  readonly state: OwnState;
+  readonly settled: () => Promise<void>;
+  /** The stored values by id. */
+  read<K extends Kind<Values>>(kind: K, register: string, ids: readonly string[]): Promise<Map<string, Values[K]>>;
+  /** Undefined while the feature has no facts. */
+  findFacts(): Promise<Facts | undefined>;
+  /** The item's name in alarms. */
+  storedItem(item: Omit<StoredItem, "part">): StoredItem;
+}
+
+/**
+ * The items that a transaction has read and written, by the facts' names. Its writes build on exactly these versions.
+ */
+export type ReadSet = Map<string, ProvedItem>;
+
+/**
+ * @param seen The read set of a transaction, during which no other notary writes. Without it, each read asks for the
+ * newest head.
+ */
+export function createItemProver<Values>(parts: ProverParts<Values>, seen?: ReadSet): ItemProver<Values> {
+  const { state, settled, read, storedItem } = parts;
+  const { mismatches, refresh } = state.log;
+
+  async function facts(names: readonly string[]): Promise<Fact[]> {
+    if (names.length === 0) return [];
+    if (seen === undefined) await refresh();
+    const found = await parts.findFacts();
+    return found?.read(names) ?? names.map((name) => ({ name, version: 0, value: undefined, index: undefined }));
+  }
+
+  function accept<K extends Kind<Values>>(
+    item: ItemId<K>,
+    fact: Fact,
+    stored: Values[K] | undefined,
+  ): ProvedItem<Values[K]> {
+    const proved = { fact, value: isNothing(fact) ? undefined : (stored as Proved<Values[K]>) };
+    seen?.set(fact.name, proved as ProvedItem);
+    if (fact.version > 0) mismatches.clear(storedItem(item));
+    return proved;
+  }
+
+  /**
+   * Rechecks an item whose row did not match. It waits for running writes, and reads the row and then the fact. If they
+   * still differ although the fact has no new version, the row was edited.
+   */
+  async function checkAgain<K extends Kind<Values>>(
+    item: ItemId<K>,
+    first: Fact,
+  ): Promise<ProvedItem<Values[K]> | AttestryError> {
+    for (let before = first; ; ) {
+      await settled();
+      const stored = (await read(item.kind, item.register, [item.id])).get(item.id);
+      await refresh();
+      const [fact = before] = await facts([before.name]);
+      if (isNothing(fact) || fits(fact, stored)) return accept(item, fact, stored);
+      if (fact.version === before.version) return mismatches.report(storedItem(item));
+      before = fact;
+    }
+  }
+
+  /** Rows that have no fact in the log are not read. */
+  async function check<K extends Kind<Values>>(
+    kind: K,
+    register: string,
+    ids: readonly string[],
+  ): Promise<(ProvedItem<Values[K]> | AttestryError)[]> {
+    const items = ids.map((id) => ({ kind, register, id }));
+    const stated = await facts(items.map(nameOf));
+    const existing = ids.filter((_, at) => !isNothing(stated[at] as Fact));
+    const rows = await read(kind, register, existing);
+    const checked: (ProvedItem<Values[K]> | AttestryError)[] = [];
+    for (const [at, item] of items.entries()) {
+      const [fact, stored] = [stated[at] as Fact, rows.get(item.id)];
+      checked.push(fits(fact, stored) ? accept(item, fact, stored) : await checkAgain(item, fact));
+    }
+    return checked;
+  }
+
+  return {
+    state,
+    check,
+    facts,
+    settled,
+    items: async (...query) =>
+      (await check(...query)).map((one) => {
+        if (one instanceof Error) throw one;
+        return one;
+      }),
+    fitting: async (...query) =>
+      (await check(...query)).flatMap((one) => (one instanceof Error || one.value === undefined ? [] : [one.value])),
+    async confirm(item, attempt) {
+      const found = (await attempt()) ?? (await settled().then(attempt));
+      if (found === undefined) throw mismatches.report(storedItem(item));
+      mismatches.clear(storedItem(item));
+      return found;
+    },
+    refusal: (item) => mismatches.report(storedItem(item)),
+  };
+}

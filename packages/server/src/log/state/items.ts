@@ -1,0 +1,134 @@
+/**
+ * Items: values that each have a fact in the log (`item-facts.ts`), and are stored as rows of one or more tables. A
+ * feature declares each kind once. Reading and writing (here), the check against the log (`item-prover.ts`), and the
+ * audit and the repair (`item-collections.ts`) follow from that.
+ */
+import { sql } from "kysely";
+import type { AnyRow } from "../../db/sql/compare.ts";
+import { addMissingRows, inPieces, putRows } from "../../db/sql/rows.ts";
+import type { AnyTables, Schema, Sql } from "../../db/sql/schema.ts";
+import { withOwnNames } from "./rows.ts";
+
+export interface Item<Value, DB = AnyTables> {
+  /** What the ids are those of, such as "record". Without it, they are found in the rows and through `names`. */
+  readonly per?: readonly string[];
+  /** The one or two tables that the value is read from. */
+  readonly tables: readonly (ItemRows | OwnRows<Value, DB>)[];
+  /** Tables that lead to the item. */
+  readonly indexes?: readonly OwnRows<Value, DB>[];
+  /** The value that an item's rows in `tables` make. The rows are not checked yet, so it must not throw. */
+  parse?(rows: readonly AnyRow[], more: readonly AnyRow[]): Value | undefined;
+  /** In place of `parse`, for a value that takes a query of its own. */
+  read?(on: Sql<DB>, register: string, ids: readonly string[]): Promise<Map<string, Value>>;
+  /** The ids of other items that the value leads to, by kind. */
+  names?(value: Value): Readonly<Record<string, readonly string[]>>;
+  /** Runs in the transaction that has written the item's rows. */
+  afterWrite?(on: Sql<DB>, id: string, value: Value): Promise<void>;
+}
+
+/** How an item's rows are found in a table. Its column `register` has the item's register. */
+export interface ItemRows {
+  readonly table: string;
+  /** The column with the item's id. Without one, a register has one such item, whose id is empty. */
+  readonly id?: string;
+  readonly isNumber?: true;
+  /** Set if the ids of all registers differ, and the table is indexed by the id alone. It need not have `register`. */
+  readonly isUnique?: true;
+  /** A column that is 0 in these rows, as the condition of a partial index. */
+  readonly zero?: string;
+}
+
+/** A table whose rows follow from the values of one kind. */
+export interface OwnRows<Value, DB = AnyTables> extends ItemRows {
+  readonly key: readonly [string, ...string[]];
+  rows(value: NonNullable<Value>, register: string, id: string): readonly AnyRow[];
+  /** Those of `rows` that the audit misses. Default: all. */
+  required?(value: NonNullable<Value>, register: string, id: string): readonly AnyRow[];
+  /** Set if a new value removes no rows. */
+  readonly isAddedOnly?: true;
+  /** Whether a row that the value does not have stems from an earlier value. */
+  isEarlier?(on: Sql<DB>, row: AnyRow): Promise<boolean>;
+  /** The column by which the table is searched, if no index has `id`. */
+  readonly foundBy?: string;
+}
+
+export function ownTables<Value, DB>({ tables, indexes = [] }: Item<Value, DB>): OwnRows<Value, DB>[] {
+  return [...tables, ...indexes].filter((table): table is OwnRows<Value, DB> => "rows" in table);
+}
+
+export const idIn = ({ id }: ItemRows, row: AnyRow): string => (id === undefined ? "" : String(row[id]));
+
+const loose = <DB>(on: Sql<DB>): Sql<AnyTables> => on as unknown as Sql<AnyTables>;
+
+/** For each statement that these ids take, its condition. */
+function conditionsOf({ dialect }: Sql<AnyTables>, of: ItemRows, register: string, ids: readonly unknown[]) {
+  const own = of.isUnique ? [] : [sql`${sql.ref("register")} = ${register}`];
+  if (of.zero !== undefined) own.push(sql`${sql.ref(of.zero)} = 0`);
+  return inPieces(dialect, of.isNumber ? ids.map(Number) : ids).map((some) => {
+    const all = of.id === undefined ? own : [...own, sql`${sql.ref(of.id)} in (${sql.join(some)})`];
+    return sql<boolean>`${sql.join(all, sql` and `)}`;
+  });
+}
+
+/** The rows with these ids, as they are stored. */
+export async function findByIds<DB>(
+  on: Sql<DB>,
+  of: ItemRows,
+  register: string,
+  ids: readonly unknown[],
+): Promise<AnyRow[]> {
+  const all = loose(on).db.selectFrom(of.table).selectAll();
+  const pages = conditionsOf(loose(on), of, register, ids).map((condition) => all.where(condition).execute());
+  return (await Promise.all(pages)).flat().filter((row) => (row["register"] ?? register) === register);
+}
+
+/** The stored values by id. Nothing is checked yet. */
+export async function readItems<Value, DB>(
+  on: Sql<DB>,
+  schema: Schema,
+  item: Item<Value, DB>,
+  register: string,
+  ids: readonly string[],
+): Promise<Map<string, Value>> {
+  const values = new Map<string, Value>();
+  if (ids.length === 0) return values;
+  if (item.read !== undefined) return item.read(on, register, ids);
+  const groups: Map<string, AnyRow[]>[] = [];
+  for (const of of item.tables) {
+    const rows = withOwnNames({ schema, table: of.table }, await findByIds(on, of, register, ids));
+    groups.push(Map.groupBy(rows, (row) => idIn(of, row)));
+  }
+  for (const id of ids) {
+    const value = item.parse?.(groups[0]?.get(id) ?? [], groups[1]?.get(id) ?? []);
+    if (value !== undefined) values.set(id, value);
+  }
+  return values;
+}
+
+/**
+ * Replaces the items' rows, within a transaction, with the same few statements for any number of items.
+ * @param values by id; undefined for an item that has ended
+ * @param isNew whether an item can have no rows yet
+ */
+export async function writeItems<Value, DB>(
+  on: Sql<DB>,
+  item: Item<Value, DB>,
+  register: string,
+  values: ReadonlyMap<string, Value>,
+  isNew: (value: Value) => boolean = () => false,
+): Promise<void> {
+  for (const of of ownTables(item)) {
+    const isOneRow = of.key.every((column) => column === "register" || column === of.id);
+    const [rows, replaced]: [AnyRow[], string[]] = [[], []];
+    for (const [id, value] of values) {
+      const isGone = value === undefined || value === null;
+      if (!isGone) rows.push(...of.rows(value, register, id));
+      if (isGone || !(isOneRow || of.isAddedOnly || isNew(value))) replaced.push(id);
+    }
+    for (const condition of conditionsOf(loose(on), of, register, replaced))
+      await loose(on).db.deleteFrom(of.table).where(condition).execute();
+    const hasOnlyKey = Object.keys(rows[0] ?? {}).length <= of.key.length;
+    await (hasOnlyKey ? addMissingRows : putRows)(loose(on), of.table, of.key, rows);
+  }
+  if (item.afterWrite !== undefined) for (const [id, value] of values) await item.afterWrite(on, id, value);
+}

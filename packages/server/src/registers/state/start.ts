@@ -1,0 +1,76 @@
+/** Start-up of the registers: finishes what a crash interrupted, and lets an upgrade bring them into today's form. */
+import { AttestryError, isAttestryError } from "@attestry/core";
+import type { Logger } from "pino";
+import type { NotaryIssuer } from "../../access/notary-issuer.ts";
+import type { AnyRow } from "../../db/sql/compare.ts";
+import type { IsSealed } from "../../keys/seal.ts";
+import type { OwnState } from "../../log/map/own-state.ts";
+import type { RegisterStore } from "../store.ts";
+import type { RegisterState } from "./open.ts";
+import type { Prover } from "./prover.ts";
+import type { RuleFiles } from "./rule-files.ts";
+
+export interface StartParts {
+  readonly store: RegisterStore;
+  readonly issuer: NotaryIssuer;
+  readonly logger: Logger;
+}
+
+/** All that knows the forms in which earlier versions stored the registers (`app/upgrade/registers/`). */
+export interface RegistersUpgrade {
+  /** Safe to interrupt and to repeat. @throws as `startRegisters` */
+  run(state: RegisterState, parts: StartParts): Promise<void>;
+  /** For the audit, which may come before the upgrade. Changes nothing. */
+  inspect(store: RegisterStore, own: OwnState, rules: RuleFiles): Promise<EarlierForms>;
+}
+
+export interface EarlierForms {
+  /** Whether the log has no facts about the registers yet. */
+  readonly lacksFacts: boolean;
+  readonly isSealed: IsSealed;
+  /** Whether an earlier version wrote the row, and the upgrade will take it over. */
+  has(table: string, row: AnyRow, prover: Prover): Promise<boolean>;
+}
+
+/** @throws USAGE, with the reason, when the notary cannot keep registers; FATAL_CORRUPT, UNAVAILABLE_STORAGE */
+export async function startRegisters(
+  state: RegisterState,
+  parts: StartParts,
+  upgrade?: RegistersUpgrade,
+): Promise<void> {
+  const { store, issuer, logger } = parts;
+  for (const [register, files] of state.ruleFiles)
+    if (files === "damaged") issuer.state.log.mismatches.report({ part: "registers", kind: "rules", register });
+  if (!(await store.rows.hasAny("rules"))) checkRuleFiles(state, store);
+  // A log that currently refuses entries must not keep the notary from starting.
+  await state
+    .transact(async () => {})
+    .catch((error: unknown) => {
+      logger.error({ err: error }, "the registers could not be brought up to date with the log");
+    });
+  await upgrade?.run(state, parts);
+}
+
+/** @throws USAGE if a register's rules are missing or damaged */
+export function checkRuleFiles({ ruleFiles }: RegisterState, { location }: RegisterStore): void {
+  for (const [register, files] of ruleFiles) {
+    if (files !== "damaged") continue;
+    const message = `The log has had a register "${register}" for some time, and its rules are not in ${location}. Restore that from a backup: the log has only its hashes.`;
+    throw new AttestryError("USAGE", message, { data: { register } });
+  }
+}
+
+/**
+ * Detects a database that was replaced by an older copy, which lacks a register's newest application. Reading that
+ * application at start-up raises the alarm before any request is refused.
+ */
+export async function checkNewest({ reader, rules }: RegisterState): Promise<void> {
+  for (const register of rules.registers) {
+    try {
+      const number = await reader.lastNumber(register);
+      if (number > 0) await reader.readApplication(register, number);
+    } catch (error) {
+      if (!isAttestryError(error)) throw error; // the notary still starts, and requests for that data are refused
+    }
+  }
+}
