@@ -26,6 +26,7 @@ export const refusals = {
 /** The application keeps its priority, and is decided again when something changes. */
 export const waits = {
   APPROVALS: "Approvals are missing.",
+  SECOND_OFFICIAL: "A second official must approve, since only one has confirmed the applicant's right.",
   EARLIER: "An earlier application on the same record has priority.",
   RESERVED: "Another party has reserved priority.",
   RESTRICTED: "An entry of the record blocks this step until its holder approves, or an order lifts it.",

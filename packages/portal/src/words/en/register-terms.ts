@@ -293,6 +293,7 @@ export const terms = {
   },
   waits: {
     APPROVALS: "Approvals are missing.",
+    SECOND_OFFICIAL: "A second official must approve, because the same one also recorded the applicant’s right.",
     EARLIER:
       "An earlier application on this record is decided first. Its parties must approve or withdraw it, or a registrar refuse it.",
     RESERVED: "Somebody has reserved the next turn on this record. They must apply, or the reservation expire.",

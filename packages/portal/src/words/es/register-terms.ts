@@ -290,6 +290,7 @@ export const terms: typeof en = {
   },
   waits: {
     APPROVALS: "Faltan aprobaciones.",
+    SECOND_OFFICIAL: "Debe aprobarla un segundo funcionario, porque el mismo anotó también el derecho del solicitante.",
     EARLIER:
       "Antes se decide una solicitud anterior sobre esta inscripción. Sus partes deben aprobarla o retirarla, o un registrador rechazarla.",
     RESERVED:

@@ -6,6 +6,7 @@ import {
   decide,
   decideUnexamined,
   listMissing,
+  type Missing,
   objectionMessage,
   type Party,
   partiesOf as partiesOn,
@@ -15,8 +16,11 @@ import {
   type Rules,
   recordsOf,
   type Step,
+  type WaitReason,
+  waits,
 } from "@attestry/core/register";
 import { readRightsToExamine } from "../audience/damage.ts";
+import { restsOnOneOfficial } from "../audience/granted-alone.ts";
 import { isBackedBy, mayExamine } from "../audience/grants.ts";
 import type { Application } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
@@ -153,6 +157,8 @@ export function createEvaluator(
       const message = `Application ${rival} on the same land is on its way to the ledger, and goes first.`;
       return { decision: "wait", reason: "EARLIER", message, missing: [], until: undefined };
     }
+    if (decision.decision === "register" && (await restsOnOneOfficial({ reader, rules: book }, asked)))
+      return waitingForSecond(asked);
     return isUnsigned(decision) ? (waitingForOthers(asked) ?? decision) : decision;
   };
 
@@ -198,20 +204,36 @@ export function isUnsigned(decision: Decision): boolean {
  * result is undefined.
  */
 function waitingForOthers(asked: Question): Decision | undefined {
-  const { rules, record, step, approvals, now, objections = [] } = asked;
+  const { rules, record, step, approvals } = asked;
   const rule = rules.steps[step.name];
   const concerned = new Set([...Object.values(rules.officials).flat(), ...(record ? partiesOn(record) : [])]);
   const isHeard = approvals.some((one) => concerned.has(one)) || isReportedDeath(asked);
   const outlook = isHeard && rule !== undefined ? preview(asked) : undefined;
   if (rule === undefined || outlook?.decision !== "possible") return undefined;
-  const until = deadline(step.at.time, Math.max(rule.days, rule.notice), rules.holidays);
+  return waitFor(asked, "APPROVALS", outlook.missing, `Still to approve: ${listMissing(outlook.missing, rule)}.`);
+}
+
+/** Decides a step that the rules allow, but that rests on one official alone. */
+function waitingForSecond(asked: Question): Decision {
+  const { rules, step } = asked;
+  const offices = (rules.steps[step.name]?.needs.flat() ?? []).filter((word) => Object.hasOwn(rules.officials, word));
+  return waitFor(asked, "SECOND_OFFICIAL", offices.map((as) => ({ as }))); // biome-ignore format: one line
+}
+
+/** The step waits for these approvals until its time is over. */
+function waitFor(
+  { rules, step, now, objections = [] }: Question,
+  reason: WaitReason,
+  missing: readonly Missing[],
+  message: string = waits[reason],
+): Decision {
+  const { days = 0, notice = 0 } = rules.steps[step.name] ?? {};
+  const until = deadline(step.at.time, Math.max(days, notice), rules.holidays);
   if (now > until)
     return { decision: "refuse", reason: "LAPSED", message: "Nobody has approved it in time. Make it again." };
-  const { missing } = outlook;
   if (objections.length > 0)
     return { decision: "wait", reason: "OBJECTION", message: objectionMessage, missing, until };
-  const message = `Still to approve: ${listMissing(missing, rule)}.`;
-  return { decision: "wait", reason: "APPROVALS", message, missing, until };
+  return { decision: "wait", reason, message, missing, until };
 }
 
 /**

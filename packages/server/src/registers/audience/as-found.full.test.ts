@@ -77,5 +77,27 @@ test("the audience of an application", async (t) => {
     const order = await apply({ about: ["births", "B1", "certify"] }, second);
     assert.equal((await read(clerk, "births", order)).facts, undefined);
     assert.deepEqual((await read(officer, "births", order)).facts, [{ name: "name", value: "Child 1" }]);
+
+    const approve = async ({ sign }: Person) => anybody.approve("births", order.application, await sign(hashOf(order)));
+    const certificateFor = (who: Person) => clientOf(server, who).certificate("births", "B1");
+    assert.equal((await approve(clerk)).state, "waiting");
+    assert.equal((await read(officer, "births", order)).reason, "SECOND_OFFICIAL");
+    for (const who of [clerk, second]) await assert.rejects(certificateFor(who));
+    assert.equal((await approve(officer)).state, "registered");
+    await certificateFor(second);
+  });
+
+  await t.test("nor does an officer who declares a hospital's birth for a second key, and registers it", async () => {
+    const [second, set] = [person(), { name: "Ida Roe", "date-of-birth": "2020-03-04" }];
+    await apply({ about: ["births", "B8", "notify"], change: [opening], set }, hospital);
+    const change: Change[] = [{ verb: "add", kind: "entitled", party: second.party }];
+    assert.equal((await apply({ about: ["births", "B8", "declare"], change }, second, officer)).state, "registered");
+    assert.equal((await apply({ about: ["births", "B8", "register"] }, second, officer)).state, "registered");
+    const order = await apply({ about: ["births", "B8", "certify"] }, second, officer);
+    assert.equal((await read(officer, "births", order)).reason, "SECOND_OFFICIAL");
+    assert.equal(
+      (await anybody.approve("births", order.application, await clerk.sign(hashOf(order)))).state,
+      "registered",
+    );
   });
 });

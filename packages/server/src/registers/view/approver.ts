@@ -7,7 +7,6 @@ import {
   isGranted,
   type Party,
   partiesIn,
-  partyOf,
   type RecordState,
   type Rules,
 } from "@attestry/core/register";
@@ -15,7 +14,8 @@ import { signersOf } from "../applications/approvals.ts";
 import type { DocumentAccess } from "../applications/documents.ts";
 import type { WarningCode } from "../applications/warnings.ts";
 import { readRights } from "../audience/damage.ts";
-import { isBackedBy, isExaminer, isOfficial, isRecordParty, ownGrants } from "../audience/grants.ts";
+import { entriesByOthers } from "../audience/granted-alone.ts";
+import { isBackedBy, isExaminer, isRecordParty, ownGrants } from "../audience/grants.ts";
 import type { Viewer } from "../audience/viewer.ts";
 import { certifiedFields } from "../extracts/certificates.ts";
 import { isName } from "../fields/words.ts";
@@ -135,31 +135,12 @@ export async function showBirth(
   const record = await context.reader.readRecord(step.register, step.record);
   const others = signersOf(approvals).filter((party) => !viewer.parties.includes(party));
   if (record === undefined) return undefined;
-  const entries = await entriesByOthers(context, rules, viewer, record);
+  const entries = await entriesByOthers(context, rules, viewer.parties, record);
   if (!isBackedBy(rules, others, step, [{ ...record, entries }])) return undefined;
   const { fields } = await describeRecord(context, record, certifiedFields);
   const facts = fields.flatMap(({ name, value }) => (value === undefined ? [] : { name, value }));
   const names = Array.from(await openGivenNames(context, record, []), ([party, name]) => ({ party, name }));
   return { facts, ...(names.length > 0 && { names }) };
-}
-
-/**
- * The record's entries, without those that were added later with no other official's approval. The viewer may hold
- * their keys too.
- */
-async function entriesByOthers(
-  { reader }: ReadContext,
-  rules: Rules,
-  viewer: Viewer,
-  { register, number, entries }: RecordState,
-): Promise<RecordState["entries"]> {
-  const own = (await reader.readSteps(register, number)).filter(({ parsed, registered }) => {
-    const signers = registered.approvals.map(({ key }) => partyOf(key));
-    const others = signers.filter((party) => !viewer.parties.includes(party));
-    const isLater = rules.steps[parsed.name]?.to === undefined;
-    return isLater && !isOfficial(rules, { parties: others });
-  });
-  return entries.filter(({ id }) => !own.some((step) => id.startsWith(`${step.number}.`)));
 }
 
 /** Adds the names that a title's parties know anyway: their own, and for an owner the lenders' names. */
