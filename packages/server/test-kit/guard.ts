@@ -19,7 +19,7 @@ import { type Issuer, randomDigest } from "./notary.ts";
 
 export const changedOwner: Finding = { reason: "append-only", table: "deeds", columns: ["owner"], rows: 1 };
 
-export interface InventedScan extends Partial<Pick<ScanReport, "alarms" | "notices" | "every">> {
+export interface InventedScan extends Partial<Pick<ScanReport, "alarms" | "notices" | "every" | "age" | "tables">> {
   readonly changed?: number;
   /** The hashes of the tables' descriptions. */
   readonly described?: readonly string[];

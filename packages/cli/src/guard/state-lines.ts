@@ -21,6 +21,9 @@ export function guardLines(guard: GuardState): string[] {
   const pace = every === undefined ? "no interval, so silence is not noticed" : `scans every ${every} s`;
   return [
     `${name} (${issuer}): ${scanned}; ${pace}; ${openAlarms === 0 ? "no open alarm" : count(openAlarms, "open alarm")}.`,
+    ...(last?.age !== undefined && last.age >= 60
+      ? [`  ! Its rows are as of ${new Date(Date.parse(last.time) - last.age * 1000).toISOString()}.`]
+      : []),
     ...(isOverdue ? ["  ! Its next scan is overdue."] : []),
     ...(unreported > 0 ? [`  ! The notary lacks the reports of ${count(unreported, "scan")}.`] : []),
     ...notices.map((notice) => `  ! ${describeFinding(notice)}`),

@@ -597,6 +597,8 @@ export interface GuardFinding {
   readonly columns: readonly string[];
   /** How many changes of rows it concerns */
   readonly rows: number;
+  /** Names and types from the catalogue, such as policy liens */
+  readonly detail?: string;
   /** For a group of like changes */
   readonly kind?: "added" | "changed" | "removed";
   /** Whether it has few rows, beside many like changes in its table */
@@ -622,6 +624,8 @@ export interface GuardScan {
   /** ISO 8601, by the notary's clock */
   readonly time: string;
   readonly rows: number;
+  /** Seconds by which the source was behind, as an export or a replica may be */
+  readonly age?: number;
   readonly added: number;
   readonly changed: number;
   readonly removed: number;

@@ -59,8 +59,8 @@ export function describeReason(reason: string): string {
 type Described = Omit<Finding, "table"> & { readonly table?: string | null | undefined };
 
 /** One line, such as: table "deeds", 1 row ("owner"): the table may only grow. */
-export function describeFinding({ reason, table, columns, rows, kind, more }: Described): string {
-  const meaning = describeReason(reason).replace(/\p{C}/gu, " ");
+export function describeFinding({ reason, table, columns, rows, kind, more, detail }: Described): string {
+  const meaning = `${detail === undefined ? "" : `${detail}: `}${describeReason(reason)}`.replace(/\p{C}/gu, " ");
   const what = kind === undefined || kind === "changed" ? "" : ` ${kind}`;
   const counted = rows === 0 ? "" : `, ${rows.toLocaleString("en-US")} ${rows === 1 ? "row" : "rows"}${what}`;
   if (more !== undefined) return `${more} more findings${counted}: ${meaning}`;

@@ -180,14 +180,16 @@ test("the mail begins with what stands out, and no number of groups or tables pu
   const server = await startTestServer(t, { data, noticeTimes: { gather: 1, quiet: 1, retry: 5 } });
   const tables = Array.from({ length: 150 }, (_, at) => `table ${at}`);
   const alarms = [
-    ...tables.map((table) => ({ reason: "key-changed", table, columns: ["id"], rows: 0 })),
+    ...tables.map((table) => ({ reason: "definition-added", table, columns: [], rows: 0, detail: "policy hide" })),
     ...tables.map((table) => ({ ...changedOwner, table, kind: "changed" as const, rows: 100 })),
     { ...changedOwner, kind: "changed" as const, isOdd: true },
   ];
   const report = await inventGuard("county", server.issuer)(server, { alarms });
   for (const _ of ["once", "again"]) await createNotaryClient({ url: server.url }).reportScans([report]);
   await smtp.mailTo("duty@example.gov", /scan 1: STANDS OUT among many like changes: table "deeds", 1 row/);
+  await smtp.mailTo("duty@example.gov", /table "table 0": policy hide: this definition is new/);
   const [guard] = await createGuardClient({ url: server.url, token: server.token }).list();
+  assert.equal(guard?.alarms[1]?.findings[0]?.detail, "policy hide");
   assert.deepEqual([guard?.openAlarms, guard?.alarms[0]?.findings], [12, alarms.slice(-1)]);
   const findings = guard?.alarms.flatMap((alarm) => alarm.findings) ?? [];
   assert.equal(

@@ -75,8 +75,8 @@ export function deriveGuards(actions: readonly RecordedAction[]): Map<string, Kn
 }
 
 /** Converts a finding to the form in which the API returns it. */
-export function toFinding({ table, ...rest }: Finding): GuardAlarm["findings"][number] {
-  return table === null ? rest : { ...rest, table };
+export function toFinding({ table, detail, ...rest }: Finding): GuardAlarm["findings"][number] {
+  return { ...rest, ...(table !== null && { table }), ...(detail !== undefined && { detail }) };
 }
 
 export function openAlarmsOf({ alarms }: KnownGuard): GuardAlarm[] {

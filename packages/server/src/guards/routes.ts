@@ -30,6 +30,7 @@ const findingSchema = resource("GuardFinding", "Findings of one kind in one tabl
   table: Type.Optional(Type.String({ description: "Absent if it concerns the whole guard" })),
   columns: Type.Array(Type.String()),
   rows: { ...count, description: "How many changes of rows it concerns" },
+  detail: Type.Optional(Type.String({ description: "Names and types from the catalogue, such as policy liens" })),
   kind: Type.Optional(Type.Enum(["added", "changed", "removed"], { description: "For a group of like changes" })),
   isOdd: Type.Optional(Type.Boolean({ description: "Whether it has few rows, beside many like changes in its table" })),
   more: Type.Optional({ ...count, description: "If it sums up findings that a limit left out: how many" }),
@@ -48,6 +49,10 @@ const alarmSchema = resource(
 );
 const scanSchema = resource("GuardScan", "A reported scan. A first scan counts no row as added", {
   ...{ number: count, kind: Type.Enum(["scan", "stream"]), entry, time, rows: count },
+  age: Type.Optional({
+    ...count,
+    description: "Seconds by which the source was behind, as an export or a replica may be",
+  }),
   ...changes,
 });
 const daySchema = resource("GuardDay", "The changes that one day's scans found", {

@@ -22,7 +22,8 @@ export function splitFindings(findings: readonly Finding[]): Finding[][][] {
   );
 }
 
-const tierOfFinding = (one: Omit<Finding, "table">): number => (one.kind === undefined ? 1 : tierOf(one));
+const tierOfFinding = (one: Pick<Finding, "kind" | "rows" | "isOdd">): number =>
+  one.kind === undefined ? 1 : tierOf(one);
 
 /** Which of the three lists of `splitFindings` an alarm is from. */
 export function tierOfAlarm({ findings: [first] }: GuardAlarm): number {
@@ -30,5 +31,9 @@ export function tierOfAlarm({ findings: [first] }: GuardAlarm): number {
 }
 
 function limit(findings: readonly Finding[]): Finding[] {
-  return limitFindings(findings, mostFindings).map((one) => ({ ...one, columns: one.columns.slice(0, mostFindings) }));
+  return limitFindings(findings, mostFindings).map((one) => ({
+    ...one,
+    columns: one.columns.slice(0, mostFindings),
+    ...(one.detail && { detail: one.detail.slice(0, 500).toWellFormed() }),
+  }));
 }

@@ -8,7 +8,7 @@ import { encodeHex } from "@attestry/core";
 import type { GuardDay, GuardScan, GuardState } from "@attestry/core/client";
 import { fallbackIf, isRefusal } from "@attestry/core/internal/fallback";
 import { v } from "@attestry/core/internal/schema";
-import type { RowCounts, Scan, ScanReport } from "@attestry/core/row";
+import { limitFindings, type RowCounts, rankFindings, type Scan, type ScanReport } from "@attestry/core/row";
 import type { Logger } from "pino";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
 import type { FoundEntry } from "../log/search.ts";
@@ -36,7 +36,7 @@ export interface Summary extends Pick<GuardState, "tables" | "notices" | "scans"
   readonly scannedAt: number;
 }
 
-const [mostScans, mostDays] = [100, 90];
+const [mostScans, mostDays, mostNotices] = [100, 90, 20];
 
 /**
  * Returns the summary with one more report added.
@@ -56,7 +56,15 @@ export function addReport(
   };
   const time = isoTime(entry.registeredAt);
   const { number, kind } = scan;
-  const newest: GuardScan = { number, kind, entry: entry.index, time, rows: total("rows"), ...changes };
+  const newest: GuardScan = {
+    number,
+    kind,
+    entry: entry.index,
+    time,
+    rows: total("rows"),
+    ...changes,
+    ...(report.age && { age: report.age }),
+  };
   const day = time.slice(0, 10);
   const days = before?.days ?? [];
   const today = days.find((one) => one.day === day);
@@ -68,7 +76,7 @@ export function addReport(
     every: report.every ?? every,
     scannedAt: kind === "scan" || before === undefined ? entry.registeredAt : before.scannedAt,
     tables: report.tables.map(({ name, rows }) => ({ name, rows })),
-    notices: report.notices.map(toFinding),
+    notices: limitFindings(rankFindings(report.notices), mostNotices).map(toFinding),
     scans: [...(before?.scans ?? []), newest].slice(-mostScans),
     days: [...days.filter((one) => one !== today), summed].slice(-mostDays),
   };

@@ -104,7 +104,7 @@ export function Findings({ words, findings }: { words: GuardWords; findings: rea
   const reasons = new Map(Object.entries(words.reasons));
   return (
     <>
-      {findings.map(({ reason, table, columns, rows, kind, more }, at) => (
+      {findings.map(({ reason, table, columns, rows, kind, more, detail }, at) => (
         <p key={String(at)}>
           <strong>{reasons.get(reason) ?? reason}</strong>{" "}
           {more !== undefined && words.alarm.further(number(more), words.rows(number(rows)))}
@@ -117,9 +117,10 @@ export function Findings({ words, findings }: { words: GuardWords; findings: rea
           )}
           {columns.length > 0 && (
             <>
-              {words.alarm.columns} <bdi>{columns.join(", ")}</bdi>.
+              {words.alarm.columns} <bdi>{columns.join(", ")}</bdi>.{" "}
             </>
           )}
+          {detail !== undefined && <bdi>({detail})</bdi>}
         </p>
       ))}
     </>

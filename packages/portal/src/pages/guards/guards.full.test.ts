@@ -74,13 +74,16 @@ test("a registrar acknowledges a batch, and the change that stands out of it sta
     { ...group, columns: ["updated"], rows: 16_044 },
     { ...group, isOdd: true },
   ];
-  const report = await inventGuard("county", server.issuer)(server, { alarms });
+  const tables = [..."abcdef"].map((name) => ({ name, rows: 10, added: 0, changed: 0, removed: 0 }));
+  const notices = [{ reason: "definition-added", table: "deeds", columns: [], rows: 0, detail: "policy <b>hide</b>" }];
+  const report = await inventGuard("county", server.issuer)(server, { alarms, notices, tables, age: 86_400 });
   await createNotaryClient({ url: server.url }).reportScans([report]);
   const page = await openPage(t, `${server.url}/guards`, await sessionOf(server, "Ruth Chen", "registrar"));
   assert.ok(page);
   await page.getByLabel("Reason").fill("The nightly job");
   const open = page.locator('.alarm[data-open="true"] h3');
   assert.match((await open.allInnerTexts()).join(), /stands out.*16,044 like changes$/);
+  assert.match(await page.locator(".guard").innerText(), /rows are as of.*6 tables, 60 rows.*policy <b>hide<\/b>/s);
   await look(page, "guards-batch");
   await page.getByRole("button", { name: "Acknowledge" }).click();
   await page.getByText("1 open alarm").waitFor();

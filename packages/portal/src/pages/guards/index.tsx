@@ -95,10 +95,17 @@ function formatInterval(seconds: number, language: string): string {
   return new Intl.NumberFormat(language, { style: "unit", unit, unitDisplay: "long" }).format(seconds / length);
 }
 
+const mostTables = 5;
+
 function Facts({ words, guard: { scans, every, tables, issuer } }: GuardProps): VNode {
   const { language } = useShell();
   const number = useNumber();
   const last = scans.at(-1);
+  const lineOf = ({ name, rows }: GuardState["tables"][number]): VNode => (
+    <>
+      <bdi>{name}</bdi>: {words.rows(number(rows))}
+    </>
+  );
   return (
     <dl class="guard__facts">
       <div>
@@ -112,6 +119,11 @@ function Facts({ words, guard: { scans, every, tables, issuer } }: GuardProps): 
             </>
           )}
         </dd>
+        {last?.age !== undefined && last.age >= 60 && (
+          <dd>
+            {words.facts.asOf} <Time at={new Date(Date.parse(last.time) - last.age * 1000).toISOString()} />
+          </dd>
+        )}
       </div>
       <div>
         <dt>{words.facts.pace}</dt>
@@ -120,11 +132,18 @@ function Facts({ words, guard: { scans, every, tables, issuer } }: GuardProps): 
       <div>
         <dt>{words.facts.tables}</dt>
         {tables.length === 0 && <dd>{words.facts.noScan}</dd>}
-        {tables.map(({ name, rows }) => (
-          <dd key={name}>
-            <bdi>{name}</bdi>: {words.rows(number(rows))}
+        {tables.length > mostTables ? (
+          <dd>
+            <details>
+              <summary>{words.facts.manyTables(number(tables.length), words.rows(number(last?.rows ?? 0)))}</summary>
+              {tables.map((table) => (
+                <div key={table.name}>{lineOf(table)}</div>
+              ))}
+            </details>
           </dd>
-        ))}
+        ) : (
+          tables.map((table) => <dd key={table.name}>{lineOf(table)}</dd>)
+        )}
       </div>
       <div>
         <dt>{words.facts.signer}</dt>

@@ -31,6 +31,8 @@ export const words = {
     pace: "Scans every",
     noPace: "No interval is set, so nobody is told if it stops.",
     tables: "Tables",
+    manyTables: (tables: string, rows: string): string => `${tables} tables, ${rows}`,
+    asOf: "Its rows are as of",
     signer: "Signed by",
   },
   scan: (number: string): string => `Scan ${number}`,

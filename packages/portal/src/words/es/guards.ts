@@ -33,6 +33,8 @@ export const words: typeof en = {
     pace: "Revisa cada",
     noPace: "No tiene intervalo, así que nadie recibe aviso si se detiene.",
     tables: "Tablas",
+    manyTables: (tables, rows) => `${tables} tablas, ${rows}`,
+    asOf: "Sus filas son del",
     signer: "Firmado por",
   },
   scan: (number) => `Revisión ${number}`,
