@@ -4,6 +4,7 @@ export { type Guard, openGuard, scanGuard } from "./guard.ts";
 export { type Issuer, loggedScan } from "./log.ts";
 export { eraseRow, proveRow } from "./prove.ts";
 export { runGuard } from "./service.ts";
+export type { MysqlSession } from "./sources/mysql/session.ts";
 export type { Drivers } from "./sources/open.ts";
 export type { PostgresConnection } from "./sources/postgres-session.ts";
 export type { SqlServerSession } from "./sources/sql-server.ts";

@@ -37,7 +37,7 @@ export function configureAdd(guard: Command): void {
     .argument("<name>", "the guard's name; it is public in the log")
     .requiredOption(
       "--source <address>",
-      "postgres://USER@HOST/DATABASE, sqlserver://USER@HOST/DATABASE, sqlite:FILE, csv:FILE, csv:FOLDER or xlsx:FILE",
+      "postgres://USER@HOST/DATABASE, the same with mysql://, mariadb:// or sqlserver://, sqlite:FILE, access:FILE, csv:FILE, csv:FOLDER or xlsx:FILE",
     )
     .requiredOption("--table <name>", "a table, or SCHEMA.TABLE; may be repeated", repeated)
     .option(
@@ -50,7 +50,10 @@ export function configureAdd(guard: Command): void {
       "TABLE:COLUMN identifies a row, in place of the primary key; may be repeated",
       repeated,
     )
-    .option("--password-file <file>", "file with the database's password (or set PGPASSWORD or SQLCMDPASSWORD)")
+    .option(
+      "--password-file <file>",
+      "file with the database's password (or set PGPASSWORD, MYSQL_PWD or SQLCMDPASSWORD)",
+    )
     .option("--encoding <name>", "of a CSV file that is not Unicode, such as windows-1252")
     .option("--stream <publication>", "PostgreSQL: follow this publication's changes between scans")
     .option("--vouch", "raise an alarm for each change that the application did not vouch for; prints its token")

@@ -1,6 +1,8 @@
 /** The contract of sources, for those whose libraries the command brings. */
+import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { test } from "node:test";
 import { temporaryFolder } from "../../../files/test-kit/folder.ts";
 import { openSnapshot } from "../../../guard/src/sources/open.ts";
 import { snapshotContract } from "../../../guard/test-kit/snapshot-contract.ts";
@@ -28,4 +30,14 @@ snapshotContract("CSV", { hasKeys: false, hasIds: false }, async (t) => {
   writeFileSync(join(folder, "deeds.csv"), `book,page,owner,price\n1,1,Núñez ✓,5\n1,2,"a'b""c",5\n2,1,,7\n`);
   writeFileSync(join(folder, "notes.csv"), "line\na\na\n");
   return { open: (choose) => openSnapshot({ source: `csv:${folder}`, tables: [] }, choose, drivers, folder) };
+});
+
+test("a workbook lists its sheets, and a single CSV file its one table", async (t) => {
+  const file = join(temporaryFolder(t), "taxes.csv");
+  writeFileSync(file, "account\n1\n");
+  const workbook = join(import.meta.dirname, "../../../intake/samples/owners.xlsx");
+  for (const [source, names] of Object.entries({ [`xlsx:${workbook}`]: "About,Owners", [`csv:${file}`]: "taxes" })) {
+    const { tables } = await openSnapshot({ source, tables: [] }, (all) => all, drivers, "");
+    assert.equal(tables.map(({ name, fault }) => fault ?? name).join(), names);
+  }
 });

@@ -45,6 +45,24 @@ export const drivers: Drivers = {
     return (await loadDriver())({ ...settings, timeouts });
   },
 
+  mysql: async (address) => (await import("./mysql.ts")).connectMysql(address, timeouts),
+
+  async access() {
+    const { loadAddOn } = await import("@attestry/server/add-ons");
+    return loadAddOn<{ default: Awaited<ReturnType<Drivers["access"]>> }>("access", "mdb-reader").default;
+  },
+
+  async listSheets(path) {
+    const { openTable } = await import("@attestry/intake");
+    const { openDatabase } = await import("../register/sqlite.ts");
+    const list = async (sheet?: string): Promise<readonly string[]> =>
+      (await openTable(readBytes(path), { wanted: [], isExact: true, openDatabase, sheet })).sheets?.names ?? [];
+    return list().catch((error: unknown) => {
+      if (!isAttestryError(error) || error.data["choice"] !== "sheet") throw error;
+      return list((error.data["names"] as string[])[0]); // the error's list lacks hidden sheets
+    });
+  },
+
   async readExport(path, options) {
     const { openTable } = await import("@attestry/intake");
     const { openDatabase } = await import("../register/sqlite.ts");

@@ -24,14 +24,27 @@ test("rows are read in a snapshot with quoted names; what could block writers or
   const server = { snapshots: "OFF", mayView: "1", policies: [] as string[][], isAway: false, texts: [] as string[] };
   const select =
     "SELECT CONVERT(nvarchar(max), [id]), CONVERT(nvarchar(max), [own]]er]), CONVERT(nvarchar(max), [signed], 126) FROM [dbo].[de]]eds]";
-  const columns = [["id", "int(4,10,0)", "1", "0"], ["own]er", "nvarchar(80,0,0)", "0", "0"], ["signed", "datetime2(8,27,7)", "0", "0"]]; // biome-ignore format: one line
+  const columns = [["id", "int(4,10,0)", "1"], ["own]er", "nvarchar(80,0,0)", "0"], ["signed", "datetime2(8,27,7)", "0"]]; // biome-ignore format: one line
+  const objects = [
+    ["7", "dbo", "de]eds", "U", ""],
+    ["8", "dbo", "inner", "V", "CREATE VIEW [inner] AS SELECT * FROM dbo.[de]]eds]"],
+    ["9", "dbo", "outer", "V", "CREATE VIEW [outer] AS SELECT * FROM [inner]"],
+    ["10", "dbo", "foreign", "V", "CREATE VIEW [foreign] AS SELECT * FROM [taxes] . dbo . bills"],
+  ];
+  const rowsOf = (found: string[][]): Reply => (found.length === 0 ? {} : { rows: found });
   function answer({ text, hangUp }: Asked): Reply | undefined {
     server.texts.push(text);
-    if (text.includes("sys.databases")) return { rows: [[server.snapshots]] };
-    if (text.includes("sys.objects")) return { rows: [["7", "dbo", "de]eds"]] };
+    if (text.includes("sys.databases"))
+      return { rows: text.includes("<>") ? [["taxes"]] : [[server.snapshots, "guid"]] };
+    if (text.includes("sys.columns"))
+      return rowsOf(
+        ["7", "9"].flatMap((id) => columns.map((one, at) => [id, ...one, "0", String(at + 1), "0", "1", "1"])),
+      );
+    if (text.includes("sys.objects")) return { rows: objects };
     if (text.includes("HAS_PERMS_BY_NAME")) return { rows: [[server.mayView]] };
-    if (text.includes("sys.security_predicates")) return server.policies.length === 0 ? {} : { rows: server.policies };
-    if (text.includes("sys.columns")) return { rows: columns };
+    if (text.includes("sys.security_predicates")) return rowsOf(server.policies);
+    if (/sys\.(triggers|foreign_keys)/.test(text)) return {};
+    if (text.includes("COUNT_BIG")) return { rows: [["1200"]] };
     if (/^set /i.test(text)) return {};
     if (server.isAway) return void hangUp();
     if (text === `${select} WHERE [id] = @1`) return { rows: rows.slice(5, 6) };
@@ -54,7 +67,11 @@ test("rows are read in a snapshot with quoted names; what could block writers or
   rows[1100] = ["1100", "thief", null];
   server.isAway = true;
   await guard.fails(3, /connection to SQL Server failed or was lost/, "scan");
-  Object.assign(server, { isAway: false, policies: [["regions"]] });
+  Object.assign(server, { isAway: false, policies: [["7", "regions", "0", "1", "0", "([dbo].[mine]([id]))"]] });
+  const view = (name: string): string[] => [...source, "--table", name, "--row-key", `${name}:id`];
+  const views = guardOf("views", home, notaryArgs);
+  await views.fails(2, /view dbo.outer shows dbo.de]eds, which has row security \(regions\)/, "add", ...view("outer"));
+  await views.fails(2, /reads the database taxes/, "add", ...view("foreign"));
   await guard.fails(2, /has row security \(regions\)/, "scan");
   server.policies = [];
   const { rows: count, said } = await guard.scan();

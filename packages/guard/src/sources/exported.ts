@@ -1,6 +1,6 @@
 /** Exported tables as a source: a CSV file, a folder with TABLE.csv for each table, or a workbook with a sheet for each. */
 import { readdirSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { join, parse } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { type Settings, usage } from "../settings.ts";
 import { type Choose, faultyTable, type Row, type Snapshot, type Table, unreadable } from "./source.ts";
@@ -10,45 +10,64 @@ export interface ExportedTable {
   readonly rows: readonly { readonly cells: readonly string[] }[];
 }
 
-/**
- * Reads one exported table.
- * @param wanted column names that the header row is expected to have
- * @throws USAGE, USAGE_FILE
- */
-export type ReadExport = (
+export interface ExportReader {
+  /** Reads one exported table. `wanted` has names that its header row is expected to have. @throws USAGE, USAGE_FILE */
+  readExport(
+    path: string,
+    options: {
+      readonly sheet?: string;
+      readonly wanted: readonly string[];
+      readonly encoding: string | undefined;
+      readonly isOnlyTable: boolean;
+    },
+  ): Promise<ExportedTable>;
+  /** The names of a workbook's sheets that are not empty. @throws USAGE_FILE */
+  listSheets(path: string): Promise<readonly string[]>;
+}
+
+type ExportSettings = Pick<Settings, "tables" | "encoding"> & { readonly all?: unknown };
+
+/** The file of each table, by the table's name. */
+async function listTables(
+  kind: "csv" | "xlsx",
   path: string,
-  options: {
-    readonly sheet?: string;
-    readonly wanted: readonly string[];
-    readonly encoding: string | undefined;
-    readonly isOnlyTable: boolean;
-  },
-) => Promise<ExportedTable>;
+  { tables, all }: ExportSettings,
+  reader: ExportReader,
+): Promise<Map<string, string>> {
+  const named = tables.map(({ name }) => name);
+  if (kind === "csv" && statSync(path, { throwIfNoEntry: false })?.isDirectory()) {
+    const files = readdirSync(path).filter((file) => /.\.csv$/is.test(file));
+    return new Map(files.sort().map((file) => [file.slice(0, -4), join(path, file)]));
+  }
+  writtenAt(path);
+  if (kind === "csv" && named.length > 1)
+    throw usage("A CSV file has one table. For several, name a folder that has TABLE.csv for each.");
+  // A file's only table may be guarded under any name.
+  if (kind === "csv" || (named.length === 1 && !all)) return new Map([[named[0] ?? parse(path).name, path]]);
+  const asNamed = (sheet: string): string => named.find((name) => name.toLowerCase() === sheet.toLowerCase()) ?? sheet;
+  return new Map((await reader.listSheets(path)).map((sheet) => [asNamed(sheet), path]));
+}
 
 export async function openExported(
   kind: "csv" | "xlsx",
   path: string,
-  { tables: named, encoding }: Pick<Settings, "tables" | "encoding">,
+  settings: ExportSettings,
   choose: Choose,
-  read: ReadExport,
+  reader: ExportReader,
 ): Promise<Snapshot> {
-  const isFolder = kind === "csv" && statSync(path, { throwIfNoEntry: false })?.isDirectory();
-  if (kind === "csv" && !isFolder && named.length > 1)
-    throw usage("A CSV file has one table. For several, name a folder that has TABLE.csv for each.");
-  const names = isFolder
-    ? readdirSync(path).flatMap((file) => /^(.+)\.csv$/s.exec(file)?.[1] ?? [])
-    : named.map(({ name }) => name);
+  const { tables: named, encoding } = settings;
+  const files = await listTables(kind, path, settings, reader);
   const found = new Map<string, Exported>();
   const tables: Table[] = [];
   let time = Date.now();
-  for (const relation of choose(names.sort().map((name) => ({ name, isView: false })))) {
+  for (const relation of choose([...files.keys()].map((name) => ({ name, isView: false })))) {
     const { name } = relation;
-    const file = isFolder ? join(path, `${name}.csv`) : path;
+    const file = files.get(name) as string;
     const written = writtenAt(file);
     const wanted = named.find((table) => table.name === name)?.key ?? [];
-    const options = { ...(kind === "xlsx" && { sheet: name }), wanted, encoding, isOnlyTable: names.length === 1 };
+    const options = { ...(kind === "xlsx" && { sheet: name }), wanted, encoding, isOnlyTable: files.size === 1 };
     try {
-      const exported = rowsOf(name, await read(file, options));
+      const exported = rowsOf(name, await reader.readExport(file, options));
       found.set(name, exported);
       const columns = exported.names.map((column) => ({ name: column, type: "text" }));
       tables.push({ ...relation, key: [], columns, definitions: [] });

@@ -3,7 +3,10 @@ import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { AttestryError, decodeSavedText } from "@attestry/core";
 import { type Settings, usage } from "../settings.ts";
-import { openExported, type ReadExport } from "./exported.ts";
+import { type AccessReader, openAccess } from "./access/access.ts";
+import { type ExportReader, openExported } from "./exported.ts";
+import { openMysql } from "./mysql/mysql.ts";
+import type { MysqlSession } from "./mysql/session.ts";
 import { openPostgres } from "./postgres.ts";
 import type { PostgresConnection } from "./postgres-session.ts";
 import type { Choose, Snapshot } from "./source.ts";
@@ -11,15 +14,18 @@ import { openSqlServer, type SqlServerSession } from "./sql-server.ts";
 import { openSqlite } from "./sqlite.ts";
 
 /** The address that a driver receives may contain a password, which must not appear in the driver's errors. */
-export interface Drivers {
+export interface Drivers extends ExportReader {
   postgres(address: string): Promise<PostgresConnection>;
   sqlServer(address: string): Promise<SqlServerSession>;
-  readonly readExport: ReadExport;
+  mysql(address: string): Promise<MysqlSession>;
+  /** Loads the reader of Access files. */
+  access(): Promise<new (file: Buffer) => AccessReader>;
 }
 
 type SourceSettings = Pick<Settings, "source" | "passwordFile" | "encoding" | "tables">;
 
-const file = /^(sqlite|csv|xlsx):(.+)$/s;
+const file = /^(sqlite|access|csv|xlsx):(.+)$/s;
+const mysql = /^(mysql|mariadb):\/\//;
 
 export function isPostgres(source: string): boolean {
   return /^postgres(ql)?:\/\//.test(source);
@@ -32,13 +38,13 @@ export function isPostgres(source: string): boolean {
 export function parseSource(text: string): string {
   const [, kind, path] = file.exec(text) ?? [];
   if (path !== undefined) return `${kind}:${resolve(path)}`;
-  const url = isPostgres(text) || text.startsWith("sqlserver://") ? URL.parse(text) : null;
+  const url = isPostgres(text) || mysql.test(text) || text.startsWith("sqlserver://") ? URL.parse(text) : null;
   if (url === null) {
-    const servers = "postgres://USER@HOST/DATABASE, sqlserver://USER@HOST/DATABASE";
-    throw usage(`--source takes ${servers}, sqlite:FILE, csv:FILE, csv:FOLDER or xlsx:FILE.`);
+    const servers = "postgres://USER@HOST/DATABASE, the same with mysql://, mariadb:// or sqlserver://";
+    throw usage(`--source takes ${servers}, sqlite:FILE, access:FILE, csv:FILE, csv:FOLDER or xlsx:FILE.`);
   }
   if (url.password === "" && !url.searchParams.has("password")) return text;
-  const cure = "Put it into a file and use --password-file, or set PGPASSWORD or SQLCMDPASSWORD.";
+  const cure = "Put it into a file and use --password-file, or set PGPASSWORD, MYSQL_PWD or SQLCMDPASSWORD.";
   throw usage(`--source has a password, which everybody on this machine can see among the arguments. ${cure}`);
 }
 
@@ -52,7 +58,9 @@ export function openSnapshot(
   const { source } = settings;
   const [, kind, path = ""] = file.exec(source) ?? [];
   if (kind === "sqlite") return openSqlite(path, choose, scratch);
-  if (kind === "csv" || kind === "xlsx") return openExported(kind, path, settings, choose, drivers.readExport);
+  if (kind === "csv" || kind === "xlsx") return openExported(kind, path, settings, choose, drivers);
+  if (kind === "access") return openAccess(path, drivers.access, choose);
+  if (mysql.test(source)) return openMysql(async () => drivers.mysql(addressOf(settings)), choose);
   if (isPostgres(source)) return openPostgres(async () => drivers.postgres(addressOf(settings)), choose);
   return openSqlServer(async () => drivers.sqlServer(addressOf(settings)), choose);
 }

@@ -2,7 +2,8 @@
 import { type AttestryError, isAttestryError } from "@attestry/core";
 import type { Column } from "@attestry/core/row";
 import { usage } from "../settings.ts";
-import { type Choose, pathOf, type Relation, type Row, type Snapshot, type Table, unreadable } from "./source.ts";
+import { type Choose, type Row, type Snapshot, type Table, tableFault, unreadable } from "./source.ts";
+import { type Query, readCatalogue } from "./sql-server-catalogue.ts";
 
 /** A session of the driver. Its errors have SQL Server's `number`, and no password. */
 export interface SqlServerSession {
@@ -15,21 +16,20 @@ export interface SqlServerSession {
   close(): void;
 }
 
-type Query = (text: string, ...values: string[]) => Promise<Row[]>;
-
 export async function openSqlServer(connect: () => Promise<SqlServerSession>, choose: Choose): Promise<Snapshot> {
   const session = await connect().catch(fail);
   const query: Query = async (text, ...values) => (await session.run(text, values).catch(fail)).rows as Row[];
   try {
-    const [[state] = []] = await query(
-      "SELECT snapshot_isolation_state_desc FROM sys.databases WHERE name = DB_NAME()",
+    // The broker's id stays through a backup and a failover, as the objects' ids do, and is new in an imported copy.
+    const [[state, broker] = []] = await query(
+      "SELECT snapshot_isolation_state_desc, CONVERT(nvarchar(36), service_broker_guid) FROM sys.databases WHERE name = DB_NAME()",
     );
     if (state !== "ON") {
       const cure = "Its owner allows that once: ALTER DATABASE CURRENT SET ALLOW_SNAPSHOT_ISOLATION ON";
       throw usage(`The database does not allow snapshots, and without one a scan would make writers wait. ${cure}`);
     }
-    const tables: Table[] = [];
-    for (const relation of choose(await list(query))) tables.push(await describe(query, relation));
+    const [catalogue, id] = [await readCatalogue(query), broker ?? undefined];
+    const tables = choose(catalogue.listed, id).map(catalogue.describe);
     const time = Date.now();
     const begin = "SET LOCK_TIMEOUT 5000; SET DEADLOCK_PRIORITY LOW; SET TEXTSIZE 2147483647;";
     await session.batch(`${begin} SET TRANSACTION ISOLATION LEVEL SNAPSHOT; BEGIN TRANSACTION`).catch(fail);
@@ -38,7 +38,8 @@ export async function openSqlServer(connect: () => Promise<SqlServerSession>, ch
     return {
       time,
       tables,
-      definitions: [],
+      id,
+      definitions: catalogue.definitionsAround(tables),
       async *rows(layout, most) {
         try {
           for await (const batch of session.stream(select(layout), Math.min(most, 500))) yield batch as Row[];
@@ -68,67 +69,6 @@ export async function openSqlServer(connect: () => Promise<SqlServerSession>, ch
     session.close();
     throw error;
   }
-}
-
-async function list(query: Query): Promise<Relation[]> {
-  const found = (await query(
-    `SELECT CONVERT(nvarchar(20), object_id), SCHEMA_NAME(schema_id), name, RTRIM(type) FROM sys.objects
-     WHERE type IN ('U', 'V') ORDER BY 2, 3`,
-  )) as [string, string, string, string][];
-  return found.map(([id, schema, name, type]) => ({
-    id,
-    schema,
-    name,
-    isInDefaultSchema: schema === "dbo",
-    isView: type === "V",
-  }));
-}
-
-async function describe(query: Query, relation: Relation): Promise<Table> {
-  const id = relation.id as string;
-  await checkRowSecurity(query, id, pathOf(relation));
-  const listed = (await query(
-    `SELECT c.name, COALESCE(TYPE_NAME(c.system_type_id), TYPE_NAME(c.user_type_id), N'') +
-       CONCAT(N'(', c.max_length, N',', c.precision, N',', c.scale, N')'), CONVERT(nvarchar(20), k.key_ordinal),
-       CONVERT(nvarchar(1), c.is_masked)
-     FROM sys.columns c
-     LEFT JOIN sys.indexes i ON i.object_id = c.object_id AND i.is_primary_key = 1
-     LEFT JOIN sys.index_columns k ON k.object_id = i.object_id AND k.index_id = i.index_id AND k.column_id = c.column_id
-     WHERE c.object_id = @1 ORDER BY c.column_id`,
-    id,
-  )) as [string, string, string | null, string][];
-  if (listed.some((column) => column[3] === "1") && !(await hasPermission(query, "UNMASK")))
-    throw usage(
-      `The table ${pathOf(relation)} has masked columns, whose changes would not show. GRANT UNMASK to the login.`,
-    );
-  const key = listed.filter(([, , at]) => Number(at) > 0).sort((a, b) => Number(a[2]) - Number(b[2]));
-  const columns = listed.map(([column, type]) => ({ name: column, type }));
-  const keyNames = key.map(([column]) => column);
-  return { ...relation, key: keyNames, columns, definitions: [] };
-}
-
-/**
- * Refuses a table with a row security filter, which silently hides rows from any login. Detecting such a filter needs
- * the permission VIEW DEFINITION.
- */
-async function checkRowSecurity(query: Query, id: string, table: string): Promise<void> {
-  if (!(await hasPermission(query, "VIEW DEFINITION")))
-    throw usage("The login cannot tell whether row security hides rows from it. GRANT VIEW DEFINITION to it.");
-  const policies = await query(
-    `SELECT p.name FROM sys.security_predicates f JOIN sys.security_policies p ON p.object_id = f.object_id
-     WHERE f.target_object_id = @1 AND f.predicate_type = 0 AND p.is_enabled = 1`,
-    id,
-  );
-  if (policies.length === 0) return;
-  const cure = "Guard an export or a copy without the policy.";
-  throw usage(
-    `The table ${table} has row security (${policies[0]?.[0]}), which could hide rows from the guard. ${cure}`,
-  );
-}
-
-async function hasPermission(query: Query, permission: string): Promise<boolean> {
-  const text = "SELECT CONVERT(nvarchar(1), HAS_PERMS_BY_NAME(QUOTENAME(DB_NAME()), 'DATABASE', @1))";
-  return (await query(text, permission))[0]?.[0] === "1";
 }
 
 function bracket(name: string): string {
@@ -162,7 +102,9 @@ function fail(cause: unknown): never {
 function translate(cause: Error & { readonly number?: number; readonly code?: string }): AttestryError {
   if (cause.code === "ELOGIN")
     return usage("SQL Server refuses the login. Check the database, the user, and SQLCMDPASSWORD or --password-file.");
-  if (cause.number === 229 || cause.number === 230) return usage(`${cause.message} The login needs SELECT on it.`);
+  if (cause.number === 229 || cause.number === 230) return tableFault(`${cause.message} The login needs SELECT on it.`);
+  // These end a statement, and leave the transaction open: a missing object or column, a broken view, a lock.
+  if ([207, 208, 1222, 4413].includes(cause.number ?? 0)) return tableFault(cause.message, cause);
   if (cause.number !== undefined) return unreadable(cause.message, cause);
   return unreadable(`the connection to SQL Server failed or was lost (${cause.message}).`, cause);
 }

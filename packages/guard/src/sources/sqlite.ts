@@ -6,12 +6,11 @@ import { join } from "node:path";
 import { DatabaseSync, type SQLInputValue } from "node:sqlite";
 import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { batchesOf } from "./rows.ts";
 import {
-  batchLength,
   type Choose,
   type Definition,
   faultyTable,
-  lengthOf,
   type Match,
   quoteName,
   type Relation,
@@ -65,14 +64,7 @@ function readers(db: DatabaseSync): Pick<Snapshot, "rows" | "find" | "count" | "
   }
   return {
     async *rows(layout, most) {
-      let [batch, length]: [Row[], number] = [[], 0];
-      for (const row of select(layout)) {
-        length += lengthOf(row);
-        if (batch.push(row) < most && length < batchLength) continue;
-        yield batch;
-        [batch, length] = [[], 0];
-      }
-      yield batch;
+      yield* batchesOf(select(layout), most);
     },
     async find(layout, key) {
       // SQLite does not convert values for a column without a type, so the key is tried as text, number and bytes.

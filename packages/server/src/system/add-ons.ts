@@ -5,7 +5,17 @@
 import { createRequire } from "node:module";
 import { AttestryError } from "@attestry/core";
 
-export type AddOnName = "aws" | "azure" | "fabric" | "fonts" | "hsm" | "mqtt" | "postgres" | "windows";
+export type AddOnName =
+  | "access"
+  | "aws"
+  | "azure"
+  | "fabric"
+  | "fonts"
+  | "hsm"
+  | "mqtt"
+  | "mysql"
+  | "postgres"
+  | "windows";
 
 export interface AddOn {
   /** The folder with its manifest and lock file, and its `node_modules` once it is installed. */
@@ -14,6 +24,7 @@ export interface AddOn {
 }
 
 export const addOns: Readonly<Record<AddOnName, AddOn>> = {
+  access: { folder: new URL("../../add-ons/access/", import.meta.url), about: "Access files, for attestry guard" },
   aws: { folder: new URL("../../add-ons/aws/", import.meta.url), about: "roles of ECS, EKS and EC2, for S3" },
   azure: { folder: new URL("../../../azure/sdk/", import.meta.url), about: "Azure's storage and keys; SQL Server" },
   fabric: {
@@ -29,6 +40,7 @@ export const addOns: Readonly<Record<AddOnName, AddOn>> = {
     about: "hardware modules (PKCS#11); needs a C++ compiler",
   },
   mqtt: { folder: new URL("../../add-ons/mqtt/", import.meta.url), about: "MQTT topics, for attestry record" },
+  mysql: { folder: new URL("../../add-ons/mysql/", import.meta.url), about: "MySQL and MariaDB, for attestry guard" },
   postgres: { folder: new URL("../../add-ons/postgres/", import.meta.url), about: "PostgreSQL" },
   windows: {
     folder: new URL("../../add-ons/windows/", import.meta.url),

@@ -1,0 +1,147 @@
+/** An Access file (.mdb, .accdb) as a source. It is read into memory, without a lock. */
+import { readFile } from "node:fs/promises";
+import { setTimeout as sleep } from "node:timers/promises";
+import { AttestryError } from "@attestry/core";
+import { usage } from "../../settings.ts";
+import { batchesOf, countMatches } from "../rows.ts";
+import {
+  type Choose,
+  type Definition,
+  faultyTable,
+  type Relation,
+  type Row,
+  type Snapshot,
+  type Table,
+  tableFault,
+  unreadable,
+} from "../source.ts";
+import { isAccessFile, isEncrypted, markDeadRows, prepareTable } from "./pages.ts";
+import { type AccessType, accessTypes, comparable, readAs } from "./values.ts";
+
+/** What is used of mdb-reader. It reads from the bytes that it was given, whenever it is asked. */
+export interface AccessReader {
+  getTable(name: string): {
+    getColumns(): { name: string; size: number; precision?: number; scale?: number }[];
+    getData(options?: { columns: readonly string[] }): Record<string, unknown>[];
+  };
+}
+
+type Reader = new (file: Buffer) => AccessReader;
+
+/** A row of MSysObjects. */
+type Entry = { readonly Id: number; readonly Name: string; readonly Type: number; readonly Flags: number };
+
+const [local, linkedByOdbc, query, linked] = [1, 4, 5, 6];
+const systemFlags = 0x80000002;
+const repair = "If the file is damaged, use Compact and Repair in Access.";
+
+export async function openAccess(path: string, load: () => Promise<Reader>, choose: Choose): Promise<Snapshot> {
+  const [time, file] = [Date.now(), await readAtRest(path)];
+  const { reader, entries, definitions } = readCatalogue(path, file, await load());
+  const stored = new Map(entries.filter(isTable).map((entry) => [entry.Name, entry]));
+  const types = new Map<string, Map<string, AccessType | undefined>>();
+
+  function describe(relation: Relation): Table {
+    const { name } = relation;
+    if (relation.isView)
+      return faultyTable(relation, tableFault(`${name} is a link. Guard the source that it links to.`));
+    try {
+      const table = prepareTable(file, (stored.get(name) as Entry).Id & 0xffffff, readAs);
+      const listed = reader.getTable(name).getColumns();
+      const known = table.types.map((code) => accessTypes[code]);
+      types.set(name, new Map(listed.map((column, at) => [column.name, known[at]])));
+      const columns = listed.map(({ name: column, size, precision, scale }, at) => {
+        const type = known[at]?.name ?? "attachment or list";
+        const sizes = type === "decimal" ? `(${precision},${scale})` : type === "text" ? `(${size})` : "";
+        return { name: column, type: type + sizes, isWithheld: known[at] === undefined };
+      });
+      return { ...relation, key: table.key.map((at) => columns[at]?.name as string), columns, definitions: [] };
+    } catch (cause) {
+      return faultyTable(relation, tableFault(`The table ${name} cannot be read. ${repair}`, cause));
+    }
+  }
+
+  function rowsOf({ name }: Table, columns: readonly string[]): Row[] {
+    try {
+      const texts = columns.map((column) => types.get(name)?.get(column)?.text ?? String);
+      // All columns are asked for, since the library counts them to find those that an older row lacks.
+      const rows = reader.getTable(name).getData();
+      return rows.map((row) =>
+        columns.map((one, at) => (row[one] === null ? null : (texts[at]?.(row[one] as never) ?? null))),
+      );
+    } catch (cause) {
+      throw tableFault(`The table ${name} cannot be read. ${repair}`, cause);
+    }
+  }
+
+  const all = (table: Table): Row[] =>
+    rowsOf(
+      table,
+      table.columns.map(({ name }) => name),
+    );
+  const listed = [...stored.values()].map(({ Name, Type }) => ({ name: Name, isView: Type !== local }));
+  return {
+    time,
+    tables: choose(listed).map(describe),
+    definitions,
+    async *rows(table, most) {
+      yield* batchesOf(all(table), most);
+    },
+    find: async (table) => all(table),
+    count: async (table, column) => rowsOf(table, column ? [column] : []).filter(([text]) => text !== null).length,
+    async match(table, column, value) {
+      const type = types.get(table.name)?.get(column) as AccessType;
+      const wanted = comparable(type, value);
+      if (wanted === undefined) throw usage(`"${value}" is no value of ${table.name}.${column}, a ${type.name}.`);
+      return countMatches(
+        rowsOf(table, [column]).filter(([text]) => text != null && comparable(type, text) === wanted),
+      );
+    },
+    close: async () => {},
+  };
+}
+
+function isTable({ Type, Flags }: Entry): boolean {
+  return [local, linked, linkedByOdbc].includes(Type) && (Flags & systemFlags) === 0;
+}
+
+/** The file's objects, and its saved queries, which are its views. Those with `~` belong to a form. */
+function readCatalogue(
+  path: string,
+  file: Buffer,
+  Library: Reader,
+): { reader: AccessReader; entries: Entry[]; definitions: Definition[] } {
+  if (!isAccessFile(file)) throw new AttestryError("USAGE_FILE", `${path} is not an Access database.`);
+  if (isEncrypted(file)) throw new AttestryError("USAGE_FILE", `${path} is encrypted. Guard an export of its tables.`);
+  try {
+    markDeadRows(file);
+    const reader = new Library(file);
+    const entries = reader.getTable("MSysObjects").getData({ columns: ["Id", "Name", "Type", "Flags"] }) as Entry[];
+    const parts = Map.groupBy(reader.getTable("MSysQueries").getData(), (part) => part["ObjectId"]);
+    const definitions = entries
+      .filter(({ Type, Name }) => Type === query && !Name.startsWith("~"))
+      .map(({ Id, Name }): Definition => {
+        // The object's id and the order of its rows change when the file is compacted.
+        const lines = (parts.get(Id) ?? []).map(({ ObjectId: _, ...part }) => JSON.stringify(part));
+        return { kind: "view", name: Name, text: lines.sort().join("\n") };
+      });
+    return { reader, entries, definitions };
+  } catch (cause) {
+    throw unreadable(`the catalogue of ${path} cannot be read. ${repair}`, cause);
+  }
+}
+
+/** The file's bytes, once two readings agree. On a network's share, a file's time does not show each write. */
+async function readAtRest(path: string): Promise<Buffer> {
+  const read = (): Promise<Buffer> =>
+    readFile(path).catch((cause: NodeJS.ErrnoException) => {
+      throw new AttestryError("USAGE_FILE", `${path} cannot be read (${cause.code}).`, { cause });
+    });
+  for (let attempt = 0, before = await read(); attempt < 20; attempt++) {
+    await sleep(100);
+    const file = await read();
+    if (file.equals(before)) return file;
+    before = file;
+  }
+  throw unreadable(`${path} is being written all the time. Scan at a quieter time.`);
+}

@@ -1,0 +1,83 @@
+/** The types of Access, and the text of their values. */
+
+export interface AccessType {
+  readonly name: string;
+  /** The type as which the library reads it, if its own reader loses something or changes the file's bytes. */
+  readonly readAs?: number;
+  readonly text?: (value: never) => string;
+  /** How Access compares it, if not by its text. */
+  readonly kind?: "number" | "boolean" | "time" | "text";
+}
+
+const [double, binary, bigInteger] = [7, 9, 19];
+const day = 86_400_000;
+const hex = (bytes: Buffer): string => `\\x${bytes.toString("hex")}`;
+const timeText = (time: number): string => new Date(time).toISOString().replace("T", " ").slice(0, -1);
+
+/** Ten-thousandths. */
+function currency(value: bigint): string {
+  const digits = String(value < 0n ? -value : value).padStart(5, "0");
+  return `${value < 0n ? "-" : ""}${digits.slice(0, -4)}.${digits.slice(-4)}`;
+}
+
+/** Days since 30 December 1899. Before that day, too, the fraction counts forward from midnight. */
+function dateTime(days: number): string {
+  const time = Date.UTC(1899, 11, 30) + Math.trunc(days) * day + Math.round(Math.abs(days % 1) * day);
+  return Math.abs(time) <= 8e15 ? timeText(time).replace(/\.000$/, "") : String(days);
+}
+
+/** Digits: days since the year 1, and seconds with seven decimals. */
+function extendedDateTime(bytes: Buffer): string {
+  const [, days, seconds, fraction] = /^0{12}(\d{7}):0{7}(\d{5})(\d{7}):/.exec(bytes.toString("latin1")) ?? [];
+  if (fraction === undefined) return hex(bytes);
+  const time = Date.parse("0001-01-01T00:00Z") + Number(days) * day + Number(seconds) * 1000;
+  return `${timeText(time).slice(0, -3)}${fraction}`;
+}
+
+function guid(bytes: Buffer): string {
+  const part = (from: number, to: number): Buffer => Buffer.from(bytes.subarray(from, to));
+  const parts = [part(0, 4).reverse(), part(4, 6).reverse(), part(6, 8).reverse(), part(8, 10), part(10, 16)];
+  return parts.map((one) => one.toString("hex")).join("-");
+}
+
+const text = (value: string): string => (value.isWellFormed() ? value : hex(Buffer.from(value, "utf16le")));
+
+/** By their codes. Attachments and lists of values (18) are in hidden tables, and are not read. */
+export const accessTypes: Readonly<Record<number, AccessType>> = {
+  0: { name: "calculated", readAs: binary, text: hex },
+  1: { name: "yes/no", kind: "boolean" },
+  2: { name: "byte", kind: "number" },
+  3: { name: "integer", kind: "number" },
+  4: { name: "long", kind: "number" },
+  5: { name: "currency", kind: "number", readAs: bigInteger, text: currency },
+  6: { name: "single", kind: "number" },
+  7: { name: "double", kind: "number" },
+  8: { name: "date/time", kind: "time", readAs: double, text: dateTime },
+  9: { name: "binary", text: hex },
+  10: { name: "text", kind: "text", text },
+  11: { name: "ole", text: hex },
+  12: { name: "memo", kind: "text", text },
+  15: { name: "guid", kind: "text", readAs: binary, text: guid },
+  16: { name: "decimal", kind: "number" },
+  19: { name: "bigint", kind: "number" },
+  20: { name: "date/time extended", kind: "time", readAs: binary, text: extendedDateTime },
+};
+
+/** The code as which the library is to read a type. One that is not read must not make it refuse the table. */
+export function readAs(code: number): number | undefined {
+  return accessTypes[code] === undefined ? binary : accessTypes[code].readAs;
+}
+
+/** A form of a text that is the same for values that Access finds equal. Undefined if it is no value of the type. */
+export function comparable({ kind }: AccessType, value: string): string | undefined {
+  if (kind === "text") return value.trimEnd().toLowerCase();
+  if (kind === "boolean") return /^(true|yes|-1)$/i.test(value) ? "1" : /^(false|no|0)$/i.test(value) ? "0" : undefined;
+  if (kind === "time") {
+    const [, date, time = "00:00", seconds = ":00", fraction = ""] =
+      /^(\d{4}-\d\d-\d\d)(?:[ T](\d\d:\d\d)(:\d\d)?(\.\d+)?)?$/.exec(value) ?? [];
+    return date && `${date} ${time}${seconds}${fraction.replace(/\.?0*$/, "")}`;
+  }
+  if (kind !== "number") return value;
+  const [, sign, whole, fraction = ""] = /^(-?)0*(\d+)(\.\d+)?$/.exec(value) ?? [];
+  return whole && `${sign}${whole}${fraction.replace(/\.?0*$/, "")}`;
+}

@@ -1,0 +1,141 @@
+/** MySQL 8 and MariaDB 10.5, or later ones, as a source. It needs SELECT; with SHOW VIEW it also reads views' texts. */
+import { usage } from "../../settings.ts";
+import { batcher, countMatches } from "../rows.ts";
+import {
+  type Choose,
+  faultyTable,
+  isTableFault,
+  type Row,
+  type Snapshot,
+  type Table,
+  tableFault,
+  unreadable,
+} from "../source.ts";
+import { type MysqlTable, readCatalogue } from "./catalogue.ts";
+import { isDenied, type MysqlSession, type Query, queryIn, translate } from "./session.ts";
+import { backtick, equals, type MysqlColumn, mayEqual, selected, textReader } from "./values.ts";
+
+const begin = [
+  // Whatever the server's administrator has set for new sessions must not change or hide a value.
+  "SET NAMES utf8mb4, time_zone = '+00:00', sql_mode = '', sql_select_limit = 18446744073709551615, sql_big_selects = 1",
+  "SET lock_wait_timeout = 5, net_write_timeout = 1800",
+  "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ",
+  "START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY",
+  "SAVEPOINT unlocked",
+];
+/** Gives up the lock on the definition of the table that was read, for which ALTER TABLE and writers behind it wait. */
+const unlock = "ROLLBACK TO SAVEPOINT unlocked";
+
+/** The catalogue does not name a column on which the login has no grant at all. */
+const unnamed = { name: "(columns without a grant)", type: "", dataType: "", charset: null, isWithheld: true };
+
+export async function openMysql(connect: () => Promise<MysqlSession>, choose: Choose): Promise<Snapshot> {
+  const session = await connect().catch((error: unknown) => Promise.reject(translate(error)));
+  const query = queryIn(session);
+  try {
+    const time = Date.now() - (await lagOf(query));
+    for (const statement of begin) await query(statement);
+    const catalogue = await readCatalogue(query);
+    const described = new Map<string, MysqlTable>();
+    const tables: Table[] = [];
+    for (const relation of choose(catalogue.listed)) {
+      described.set(relation.name, catalogue.describe(relation));
+      tables.push(await probe(query, described.get(relation.name) as MysqlTable));
+    }
+    const close = async (): Promise<void> => session.close();
+    return { time, tables, definitions: catalogue.definitionsAround(tables), ...readers(session, described), close };
+  } catch (error) {
+    session.close();
+    throw translate(error);
+  }
+}
+
+/** Finds out whether the login may read all of a table, some of it, or nothing. */
+async function probe(query: Query, table: MysqlTable): Promise<Table> {
+  try {
+    await query(`SELECT * FROM ${backtick(table.name)} LIMIT 0`);
+    return table;
+  } catch (error) {
+    const readable = table.columns.filter(({ isWithheld }) => !isWithheld).length;
+    if (isDenied(error) && readable > 0)
+      return readable < table.columns.length ? table : { ...table, columns: [...table.columns, unnamed] };
+    const fault = translate(error, table.name);
+    if (!isTableFault(fault)) throw fault;
+    return faultyTable(table, fault);
+  } finally {
+    await query(unlock);
+  }
+}
+
+/** By how many milliseconds a replica is behind. @throws USAGE, UNAVAILABLE_STORAGE if that is unknown */
+async function lagOf(query: Query): Promise<number> {
+  const channels = await query<"seconds_behind_source" | "seconds_behind_master">("SHOW REPLICA STATUS").catch(
+    async (error: unknown) => {
+      if (!isDenied(error)) throw error;
+      if (/^(0|OFF)$/.test(`${(await query<"it">("SELECT @@read_only AS it"))[0]?.it}`)) return [];
+      const cure = "GRANT REPLICATION CLIENT (on MariaDB: REPLICA MONITOR) ON *.* to it.";
+      throw usage(`The server is read-only, and the login cannot tell whether it is a replica that lags. ${cure}`);
+    },
+  );
+  const lags = channels.map((one) => one.seconds_behind_source ?? one.seconds_behind_master ?? null);
+  if (lags.includes(null)) throw unreadable("it is a replica that has stopped, so the age of its rows is unknown.");
+  return 1000 * Math.max(0, ...lags.map(Number));
+}
+
+function readers(
+  session: MysqlSession,
+  described: ReadonlyMap<string, MysqlTable>,
+): Pick<Snapshot, "rows" | "find" | "count" | "match"> {
+  const query = queryIn(session);
+  function columnOf(table: Table, name: string): MysqlColumn {
+    const column = described.get(table.name)?.columns.find((one) => one.name === name);
+    if (column !== undefined) return column;
+    throw tableFault(`The login sees no column ${name} in the table ${table.name}. GRANT SELECT on it.`);
+  }
+
+  async function* read({ name }: Table, list: string, where: string): AsyncGenerator<readonly (Buffer | null)[]> {
+    // With its rows buffered, a table is unlocked as soon as the server has read it, however slow the guard is.
+    const hint = described.get(name)?.isLocking ? "SQL_BUFFER_RESULT" : "";
+    try {
+      yield* session.stream(`SELECT ${hint} ${list} FROM ${backtick(name)} WHERE ${where}`);
+    } catch (error) {
+      throw translate(error, name);
+    } finally {
+      await query(unlock).catch((error: unknown) => Promise.reject(translate(error)));
+    }
+  }
+
+  async function* select(
+    table: Table,
+    where = "TRUE",
+    names = table.columns.map(({ name }) => name),
+  ): AsyncGenerator<Row> {
+    const columns = names.map((name) => columnOf(table, name));
+    const texts = columns.map(textReader);
+    for await (const row of read(table, columns.map(selected).join(", "), where))
+      yield texts.map((text, at) => text(row[at] ?? null));
+  }
+
+  return {
+    async *rows(table, most) {
+      const add = batcher(most);
+      for await (const row of select(table)) {
+        const batch = add(row);
+        if (batch !== undefined) yield batch;
+      }
+      yield add() ?? [];
+    },
+    find(table, key) {
+      const tests = table.key.map((name, at) => mayEqual(columnOf(table, name), key[at] ?? ""));
+      return Array.fromAsync(select(table, ["TRUE", ...tests].join(" AND ")));
+    },
+    async count(table, column) {
+      const [row] = await Array.fromAsync(
+        read(table, `count(${column === undefined ? "*" : backtick(column)})`, "TRUE"),
+      );
+      return Number(String(row?.[0]));
+    },
+    match: async (table, column, value) =>
+      countMatches(select(table, equals(columnOf(table, column), value), [column])),
+  };
+}

@@ -1,0 +1,62 @@
+/** The text of a value of MySQL or MariaDB. It loses nothing, and depends on no setting of the server. */
+import { usage } from "../../settings.ts";
+import { textOfBytes } from "../source.ts";
+
+export interface MysqlColumn {
+  readonly name: string;
+  /** Without its size, such as `varchar`. */
+  readonly dataType: string;
+  /** Null for a column that has no text. */
+  readonly charset: string | null;
+}
+
+const bytes = /binary$|blob$|^geom|point$|linestring$|polygon$|^vector$/;
+
+export function backtick(name: string): string {
+  return `\`${name.replaceAll("`", "``")}\``;
+}
+
+/** A text in SQL. It is hexadecimal, so no mode of the server changes how it is read. */
+export function literal(text: string): string {
+  return `_utf8mb4 x'${Buffer.from(text).toString("hex")}'`;
+}
+
+/** The SQL that reads a column. */
+export function selected({ name, dataType, charset }: MysqlColumn): string {
+  const column = backtick(name);
+  // The server prints a FLOAT with six digits, and a DOUBLE(M,D) with D decimals.
+  if (dataType === "float" || dataType === "double") return `${column} + 0e0`;
+  if (dataType === "bit") return `CAST(${column} AS UNSIGNED)`;
+  if (charset === null || charset === "binary" || charset.startsWith("utf8")) return column;
+  // A byte that its character set does not define would become a question mark. A function gives NULL for a value
+  // beyond max_allowed_packet.
+  const unicode = `CONVERT(${column} USING utf8mb4)`;
+  const isExact = `CAST(CONVERT(${unicode} USING ${backtick(charset)}) AS BINARY) = CAST(${column} AS BINARY)`;
+  const text = `IF(${isExact}, ${unicode}, CONCAT(${literal("\\x")}, LOWER(HEX(${column}))))`;
+  return `COALESCE(${text}, CONCAT('sha256:', SHA2(${column}, 256)))`;
+}
+
+/** Turns what `selected` has read into text. Bytes become `\x` and hexadecimal digits. */
+export function textReader({ dataType }: MysqlColumn): (value: Buffer | null) => string | null {
+  const isBytes = bytes.test(dataType);
+  return (value) => (value === null ? null : isBytes ? `\\x${value.toString("hex")}` : textOfBytes(value));
+}
+
+/** The SQL that tests whether a column may have that text. It may hold for other values too. */
+export function mayEqual({ name, dataType }: MysqlColumn, text: string): string {
+  if (["float", "double", "bit", "json"].includes(dataType)) return "TRUE";
+  const [, hex] = /^\\x((?:[0-9a-f]{2})*)$/.exec(text) ?? [];
+  if (hex === undefined) return `${backtick(name)} = ${literal(text)}`;
+  return dataType.endsWith("binary") ? `${backtick(name)} = x'${hex}'` : "TRUE";
+}
+
+/**
+ * The SQL for `column = value`. For a number the value is checked here, since the server would read any word as 0.
+ * @throws USAGE
+ */
+export function equals({ name, dataType }: MysqlColumn, value: string): string {
+  if (!/^(\w*int|decimal|float|double|bit|year)$/.test(dataType) || dataType.endsWith("point"))
+    return `${backtick(name)} = ${literal(value)}`;
+  if (/^(true|false|-?\d+(\.\d+)?(e[+-]?\d+)?)$/i.test(value)) return `${backtick(name)} = ${value}`;
+  throw usage(`"${value}" is no value of the column ${name}, which has numbers.`);
+}

@@ -1,0 +1,30 @@
+/** What drivers do with rows that they have read themselves. */
+import { batchLength, lengthOf, type Match, type Row } from "./source.ts";
+
+/** Returns a function that takes a row, and gives a batch once it is full. Without a row it gives the rest. */
+export function batcher(most: number): (row?: Row) => Row[] | undefined {
+  let [batch, length]: [Row[], number] = [[], 0];
+  return (row) => {
+    length += row === undefined ? 0 : lengthOf(row);
+    if (row !== undefined && batch.push(row) < most && length < batchLength) return undefined;
+    const full = batch;
+    [batch, length] = [[], 0];
+    return full;
+  };
+}
+
+export function* batchesOf(rows: Iterable<Row>, most: number): Generator<Row[]> {
+  const add = batcher(most);
+  for (const row of rows) {
+    const batch = add(row);
+    if (batch !== undefined) yield batch;
+  }
+  yield add() ?? [];
+}
+
+/** Counts the texts of the rows' first column. */
+export async function countMatches(rows: Iterable<Row> | AsyncIterable<Row>): Promise<Match[]> {
+  const counts = new Map<string, number>();
+  for await (const [text] of rows) if (text != null) counts.set(text, (counts.get(text) ?? 0) + 1);
+  return [...counts].map(([text, count]) => ({ text, rows: count }));
+}

@@ -1,0 +1,136 @@
+/** Reads the catalogue of a database on SQL Server, with a few statements for all tables. It needs VIEW DEFINITION. */
+import { usage } from "../settings.ts";
+import { mentionsAmong } from "./mentions.ts";
+import { type Definition, faultyTable, pathOf, type Relation, type Row, type Table, tableFault } from "./source.ts";
+
+export type Query = (text: string, ...values: string[]) => Promise<Row[]>;
+
+export interface Catalogue {
+  readonly listed: readonly Relation[];
+  describe(relation: Relation): Table;
+  /** The views and synonyms that show these tables, and the functions and procedures that definitions name. */
+  definitionsAround(tables: readonly Table[]): Definition[];
+}
+
+/** Each statement's first column is an object's id, and each value is a text. */
+const text = (value: string): string => `CONVERT(nvarchar(20), ${value})`;
+const statements = {
+  objects: `SELECT ${text("o.object_id")}, SCHEMA_NAME(o.schema_id), o.name, ${text("RTRIM(o.type)")},
+      COALESCE(OBJECT_DEFINITION(o.object_id), s.base_object_name)
+    FROM sys.objects o LEFT JOIN sys.synonyms s ON s.object_id = o.object_id
+    WHERE o.type IN ('U', 'V', 'SN', 'FN', 'IF', 'TF', 'P') AND o.is_ms_shipped = 0 ORDER BY 2, 3`,
+  columns: `SELECT ${text("c.object_id")}, c.name, COALESCE(TYPE_NAME(c.system_type_id), TYPE_NAME(c.user_type_id), N'') +
+      CONCAT(N'(', c.max_length, N',', c.precision, N',', c.scale, N')'), ${text("k.key_ordinal")}, ${text("c.is_masked")},
+      ${text("c.column_id")}, ${text("c.is_computed")},
+      ${text("HAS_PERMS_BY_NAME(QUOTENAME(SCHEMA_NAME(o.schema_id)) + N'.' + QUOTENAME(o.name), 'OBJECT', 'SELECT', c.name, 'COLUMN')")},
+      CONCAT(c.is_nullable, N' ', OBJECT_DEFINITION(c.default_object_id), N' ', m.definition)
+    FROM sys.columns c JOIN sys.objects o ON o.object_id = c.object_id AND o.type IN ('U', 'V')
+    LEFT JOIN sys.computed_columns m ON m.object_id = c.object_id AND m.column_id = c.column_id
+    LEFT JOIN sys.indexes i ON i.object_id = c.object_id AND i.is_primary_key = 1
+    LEFT JOIN sys.index_columns k ON k.object_id = i.object_id AND k.index_id = i.index_id AND k.column_id = c.column_id
+    ORDER BY c.object_id, c.column_id`,
+  policies: `SELECT ${text("f.target_object_id")}, p.name, ${text("f.predicate_type")}, ${text("p.is_enabled")},
+      ${text("f.operation")}, f.predicate_definition
+    FROM sys.security_predicates f JOIN sys.security_policies p ON p.object_id = f.object_id ORDER BY 2, 3, 5`,
+  triggers: `SELECT ${text("parent_id")}, name, CONCAT(is_disabled, N' ', OBJECT_DEFINITION(object_id)) FROM sys.triggers`,
+  constraints: `SELECT ${text("parent_object_id")}, name, CONCAT(is_disabled, N' ', definition) FROM sys.check_constraints
+    UNION ALL SELECT ${text("parent_object_id")}, name, CONCAT(is_disabled, N' ', delete_referential_action, N' ',
+      update_referential_action) FROM sys.foreign_keys`,
+};
+
+/** @throws USAGE */
+export async function readCatalogue(query: Query): Promise<Catalogue> {
+  const may = async (permission: string): Promise<boolean> =>
+    (await query(`SELECT ${text("HAS_PERMS_BY_NAME(QUOTENAME(DB_NAME()), 'DATABASE', @1)")}`, permission))[0]?.[0] ===
+    "1";
+  if (!(await may("VIEW DEFINITION")))
+    throw usage("The login cannot tell whether row security hides rows from it. GRANT VIEW DEFINITION to it.");
+  const mayUnmask = await may("UNMASK");
+  const read = async (statement: string): Promise<Map<unknown, Row[]>> =>
+    Map.groupBy(await query(statement), ([id]) => id);
+  const objects = (await query(statements.objects)).map(([id, schema, name, type, written = null]) => ({
+    ...{ id: String(id), schema: String(schema), name: String(name), type },
+    text: type === "U" ? "" : written, // null if it is encrypted
+  }));
+  const [columns, policies] = [await read(statements.columns), await read(statements.policies)];
+  const [triggers, constraints] = [await read(statements.triggers), await read(statements.constraints)];
+  const elsewhere = (await query("SELECT name FROM sys.databases WHERE name <> DB_NAME()")).map(([name]) =>
+    String(name),
+  );
+  // Views cannot call procedures.
+  const selectable = mentionsAmong(objects.filter(({ type }) => type !== "P"));
+
+  /** Why a reader may not see all of an object's rows and values. Filters and masks apply at a view's base tables. */
+  function obstacleOf(object: (typeof objects)[number]): string | undefined {
+    const filter = policies.get(object.id)?.find(([, , type, isEnabled]) => type === "0" && isEnabled === "1");
+    if (filter !== undefined)
+      return `has row security (${filter[1]}), which could hide rows from the guard. Guard an export or a copy without the policy.`;
+    if (!mayUnmask && columns.get(object.id)?.some((column) => column[4] === "1"))
+      return "has masked columns, whose changes would not show. GRANT UNMASK to the login.";
+    const bare = ` ${object.text?.replace(/[[\]"]/g, "").replace(/\s*\.\s*/g, ".")}`.toLowerCase();
+    const qualifiers = new Set(bare.match(/[^\s(),.]+(?=\.[^\s(),.]*\.)/g));
+    const other = elsewhere.find((name) => qualifiers.has(name.toLowerCase().split(" ").at(-1) ?? ""));
+    return (
+      other && `reads the database ${other}, whose row security cannot be checked from here. Guard the tables there.`
+    );
+  }
+
+  function faultOf(relation: Relation): string | undefined {
+    const object = objects.find(({ id }) => id === relation.id) as (typeof objects)[number];
+    for (const one of [object, ...(relation.isView ? selectable.below([object.text]) : [])]) {
+      const obstacle = obstacleOf(one);
+      if (obstacle === undefined) continue;
+      if (one !== object) return `The view ${pathOf(relation)} shows ${pathOf(one)}, which ${obstacle}`;
+      return `The table ${pathOf(relation)} ${obstacle}`;
+    }
+    return undefined;
+  }
+
+  return {
+    listed: objects
+      .filter(({ type }) => type === "U" || type === "V")
+      .map(({ id, schema, name, type }) => ({
+        id,
+        schema,
+        name,
+        isInDefaultSchema: schema === "dbo",
+        isView: type === "V",
+      })),
+    describe(relation) {
+      const fault = faultOf(relation);
+      if (fault !== undefined) return faultyTable(relation, tableFault(fault));
+      const own = columns.get(relation.id) ?? [];
+      const key = own.filter(([, , , at]) => Number(at) > 0).sort((a, b) => Number(a[3]) - Number(b[3]));
+      const named = (kind: Definition["kind"], all: Map<unknown, Row[]>): Definition[] =>
+        [...Map.groupBy(all.get(relation.id) ?? [], ([, name]) => String(name))].map(([name, rows]) => ({
+          ...{ kind, name },
+          text: rows.flatMap((row) => row.slice(2)).join("\n"),
+        }));
+      return {
+        ...relation,
+        key: key.map(([, name]) => String(name)),
+        columns: own.map(([, name, type, , , id, isComputed, mayRead]) => ({
+          ...{ name: String(name), type: String(type), isGenerated: isComputed === "1", isWithheld: mayRead === "0" },
+          id: relation.isView ? undefined : String(id), // a view numbers its columns anew when it is altered
+        })),
+        definitions: [
+          ...own.map((column): Definition => ({ kind: "column", name: String(column[1]), text: String(column[8]) })),
+          ...[named("policy", policies), named("trigger", triggers), named("constraint", constraints)].flat(),
+        ],
+      };
+    },
+    definitionsAround(tables) {
+      const ids = new Set(tables.map(({ id }) => id));
+      const showing = selectable.above(tables.map(({ name }) => name));
+      const views = objects.filter(
+        (one) => /^(V|SN)$/.test(`${one.type}`) && (ids.has(one.id) || showing.includes(one)),
+      );
+      const texts = [...views, ...tables.flatMap(({ definitions }) => definitions)].map((one) => one.text);
+      const routines = mentionsAmong(objects.filter(({ type }) => !/^(U|V|SN)$/.test(`${type}`))).below(texts);
+      return [...views, ...routines].map((one) => ({
+        ...{ kind: views.includes(one) ? "view" : "function", name: pathOf(one) },
+        text: one.text ?? "encrypted",
+      }));
+    },
+  };
+}
