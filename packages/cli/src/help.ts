@@ -6,6 +6,7 @@ export function tour(commands: readonly { name: string; summary: string }[]): st
 
 Start here:
   attestry demo                        see it all in five minutes, in your browser
+  attestry init                        set up a notary for your office
   attestry up                          start a notary on this machine (leave it running)
   attestry notarize deed.pdf           hash the file, register the hash, write deed.pdf.proof
   attestry verify deed.pdf             check the file against its proof

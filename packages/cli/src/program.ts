@@ -27,6 +27,11 @@ export const commands: readonly Entry[] = [
     summary: "try everything in an invented county, with a tour",
     load: async () => (await import("./commands/demo.ts")).demoWith(commands),
   },
+  {
+    name: "init",
+    summary: "set up an office's notary, from a few questions",
+    load: () => import("./commands/init.ts"),
+  },
   { name: "up", summary: "start a notary", load: () => import("./commands/up.ts") },
   {
     name: "notarize",

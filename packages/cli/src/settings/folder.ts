@@ -102,7 +102,7 @@ export async function applyNotaryOfFolder(command: Command): Promise<void> {
 }
 
 /** The notary's address from its own machine. It bypasses a proxy, but a certificate is only valid for the public name. */
-function addressOf(file: SettingsFile): string {
+export function addressOf(file: SettingsFile): string {
   const hasTls = (file.value("tlsCert") ?? file.value("tlsPfx")) !== undefined;
   const [host, port] = [String(file.value("host") ?? "127.0.0.1"), file.value("port") ?? "8080"];
   const reached = /^(0\.0\.0\.0|::)$/.test(host) ? "localhost" : host.includes(":") ? `[${host}]` : host;

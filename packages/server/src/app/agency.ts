@@ -22,7 +22,7 @@ function tidy(form: RegExp, like: string, clean: (text: string) => string = tidy
   );
 }
 
-const agencyFile = object({
+export const agencyFile: Schema<Omit<Agency, "seal"> & { readonly seal: string | undefined }> = object({
   name: tidy(/^.{1,120}$/u, "a text of 1 to 120 characters"),
   seal: orUndefined(
     tidy(/\.(png|jpe?g|webp|svg)$/i, "the name of a PNG, JPEG, WebP or SVG file", (name) => name.trim()),

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { AttestryError, decodeSavedText } from "@attestry/core";
-import { object, parsed, textThat, v } from "@attestry/core/internal/schema";
+import { object, parsed, type Schema, textThat, v } from "@attestry/core/internal/schema";
 import { readSection } from "../settings/file.ts";
 import { isLoopback } from "../system/loopback.ts";
 import { readSecretFile } from "../system/private-file.ts";
@@ -36,6 +36,17 @@ export function isMailAddress(text: unknown): text is string {
   return typeof text === "string" && /^[\w.!#$%&'*+/=?^`{|}~-]{1,64}@[a-z\d]([a-z\d.-]{0,251}[a-z\d])?$/i.test(text);
 }
 
+interface NoticeFile {
+  readonly mail?: Pick<MailConfig, "from" | "to"> & {
+    readonly server: Pick<MailConfig, "host" | "port" | "isImplicitTls">;
+    readonly user?: string | undefined;
+    readonly passwordFile?: string | undefined;
+    readonly caFile?: string | undefined;
+    readonly alerts?: boolean | undefined;
+  };
+  readonly webhook?: URL;
+}
+
 const address = textThat(isMailAddress, 'an address such as "notary@example.gov"');
 const file = v.optional(v.string("it is not the name of a file"));
 const mailSettings = v.pipe(
@@ -58,7 +69,7 @@ const mailSettings = v.pipe(
     'it needs both "user" and "passwordFile", or neither',
   ),
 );
-const noticeFile = object({
+export const noticeFile: Schema<NoticeFile> = object({
   mail: v.exactOptional(mailSettings),
   webhook: v.exactOptional(parsed(v.string(), parseWebhook)),
 });

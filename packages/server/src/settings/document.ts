@@ -16,6 +16,8 @@ export interface SettingsDocument {
   names(section?: string): string[];
   /** "PATH, line N". @param place like `notices.mail.to[0]` */
   where(place: string): string;
+  /** The text at a place, as it is written; undefined if there is none. */
+  textAt(place: string): string | undefined;
   /** Checks the value at the top level's `name`, with `beside` as further members. @throws USAGE, USAGE_FILE */
   read<T>(name: string, schema: Schema<T>, beside?: Beside): T;
   /**
@@ -84,6 +86,10 @@ export function openDocument(path: string): SettingsDocument | undefined {
   return {
     path,
     where,
+    textAt(place) {
+      const node = places.get(place)?.node;
+      return isScalar(node) && !isEmpty(node) ? String(node.value) : undefined;
+    },
     names(section) {
       const node = section === undefined ? document.contents : document.get(section, true);
       return isMap(node) ? node.items.filter(({ value }) => !isEmpty(value)).map(({ key }) => String(key)) : [];
@@ -137,6 +143,8 @@ function readNamed(path: string, where: string): string {
 
 /** The first error, or the first value that YAML would silently read otherwise than its author meant. */
 function findFault(document: Document, text: string): { offset: number; what: string } | undefined {
+  const fence = text.search(/^```/m);
+  if (fence >= 0) return { offset: fence, what: "``` was copied from the manual. Remove that line." };
   const [error] = [...document.errors, ...document.warnings];
   if (error !== undefined) return { offset: error.pos[0], what: cures[error.code] ?? `it cannot be read. ${layout}` };
   if (!isMap(document.contents) && !isEmpty(document.contents))

@@ -71,6 +71,7 @@ test("a mistake is refused with its line and the cure, and without its value", a
     ["agency:\nname: secret", 2, /indent it/],
     ["port: secret", 1, /a whole number from 0 to 65535/],
     ["port: 1\nport: 2", 2, /twice/],
+    ["```yaml\nport: 1\n```", 1, /Remove that line/],
     ["port = secret", 1, /name: value/],
     ["host: a\nport:secret\norigin: b", 2, /space after the colon/],
     ["host: a\n  secret", 1, /continues/],

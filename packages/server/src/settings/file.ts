@@ -2,14 +2,22 @@
 import { readFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { AttestryError, decodeSavedText } from "@attestry/core";
-import { anyObject, parseSettings, refusalOf, type Schema, textThat, v } from "@attestry/core/internal/schema";
+import {
+  anyObject,
+  checkJson,
+  parseSettings,
+  refusalOf,
+  type Schema,
+  textThat,
+  v,
+} from "@attestry/core/internal/schema";
 import { openDocument, type SettingsDocument } from "./document.ts";
 import { type Setting, sectionNames, settings, settingsName } from "./schema.ts";
 
 /** A setting's value, in the form that its option gives. */
 export type Value = string | boolean | readonly string[];
 
-export interface SettingsFile extends Pick<SettingsDocument, "path" | "where" | "change" | "names"> {
+export interface SettingsFile extends Pick<SettingsDocument, "path" | "where" | "change" | "names" | "textAt"> {
   /** Undefined if the file does not set it. Paths are absolute. @throws USAGE with the line; USAGE_FILE */
   value(name: string): Value | undefined;
   /** Every value of the top level. @throws as `value`, also for a name that is no setting */
@@ -31,6 +39,14 @@ export function openSettings(data: string): SettingsFile | undefined {
     value: (name) => (names.includes(name) ? read(name) : undefined),
     values: () => Object.fromEntries(names.map((name) => [name, read(name)])),
   };
+}
+
+/** Checks an option's value as the file's would be. Its paths start at the working folder. @throws USAGE */
+export function parseOption(name: string, value: Value): Value {
+  const setting = settings.get(name);
+  if (setting === undefined) throw new AttestryError("USAGE", `There is no setting "${name}".`);
+  const [flag] = setting.flags.split(" ");
+  return checkJson(value, schemaOf(setting, "."), (_, what) => new AttestryError("USAGE", `${flag}: ${what}.`));
 }
 
 function schemaOf({ flags, form, list, orFalse, path, example }: Setting, data: string): Schema<Value> {

@@ -16,17 +16,20 @@ const office: SettingGroup = {
     publicUrl: {
       flags: "--public-url <url>",
       description: "the address at which people reach the notary",
+      question: "At which address will people reach it, such as records.example.gov? With none, only this machine can.",
       example: "https://notary.example.gov",
       form: address,
     },
     timeZone: {
       flags: "--time-zone <name>",
       description: "the agency's time zone, for pages and papers",
+      question: "In which time zone is the agency?",
       example: "America/Los_Angeles",
     },
     registers: {
       flags: "--registers <names>",
-      description: "the registers that the office keeps, separated by commas, or none (default: all that are shipped)",
+      description: "the registers that the office keeps, separated by commas, or none (unset: all that are shipped)",
+      question: "Which registers does it keep: land, births, court-orders, or none?",
       example: "land, births, court-orders",
       list: "commas",
     },
@@ -110,6 +113,7 @@ const backups: SettingGroup = {
     backupTo: {
       flags: "--backup-to <location>",
       description: "the notary backs itself up to this folder, s3://BUCKET/FOLDER, or container in Blob Storage",
+      question: "Where do backups go? Best is a folder on another machine's storage.",
       example: "/mnt/backup/attestry",
       path: "whole",
     },

@@ -17,6 +17,8 @@ export interface Setting {
   readonly description: string;
   /** A value as it is written in the file. */
   readonly example: string;
+  /** How `attestry init` asks for it. */
+  readonly question?: string;
   readonly usual?: string;
   readonly form?: Form;
   /** A list whose option is repeated, or has commas between its items. */

@@ -1,0 +1,121 @@
+/** `attestry init`: sets up an office's notary from a few questions. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { AttestryError } from "@attestry/core";
+import { checkNoDemo, checkNoWitness, dataFolder as pathsOf } from "@attestry/server/internal/set-up";
+import { settingGroups, settings, settingsName } from "@attestry/server/internal/settings";
+import type { SettingsFile } from "@attestry/server/internal/settings-file";
+import type { Command } from "commander";
+import { action, type Context, type ExitCode } from "../command.ts";
+import { examples } from "../help.ts";
+import { finish, hasRunBefore, isUnfinished, startOnce, writeCaddyfile, writeFolder } from "../init/folder.ts";
+import { complete, consequencesOf, type Given, memberOptions, parseAnswer } from "../init/questions.ts";
+import { printSheet } from "../init/sheet.ts";
+import { ownFilesOnly } from "../serve/serving.ts";
+import { addressOf, addSettings, openFolderSettings } from "../settings/folder.ts";
+import { dataFolder, forBrowsers } from "../settings/settings.ts";
+import { plain, quoted } from "../terminal/output.ts";
+import { canAsk, withQuestions } from "../terminal/questions.ts";
+
+interface Options {
+  readonly data?: string;
+  readonly yes?: boolean;
+}
+
+export function configure(command: Command): void {
+  const { office, backups, serving, clients, storage, anchoring, pdf } = settingGroups;
+  const { join: _, ...stored } = storage.rows;
+  command
+    .description(
+      "Sets up an office's notary. It asks what no option answers, writes settings.yaml and the keys, and prints a recovery " +
+        "sheet and the first administrator's link. It never overwrites keys or settings; if it is interrupted, run it again " +
+        "(docs/go-live.md).",
+    )
+    .option("--data <dir>", "the new data folder (default: $ATTESTRY_DATA or ~/.attestry)")
+    .option(
+      "--yes",
+      "ask nothing, and take the defaults: this machine's time zone, no registers, backups in DIR-backups",
+    )
+    .option("--name <text>", "the agency's name")
+    .option("--mail-server <host:port>", "the server that sends notices of failures")
+    .option("--mail-to <address>", "who gets them")
+    .option("--mail-from <address>", "their sender (default: the same address)")
+    .option("--mail-user <name>", "the user name at that server")
+    .option("--mail-password-file <file>", "file with that user's password");
+  addSettings(command, [office, backups, serving, clients, { ...storage, rows: stored }, anchoring, pdf])
+    .option("--json", "print one JSON object")
+    .addHelpText(
+      "after",
+      examples(
+        ["attestry init --data /var/lib/attestry", "asks its questions"],
+        [
+          'attestry init --name "Kent County" --public-url records.example.gov --registers land --backup-to /mnt/backup --yes',
+          "HTTPS through Caddy, whose configuration it writes",
+        ],
+      ),
+    );
+  const given = (): Given =>
+    Object.fromEntries(
+      [...settings.keys(), ...Object.keys(memberOptions)]
+        .filter((name) => command.getOptionValueSource(name) === "cli")
+        .map((name) => [name, command.getOptionValue(name)]),
+    );
+  action<Options>(command, (context, options) => init(context, options, given()), false);
+}
+
+async function init({ output }: Context, options: Options, given: Given): Promise<ExitCode> {
+  const data = dataFolder(options.data);
+  checkNoWitness(pathsOf(data));
+  checkNoDemo(pathsOf(data));
+  const isResumed = existsSync(join(data, settingsName));
+  if (!isResumed) await askAndWrite(data, given, options.yes === true);
+  process.umask(ownFilesOnly);
+  const file = await openFolderSettings(data);
+  if (file === undefined || !isUnfinished(data))
+    throw new AttestryError(
+      "CONFLICT_EXISTS",
+      `${data} is set up already, and nothing was changed. To change a setting, edit ${join(data, settingsName)}. ` +
+        `For another link: attestry staff invite NAME --role administrator --data ${quoted(data)}`,
+    );
+  if (isResumed) {
+    checkSame(file, given, data);
+    output.note(plain(`Continuing with the answers in ${file.path}.`));
+  }
+  file.values();
+  const address = String(file.value("publicUrl") ?? forBrowsers(addressOf(file)));
+  // A notary that has run must not start without the ledgers and the address that its options name.
+  const log = hasRunBefore(data) ? undefined : await startOnce(data, file, address);
+  printSheet({ data, file, address, log, caddyfile: await writeCaddyfile(data, file) }, output);
+  finish(data);
+  return 0;
+}
+
+async function askAndWrite(data: string, given: Given, isYes: boolean): Promise<void> {
+  if (!isYes && !canAsk())
+    throw new AttestryError("USAGE", "There is no terminal to ask on. Give the answers as options, and add --yes.");
+  for (const [name, place] of Object.entries(memberOptions)) {
+    const path = join(data, `${place.split(".")[0]}.json`);
+    if (given[name] !== undefined && existsSync(path))
+      throw new AttestryError(
+        "CONFLICT_EXISTS",
+        `${path} has that setting, and is never overwritten. Edit it instead.`,
+      );
+  }
+  const isNew = !hasRunBefore(data);
+  const answers = await (isYes
+    ? complete(given, data, isNew)
+    : withQuestions((ask) => complete(given, data, isNew, ask)));
+  await writeFolder(data, { ...consequencesOf(answers, isNew), ...answers }, !isYes);
+}
+
+/** An option must not be silently ignored because an interrupted run has written another value. */
+function checkSame(file: SettingsFile, given: Given, data: string): void {
+  const letters = (value: unknown): string => String(value ?? "none").replaceAll(", ", ",");
+  for (const [name, value = "none"] of Object.entries(given)) {
+    const place = memberOptions[name];
+    const written = place === undefined ? file.value(name) : file.textAt(place);
+    if (letters(written) === letters(value === "none" ? value : parseAnswer(name, value, data))) continue;
+    const message = `An earlier run wrote another value, which is never overwritten. Edit ${file.where(place ?? name)}, and run this again.`;
+    throw new AttestryError("CONFLICT_EXISTS", message);
+  }
+}

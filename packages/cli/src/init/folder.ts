@@ -1,0 +1,174 @@
+/**
+ * Makes a notary's data folder from the answers. No file is ever replaced. A marker lies in the folder until the
+ * recovery sheet is printed; while it does, `attestry init` continues with what is missing.
+ */
+import { randomInt } from "node:crypto";
+import { existsSync, readFileSync, rmSync } from "node:fs";
+import { dirname, isAbsolute, join } from "node:path";
+import { AttestryError } from "@attestry/core";
+import { makeFolder } from "@attestry/files";
+import { startServer } from "@attestry/server";
+import * as setUp from "@attestry/server/internal/set-up";
+import { settings, settingsName } from "@attestry/server/internal/settings";
+import type { SettingsFile, Value } from "@attestry/server/internal/settings-file";
+import { fileError } from "../errors.ts";
+import { ownFilesOnly, passphraseOfFolder } from "../serve/serving.ts";
+import { readPfx, readTls } from "../serve/tls.ts";
+import { addressOf } from "../settings/folder.ts";
+import { newPassphraseFrom } from "../settings/passphrase.ts";
+import { databaseUrl } from "../settings/settings.ts";
+import { askPassphrase } from "../terminal/prompt.ts";
+import { caddyfileOf } from "./caddy.ts";
+import { memberOptions } from "./questions.ts";
+
+const markerOf = (data: string): string => join(data, "init.tmp");
+export const isUnfinished = (data: string): boolean => existsSync(markerOf(data));
+export const finish = (data: string): void => rmSync(markerOf(data), { force: true });
+const markers = {
+  new: "attestry init has not finished. Run it again.\n",
+  older: "attestry init is adding settings.\n",
+};
+/** Whether the folder had a notary before the unfinished run began, or has one before the first run. */
+export function hasRunBefore(data: string): boolean {
+  return isUnfinished(data) ? readFileSync(markerOf(data), "utf8") === markers.older : hasKeys(data);
+}
+const hasKeys = (data: string): boolean => existsSync(join(data, "keys", "log-es256.pem"));
+
+/** Crockford's base 32, which has no letters that look like digits. Six groups of five are 150 bits. */
+const alphabet = "0123456789abcdefghjkmnpqrstvwxyz";
+export const generatedPassphrase: RegExp = /^([\da-z]{5}-){5}[\da-z]{5}$/;
+
+function newPassphrase(): string {
+  const letters = Array.from({ length: 30 }, () => alphabet[randomInt(alphabet.length)]).join("");
+  return letters.replace(/.{5}(?!$)/g, "$&-");
+}
+
+async function writeIfMissing(path: string, content: string): Promise<void> {
+  if (!existsSync(path)) await setUp.writePrivateFile(path, content);
+}
+
+/**
+ * Checks the files that the answers name, and then writes the passphrase, other secrets and the settings.
+ * @param mayAsk whether passwords may be asked for
+ * @throws USAGE, USAGE_FILE, USAGE_PASSPHRASE, UNAVAILABLE_STORAGE
+ */
+export async function writeFolder(
+  data: string,
+  given: Readonly<Record<string, Value>>,
+  mayAsk: boolean,
+): Promise<void> {
+  const answers = { ...given };
+  const text = (name: string): string | undefined => answers[name]?.toString();
+  const secrets = new Map<string, string>();
+  async function askSecret(name: string, file: string, question: string): Promise<string> {
+    if (!mayAsk) throw new AttestryError("USAGE", "--mail-user requires --mail-password-file.");
+    const secret = await askPassphrase(question);
+    secrets.set(file, secret);
+    answers[name] = file;
+    return secret;
+  }
+  await checkTls(
+    text,
+    mayAsk ? () => askSecret("tlsPasswordFile", "tls.secret", "The .pfx file's password: ") : undefined,
+  );
+  if (text("mailUser") !== undefined && text("mailPasswordFile") === undefined)
+    await askSecret("mailPasswordFile", "mail.secret", "That user's password: ");
+  const database = text("database");
+  if (database !== undefined) secrets.set("database.secret", database);
+  const isNew = !hasRunBefore(data);
+  if (isNew && answers["passphrase"] !== false && !process.env["ATTESTRY_PASSPHRASE"])
+    answers["passphraseFile"] ??= `${data}.passphrase`;
+  const passphraseFile = text("passphraseFile");
+  if (passphraseFile !== undefined) {
+    setUp.checkOutside(passphraseFile, data);
+    if (hasKeys(data) || existsSync(passphraseFile)) await passphraseOfFolder({ data, passphraseFile });
+  }
+  const backups = [text("backupTo"), text("backupKeys")].flatMap((place) => (place && isAbsolute(place) ? place : []));
+  // The folders above stay open, so that a service's account can pass through them.
+  for (const path of [data, passphraseFile ?? data, ...backups]) create(dirname(path), 0o755);
+  process.umask(ownFilesOnly);
+  for (const path of backups) create(path, 0o700);
+
+  setUp.createDataFolder(data);
+  await writeIfMissing(markerOf(data), isNew ? markers.new : markers.older);
+  if (passphraseFile !== undefined)
+    await writeIfMissing(passphraseFile, `${newPassphrase()}\n`).catch((cause: AttestryError) => {
+      throw new AttestryError(cause.code, `${cause.message} Name another place: --passphrase-file FILE.`, { cause });
+    });
+  for (const [name, secret] of secrets) {
+    const path = join(data, name);
+    if (existsSync(path) && newPassphraseFrom(path) !== secret)
+      throw new AttestryError("CONFLICT_EXISTS", `${path} has another secret, and is never overwritten. Remove it.`);
+    await writeIfMissing(path, `${secret}\n`);
+  }
+  const values = Object.fromEntries(Object.entries(answers).filter(([name]) => settings.has(name)));
+  const content = setUp.writeSettings({
+    values: { ...values, ...(database !== undefined && { database: { file: "database.secret" } }) },
+    members: Object.fromEntries(Object.entries(memberOptions).map(([name, place]) => [place, text(name)])),
+  });
+  await setUp.writePrivateFile(join(data, settingsName), content);
+}
+
+async function checkTls(text: (name: string) => string | undefined, ask?: () => Promise<string>): Promise<void> {
+  const files = Object.fromEntries(
+    ["tlsCert", "tlsKey", "tlsPfx", "tlsPasswordFile", "clientCa"].map((name) => [name, text(name)]),
+  );
+  try {
+    const tls = readTls(files);
+    if (tls !== undefined) setUp.tlsOptions(tls);
+  } catch (error) {
+    const pfx = text("tlsPfx");
+    const lacksPassword = text("tlsPasswordFile") === undefined && String(error).includes("--tls-password-file");
+    if (pfx === undefined || ask === undefined || !lacksPassword) throw error;
+    readPfx(pfx, await ask());
+  }
+}
+
+function create(folder: string, mode: number): void {
+  try {
+    makeFolder(folder, mode);
+  } catch (error) {
+    throw fileError(error, folder, "written");
+  }
+}
+
+export interface FirstStart {
+  readonly origin: string;
+  readonly verifierKeys: readonly string[];
+  readonly passphrase: string | undefined;
+  /** The first administrator's. */
+  readonly invitation: { readonly link: string; readonly expiresAt: string };
+}
+
+/**
+ * Starts the new notary for a moment, on this machine only and without its ledgers. That makes its keys and its log.
+ * @param address where the first administrator will reach it
+ * @throws as `startServer`
+ */
+export async function startOnce(data: string, file: SettingsFile, address: string): Promise<FirstStart> {
+  const text = (name: string): string | undefined => file.value(name)?.toString();
+  const [passphraseFile, registers] = [text("passphraseFile"), text("registers")];
+  const passphrase = await passphraseOfFolder({ data, ...(passphraseFile !== undefined && { passphraseFile }) });
+  const named = {
+    passphrase,
+    origin: text("origin"),
+    publicUrl: text("publicUrl"),
+    timeZone: text("timeZone"),
+    registers: registers && setUp.parseRegisters(registers.split(",")),
+    database: databaseUrl(undefined) ?? text("database"),
+  };
+  const given = Object.fromEntries(Object.entries(named).filter(([, value]) => value !== undefined));
+  const server = await startServer({ ...given, data, port: 0 });
+  const invitation = await server.inviteAdministrator({ address }).finally(server.close);
+  return { origin: server.notary.origin, verifierKeys: server.notary.verifierKeys, passphrase, invitation };
+}
+
+/** Writes Caddy's configuration if the address is HTTPS and the notary has no certificate. Returns its path then. */
+export async function writeCaddyfile(data: string, file: SettingsFile): Promise<string | undefined> {
+  const [publicUrl, own] = [String(file.value("publicUrl")), addressOf(file)];
+  if (!publicUrl.startsWith("https:") || own.startsWith("https:") || file.value("trustProxy") !== "127.0.0.1")
+    return undefined;
+  const path = join(data, "Caddyfile");
+  await writeIfMissing(path, caddyfileOf(publicUrl, own));
+  return path;
+}

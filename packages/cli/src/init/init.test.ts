@@ -1,0 +1,86 @@
+import assert from "node:assert/strict";
+import { readdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { writeSettings } from "@attestry/server/internal/set-up";
+import { settings } from "@attestry/server/internal/settings";
+import { openSettings } from "@attestry/server/internal/settings-file";
+import { run, temporaryHome } from "../../test-kit/program.ts";
+import type { Ask } from "../terminal/questions.ts";
+import { complete, consequencesOf } from "./questions.ts";
+
+test("init refuses a wrong answer with its cure, before it makes anything", async (t) => {
+  const home = temporaryHome(t);
+  const refusals: [string[], RegExp][] = [
+    [["--time-zone", "PST"], /IANA name/],
+    [["--registers", "land,dogs"], /no register "dogs"/],
+    [["--public-url", "https://10.0.0.5"], /--public-url: /],
+    [["--public-url", "a.example/notary"], /without a path/],
+    [["--name", "A\nport: 1"], /one line/],
+    [["--backup-to", "d/backups"], /in the data folder/],
+    [["--passphrase-file", "d/passphrase"], /in the data folder/],
+    [["--port", "http"], /--port: it is not a whole number/],
+    [["--mail-server", "mail.example"], /--mail-to: it is not an address/],
+    [["--mail-to", "a@b.example"], /requires --mail-server/],
+    [["--mail-server", "m.example", "--mail-to", "a@b.example", "--mail-user", "a"], /--mail-password-file/],
+    [["--tls-pfx", "lost.pfx"], /lost\.pfx/],
+  ];
+  for (const [args, message] of refusals) {
+    const { code, stderr } = await run(["init", "--data", "d", "--yes", ...args], { home });
+    assert.deepEqual([code, message.test(stderr), readdirSync(home)], [2, true, []], stderr);
+  }
+  assert.match((await run(["init", "--data", "d"], { home })).stderr, /no terminal.*--yes/);
+});
+
+test("init asks only what no option answers, and takes answers as people type them", async (t) => {
+  const [data, asked] = [join(temporaryHome(t), "d"), [] as string[]];
+  const typed = [
+    "Records.Example.gov",
+    "",
+    "america/denver",
+    "Land births",
+    `"${data} b"`,
+    "mail.example:465",
+    "a@b.example",
+  ];
+  const ask: Ask = async (question, usual) => typed[asked.push(question) - 1] || usual;
+  const answers = await complete({ name: "Kent County" }, data, true, ask);
+  assert.deepEqual(answers, {
+    name: "Kent County",
+    publicUrl: "https://records.example.gov",
+    timeZone: "America/Denver",
+    registers: "land, births",
+    backupTo: `${data} b`,
+    mailServer: "smtps://mail.example:465",
+    mailTo: "a@b.example",
+    mailFrom: "a@b.example",
+  });
+  assert.deepEqual([asked.length, asked.includes("")], [9, false]);
+  assert.equal(consequencesOf(answers, true)["trustProxy"], "127.0.0.1");
+});
+
+test("the written file gives back any text, and each of its examples can be turned on", (t) => {
+  const folder = temporaryHome(t);
+  const read = (text: string) => {
+    writeFileSync(join(folder, "settings.yaml"), text);
+    return openSettings(folder);
+  };
+  for (const text of [
+    "O'Brien: #1",
+    "*a",
+    "!file x",
+    "“A”",
+    "a:",
+    "- b",
+    "[c]",
+    String.raw`\\a\b`,
+    "Doña",
+    '"',
+    "no",
+  ]) {
+    const file = read(writeSettings({ values: { member: text, contract: [text] }, members: { "agency.name": text } }));
+    assert.deepEqual([file?.values(), file?.textAt("agency.name")], [{ member: text, contract: [text] }, text]);
+  }
+  const all = read(writeSettings({ values: {}, members: {} }).replace(/^#(?=( {2})*\w+:)/gm, ""));
+  assert.deepEqual(all?.names().sort(), [...settings.keys(), "agency", "notices"].sort());
+});

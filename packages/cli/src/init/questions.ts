@@ -1,0 +1,143 @@
+/** The questions of `attestry init`, and the settings that follow from the answers. Nothing is written here. */
+import { accessSync, constants, existsSync } from "node:fs";
+import { dirname, join, resolve, sep } from "node:path";
+import { AttestryError } from "@attestry/core";
+import { passkeyAddress } from "@attestry/server";
+import * as setUp from "@attestry/server/internal/set-up";
+import { settings } from "@attestry/server/internal/settings";
+import type { Value } from "@attestry/server/internal/settings-file";
+import { fileError } from "../errors.ts";
+import { isPfx } from "../serve/tls.ts";
+import { readBytes, serverUrl } from "../settings/settings.ts";
+import type { Ask } from "../terminal/questions.ts";
+
+/** The options that were given, by the names of settings or of `memberOptions`. */
+export type Given = Readonly<Record<string, Value | undefined>>;
+
+/** The options that set a member of a section. */
+export const memberOptions: Readonly<Record<string, string>> = {
+  name: "agency.name",
+  mailServer: "notices.mail.server",
+  mailFrom: "notices.mail.from",
+  mailTo: "notices.mail.to",
+  mailUser: "notices.mail.user",
+  mailPasswordFile: "notices.mail.passwordFile",
+};
+
+const flagOf = (name: string): string => `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+
+/** Checks an option or an answer, and returns it as it is to be written. @throws USAGE, USAGE_FILE */
+export function parseAnswer(name: string, value: Value, data: string): Value {
+  if (typeof value !== "string") return setUp.parseOption(name, value);
+  if (/[\p{Cc}\u2028\u2029]/u.test(value)) throw new AttestryError("USAGE", `${flagOf(name)} takes one line of text.`);
+  const text = value.trim().replace(/^"(.*)"$/, "$1"); // Windows' "Copy as path" adds the quotes
+  const member = (which: Parameters<typeof setUp.checkMember>[1], checked = text): string => {
+    setUp.checkMember(flagOf(name), which, checked);
+    return checked;
+  };
+  switch (name) {
+    case "name":
+      return member("name");
+    case "mailServer":
+      return member("server", text.includes("://") ? text : `${/:465$/.test(text) ? "smtps" : "smtp"}://${text}`);
+    case "mailFrom":
+      return member("from");
+    case "mailTo":
+      return member("to");
+    case "mailUser":
+      return text;
+    case "mailPasswordFile":
+      readBytes(text);
+      return resolve(text);
+    case "publicUrl":
+      return parseAddress(text);
+    case "timeZone":
+      return setUp.parseTimeZone(text);
+    case "registers":
+      return setUp.parseRegisters(text.toLowerCase().split(/[\s,]+/)).join(", ") || "none";
+    case "backupTo":
+    case "backupKeys":
+      setUp.checkOutside(text, data);
+      if (!text.includes("://")) checkWritable(resolve(text));
+  }
+  return setUp.parseOption(name, text);
+}
+
+/** Checks a folder, or the one in which it would be created. */
+function checkWritable(path: string): void {
+  if (!existsSync(path) && dirname(path) !== path) return checkWritable(dirname(path));
+  try {
+    accessSync(`${path}${sep}`, constants.W_OK);
+  } catch (error) {
+    throw fileError(error, path, "written");
+  }
+}
+
+function parseAddress(text: string): string {
+  const url = serverUrl(text.includes("://") ? text : `https://${text}`);
+  const address = passkeyAddress(url);
+  if ("problem" in address) throw new AttestryError("USAGE", `--public-url: ${address.problem}`);
+  if (url === new URL(url).origin) return url;
+  throw new AttestryError("USAGE", `--public-url takes a host without a path, such as ${new URL(url).origin}.`);
+}
+
+/**
+ * Completes the options with answers, or without `ask` with the defaults. "none" leaves a setting out.
+ * @param isNew false for the folder of a notary that has run: it keeps its registers, and what its JSON files say
+ * @throws USAGE, USAGE_FILE
+ */
+export async function complete(given: Given, data: string, isNew: boolean, ask?: Ask): Promise<Record<string, Value>> {
+  const answers: Record<string, Value> = {};
+  const take = (name: string, value: Value): Value | undefined =>
+    value === "none" && name !== "registers" ? undefined : parseAnswer(name, value, data);
+  const set = (name: string, value: Value | undefined): void => {
+    if (value !== undefined) answers[name] = value;
+  };
+  for (const [name, value] of Object.entries(given)) if (value !== undefined) set(name, take(name, value));
+  async function question(name: string, usual: string, text = settings.get(name)?.question ?? ""): Promise<void> {
+    if (given[name] === undefined) set(name, take(name, (await ask?.(text, usual, (one) => take(name, one))) ?? usual));
+  }
+
+  if (!existsSync(join(data, "agency.json"))) await question("name", "none", "What is your agency called?");
+  await question("publicUrl", "none");
+  const isSecure = String(answers["publicUrl"]).startsWith("https:");
+  if (ask && isSecure && (given["tlsCert"] ?? given["tlsPfx"] ?? given["trustProxy"]) === undefined) {
+    const text = "Which file has its certificate (.pfx or PEM)? With none, Caddy is set up to get one.";
+    const check = (one: string): unknown => one === "none" || readBytes(String(take("tlsCert", one)));
+    const file = take("tlsCert", await ask(text, "none", check));
+    set(isPfx(String(file)) ? "tlsPfx" : "tlsCert", file);
+    if (answers["tlsCert"]) await question("tlsKey", String(file), "Which file has its private key?");
+  }
+  await question("timeZone", new Intl.DateTimeFormat().resolvedOptions().timeZone.replace(/^Etc\/Unknown$/, "UTC"));
+  if (isNew) await question("registers", "none");
+  await question("backupTo", `${data}-backups`);
+  if (!existsSync(join(data, "notices.json")))
+    await question("mailServer", "none", "Which mail server sends notices of failures? Such as mail.example.gov:587.");
+  if (answers["mailServer"] !== undefined) {
+    await question("mailTo", "", "To which address?");
+    await question("mailFrom", String(answers["mailTo"]), "From which address?");
+    await question("mailUser", "none", "With which user name does the notary sign in there?");
+  }
+  const lacks = (needed: string, names: readonly string[]): void => {
+    const name = names.find((one) => answers[one] !== undefined && answers[needed] === undefined);
+    if (name !== undefined) throw new AttestryError("USAGE", `${flagOf(name)} requires ${flagOf(needed)}.`);
+  };
+  lacks("mailServer", ["mailTo", "mailFrom", "mailUser"]);
+  for (const needed of ["mailTo", "mailFrom"]) lacks(needed, ["mailServer"]);
+  lacks("mailUser", ["mailPasswordFile"]);
+  return answers;
+}
+
+/** The settings that nobody is asked for, since the answers decide them. */
+export function consequencesOf(answers: Readonly<Record<string, Value>>, isNew: boolean): Record<string, Value> {
+  const url = URL.parse(String(answers["publicUrl"]));
+  const hasCertificate = (answers["tlsCert"] ?? answers["tlsPfx"]) !== undefined;
+  return {
+    ...(hasCertificate && { host: "0.0.0.0", port: url?.port || "443" }),
+    ...(!hasCertificate && url?.protocol === "https:" && { trustProxy: "127.0.0.1" }),
+    ...(url?.protocol === "http:" && { port: url.port || "80" }),
+    // A log that is set up again at the same address must not have the name of the first one.
+    ...(isNew && url !== null && { origin: `${url.hostname}/${crypto.randomUUID().slice(0, 8)}` }),
+    ...(answers["backupTo"] !== undefined && { backupKeep: "168" }),
+  };
+}
