@@ -26,3 +26,13 @@ export function isMissing(error: unknown): boolean {
 export function isRefusal(error: unknown): boolean {
   return isAttestryError(error) && !error.facts.retry;
 }
+
+/** What `parse` gives; undefined if it refuses its input with one of our errors. */
+export function ifValid<T>(parse: () => T): T | undefined {
+  try {
+    return parse();
+  } catch (error) {
+    if (isAttestryError(error)) return undefined;
+    throw error;
+  }
+}

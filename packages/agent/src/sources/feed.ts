@@ -3,6 +3,7 @@
  * so no extension is lost. An error page is counted and left out, even if it comes with status 200, as the pages of
  * proxies and captive portals do.
  */
+import { readUpTo } from "@attestry/core/internal/body";
 import { pause } from "@attestry/core/retry";
 import type { Piece } from "../cutter.ts";
 
@@ -65,14 +66,7 @@ async function read(response: Response): Promise<Uint8Array> {
     await response.body?.cancel();
     throw new ErrorPage(`it responded with status ${response.status}`);
   }
-  const parts: Uint8Array[] = [];
-  let length = 0;
-  for await (const part of response.body ?? []) {
-    length += part.length;
-    if (length > maxBytes) throw new Error("its response exceeds 64 MiB");
-    parts.push(part);
-  }
-  return new Uint8Array(Buffer.concat(parts));
+  return readUpTo(response, maxBytes, () => new Error("its response exceeds 64 MiB"));
 }
 
 /**

@@ -1,11 +1,11 @@
 /** Merges an old proof file into a fresh one of the same entry, so that no evidence is lost. */
+
 import {
   AttestryError,
   decodeCbor,
   encodeHex,
   encodeProofFile,
   equalBytes,
-  isAttestryError,
   maxRenewals,
   type ProofFile,
   parseNote,
@@ -13,6 +13,7 @@ import {
   type Receipt,
   withTreeEvidence,
 } from "@attestry/core";
+import { ifValid } from "@attestry/core/internal/fallback";
 
 /** The most receipts and later statements in a proof file. */
 const room = 16;
@@ -99,10 +100,5 @@ function isEarlier({ claims }: Receipt, others: readonly Receipt[]): boolean {
 
 /** The proof's log entry in hexadecimal; undefined if the proof cannot be parsed, so that it is ignored. */
 function entryOf(proof: Uint8Array): string | undefined {
-  try {
-    return encodeHex(parseProofFile(proof).statement.entry);
-  } catch (error) {
-    if (isAttestryError(error)) return undefined;
-    throw error;
-  }
+  return ifValid(() => encodeHex(parseProofFile(proof).statement.entry));
 }

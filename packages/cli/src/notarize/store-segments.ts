@@ -2,10 +2,12 @@
  * Stores a recording's proof in the vault too, under the recording's name plus `.proof`. Only the proof has the list of
  * segments, which shows which seconds are unchanged.
  */
+
 import { statSync } from "node:fs";
 import { resolve } from "node:path";
-import { encodeHex, isAttestryError, isWhole, type ProofFile, parseProofFile, sha256 } from "@attestry/core";
+import { encodeHex, isWhole, parseProofFile, sha256 } from "@attestry/core";
 import type { VaultClient } from "@attestry/core/client";
+import { ifValid } from "@attestry/core/internal/fallback";
 import { readProofBytes } from "../files/proof.ts";
 import { type StatementContext, signDigest } from "./thumbprint.ts";
 import type { Journal } from "./uploads.ts";
@@ -26,7 +28,7 @@ export async function storeSegments(
   { server, journal, recordClass, purpose }: StoreSegmentsOptions,
 ): Promise<void> {
   const proof = readProofBytes(proofPath);
-  const { recording, statement } = tryParse(proof) ?? {};
+  const { recording, statement } = ifValid(() => parseProofFile(proof)) ?? {};
   if (recording === undefined || statement === undefined || !isWhole(recording)) return;
   const digest = sha256(proof);
   const stored = encodeHex(digest);
@@ -38,13 +40,4 @@ export async function storeSegments(
   await vault.commit(id, await signDigest(digest, connection, { subject, contentType }), purpose);
   const mtime = String(statSync(proofPath, { bigint: true }).mtimeNs);
   journal.save({ server, path: resolve(proofPath), size: proof.length, mtime, id, stored });
-}
-
-function tryParse(proof: Uint8Array): ProofFile | undefined {
-  try {
-    return parseProofFile(proof);
-  } catch (error) {
-    if (isAttestryError(error)) return undefined;
-    throw error;
-  }
 }

@@ -1,16 +1,17 @@
 /** The chain of a device's recordings. Each names its predecessor, so a removed recording is detected. */
+
 import { existsSync } from "node:fs";
 import {
   createFrontier,
   encodeHex,
   encodeMark,
-  isAttestryError,
   isWhole,
   leafHash,
   parseProofFile,
   type Recording,
   startOf,
 } from "@attestry/core";
+import { ifValid } from "@attestry/core/internal/fallback";
 import { readProofBytes } from "../files/proof.ts";
 
 export interface Rows {
@@ -37,7 +38,7 @@ export function createRows(): Rows {
     add(file, path) {
       const proof = path !== undefined && existsSync(path) ? readProofBytes(path) : Buffer.alloc(0);
       if (!Buffer.from(proof).includes(mark)) return;
-      const { recording, statement } = tryParse(proof) ?? {};
+      const { recording, statement } = ifValid(() => parseProofFile(proof)) ?? {};
       if (recording === undefined || statement === undefined || !isWhole(recording)) return;
       for (const root of rootsOf(recording)) known.add(root);
       const { time, previous } = startOf(recording);
@@ -71,13 +72,4 @@ function rootsOf({ marks }: Recording): readonly string[] {
     return isCut ? [encodeHex(frontier.root())] : [];
   });
   return isCut ? roots : [encodeHex(frontier.root())];
-}
-
-function tryParse(proof: Uint8Array): ReturnType<typeof parseProofFile> | undefined {
-  try {
-    return parseProofFile(proof);
-  } catch (error) {
-    if (isAttestryError(error)) return undefined; // a damaged proof is reported by the file's verdict
-    throw error;
-  }
 }

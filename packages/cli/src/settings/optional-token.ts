@@ -1,7 +1,8 @@
 /** The token of a request that anybody may make, and whose answer says more to some. */
+
 import { join } from "node:path";
-import { isAttestryError } from "@attestry/core";
 import type { HttpOptions } from "@attestry/core/client";
+import { ifValid } from "@attestry/core/internal/fallback";
 import { type AdministratorOptions, bearerToken } from "./administrator.ts";
 import { dataFolder } from "./settings.ts";
 
@@ -39,10 +40,5 @@ export function optionalToken(
 
 /** Undefined if the data folder has no token that this user can read. */
 function readOwn(options: AdministratorOptions): string | undefined {
-  try {
-    return bearerToken(options, "a token");
-  } catch (error) {
-    if (isAttestryError(error)) return undefined;
-    throw error;
-  }
+  return ifValid(() => bearerToken(options, "a token"));
 }

@@ -1,4 +1,5 @@
 /** One HTTP exchange with a notary: a time limit, a size limit, and errors that say whether trying again may help. */
+import { readUpTo } from "../async/body.ts";
 import { AttestryError, type ErrorCode, errorCatalogue } from "../errors.ts";
 
 export interface HttpOptions {
@@ -110,25 +111,9 @@ function parseBase(url: string): URL {
 }
 
 /** @throws MALFORMED_REQUEST if it is longer than `limit` bytes */
-export async function readBody(response: Response, limit: number): Promise<Uint8Array> {
-  const parts: Uint8Array[] = [];
-  let length = 0;
-  const reader = response.body?.getReader(); // not every browser can iterate over a stream
-  for (let part = await reader?.read(); part?.value !== undefined; part = await reader?.read()) {
-    length += part.value.length;
-    if (length > limit) {
-      await reader?.cancel();
-      throw new AttestryError("MALFORMED_REQUEST", `The notary's answer is longer than ${limit} bytes.`);
-    }
-    parts.push(part.value);
-  }
-  const whole = new Uint8Array(length);
-  let offset = 0;
-  for (const part of parts) {
-    whole.set(part, offset);
-    offset += part.length;
-  }
-  return whole;
+export function readBody(response: Response, limit: number): Promise<Uint8Array> {
+  const tooLong = () => new AttestryError("MALFORMED_REQUEST", `The notary's answer is longer than ${limit} bytes.`);
+  return readUpTo(response, limit, tooLong);
 }
 
 function unreachable(base: URL, signal: AbortSignal, cause: unknown): AttestryError {

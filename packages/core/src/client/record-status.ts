@@ -2,9 +2,11 @@
  * Asks a notary what it knows about an entry beyond the given proof: later statements, a more complete proof, and
  * whether the issuer is still enrolled.
  */
+
 import { encodeBase64Url } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import { type AttestryError, isAttestryError } from "../errors.ts";
+import { ifValid } from "../fallback.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
 import type { Since, VerifyOptions } from "../verify/options.ts";
 import type { EnrolledIssuer } from "./api-types.ts";
@@ -116,12 +118,7 @@ async function findBacking(reached: ReachedNotary, verified: Verified, status?: 
 }
 
 function issuerOf(proof: Uint8Array): string | undefined {
-  try {
-    return parseProofFile(proof).statement.issuer;
-  } catch (error) {
-    if (isAttestryError(error)) return undefined; // `verify` reports the defect
-    throw error;
-  }
+  return ifValid(() => parseProofFile(proof).statement.issuer); // `verify` reports the defect
 }
 
 async function askStatus(

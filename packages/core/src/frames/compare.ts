@@ -1,5 +1,5 @@
 /** Chooses how a file is compared with a recording: by frames, by segments, or by matching prefixes. */
-import { isAttestryError } from "../errors.ts";
+import { ifValid } from "../fallback.ts";
 import { openVideo, readerOf, type Video } from "../media/open.ts";
 import { isAsWritten } from "../media/rewrite.ts";
 import { compareRecording, compareRedacted } from "../recording/compare.ts";
@@ -136,12 +136,7 @@ export async function compareRelease(
  * then cannot be compared by frames.
  */
 function signedOf({ frames }: Recorded): SignedFrames | undefined {
-  try {
-    return frames && parseFrames(frames);
-  } catch (error) {
-    if (isAttestryError(error)) return undefined;
-    throw error;
-  }
+  return ifValid(() => frames && parseFrames(frames));
 }
 
 interface ExaminedFile extends Examined {

@@ -1,7 +1,8 @@
 /** Derives the map from the log (docs/format/map.md) by applying each entry. Nothing is ever removed. */
+
 import { concatBytes, encodeUtf8 } from "../bytes.ts";
 import { handOverKind } from "../custody/event.ts";
-import { isAttestryError } from "../errors.ts";
+import { ifValid } from "../fallback.ts";
 import { label } from "../statement/labels.ts";
 import { parseStatement, type Statement } from "../statement/statement.ts";
 import {
@@ -64,12 +65,7 @@ function isWildcard(subject: string): boolean {
 }
 
 export function parseIfStatement(entry: Uint8Array): Statement | undefined {
-  try {
-    return parseStatement(entry);
-  } catch (error) {
-    if (isAttestryError(error)) return undefined;
-    throw error;
-  }
+  return ifValid(() => parseStatement(entry));
 }
 
 /** Returns a test for whether bytes contain a text of up to 255 bytes, by Horspool's algorithm. */

@@ -1,7 +1,9 @@
 /**
  * Downloads revocation data from certificate authorities. The data is signed, so the connection needs no protection.
  */
+
 import { AttestryError } from "@attestry/core";
+import { readUpTo } from "@attestry/core/internal/body";
 
 const longestAnswer = 8 * 1024 * 1024;
 const timeout = 10_000;
@@ -14,18 +16,12 @@ export async function download(
   const failed = (what: string, cause?: unknown): AttestryError =>
     new AttestryError("UNAVAILABLE_SERVER", `${url} ${what}.`, { cause });
   const request = post && { method: "POST", headers: { "content-type": post.type }, body: post.body as BodyInit };
-  const parts: Uint8Array[] = [];
-  let length = 0;
   try {
     const response = await fetch(url, { ...request, signal: AbortSignal.timeout(timeout) });
-    for await (const part of response.body ?? []) {
-      length += part.length;
-      if (length > longestAnswer) throw failed("sends more than 8 MiB");
-      parts.push(part);
-    }
+    const body = await readUpTo(response, longestAnswer, () => failed("sends more than 8 MiB"));
     if (!response.ok) throw failed(`answers with status ${response.status}`);
+    return Buffer.from(body);
   } catch (cause) {
     throw cause instanceof AttestryError ? cause : failed("cannot be reached", cause);
   }
-  return Buffer.concat(parts, length);
 }

@@ -2,8 +2,10 @@
  * Signed requests to one bucket (Signature Version 4), with the retries of Amazon's SDKs: for throttling and transient
  * errors, a clock that is off, credentials that have expired, and a bucket in another region.
  */
+
 import { createHash } from "node:crypto";
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { readUpTo } from "@attestry/core/internal/body";
 import { backOff, pause } from "@attestry/core/retry";
 import { AwsV4Signer } from "aws4fetch";
 import { bucketUrl, encodeKey, isRegion } from "./address.ts";
@@ -168,20 +170,14 @@ function checksums(body: Uint8Array | undefined): [string, string][] {
 async function readAnswer({ method, key, root }: S3Request, response: Response): Promise<S3Answer> {
   const { status, headers } = response;
   const isContent = status === 200 && method === "GET" && key !== undefined;
-  const chunks: Uint8Array[] = [];
-  let left = isContent ? maxFileSize : 2 ** 24;
-  for await (const chunk of response.body ?? []) {
-    left -= chunk.length;
-    if (left < 0) throw new AttestryError("UNAVAILABLE_STORAGE", "S3 answered with more than any stored file has.");
-    chunks.push(chunk);
-  }
-  const bytes = Buffer.concat(chunks);
-  const xml = isContent ? "" : bytes.toString();
+  const tooLong = () => new AttestryError("UNAVAILABLE_STORAGE", "S3 answered with more than any stored file has.");
+  const bytes = await readUpTo(response, isContent ? maxFileSize : 2 ** 24, tooLong);
+  const xml = isContent ? "" : Buffer.from(bytes).toString();
   // The status is sent before the work is done, so "200 OK" may be followed by an error, or by half a document.
   const isBroken = response.ok && root !== undefined && elementsOf(xml, root).length === 0;
   const code = errorCodeOf(xml) ?? (isBroken ? "InternalError" : undefined);
   const isSuccess = response.ok && code === undefined;
-  return { status, isSuccess, code, headers, xml, bytes: new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length) };
+  return { status, isSuccess, code, headers, xml, bytes };
 }
 
 function isBusy({ status, code = "" }: S3Answer): boolean {

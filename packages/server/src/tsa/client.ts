@@ -1,6 +1,8 @@
 /** Requests time stamps over HTTP (RFC 3161 §3.4) and checks every answer. */
+
 import { randomBytes } from "node:crypto";
 import { AttestryError } from "@attestry/core";
+import { readUpTo } from "@attestry/core/internal/body";
 import {
   checkTimeStamp,
   encodeTimeStampRequest,
@@ -57,7 +59,7 @@ async function post(options: RequestTimeStampOptions, body: Uint8Array): Promise
       redirect: "error",
     });
     if (!response.ok) throw failed(url, response.status);
-    return await readBody(response);
+    return await readUpTo(response, longestAnswer, tooLong);
   } catch (cause) {
     if (cause instanceof AttestryError) throw cause;
     const code = signal.aborted ? "UNAVAILABLE_TIMEOUT" : "UNAVAILABLE_SERVER";
@@ -80,14 +82,4 @@ function failed({ origin }: URL, status: number): AttestryError {
   });
 }
 
-async function readBody(response: Response): Promise<Uint8Array> {
-  const parts: Uint8Array[] = [];
-  let length = 0;
-  for await (const part of response.body ?? []) {
-    length += part.length;
-    if (length > longestAnswer)
-      throw new AttestryError("MALFORMED_TIME_STAMP", `The answer has more than ${longestAnswer} bytes.`);
-    parts.push(part);
-  }
-  return new Uint8Array(Buffer.concat(parts, length));
-}
+const tooLong = () => new AttestryError("MALFORMED_TIME_STAMP", `The answer has more than ${longestAnswer} bytes.`);

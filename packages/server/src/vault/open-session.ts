@@ -2,7 +2,7 @@
  * Resumes an upload from storage by reading and hashing what is stored. If an earlier writer may have encrypted
  * segments that were not stored, the content is copied under a new header, so that no nonce is used twice.
  */
-import { isAttestryError } from "@attestry/core";
+import { ifValid } from "@attestry/core/internal/fallback";
 import type { LockedUpload, Tail, UploadRow } from "./catalogue/catalogue.ts";
 import { createContentHash } from "./content-hash.ts";
 import { segmentStart } from "./format/geometry.ts";
@@ -87,23 +87,15 @@ async function readStored(
 
 function openEither(stream: SegmentStream, index: number, segment: Uint8Array) {
   for (const isLast of [false, true]) {
-    try {
-      return { plaintext: stream.openSegment(index, segment, isLast), isLast };
-    } catch (error) {
-      if (!isAttestryError(error)) throw error;
-    }
+    const plaintext = ifValid(() => stream.openSegment(index, segment, isLast));
+    if (plaintext !== undefined) return { plaintext, isLast };
   }
   return undefined;
 }
 
 /** Undefined if the tail is damaged; the client then sends that part again. */
 function readTail({ id }: UploadRow, dataKey: Uint8Array, { index, ciphertext }: Tail): Uint8Array | undefined {
-  try {
-    return openTail(dataKey, id, segmentStart(index), ciphertext);
-  } catch (error) {
-    if (isAttestryError(error)) return undefined;
-    throw error;
-  }
+  return ifValid(() => openTail(dataKey, id, segmentStart(index), ciphertext));
 }
 
 /**

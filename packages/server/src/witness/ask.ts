@@ -2,6 +2,7 @@
  * One request to one witness: `POST …/add-checkpoint` of C2SP tlog-witness v1.0.0
  * (https://c2sp.org/tlog-witness@v1.0.0).
  */
+
 import {
   AttestryError,
   checkNote,
@@ -19,6 +20,7 @@ import {
   sha256,
   type VerifierKey,
 } from "@attestry/core";
+import { readUpTo } from "@attestry/core/internal/body";
 import type { CurrentHead } from "../log/store/log-store.ts";
 
 export interface WitnessTarget {
@@ -126,23 +128,14 @@ async function showKeyChanges({ url }: WitnessTarget, { keyChanges = [], signal 
 async function request(url: string, options: RequestInit): Promise<Answer> {
   try {
     const response = await fetch(url, { ...options, redirect: "error" });
-    return { status: response.status, text: await readText(response) };
+    return { status: response.status, text: decodeUtf8(await readUpTo(response, longestAnswer, tooLong)) };
   } catch (cause) {
     if (cause instanceof AttestryError) throw cause;
     throw new AttestryError("UNAVAILABLE_SERVER", "The witness does not answer.", { cause });
   }
 }
 
-async function readText(response: Response): Promise<string> {
-  const parts: Uint8Array[] = [];
-  let length = 0;
-  for await (const part of response.body ?? []) {
-    length += part.length;
-    if (length > longestAnswer) throw new AttestryError("MALFORMED_REQUEST", "The witness's answer is too long.");
-    parts.push(part);
-  }
-  return decodeUtf8(Buffer.concat(parts));
-}
+const tooLong = () => new AttestryError("MALFORMED_REQUEST", "The witness's answer is too long.");
 
 const cures: Readonly<Record<number, string>> = {
   403: " Give its operator the log's current verifier key.",

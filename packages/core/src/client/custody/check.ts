@@ -2,10 +2,11 @@
  * Checks a chain of custody against the log (docs/format/custody.md): each event's SHA-256 must be in a log entry
  * signed by the notary's own key, and no event may be missing between two others.
  */
+
 import { decodeBase64, encodeHex } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
 import { type CustodyEvent, custodyContentType, parseCustodyEvent } from "../../custody/event.ts";
-import { AttestryError } from "../../errors.ts";
+import { ifValid } from "../../fallback.ts";
 import { verify } from "../../verify/verify.ts";
 import type { Custody, CustodyEntry } from "../api-types.ts";
 import type { CustodyContext } from "./context.ts";
@@ -50,19 +51,10 @@ export interface CheckedEvent extends ReadEvent {
 export function readCustody(ref: string, { events }: Custody): ReadEvent[] {
   const next = new Map<string, number>();
   return events.map((given) => {
-    const event = tryParse(given);
+    const event = ifValid(() => parseCustodyEvent(decodeBase64(given.event, "FATAL_CORRUPT")));
     const problem = event === undefined ? "malformed" : checkSequence(ref, event, next);
     return { given, event, ...(problem !== undefined && { problem }) };
   });
-}
-
-function tryParse({ event }: CustodyEntry): CustodyEvent | undefined {
-  try {
-    return parseCustodyEvent(decodeBase64(event, "FATAL_CORRUPT"));
-  } catch (error) {
-    if (error instanceof AttestryError) return undefined;
-    throw error;
-  }
 }
 
 function checkSequence(ref: string, event: CustodyEvent, next: Map<string, number>): CustodyProblem | undefined {

@@ -4,7 +4,7 @@
  */
 
 import { isAttestryError } from "../../errors.ts";
-import { fallbackIf } from "../../fallback.ts";
+import { fallbackIf, ifValid } from "../../fallback.ts";
 import { followKeys, readProofKeys } from "../../log-keys/follow.ts";
 import { isWhole } from "../../recording/recording.ts";
 import type { ProofFile } from "../../statement/proof-file.ts";
@@ -186,12 +186,7 @@ async function askSource(
 
 /** Undefined for a damaged proof, which `verify` then reports. */
 export function tryParse(bytes: Uint8Array, { cache = noCache }: JudgeContext): ProofFile | undefined {
-  try {
-    return cache.parseProofFile(bytes);
-  } catch (error) {
-    if (isAttestryError(error)) return undefined;
-    throw error;
-  }
+  return ifValid(() => cache.parseProofFile(bytes));
 }
 
 interface GatheredTrust {

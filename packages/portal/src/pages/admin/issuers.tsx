@@ -1,12 +1,8 @@
 /** The issuers: enrolled keys and root certificates. */
-import {
-  decodeBase64Url,
-  encodePemCertificates,
-  isAttestryError,
-  parseCertificateFile,
-  parseCoseKey,
-} from "@attestry/core";
+
+import { decodeBase64Url, encodePemCertificates, parseCertificateFile, parseCoseKey } from "@attestry/core";
 import type { EnrolledIssuer } from "@attestry/core/client";
+import { ifValid } from "@attestry/core/internal/fallback";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Failure } from "../../parts/failure.tsx";
@@ -172,10 +168,5 @@ function parseEnrolled(
 ): { readonly key: ReturnType<typeof parseCoseKey> } | { readonly certificateRoot: string } | undefined {
   const trimmed = text.trim();
   if (trimmed.startsWith("-----BEGIN CERTIFICATE-----")) return { certificateRoot: trimmed };
-  try {
-    return { key: parseCoseKey(decodeBase64Url(trimmed.replaceAll(/\s/g, ""))) };
-  } catch (error) {
-    if (isAttestryError(error)) return undefined;
-    throw error;
-  }
+  return ifValid(() => ({ key: parseCoseKey(decodeBase64Url(trimmed.replaceAll(/\s/g, ""))) }));
 }

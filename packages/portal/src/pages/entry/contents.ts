@@ -1,4 +1,5 @@
 /** The content of a proof file, for display. Nothing is verified here; `verify()` does that. */
+
 import {
   isAttestryError,
   leafHash,
@@ -15,6 +16,7 @@ import {
   type Statement,
 } from "@attestry/core";
 import type { NotaryStatus } from "@attestry/core/client";
+import { ifValid } from "@attestry/core/internal/fallback";
 import { goodSignatures } from "../../cosignatures.ts";
 
 /** All times are whole seconds of Unix time. */
@@ -85,14 +87,14 @@ async function readCertificates(chain: readonly Uint8Array[]): Promise<Certifica
   if (chain.length === 0) return [];
   const { parseCertificate } = await import("@attestry/core/x509");
   return chain.flatMap((der) => {
-    const read = attempt(() => parseCertificate(der));
+    const read = ifValid(() => parseCertificate(der));
     return read === undefined ? [] : [read];
   });
 }
 
 function readReceipt(receipt: Receipt, target: Uint8Array): ReceiptContents {
   const { claims, size, path } = receipt;
-  const rootHash = attempt(() => receiptRoot(receipt, target));
+  const rootHash = ifValid(() => receiptRoot(receipt, target));
   return { origin: claims.iss ?? "", size, rootHash, pathLength: path.length, time: claims.iat };
 }
 
@@ -100,14 +102,14 @@ async function readCosignatures(
   checkpoint: Uint8Array | undefined,
   status: NotaryStatus | undefined,
 ): Promise<CosignatureContents[]> {
-  const note = checkpoint && attempt(() => parseNote(checkpoint));
+  const note = checkpoint && ifValid(() => parseNote(checkpoint));
   if (note === undefined) return [];
   return Promise.all(cosigners(note).map(async (name) => ({ name, time: await timeOf(note, name, status) })));
 }
 
 /** The signers besides the log, each once. */
 function cosigners(note: Note): string[] {
-  const origin = attempt(() => parseCheckpoint(note.text))?.origin;
+  const origin = ifValid(() => parseCheckpoint(note.text))?.origin;
   return [...new Set(note.signatures.map(({ name }) => name))].filter((name) => name !== origin);
 }
 
@@ -129,15 +131,5 @@ async function readAnchorContents(bytes: Uint8Array): Promise<AnchorContents | u
 
 async function readTimeStamp(token: Uint8Array): Promise<{ readonly time: number | undefined }> {
   const { parseTimeStampToken } = await import("@attestry/core/timestamp");
-  return { time: attempt(() => parseTimeStampToken(token).info.time) };
-}
-
-/** Returns undefined if parsing fails; the checks report the failure. */
-function attempt<Value>(read: () => Value): Value | undefined {
-  try {
-    return read();
-  } catch (error) {
-    if (isAttestryError(error)) return undefined;
-    throw error;
-  }
+  return { time: ifValid(() => parseTimeStampToken(token).info.time) };
 }

@@ -14,6 +14,7 @@ import {
   sha256,
   thumbprintUri,
 } from "@attestry/core";
+import { ifValid } from "@attestry/core/internal/fallback";
 import { createLock } from "@attestry/core/lock";
 import type { Proved } from "../map/own-state.ts";
 import { type Issuer, type IssuerStore, notEnrolled, type Revocation } from "./issuer-store.ts";
@@ -136,7 +137,7 @@ export async function createIssuers(store: IssuerStore, now: () => number, agenc
     const unproved = new Map(byId);
     for (const issuer of guard === undefined ? rows : await guard.prove(rows, store.replace)) {
       unproved.delete(issuer.id);
-      const value = enrolledIfValid(issuer);
+      const value = ifValid(() => enrolled(issuer)); // one damaged row must not stop all other issuers
       if (value !== undefined && (value.revoked !== undefined || byId.get(issuer.id)?.revoked === undefined))
         remember(value);
     }
@@ -231,16 +232,6 @@ function sameOrRefuse(known: EnrolledIssuer, wanted: Issuer): EnrolledIssuer {
   if (known.issuer === wanted.issuer && known.revoked === undefined) return known;
   const why = known.revoked ? "was revoked; use a new one" : `is enrolled for ${known.issuer ?? "every issuer"}`;
   throw new AttestryError("CONFLICT_EXISTS", `This ${known.kind === "key" ? "key" : "certificate"} ${why}.`);
-}
-
-/** Parses an issuer's row; undefined if it is damaged, since one damaged row must not stop all other issuers. */
-function enrolledIfValid(issuer: Issuer): EnrolledIssuer | undefined {
-  try {
-    return enrolled(issuer);
-  } catch (error) {
-    if (isAttestryError(error)) return undefined;
-    throw error;
-  }
 }
 
 function enrolled(issuer: Issuer): EnrolledIssuer {

@@ -4,6 +4,7 @@
  * Nothing pending is ever signed again, since anybody who can write the database could have put it there.
  */
 import { AttestryError, equalBytes, isAttestryError, parseStatement, type Statement, sha256 } from "@attestry/core";
+import { ifValid } from "@attestry/core/internal/fallback";
 import type { StatedFact } from "@attestry/core/map";
 import type { OwnState } from "../map/own-state.ts";
 
@@ -132,14 +133,9 @@ export function openJournal<P extends Pending>(parts: JournalParts<P>): Journal<
 
 /** The statement, if it is the notary's and about that body. The log checks the signature. */
 export function parseOwn({ isOwnKey }: OwnState, { statement: bytes, body }: Pending): Statement | undefined {
-  try {
-    const statement = parseStatement(bytes);
-    const isOfBody = equalBytes(statement.digest, sha256(statement.relation?.target ?? body));
-    return isOfBody && isOwnKey(statement.key.thumbprint) ? statement : undefined;
-  } catch (error) {
-    if (isAttestryError(error)) return undefined;
-    throw error;
-  }
+  const statement = ifValid(() => parseStatement(bytes));
+  const isOfBody = statement && equalBytes(statement.digest, sha256(statement.relation?.target ?? body));
+  return isOfBody && isOwnKey(statement.key.thumbprint) ? statement : undefined;
 }
 
 /** Whether the log refused the statement for good. */

@@ -1,5 +1,6 @@
 /** The vault's objects as the log describes them. For an audit or a repair, events count wherever they are stored. */
-import { type CustodyEvent, encodeHex, isAttestryError, parseCustodyEvent, sha256 } from "@attestry/core";
+import { type CustodyEvent, encodeHex, parseCustodyEvent, sha256 } from "@attestry/core";
+import { ifValid } from "@attestry/core/internal/fallback";
 import type { Tables } from "../../db/sql/schema.ts";
 import { once, type Sources } from "../../log/state/collection.ts";
 import type { Catalogue, ObjectFacts } from "../catalogue/catalogue.ts";
@@ -153,10 +154,5 @@ async function indexEvents(copies: Derived["copies"]) {
 }
 
 export function parseIfEvent(bytes: Uint8Array): CustodyEvent | undefined {
-  try {
-    return parseCustodyEvent(bytes);
-  } catch (error) {
-    if (isAttestryError(error)) return undefined;
-    throw error;
-  }
+  return ifValid(() => parseCustodyEvent(bytes));
 }

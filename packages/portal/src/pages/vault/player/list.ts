@@ -2,17 +2,10 @@
  * A recording's segment list. It is stored in the vault as an object named like the proof file: the record number plus
  * `.proof`.
  */
-import {
-  decodeHex,
-  equalBytes,
-  isAttestryError,
-  isWhole,
-  maxProofFileLength,
-  type ProofFile,
-  parseProofFile,
-  type Recording,
-} from "@attestry/core";
+
+import { decodeHex, equalBytes, isWhole, maxProofFileLength, parseProofFile, type Recording } from "@attestry/core";
 import type { VaultClient, VaultObject } from "@attestry/core/client";
+import { ifValid } from "@attestry/core/internal/fallback";
 
 export interface SegmentList {
   /** The proof file that the list comes from. */
@@ -51,22 +44,13 @@ export async function readList(
 
 /** Undefined when the bytes are not a proof of a whole recording. */
 export function listOf(proof: Uint8Array, { hash }: VaultObject): SegmentList | undefined {
-  const parsed = tryParse(proof);
+  const parsed = ifValid(() => parseProofFile(proof));
   if (parsed?.recording === undefined || !isWhole(parsed.recording)) return undefined;
   return {
     proof,
     recording: parsed.recording,
     isSame: equalBytes(parsed.statement.digest, decodeHex(hash)),
   };
-}
-
-function tryParse(proof: Uint8Array): ProofFile | undefined {
-  try {
-    return parseProofFile(proof);
-  } catch (error) {
-    if (isAttestryError(error)) return undefined;
-    throw error;
-  }
 }
 
 async function collect(content: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
