@@ -4,6 +4,15 @@ import { request as secureRequest } from "node:https";
 import { json } from "node:stream/consumers";
 import { AttestryError, decodeBase64, encodeBase64 } from "@attestry/core";
 import type { WholeTransaction } from "@attestry/core/corda";
+import {
+  checkJson,
+  openObject,
+  orUndefined,
+  parsed,
+  type Schema,
+  v,
+  wholeNumber,
+} from "@attestry/core/internal/schema";
 import type { AnchorTarget } from "../ledger.ts";
 
 export interface BridgeOptions {
@@ -73,7 +82,9 @@ export function openBridge({ url, token, tlsRoots }: BridgeOptions): Bridge {
   if (base === null || !/^https?:$/.test(base.protocol)) {
     throw new AttestryError("USAGE", "A bridge's address begins with http:// or https://.");
   }
-  const ask = async (path: string, body?: object): Promise<Json> => {
+  const invalid = () =>
+    new AttestryError("UNAVAILABLE_LEDGER", `The server at ${base.host} is not the bridge of a Corda node.`);
+  const ask = async <T>(schema: Schema<T>, path: string, body?: object): Promise<T> => {
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
       const options = {
         method: body === undefined ? "GET" : "POST",
@@ -89,9 +100,9 @@ export function openBridge({ url, token, tlsRoots }: BridgeOptions): Bridge {
         : "cannot be reached.";
       throw new AttestryError("UNAVAILABLE_LEDGER", `The Corda bridge at ${base.host} ${what}`, { cause });
     });
-    const answer = asJson(await json(response).catch(() => undefined), base.host); // harmless: reported
-    if (response.statusCode === 200) return answer;
-    const said = String(answer["problem"] ?? `status ${response.statusCode}`).slice(0, 300);
+    const answer = await json(response).catch(() => undefined); // harmless: reported
+    if (response.statusCode === 200) return checkJson(answer, schema, invalid);
+    const said = checkJson(answer, anyAnswer, invalid).problem ?? `status ${response.statusCode}`;
     if (response.statusCode === 401) {
       const message = `The Corda bridge at ${base.host} refuses the token. Use the token in its settings.`;
       throw new AttestryError("POLICY_LEDGER", message, { data: { reason: "token" } });
@@ -102,95 +113,43 @@ export function openBridge({ url, token, tlsRoots }: BridgeOptions): Bridge {
     );
   };
   return {
-    readNetwork: async () => readNetwork(await ask("/network"), base.host),
+    readNetwork: () => ask(network, "/network"),
     async findAnchors(origin, size, key) {
       const query = new URLSearchParams({
         origin,
         ...(size !== undefined && { size: String(size) }),
         ...(key && { key }),
       });
-      return readAnchors(await ask(`/anchors?${query}`), base.host);
+      return ask(anchors, `/anchors?${query}`);
     },
     async beginAnchor({ origin, size, rootHash }, signed) {
-      await ask("/anchors", { origin, size, root: encodeBase64(rootHash), ...signed });
+      await ask(anyAnswer, "/anchors", { origin, size, root: encodeBase64(rootHash), ...signed });
     },
   };
 }
 
-type Json = Readonly<Record<string, unknown>>;
+const count = wholeNumber(0);
+const text = v.pipe(v.string(), v.nonEmpty());
+const bytes = parsed(text, (encoded) => decodeBase64(encoded));
+const problem = v.fallback(orUndefined(parsed(v.string(), (said) => said.slice(0, 300))), undefined);
+const party = openObject({ name: text, key: text });
 
-function readNetwork(answer: Json, host: string): CordaNetwork {
-  const [self, ...others] = asList(answer["members"], host).map((member) => readParty(member, host));
-  if (self === undefined) throw invalid(host);
-  return {
-    notary: readParty(answer["notary"], host),
-    members: [self, ...others],
-    quorum: asNumber(answer["quorum"], host),
-    time: asNumber(answer["time"], host),
-  };
-}
+const anyAnswer = openObject({ problem });
 
-function readParty(value: unknown, host: string): Party {
-  const { name, key } = asJson(value, host);
-  return { name: asText(name, host), key: asText(key, host) };
-}
+const network: Schema<CordaNetwork> = openObject({
+  notary: party,
+  members: v.tupleWithRest([party], party),
+  quorum: count,
+  time: count,
+});
 
-function readAnchors(answer: Json, host: string): FoundAnchors {
-  const newest = answer["newest"] === undefined ? undefined : asJson(answer["newest"], host);
-  return {
-    transactions: asList(answer["transactions"], host).map((one) => readTransaction(asJson(one, host), host)),
-    newest: newest && { size: asNumber(newest["size"], host), rootHash: asBytes(newest["root"], host) },
-    problem: typeof answer["problem"] === "string" ? answer["problem"].slice(0, 300) : undefined,
-  };
-}
+const step = openObject({ isLeft: v.fallback(v.boolean(), false), sibling: bytes });
+const signature = openObject({ key: bytes, signature: bytes, signed: bytes, path: v.exactOptional(v.array(step)) });
+const group = openObject({ index: count, components: v.array(bytes) });
+const newest = parsed(openObject({ size: count, root: bytes }), ({ size, root }) => ({ size, rootHash: root }));
 
-function readTransaction(value: Json, host: string): WholeTransaction {
-  return {
-    privacySalt: asBytes(value["privacySalt"], host),
-    groups: asList(value["groups"], host).map((one) => {
-      const { index, components } = asJson(one, host);
-      return {
-        index: asNumber(index, host),
-        components: asList(components, host).map((bytes) => asBytes(bytes, host)),
-      };
-    }),
-    signatures: asList(value["signatures"], host).map((one) => {
-      const { key, signature, signed, path } = asJson(one, host);
-      return {
-        key: asBytes(key, host),
-        signature: asBytes(signature, host),
-        signed: asBytes(signed, host),
-        ...(path !== undefined && { path: asList(path, host).map((step) => readStep(asJson(step, host), host)) }),
-      };
-    }),
-  };
-}
-
-function readStep({ isLeft, sibling }: Json, host: string): { readonly isLeft: boolean; readonly sibling: Uint8Array } {
-  return { isLeft: isLeft === true, sibling: asBytes(sibling, host) };
-}
-
-function asJson(value: unknown, host: string): Json {
-  if (typeof value === "object" && value !== null && !Array.isArray(value)) return value as Json;
-  throw invalid(host);
-}
-
-function asList(value: unknown, host: string): readonly unknown[] {
-  if (Array.isArray(value)) return value;
-  throw invalid(host);
-}
-
-function asNumber(value: unknown, host: string): number {
-  if (typeof value === "number" && Number.isSafeInteger(value) && value >= 0) return value;
-  throw invalid(host);
-}
-
-function asText(value: unknown, host: string): string {
-  if (typeof value === "string" && value !== "") return value;
-  throw invalid(host);
-}
-
-const asBytes = (value: unknown, host: string): Uint8Array => decodeBase64(asText(value, host), "UNAVAILABLE_LEDGER");
-
-const invalid = (host: string): AttestryError =>
-  new AttestryError("UNAVAILABLE_LEDGER", `The server at ${host} is not the bridge of a Corda node.`);
+const anchors: Schema<FoundAnchors> = openObject({
+  transactions: v.array(openObject({ privacySalt: bytes, groups: v.array(group), signatures: v.array(signature) })),
+  newest: orUndefined(newest),
+  problem,
+});

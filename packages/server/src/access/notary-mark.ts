@@ -19,6 +19,7 @@ import {
   thumbprintUri,
   verifySignature,
 } from "@attestry/core";
+import { checkJson, type Schema, v } from "@attestry/core/internal/schema";
 import type { HeadRun } from "../log/head-run.ts";
 
 /** Counts of what is stored beside the log. They only grow. */
@@ -58,25 +59,26 @@ export function encodeCounts({ isWhole, anchors, cosigned, heads }: MarkCounts):
   ]);
 }
 
+const numbers = v.map(v.string(), v.number());
+const members: Schema<unknown> = v.pipe(
+  v.map(v.string(), v.unknown()),
+  v.transform((map) => Object.fromEntries(map)),
+);
+const counts = v.object({
+  whole: v.boolean(),
+  anchors: numbers,
+  cosigned: v.number(),
+  heads: v.optional(v.tuple([v.number(), v.number(), v.number()])),
+});
+const enrollments = v.object({
+  issuers: v.map(v.string(), v.tuple([v.nullable(v.string()), v.boolean()])),
+  enrolled: v.optional(numbers, () => new Map()),
+});
+
 /** @throws FATAL_CORRUPT */
 export function parseCounts(value: CborValue | undefined): MarkCounts {
-  if (!(value instanceof Map)) throw damaged();
-  const isWhole = value.get("whole");
-  const anchors = value.get("anchors");
-  const cosigned = value.get("cosigned");
-  if (typeof isWhole !== "boolean" || !(anchors instanceof Map) || typeof cosigned !== "number") throw damaged();
-  const counts = [...anchors].map(([name, count]): [string, number] => {
-    if (typeof name !== "string" || typeof count !== "number") throw damaged();
-    return [name, count];
-  });
-  const heads = value.get("heads");
-  return { isWhole, anchors: new Map(counts), cosigned, ...(heads !== undefined && { heads: parseRun(heads) }) };
-}
-
-function parseRun(value: CborValue): HeadRun {
-  const [from, size, count] = Array.isArray(value) ? value : [];
-  if (typeof from !== "number" || typeof size !== "number" || typeof count !== "number") throw damaged();
-  return { from, size, count };
+  const { whole: isWhole, heads, ...rest } = checkJson(value, v.pipe(members, counts), damaged);
+  return { isWhole, ...rest, ...(heads && { heads: { from: heads[0], size: heads[1], count: heads[2] } }) };
 }
 
 /** The data whose hash is in the signed statement. */
@@ -132,17 +134,11 @@ async function checkSigned(note: Uint8Array, signed: Uint8Array, keys: readonly 
 
 function parseNote(note: Uint8Array): NotaryMark {
   const value = decodeCbor(note, { code: "FATAL_CORRUPT" });
-  const issuers = value instanceof Map ? value.get("issuers") : undefined;
-  if (!(issuers instanceof Map)) throw damaged();
-  const marked = [...issuers].map(([id, entry]): [string, MarkedIssuer] => {
-    const [issuer, isRevoked] = Array.isArray(entry) ? entry : [];
-    const isNamed = issuer === null || typeof issuer === "string";
-    if (typeof id !== "string" || !isNamed || typeof isRevoked !== "boolean") throw damaged();
-    return [id, { issuer: issuer ?? undefined, isRevoked }];
-  });
-  const times = (value as CborMap).get("enrolled"); // earlier versions did not write it
-  const enrolledAt = new Map([...(times instanceof Map ? times : [])].map(([id, time]) => [String(id), Number(time)]));
-  return { ...parseCounts(value), issuers: new Map(marked), enrolledAt };
+  const { issuers, enrolled } = checkJson(value, v.pipe(members, enrollments), damaged);
+  const marked = [...issuers].map(
+    ([id, [issuer, isRevoked]]) => [id, { issuer: issuer ?? undefined, isRevoked }] as const,
+  );
+  return { ...parseCounts(value), issuers: new Map(marked), enrolledAt: enrolled };
 }
 
 function damaged(): AttestryError {

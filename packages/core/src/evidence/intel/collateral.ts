@@ -5,6 +5,17 @@
 import { decodeHex, decodeUtf8 } from "../../bytes.ts";
 import { verifySignature } from "../../crypto/index.ts";
 import { AttestryError } from "../../errors.ts";
+import {
+  checkJson,
+  list,
+  openObject,
+  parsed,
+  type Schema,
+  sentenceOf,
+  textThat,
+  v,
+  wholeNumber,
+} from "../../schema.ts";
 import type { Certificate } from "../../x509/certificate.ts";
 import { isCurrent } from "../../x509/revocation-list.ts";
 import { type AppraiseOptions, type Level, levels } from "../appraisal.ts";
@@ -94,7 +105,7 @@ async function readSigned(
   signature: Uint8Array,
   pem: Uint8Array,
   options: AppraiseOptions,
-): Promise<{ readonly json: Json; readonly signers: readonly Certificate[] }> {
+): Promise<{ readonly json: unknown; readonly signers: readonly Certificate[] }> {
   const signers = atLeastOne(parseMakerChain(pem), "The chain");
   await checkMakerChain(signers, options);
   // The chain must have two certificates, since the root certifies the TCB signing key directly. That excludes
@@ -104,87 +115,62 @@ async function readSigned(
   const { publicKey } = signers[0];
   if (publicKey === undefined || !(await verifySignature(publicKey, text, signature)))
     throw new AttestryError("VERIFY_EVIDENCE_SIGNATURE", `Intel's ${what} has an invalid signature.`);
-  const json = asObject(parseJson(text, what));
-  const [from, to] = [timeOf(json["issueDate"]), timeOf(json["nextUpdate"])];
+  const json = parseJson(text, what);
+  const { issueDate, nextUpdate } = read(json, openObject({ issueDate: time, nextUpdate: time }));
+  const [from, to] = [Date.parse(issueDate) / 1000, Date.parse(nextUpdate) / 1000];
   if (isCurrent(options.at, from, to)) return { json, signers };
-  const period = `${asText(json["issueDate"])} to ${asText(json["nextUpdate"])}`;
+  const period = `${issueDate} to ${nextUpdate}`;
   const data = { from, to, at: options.at };
   throw new AttestryError("VERIFY_EVIDENCE_TIME", `Intel's ${what} was valid from ${period}, not at the proven time.`, {
     data,
   });
 }
 
-function parseTcbInfo(json: Json): TcbInfo {
-  const platform = json["id"];
-  if ((platform !== "SGX" && platform !== "TDX") || json["version"] !== 3 || json["tcbType"] !== 0)
-    throw malformed("Intel's TCB info has an unsupported version.");
+const count = wholeNumber(0);
+const time = textThat((text) => !Number.isNaN(Date.parse(text)), "a time");
+const hex = parsed(textThat(/^(?:[0-9A-Fa-f]{2})+$/, "hexadecimal"), (text) => decodeHex(text.toLowerCase()));
+const upper = v.pipe(v.string(), v.toUpperCase());
+const components = v.pipe(v.array(parsed(openObject({ svn: count }), ({ svn }) => svn)), v.length(16));
+const identity = { mrsigner: hex, attributes: hex, attributesMask: hex };
+
+/** A list of TCB levels. @param tcb what each level requires */
+function ranked<Tcb>(tcb: Schema<Tcb>): Schema<(Tcb & Ranked)[]> {
+  const level = openObject({ tcb, tcbStatus: v.picklist(levels), advisoryIDs: list(v.string()) });
+  return v.array(parsed(level, (one) => ({ ...one.tcb, level: one.tcbStatus, advisories: one.advisoryIDs })));
+}
+
+const versionLevels = ranked(parsed(openObject({ isvsvn: count }), ({ isvsvn }) => ({ version: isvsvn })));
+const moduleId = textThat(/^TDX_[0-9A-F]{2}$/, "a TDX module");
+const tdxModules = openObject({
+  tdxModule: openObject(identity),
+  tdxModuleIdentities: list(openObject({ ...identity, id: moduleId, tcbLevels: versionLevels })),
+});
+
+function parseTcbInfo(json: unknown): TcbInfo {
+  const header = { id: v.picklist(["SGX", "TDX"]), version: v.literal(3), tcbType: v.literal(0) };
+  const { id: platform, fmspc, pceId } = read(json, openObject({ ...header, fmspc: upper, pceId: upper }));
+  const tdx = platform === "TDX" ? components : v.fallback(components, []);
+  const tcb = parsed(openObject({ sgxtcbcomponents: components, pcesvn: count, tdxtcbcomponents: tdx }), (one) => {
+    return { components: one.sgxtcbcomponents, pceVersion: one.pcesvn, tdxComponents: one.tdxtcbcomponents };
+  });
   const modules = new Map<number, Identity & { readonly levels: readonly VersionLevel[] }>();
   if (platform === "TDX") {
-    modules.set(0, { ...parseIdentity(asObject(json["tdxModule"])), levels: [] });
-    for (const one of asList(json["tdxModuleIdentities"] ?? []).map(asObject)) {
-      const [, version] = /^TDX_([0-9A-F]{2})$/.exec(asText(one["id"])) ?? [];
-      if (version === undefined) throw malformed("Intel's TCB info names an unknown TDX module.");
-      modules.set(Number.parseInt(version, 16), { ...parseIdentity(one), levels: parseVersionLevels(one) });
-    }
+    const { tdxModule, tdxModuleIdentities } = read(json, tdxModules);
+    for (const { id, mrsigner, tcbLevels, ...masked } of [
+      { ...tdxModule, id: "TDX_00", tcbLevels: [] },
+      ...tdxModuleIdentities,
+    ])
+      modules.set(Number.parseInt(id.slice(4), 16), { ...masked, signer: mrsigner, levels: tcbLevels });
   }
-  return {
-    platform,
-    fmspc: asText(json["fmspc"]).toUpperCase(),
-    pceId: asText(json["pceId"]).toUpperCase(),
-    levels: asList(json["tcbLevels"]).map((one) => {
-      const level = asObject(one);
-      const tcb = asObject(level["tcb"]);
-      return {
-        ...parseRank(level),
-        components: parseComponents(tcb["sgxtcbcomponents"]),
-        pceVersion: asNumber(tcb["pcesvn"]),
-        tdxComponents: platform === "TDX" ? parseComponents(tcb["tdxtcbcomponents"]) : [],
-      };
-    }),
-    modules,
-  };
+  return { platform, fmspc, pceId, levels: read(json, openObject({ tcbLevels: ranked(tcb) })).tcbLevels, modules };
 }
 
-function parseQeIdentity(json: Json): QeIdentity {
-  if (json["version"] !== 2) throw malformed("Intel's QE identity has an unsupported version.");
-  return {
-    ...parseIdentity(json),
-    id: asText(json["id"]),
-    miscselect: asHex(json["miscselect"]),
-    miscselectMask: asHex(json["miscselectMask"]),
-    product: asNumber(json["isvprodid"]),
-    levels: parseVersionLevels(json),
-  };
+function parseQeIdentity(json: unknown): QeIdentity {
+  const enclave = { id: v.string(), miscselect: hex, miscselectMask: hex, isvprodid: count, tcbLevels: versionLevels };
+  const found = read(json, openObject({ version: v.literal(2), ...identity, ...enclave }));
+  const { version: _, mrsigner: signer, isvprodid: product, tcbLevels, ...rest } = found;
+  return { ...rest, signer, product, levels: tcbLevels };
 }
-
-function parseIdentity(json: Json): Identity {
-  return {
-    signer: asHex(json["mrsigner"]),
-    attributes: asHex(json["attributes"]),
-    attributesMask: asHex(json["attributesMask"]),
-  };
-}
-
-function parseVersionLevels(json: Json): VersionLevel[] {
-  return asList(json["tcbLevels"]).map((one) => {
-    const level = asObject(one);
-    return { ...parseRank(level), version: asNumber(asObject(level["tcb"])["isvsvn"]) };
-  });
-}
-
-function parseRank(level: Json): Ranked {
-  const status = levels.find((one) => one === level["tcbStatus"]);
-  if (status === undefined) throw malformed("Intel's collateral has an unknown TCB status.");
-  return { level: status, advisories: asList(level["advisoryIDs"] ?? []).map(asText) };
-}
-
-function parseComponents(value: unknown): number[] {
-  const components = asList(value).map((one) => asNumber(asObject(one)["svn"]));
-  if (components.length !== 16) throw malformed("Intel's TCB info does not have 16 components.");
-  return components;
-}
-
-type Json = Readonly<Record<string, unknown>>;
 
 function parseJson(text: Uint8Array, what: string): unknown {
   try {
@@ -194,38 +180,8 @@ function parseJson(text: Uint8Array, what: string): unknown {
   }
 }
 
-function asObject(value: unknown): Json {
-  if (typeof value !== "object" || value === null || Array.isArray(value)) throw lacking();
-  return value as Json;
-}
-
-function asList(value: unknown): readonly unknown[] {
-  if (!Array.isArray(value)) throw lacking();
-  return value;
-}
-
-function asText(value: unknown): string {
-  if (typeof value !== "string") throw lacking();
-  return value;
-}
-
-function asNumber(value: unknown): number {
-  if (typeof value !== "number" || !Number.isSafeInteger(value) || value < 0) throw lacking();
-  return value;
-}
-
-function asHex(value: unknown): Uint8Array {
-  const text = asText(value);
-  if (!/^(?:[0-9A-Fa-f]{2})+$/.test(text)) throw lacking();
-  return decodeHex(text.toLowerCase());
-}
-
-function timeOf(value: unknown): number {
-  const time = Date.parse(asText(value));
-  if (Number.isNaN(time)) throw lacking();
-  return time / 1000;
-}
-
-function lacking(): AttestryError {
-  return malformed("Intel's collateral lacks a member, or has one of the wrong type.");
+function read<T>(json: unknown, schema: Schema<T>): T {
+  return checkJson(json, schema, (place, what) =>
+    malformed(`Intel's collateral cannot be used: ${sentenceOf(place, what)}`),
+  );
 }
