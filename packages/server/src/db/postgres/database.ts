@@ -5,15 +5,9 @@
 import { AttestryError } from "@attestry/core";
 import type { ClientBase, Pool, PoolConfig, QueryArrayConfig } from "pg";
 import { loadAddOn } from "../../system/add-ons.ts";
-import {
-  type Answer,
-  type Connection,
-  closedDatabase,
-  type Database,
-  type Querier,
-  type Row,
-} from "../shared/database.ts";
-import { errors, isDeadConnection, translateError, translateOpenError } from "./errors.ts";
+import type { Answer, Connection, Database, Row } from "../shared/database.ts";
+import { handleOn } from "../shared/handle.ts";
+import { errors, translateOpenError } from "./errors.ts";
 import { type DatabaseSettings, parseDatabaseUrl } from "./settings.ts";
 
 /** Connections per process, at most. Few enough that even the smallest cloud database can serve several processes. */
@@ -38,7 +32,8 @@ export async function openDatabase(url: string): Promise<Database> {
   // Without a listener, a connection that breaks between two queries would end the process. It is added this early
   // because the server can end a connection in the same packet that accepts it, before `pool.connect` has resolved.
   pool.on("connect", (client) => void client.on("error", ignore).on("notice", noteWarning));
-  const database = share(pool, { hands: 0 });
+  const connections = { lend: (timeout?: number) => lend(pool, timeout), close: () => pool.end() };
+  const database = handleOn({ kind: "postgres", errors, maxRuns: 1, maxDead: 3, ...connections });
   try {
     await checkServer(pool);
     return database;
@@ -91,76 +86,18 @@ async function checkServer(pool: Pool): Promise<void> {
   }
 }
 
-function share(pool: Pool, count: { hands: number }): Database {
-  let open = true;
-  count.hands += 1;
-
-  async function translated<T>(act: () => Promise<T>): Promise<T> {
-    if (!open) throw closedDatabase();
-    try {
-      return await act();
-    } catch (error) {
-      throw translateError(error);
-    }
-  }
-
-  async function withClient<T>(use: (querier: Querier) => Promise<T>): Promise<T> {
-    const client = await pool.connect();
-    try {
-      const result = await use({ query: (text, values) => ask(client, text, values) });
-      client.release();
-      return result;
-    } catch (error) {
-      client.release(true);
-      throw error;
-    }
-  }
-
-  const askOnce = (text: string, values?: readonly unknown[]): Promise<Row[]> =>
-    withClient((querier) => querier.query(text, values));
-
+async function lend(pool: Pool, timeout = timeouts.query): Promise<Connection> {
+  const client = await pool.connect();
+  const run = (text: string, values: readonly unknown[]): Promise<Answer> =>
+    send(client, { text, values: [...values], rowMode: "array", query_timeout: timeout });
   return {
-    kind: "postgres",
-    errors,
-    async lend(timeout = timeouts.query): Promise<Connection> {
-      if (!open) throw closedDatabase();
-      const client = await pool.connect();
-      const run = (text: string, values: readonly unknown[]): Promise<Answer> =>
-        send(client, { text, values: [...values], rowMode: "array", query_timeout: timeout });
-      return {
-        run,
-        batch: (text) => client.query(text),
-        begin: () => run("BEGIN", []),
-        commit: () => run("COMMIT", []),
-        rollBack: () => run("ROLLBACK", []),
-        release: (isGood) => client.release(!isGood),
-      };
-    },
-    query: (text, values) => translated(() => askOnce(text, values)),
-    read: (text, values) => translated(() => askAgain(() => askOnce(text, values))),
-    session: (use) => translated(() => withClient(use)),
-    transaction: (use) =>
-      translated(() =>
-        withClient(async (querier) => {
-          await querier.query("BEGIN");
-          try {
-            const result = await use(querier);
-            await querier.query("COMMIT");
-            return result;
-          } catch (error) {
-            // harmless: clean-up; on a broken connection the server rolls back by itself
-            await querier.query("ROLLBACK").catch(ignore);
-            throw error;
-          }
-        }),
-      ),
-    share: () => share(pool, count),
-    async close(): Promise<void> {
-      if (!open) return;
-      open = false;
-      count.hands -= 1;
-      if (count.hands === 0) await pool.end();
-    },
+    run,
+    query: (text, values) => ask(client, text, values),
+    batch: (text) => client.query(text),
+    begin: () => run("BEGIN", []),
+    commit: () => run("COMMIT", []),
+    rollBack: () => run("ROLLBACK", []),
+    release: (isGood) => client.release(!isGood),
   };
 }
 
@@ -190,19 +127,6 @@ async function send(on: ClientBase, query: QueryArrayConfig & { query_timeout?: 
   const { rows, fields, rowCount } = await on.query(query);
   if (!unproven.has(on)) return { rows, columns: fields.map(({ name }) => name), affected: rowCount ?? 0 };
   throw new AttestryError("UNAVAILABLE_STORAGE", "The database's standby did not confirm what was written.");
-}
-
-/** How many times a read is retried on a dead connection. After a server's restart, all idle connections are dead. */
-const maxDead = 3;
-
-async function askAgain(query: () => Promise<Row[]>): Promise<Row[]> {
-  for (let left = maxDead; ; left--) {
-    try {
-      return await query();
-    } catch (error) {
-      if (left === 0 || !isDeadConnection(error)) throw error;
-    }
-  }
 }
 
 const int8 = 20;

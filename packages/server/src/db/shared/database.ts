@@ -3,7 +3,7 @@
  * numbers as numbers, bytes as bytes. Stores use it through Kysely (`tables.ts`), except where hand-written SQL is
  * faster.
  */
-import { AttestryError } from "@attestry/core";
+import type { AttestryError } from "@attestry/core";
 
 export type Row = readonly unknown[];
 
@@ -20,7 +20,7 @@ export interface Querier {
 }
 
 /** One connection of the pool. Its errors are the driver's own: see `DatabaseErrors`. */
-export interface Connection {
+export interface Connection extends Querier {
   run(text: string, values: readonly unknown[]): Promise<Answer>;
   /** Runs statements that have no parameters. Their settings and open transactions stay on the connection. */
   batch(text: string): Promise<unknown>;
@@ -73,11 +73,6 @@ export interface Database extends Querier {
   share(): Database;
   /** Later calls reject with UNAVAILABLE_STORAGE. */
   close(): Promise<void>;
-}
-
-/** The error of a call after closing. */
-export function closedDatabase(): AttestryError {
-  return new AttestryError("UNAVAILABLE_STORAGE", "The connection to the database was closed.");
 }
 
 /** Opens a store on a new database handle, and closes the handle if opening fails. */

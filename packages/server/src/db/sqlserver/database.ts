@@ -3,9 +3,10 @@
  * process. Everything is in the schema `attestry`.
  */
 import { AttestryError } from "@attestry/core";
-import { type Connection, closedDatabase, type Database, type Querier, type Row } from "../shared/database.ts";
+import type { Connection, Database, Row } from "../shared/database.ts";
+import { handleOn } from "../shared/handle.ts";
 import { type ConnectSqlServer, loadDriver, type SqlServerConnection, type SqlValue } from "./driver.ts";
-import { errors, isDeadConnection, isUndone, translateError, translateOpenError } from "./errors.ts";
+import { errors, translateOpenError } from "./errors.ts";
 import { retryDuringFailover } from "./failover.ts";
 import { createPool, type Pool } from "./pool.ts";
 import { parseSqlServerUrl } from "./settings.ts";
@@ -38,7 +39,14 @@ export async function openDatabase(url: string, connect?: ConnectSqlServer): Pro
     closing.abort();
     return pool.close();
   };
-  const database = share({ ...pool, close }, { hands: 0 });
+  const database = handleOn({
+    kind: "sqlserver",
+    errors,
+    maxRuns: 5,
+    maxDead: poolSize,
+    lend: () => lend(pool),
+    close,
+  });
   try {
     await checkServer(pool);
     return database;
@@ -96,107 +104,18 @@ async function readFirst(pool: Pool): Promise<Row | undefined> {
   }
 }
 
-const begin = "BEGIN TRANSACTION";
-const commit = "COMMIT TRANSACTION";
-export const rollback = "IF @@TRANCOUNT > 0 ROLLBACK TRANSACTION";
+export const rollback = "IF @@TRANCOUNT > 0 ROLLBACK TRANSACTION"; // after a deadlock there is no transaction left
 
-/** Maximum attempts for a transaction when the server rolls it back as a deadlock victim. */
-const maxRuns = 5;
-/**
- * Maximum retries of one read after it meets a dead connection. After a server's restart, all idle connections are
- * dead.
- */
-const maxDead = 8;
-
-function share(pool: Pool, count: { hands: number }): Database {
-  let open = true;
-  count.hands += 1;
-
-  async function translated<T>(act: () => Promise<T>, runs: number = maxRuns): Promise<T> {
-    for (let left = runs - 1; ; left--) {
-      if (!open) throw closedDatabase();
-      try {
-        return await act();
-      } catch (error) {
-        if (left > 0 && isUndone(error)) continue;
-        throw translateError(error);
-      }
-    }
-  }
-
-  /** A connection is not reused after any error: its state is unknown. */
-  async function withConnection<T>(use: (connection: SqlServerConnection) => Promise<T>): Promise<T> {
-    const connection = await pool.take();
-    try {
-      const result = await use(connection);
-      pool.give(connection, true);
-      return result;
-    } catch (error) {
-      pool.give(connection, false);
-      throw error;
-    }
-  }
-
-  const ask = (text: string, values?: readonly unknown[]): Promise<Row[]> =>
-    withConnection((connection) => askOn(connection, text, values));
-
-  async function askAgain(text: string, values?: readonly unknown[]): Promise<Row[]> {
-    for (let left = maxDead; ; left--) {
-      try {
-        return await ask(text, values);
-      } catch (error) {
-        if (left === 0 || !isDeadConnection(error)) throw error;
-      }
-    }
-  }
-
-  const querierOf = (connection: SqlServerConnection): Querier => ({
-    query: (text, values) => askOn(connection, text, values),
-  });
-
+async function lend(pool: Pool): Promise<Connection> {
+  const connection = await pool.take();
+  const run = (text: string, values: readonly unknown[] = []) => connection.run(text, values as readonly SqlValue[]);
   return {
-    kind: "sqlserver",
-    errors,
-    async lend(): Promise<Connection> {
-      if (!open) throw closedDatabase();
-      const connection = await pool.take();
-      return {
-        run: (text, values) => connection.run(text, values as readonly SqlValue[]),
-        batch: (text) => connection.batch(text),
-        begin: () => connection.batch(begin),
-        commit: () => connection.batch(commit),
-        rollBack: () => connection.batch(rollback),
-        release: (isGood) => pool.give(connection, isGood),
-      };
-    },
-    query: (text, values) => translated(() => ask(text, values)),
-    read: (text, values) => translated(() => askAgain(text, values)),
-    session: (use) => translated(() => withConnection((connection) => use(querierOf(connection))), 1),
-    transaction: (use) =>
-      translated(() =>
-        withConnection(async (connection) => {
-          await connection.batch(begin);
-          try {
-            const result = await use(querierOf(connection));
-            await connection.batch(commit);
-            return result;
-          } catch (error) {
-            // On a broken connection the server rolls back by itself; after a deadlock there is no transaction left.
-            await connection.batch(rollback).catch(() => {}); // harmless: clean-up
-            throw error;
-          }
-        }),
-      ),
-    share: () => share(pool, count),
-    async close(): Promise<void> {
-      if (!open) return;
-      open = false;
-      count.hands -= 1;
-      if (count.hands === 0) await pool.close();
-    },
+    run,
+    query: async (text, values) => (await run(text, values)).rows,
+    batch: (text) => connection.batch(text),
+    begin: () => connection.batch("BEGIN TRANSACTION"),
+    commit: () => connection.batch("COMMIT TRANSACTION"),
+    rollBack: () => connection.batch(rollback),
+    release: (isGood) => pool.give(connection, isGood),
   };
-}
-
-async function askOn(connection: SqlServerConnection, text: string, values: readonly unknown[] = []): Promise<Row[]> {
-  return (await connection.run(text, values as readonly SqlValue[])).rows;
 }
