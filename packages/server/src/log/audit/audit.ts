@@ -7,7 +7,7 @@ import type { SignedHead } from "../store/log-store.ts";
 import type { AuditContext, AuditOptions } from "./context.ts";
 import { checkTileRows, checkUnexpectedEntries } from "./extra.ts";
 import type { Finding } from "./finding.ts";
-import { reasonOf } from "./scan.ts";
+import { checkStorage } from "./scan.ts";
 import { createSeenChecker } from "./seen.ts";
 import { checkTree } from "./tree.ts";
 
@@ -41,22 +41,13 @@ export async function* auditLog(options: AuditOptions): AsyncGenerator<Finding, 
 /** Yields after each step, so that findings do not accumulate in memory. */
 async function* auditSteps(context: AuditContext): AsyncGenerator<void> {
   const seen = createSeenChecker(context);
-  await checkStorage(context);
+  context.found.push(...(await checkStorage(context.store)));
   yield;
   const size = yield* checkTree(context, seen);
   yield* checkUnexpectedEntries(context, size);
   yield* checkTileRows(context, size);
   yield* seen.checkRows(size);
   yield; // a table that cannot be read to its end adds a finding after its last page
-}
-
-async function checkStorage({ store, found }: AuditContext): Promise<void> {
-  const unreadable = (message: string) => found.push({ record: "storage", problem: "unreadable", at: {}, message });
-  try {
-    for (const message of await store.check()) unreadable(message);
-  } catch (error) {
-    unreadable(reasonOf(error));
-  }
 }
 
 async function createContext(options: AuditOptions): Promise<AuditContext> {

@@ -119,6 +119,12 @@ export interface PresentEntries {
   readonly unreadable: Set<number>;
 }
 
+/** What a storage's own check finds. */
+export async function checkStorage(storage: { check(): Promise<string[]> }): Promise<Finding[]> {
+  const messages = await storage.check().catch((error: unknown) => [reasonOf(error)]);
+  return messages.map((message) => ({ record: "storage", problem: "unreadable", at: {}, message }));
+}
+
 /** The reason of a failed step, without the details of unexpected errors. */
 export function reasonOf(error: unknown): string {
   return isAttestryError(error) ? error.message : "an unexpected error.";

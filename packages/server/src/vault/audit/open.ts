@@ -1,13 +1,14 @@
 /** Audits a data folder's vault, over the log that was already audited. It may run beside the notary. */
 
 import { existsSync } from "node:fs";
-import { custodyContentType, isAttestryError } from "@attestry/core";
+import { custodyContentType } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { Storage } from "../../db/storage.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { OwnState } from "../../log/map/own-state.ts";
 import type { Catalogue } from "../catalogue/catalogue.ts";
 import type { KeyWrapper } from "../keys/key-wrapper.ts";
-import { openVaultStorage, type VaultLocation, type VaultStorage } from "../open.ts";
+import { openVaultStorage, type VaultLocation } from "../open.ts";
 import { openKeysToRead } from "../open-keys.ts";
 import { auditVault, type VaultAuditSummary } from "./audit.ts";
 
@@ -31,12 +32,14 @@ export async function* auditVaultData({
   ...location
 }: AuditVaultOptions): AsyncGenerator<Finding, VaultAuditSummary | undefined> {
   await using open = new AsyncDisposableStack();
-  const vault = await openExisting(() => openVaultStorage(storage, location.folder, true));
+  const vault = await openVaultStorage(storage, location.folder, true).catch(
+    fallbackIf(hasCode("NOT_FOUND"), undefined),
+  );
   open.defer(() => vault?.catalogue.close());
   open.defer(() => vault?.objects.close());
   if (vault === undefined) return yield* auditWithout(own);
   const keys = yield* keysOf(vault.catalogue, location);
-  return yield* auditVault({ ...vault, keys, own, ...(onProgress === undefined ? {} : { onProgress }) });
+  return yield* auditVault({ ...vault, keys, own, onProgress });
 }
 
 /** Audits a vault without a catalogue. If the log has custody events, the missing catalogue is a finding. */
@@ -50,15 +53,6 @@ async function* auditWithout(own: OwnState): AsyncGenerator<Finding, VaultAuditS
   const message = `The vault's catalogue is missing, and the log has ${events} of its events. Run attestry repair --from BACKUP.`;
   yield { record: "storage", problem: "missing", at: { entry: first }, expected: `${events} events`, message };
   return { objects: 0, events: 0, bytes: 0, findings: 1, limits: [] };
-}
-
-async function openExisting(open: () => Promise<VaultStorage>): Promise<VaultStorage | undefined> {
-  try {
-    return await open();
-  } catch (error) {
-    if (isAttestryError(error) && error.code === "NOT_FOUND") return undefined;
-    throw error;
-  }
 }
 
 /** Opens the keys, if available, and reports each needed key that is missing. Creates no key. */
