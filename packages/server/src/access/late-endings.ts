@@ -8,6 +8,7 @@
 import { rm } from "node:fs/promises";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { every } from "@attestry/core/internal/every";
+import { outbox } from "@attestry/core/internal/outbox";
 import { createLock } from "@attestry/core/lock";
 import { backOff } from "@attestry/core/retry";
 import type { Logger } from "pino";
@@ -65,12 +66,12 @@ export async function openLateEndings({
   logger,
 }: LateEndingsParts): Promise<LateEndings> {
   const waiting = new Map((await readLateEndings(path)).map((one) => [one.what, one]));
-  const [saving, recording] = [createLock(), createLock()];
+  const saving = createLock();
   const heard = (): LateEnding[] => peers?.heard<LateEnding[]>(topic).flat() ?? [];
   const complain = (err: unknown): void =>
     logger.error({ err }, "an ended session, link or token is not in the log yet");
   const save = (): Promise<void> => saving.run(() => writeLateEndings(path, [...waiting.values()])).catch(complain);
-  let [failures, nextTry] = [0, Number.POSITIVE_INFINITY];
+  let isStarted = false;
 
   async function record({ what, action, who, facts, time }: LateEnding): Promise<boolean> {
     if ((await readEnding(issuer.state, what)) !== undefined) return false;
@@ -83,18 +84,18 @@ export async function openLateEndings({
       });
   }
 
-  /** Tries to record the waiting endings. It backs off after a failure, since each failure leaves a pending action. */
-  async function recordWaiting(): Promise<void> {
-    if (waiting.size === 0 || performance.now() < nextTry) return;
-    try {
-      for (const ending of waiting.values()) await record(ending).then(() => waiting.delete(ending.what));
-      failures = 0;
-    } catch (error) {
-      complain(error);
-      nextTry = performance.now() + backOff(++failures, interval, longestPause);
-    }
+  async function send(ending: LateEnding): Promise<void> {
+    await record(ending);
+    waiting.delete(ending.what);
     await save();
   }
+  const sending = outbox({ take: () => (isStarted ? waiting.values().take(1) : []) }, send, {
+    name: "recording ended sessions and tokens",
+    restAfter(error, failures) {
+      complain(error);
+      return backOff(failures, interval, longestPause);
+    },
+  });
 
   /** Copies the endings that other notaries announce, so that they are not lost if those notaries stop. */
   async function listen(): Promise<void> {
@@ -104,12 +105,11 @@ export async function openLateEndings({
       if (!waiting.has(ending.what) && !(await readEnding(issuer.state, ending.what).catch(() => undefined)))
         waiting.set(ending.what, ending);
     }
-    if (waiting.size !== size) await save();
+    if (waiting.size !== size) await save().then(() => sending.wake());
   }
 
   peers?.tell(topic, () => [...waiting.values()]);
-  const catchUp = (): Promise<void> => recording.run(() => recordWaiting().then(listen));
-  const catchingUp = every("recording ended sessions and tokens", interval, catchUp, { logger });
+  const listening = peers && every("hearing of ended sessions and tokens", interval, listen, { logger });
   return {
     has: (what) => waiting.has(what) || heard().some((one) => one.what === what),
     get isWaiting(): boolean {
@@ -122,16 +122,17 @@ export async function openLateEndings({
         waiting.set(ending.what, ending);
         // harmless: tried again; a failed heartbeat is repeated within a second
         await Promise.all([save(), peers?.beat().catch(() => {})]);
+        sending.wake(interval);
         return isNew;
       }),
-    start() {
-      nextTry = 0;
-      return recording.run(recordWaiting);
+    async start() {
+      await Array.fromAsync(waiting.values(), send).catch(complain);
+      isStarted = true;
+      sending.wake(interval);
     },
     async close() {
-      void catchingUp.stop();
-      nextTry = Number.POSITIVE_INFINITY;
-      await recording.run(() => saving.run(async () => {}));
+      await Promise.all([listening?.stop(), sending.close()]);
+      await saving.idle();
     },
   };
 }

@@ -214,3 +214,26 @@ test("a record class keeps the retention that an administrator set", async (t) =
   assert.match(listed, /"deeds","retention":"forever"/);
   assert.deepEqual(mismatches(), ['the record class "deeds"']);
 });
+
+test("an issuer whose row was deleted can still be revoked, and a refused enrollment is not recorded", async (t) => {
+  const { ask, bearer, server, sql, asAdministrator, refusalOf } = await setScene(t);
+  const former = createIssuer();
+  await asAdministrator("/v1/issuers", { key: keyOf(former) });
+  sql("issuers.db", `DELETE FROM issuers WHERE id = '${idOf(former)}'`);
+  await asAdministrator(`/v1/issuers/${idOf(former)}/revoke`, { reason: "lost" });
+  assert.equal(await refusalOf(former), "POLICY_ISSUER_REVOKED");
+  const { size } = server().notary.status.head;
+  assert.equal((await ask("/v1/issuers", bearer(server().token), { key: keyOf(former) })).status, 409);
+  assert.equal(server().notary.status.head.size, size);
+});
+
+test("an enrollment interrupted by a crash is completed", async (t) => {
+  const { data, sql, asAdministrator, keep, refusalOf, mismatches } = await setScene(t);
+  const [first, clerk] = [createIssuer(), createIssuer()];
+  await asAdministrator("/v1/issuers", { key: keyOf(first) });
+  const putBack = await keep("issuers.db", "notary.mark");
+  await asAdministrator("/v1/issuers", { key: keyOf(clerk) });
+  sql("access.db", "UPDATE actions SET entry_index = NULL WHERE sequence = 2");
+  await putBack();
+  assert.deepEqual([await refusalOf(clerk), mismatches(), await findingsOf({ data })], [undefined, [], []]);
+});
