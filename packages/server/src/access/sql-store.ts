@@ -1,26 +1,9 @@
 /** The `AccessStore` in `access.db` or in a shared database; every write is durable before it resolves. */
-import { currentStorage } from "../db/left-file.ts";
 import { take } from "../db/sql/dialect.ts";
-import type { OpenOptions, Sql, Tables } from "../db/sql/schema.ts";
-import { openSqliteTables } from "../db/sqlite/tables.ts";
-import type { Storage } from "../db/storage.ts";
-import { openTables } from "../db/tables.ts";
+import type { Sql, Tables } from "../db/sql/schema.ts";
 import { isRole, type Role } from "./roles.ts";
-import { type AccessRow, type AccessTables, accessSchema } from "./schema.ts";
+import type { AccessRow, AccessTables } from "./schema.ts";
 import type { AccessStore, Action, Credential, Session } from "./store.ts";
-
-/** Opens the file, or creates it. @throws as `openSqliteTables` */
-export async function openSqliteAccessStore(path: string, options?: OpenOptions): Promise<AccessStore> {
-  return accessStore(await openSqliteTables(path, accessSchema, options));
-}
-
-/**
- * Opens the store that the folder's notary uses now. An `access.db` is not moved into the shared database.
- * @throws as `openTables`
- */
-export async function openAccessStore(storage: Storage, options?: OpenOptions): Promise<AccessStore> {
-  return accessStore(await openTables(currentStorage(storage, accessSchema), accessSchema, options));
-}
 
 /** Builds the store on open tables. Closing the store closes them. */
 export function accessStore(on: Tables<AccessTables>): AccessStore {

@@ -7,14 +7,17 @@ import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
 import { pino } from "pino";
 import { refusal, temporaryFolder } from "../../test-kit/notary.ts";
+import { openSqliteTables } from "../db/sqlite/tables.ts";
 import { dataFolder } from "../folder/data-folder.ts";
 import { createNotary } from "../notary/create-notary.ts";
 import { type Access, openAccess } from "./access.ts";
 import { accessCollections as collections } from "./collections/index.ts";
 import { localPrincipal as who } from "./roles.ts";
 import { accessSchema } from "./schema.ts";
-import { openSqliteAccessStore } from "./sql-store.ts";
+import { accessStore } from "./sql-store.ts";
 import type { AccessStore } from "./store.ts";
+
+const openSqliteAccessStore = async (path: string) => accessStore(await openSqliteTables(path, accessSchema));
 
 /** Returns a function that opens the same notary again at each call, and its clock in seconds. */
 function restartable(t: TestContext): { open(): Promise<Access>; clock: { now: number } } {

@@ -3,10 +3,8 @@
  * notary seals each record with the log's ES256 key. Otherwise an inserted row could make it sign a false checkpoint
  * for a ledger.
  */
-import { join } from "node:path";
 import type { KeyChange, PublicKey, Signer } from "@attestry/core";
 import type { AnchorRecord, AnchorStore } from "@attestry/ledger";
-import { openReadOnly } from "../db/sqlite/read-only.ts";
 import { createSeal, createSealCheck, type SealedContent } from "../keys/seal.ts";
 
 export type IsAnchorSealed = (record: AnchorRecord) => Promise<boolean>;
@@ -73,18 +71,4 @@ export async function* listAnchors(store: AnchorStore, origin: string): AsyncGen
       covering = page.at(-1)?.size ?? covering;
     } while (page.length === perPage);
   }
-}
-
-/** Whether any anchor of that log has a seal. If none has, an earlier version wrote them. */
-export function hasSeals(folder: string, origin: string): boolean {
-  using db = openReadOnly(join(folder, "anchors.db"));
-  if (db.prepare("SELECT 1 FROM pragma_table_info('anchor') WHERE name = 'seal'").get() === undefined) return false;
-  return db.prepare("SELECT 1 FROM anchor WHERE origin = ? AND seal IS NOT NULL").get(origin) !== undefined;
-}
-
-/** The origins of all logs that have anchors in the folder's file. */
-export function readOrigins(folder: string): string[] {
-  using db = openReadOnly(join(folder, "anchors.db"));
-  const rows = db.prepare("SELECT DISTINCT origin FROM anchor").all();
-  return rows.map(({ origin }) => String(origin));
 }

@@ -7,13 +7,13 @@ import { join } from "node:path";
 import type { PublicKey } from "@attestry/core";
 import type { RecordedAction } from "../../access/action-event.ts";
 import { type MarkCounts, type NotaryMark, readNotaryMark } from "../../access/notary-mark.ts";
-import type { AnchorCounts } from "../../anchoring/audit.ts";
 import type { DataFolder } from "../../folder/data-folder.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import { reasonOf } from "../../log/audit/scan.ts";
 import { checkRuns } from "../../log/head-run.ts";
 import { highWaterPath } from "../../log/store/high-water.ts";
 import type { LogStore } from "../../log/store/log-store.ts";
+import type { AnchorCounts } from "./anchors.ts";
 
 /** Reads the mark file. An invalid mark is added to the findings, and treated as missing. */
 export async function readMark(

@@ -5,7 +5,6 @@
 
 import { custodyContentType, encodeHex, keyThumbprint, parseStatement, parseVerifierKey } from "@attestry/core";
 import { actionContentType } from "../../access/action-event.ts";
-import { type AnchorCounts, auditAnchors } from "../../anchoring/audit.ts";
 import type { Storage } from "../../db/storage.ts";
 import { openStorage } from "../../db/storage.ts";
 import { type DataFolder, dataFolder, isWitnessFolder } from "../../folder/data-folder.ts";
@@ -33,6 +32,7 @@ import { auditRenewals } from "../../renewal/audit.ts";
 import type { VaultAuditSummary } from "../../vault/audit/audit.ts";
 import type { WitnessAuditSummary } from "../../witness/audit/audit.ts";
 import { schemas } from "../schemas.ts";
+import { type AnchorCounts, auditAnchors } from "./anchors.ts";
 import { checkCounts, readMark } from "./counts.ts";
 import { auditPart } from "./parts.ts";
 import { auditSettings } from "./settings.ts";

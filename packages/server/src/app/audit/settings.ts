@@ -3,7 +3,6 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { actionContentType, actionSubject, type RecordedAction } from "../../access/action-event.ts";
 import { type AccessSources, readRecorded, withHistory } from "../../access/collections/recorded.ts";
 import { accessSchema } from "../../access/schema.ts";
-import { currentStorage } from "../../db/left-file.ts";
 import { createSealCheck } from "../../keys/seal.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import { lacksIssuers } from "../../log/issuers/sql-store.ts";
@@ -11,6 +10,7 @@ import { auditCollections } from "../../log/state/audit.ts";
 import { tablesIn } from "../../log/state/rows.ts";
 import { readVaultConfig } from "../../vault/config.ts";
 import { collections } from "../collections.ts";
+import { currentStorage } from "../upgrade/left-files.ts";
 import { checkClasses } from "./classes.ts";
 
 export interface SettingsAuditOptions extends Omit<AccessSources, "tables" | "isSealed" | "history" | "isWhole"> {

@@ -10,7 +10,6 @@ import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
 import { postgresForTests } from "../../../test-kit/postgres/server.ts";
 import { until } from "../../../test-kit/postgres/until.ts";
 import { serveAnswers, testAuthority } from "../../../test-kit/tsa.ts";
-import { openAccessStore } from "../../access/sql-store.ts";
 import { anchorsSchema } from "../../anchoring/schema.ts";
 import { sealAnchor } from "../../anchoring/seals.ts";
 import { sharedAnchors } from "../../anchoring/sql-store.ts";
@@ -23,6 +22,7 @@ import { openNotes } from "../../peers/open.ts";
 import { peersSchema } from "../../peers/schema.ts";
 import { mendedNote } from "../audit/report.ts";
 import { replaceLogKeys } from "../keys/replace-log-keys.ts";
+import { openAccessStore } from "../upgrade/left-files.ts";
 
 const postgres = postgresForTests();
 const wanted = { skip: postgres.skip ?? false, timeout: 60_000 };

@@ -11,7 +11,6 @@ import { postgresForTests } from "../../../test-kit/postgres/server.ts";
 import { useRegisters } from "../../../test-kit/registers/store.contract.ts";
 import { addObject } from "../../../test-kit/vault/catalogue.contract.ts";
 import { storeObject } from "../../../test-kit/vault/segments.ts";
-import { openAccessStore } from "../../access/sql-store.ts";
 import { anchorsSchema } from "../../anchoring/schema.ts";
 import { openDatabase } from "../../db/postgres/database.ts";
 import type { Database } from "../../db/shared/database.ts";
@@ -26,6 +25,7 @@ import { openRegisterStore } from "../../registers/store.ts";
 import { openCatalogue } from "../../vault/catalogue/sql-catalogue.ts";
 import { newObjectId } from "../../vault/objects/object-store.ts";
 import { openObjectStore } from "../../vault/objects/open.ts";
+import { openAccessStore } from "../upgrade/left-files.ts";
 
 const postgres = postgresForTests();
 const page = readFileSync(join(import.meta.dirname, "../../../../../docs/databases.md"), "utf8");

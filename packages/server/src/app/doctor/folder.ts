@@ -6,7 +6,6 @@ import { basename, join } from "node:path";
 import { isAttestryError } from "@attestry/core";
 import { exposureOf } from "@attestry/files";
 import { readSignInConfig } from "../../access/sign-in-config.ts";
-import { openAccessStore } from "../../access/sql-store.ts";
 import { writeAheadFiles } from "../../db/sqlite/write-ahead.ts";
 import type { Storage } from "../../db/storage.ts";
 import type { DataFolder } from "../../folder/data-folder.ts";
@@ -26,6 +25,7 @@ import { fitOfKeyring, lackedByVault, lacksKey, vaultLacksKey } from "../../vaul
 import { readAgency, sealProblem } from "../agency.ts";
 import { cureOf, describeAlarm, readAlarms } from "../alarms/stored.ts";
 import { readReport } from "../audit/report.ts";
+import { openAccessStore } from "../upgrade/left-files.ts";
 import { type Checks, checkExpiry, daysUntil, fail, pass, type Result, warn } from "./diagnosis.ts";
 
 export const folderChecks: Checks<DataFolder> = {

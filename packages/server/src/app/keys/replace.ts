@@ -12,13 +12,13 @@ import { adminTokenEnding } from "../../access/admin-token.ts";
 import { readLateEndings, writeLateEndings } from "../../access/late-endings.ts";
 import { localPrincipal } from "../../access/roles.ts";
 import { sessionEnding } from "../../access/sessions.ts";
-import { openAccessStore } from "../../access/sql-store.ts";
 import { lockFolder } from "../../db/sqlite/database.ts";
 import { openStorage } from "../../db/storage.ts";
 import { type DataFolder, dataFolder, writeAdminToken } from "../../folder/data-folder.ts";
 import { checkRestored } from "../../folder/folder-state.ts";
 import { readPublicKey } from "../../keys/file-signer.ts";
 import { readOwnKeys, saveOwnKeys } from "../../keys/own-keys.ts";
+import { openAccessStore } from "../upgrade/left-files.ts";
 
 /**
  * Locks the folder, so that no notary starts while keys are replaced.

@@ -17,7 +17,6 @@ import { type Ended, readEnding, sharedEnding, stateEnding, unshared } from "../
 import type { ExpectedToken } from "../../access/state/expected.ts";
 import { type History, readHistory } from "../../access/state/history.ts";
 import type { Credential } from "../../access/store.ts";
-import { hasFile, removeFile } from "../../db/left-file.ts";
 import { addMissingRows } from "../../db/sql/rows.ts";
 import type { Sql } from "../../db/sql/schema.ts";
 import { type Storage, storageOf } from "../../db/storage.ts";
@@ -27,6 +26,7 @@ import type { OwnState } from "../../log/map/own-state.ts";
 import { fits } from "../../log/state/compare.ts";
 import { syncHighWaterMark } from "../../log/store/high-water.ts";
 import type { Notary } from "../../notary/notary.ts";
+import { hasFile, removeFile } from "./left-files.ts";
 
 const hasAccessToMove = (storage: Storage): boolean => storage.isShared && hasFile(storage, accessSchema);
 

@@ -7,12 +7,13 @@ import { DatabaseSync } from "node:sqlite";
 import type { AnchorRecord, AnchorStore } from "@attestry/ledger";
 import { type AnchorUpgrade, type AnchorUpgradeParts, openAnchorFile } from "../../anchoring/open-store.ts";
 import { type AnchorTables, anchorsSchema } from "../../anchoring/schema.ts";
-import { hasSeals, type IsAnchorSealed, listAnchors, readOrigins, sealAnchor } from "../../anchoring/seals.ts";
+import { type IsAnchorSealed, listAnchors, sealAnchor } from "../../anchoring/seals.ts";
 import { overwriteAnchor, sharedAnchors } from "../../anchoring/sql-store.ts";
-import { hasFile, removeFile } from "../../db/left-file.ts";
 import type { Tables } from "../../db/sql/schema.ts";
+import { openReadOnly } from "../../db/sqlite/read-only.ts";
 import { openTables } from "../../db/tables.ts";
 import { syncHighWaterMark } from "../../log/store/high-water.ts";
+import { hasFile, removeFile } from "./left-files.ts";
 
 export const anchorUpgrade: AnchorUpgrade = {
   async begin(parts) {
@@ -68,4 +69,23 @@ async function copyAnchors(
     else if (!(await isSealed(known))) await overwriteAnchor(tables, record);
     else if (state === "final") await store.put(record);
   }
+}
+
+/** Anchors without seals must stay in their file until the notary starts, since only a notary can seal them. */
+export function hasUnsealedAnchors(folder: string): boolean {
+  return readOrigins(folder).some((origin) => !hasSeals(folder, origin));
+}
+
+/** Whether any anchor of that log has a seal. If none has, an earlier version wrote them. */
+function hasSeals(folder: string, origin: string): boolean {
+  using db = openReadOnly(join(folder, "anchors.db"));
+  if (db.prepare("SELECT 1 FROM pragma_table_info('anchor') WHERE name = 'seal'").get() === undefined) return false;
+  return db.prepare("SELECT 1 FROM anchor WHERE origin = ? AND seal IS NOT NULL").get(origin) !== undefined;
+}
+
+/** The origins of all logs that have anchors in the folder's file. */
+function readOrigins(folder: string): string[] {
+  using db = openReadOnly(join(folder, "anchors.db"));
+  const rows = db.prepare("SELECT DISTINCT origin FROM anchor").all();
+  return rows.map(({ origin }) => String(origin));
 }

@@ -3,13 +3,13 @@
  * newest known head, the tables are made equal to it in one transaction; otherwise nothing is changed.
  */
 import { AttestryError, encodeHex, parseVerifierKey } from "@attestry/core";
-import { hasValues, type Repaired, type SaveEvidence } from "../../db/mending.ts";
+import { hasValues, type Repaired } from "../../db/mending.ts";
 import { type AnyRow, alignRows } from "../../db/sql/compare.ts";
 import type { AnyTables, Sql, Tables } from "../../db/sql/schema.ts";
-import type { Storage } from "../../db/storage.ts";
 import { openTables } from "../../db/tables.ts";
 import { createNoteChecker } from "../audit/notes.ts";
 import { openLogKeys } from "../heads.ts";
+import type { RepairParts } from "../state/repair.ts";
 import { readHighWaterMark } from "../store/high-water.ts";
 import type { CurrentHead } from "../store/log-store.ts";
 import { toInteger } from "../store/rows.ts";
@@ -18,15 +18,11 @@ import { deriveEntries } from "./entries.ts";
 import { deriveCosigned, deriveHeads, findSigner } from "./heads.ts";
 import { createModel, headOf, keyed, type Model } from "./model.ts";
 
-export interface LogRepairParts {
-  /** The caller holds its folder's lock. */
-  readonly storage: Storage;
-  /** A backup's copy, which is only read. */
-  readonly older?: Storage | undefined;
+/** The caller holds the folder's lock. */
+export interface LogRepairParts extends RepairParts {
   readonly passphrase?: string | undefined;
   /** C2SP verifier keys of witnesses, whose cosignatures are then checked. */
   readonly witnessKeys?: readonly string[] | undefined;
-  readonly saveEvidence: SaveEvidence;
 }
 
 export interface LogRepair extends Repaired {

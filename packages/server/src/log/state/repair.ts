@@ -1,10 +1,24 @@
 /** The repair of declared collections: applies each difference that `compare` finds. */
 import type { Repaired, SaveEvidence } from "../../db/mending.ts";
 import type { AnyTables, Sql } from "../../db/sql/schema.ts";
+import type { Storage } from "../../db/storage.ts";
 import { nameOf } from "./audit.ts";
 import type { Collection, Declared, Sources } from "./collection.ts";
 import { type Comparison, compare, fits } from "./compare.ts";
-import { differingColumns, findRows, hasKey, withoutSecrets } from "./rows.ts";
+import { differingColumns, findRows, hasKey, tablesIn, withoutSecrets } from "./rows.ts";
+
+export interface RepairParts {
+  readonly storage: Storage;
+  /** A restored backup, from which lost rows are taken if the log or a seal vouches for them. */
+  readonly older?: Storage | undefined;
+  readonly saveEvidence: SaveEvidence;
+}
+
+/** The tables to repair and the backup's, until `opened` is disposed. */
+export function openCopies(opened: AsyncDisposableStack, parts: RepairParts): Pick<Sources, "tables" | "older"> {
+  const open = (storage: Storage, readOnly: boolean) => tablesIn(opened, () => storage, { readOnly });
+  return { tables: open(parts.storage, false), older: parts.older && open(parts.older, true) };
+}
 
 /**
  * Repairs the collections of a stopped notary in the given order, each in one transaction. Safe to repeat.

@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { DatabaseSync, type SQLInputValue } from "node:sqlite";
 import { AttestryError } from "@attestry/core";
 import { anchorsSchema } from "../../../anchoring/schema.ts";
-import { hasSeals, readOrigins } from "../../../anchoring/seals.ts";
 import type { Row } from "../../../db/shared/database.ts";
 import { prepareTables } from "../../../db/shared/tables.ts";
 import { versionsTable } from "../../../db/sql/kysely.ts";
@@ -15,6 +14,7 @@ import { openSharedDatabase, storageOf } from "../../../db/storage.ts";
 import { dataFolder } from "../../../folder/data-folder.ts";
 import { hasLog } from "../../../log/store/open.ts";
 import { sharedSchemas } from "../../schemas.ts";
+import { hasUnsealedAnchors } from "../../upgrade/anchors.ts";
 import { openSession, type Session } from "./session.ts";
 import { insertRows, mostRows, quoted, selectPage } from "./statements.ts";
 import { moved, type Table, tablesOf, unknownTable } from "./tables.ts";
@@ -80,9 +80,7 @@ async function exportTable(session: Session, { embedded, shared, toEmbedded }: T
 export async function importTables(folder: string, database: string): Promise<void> {
   for (const [file, schema] of moved) await (await openSqliteTables(join(folder, file), schema)).close();
   await using session = await openSession(database);
-  // Anchors of the first releases stay in their file until the notary starts, since only a notary can seal them.
-  const isUnsealed = readOrigins(folder).some((origin) => !hasSeals(folder, origin));
-  const files = moved.filter(([, schema]) => schema !== anchorsSchema || !isUnsealed);
+  const files = moved.filter(([, schema]) => schema !== anchorsSchema || !hasUnsealedAnchors(folder));
   await session.beginWriting();
   for (const [file, schema] of files) {
     using db = new DatabaseSync(join(folder, file), { readOnly: true });

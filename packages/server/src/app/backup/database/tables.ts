@@ -3,15 +3,13 @@ import type { DatabaseSync } from "node:sqlite";
 import { AttestryError } from "@attestry/core";
 import type { Schema, TableFacts } from "../../../db/sql/schema.ts";
 import { sharedSchemas } from "../../schemas.ts";
+import { leftFiles } from "../../upgrade/left-files.ts";
 import type { Shape } from "./statements.ts";
 
 /** The files that a shared database replaces, with their schemas. */
 export const moved: readonly (readonly [file: string, schema: Schema])[] = sharedSchemas.flatMap((schema) =>
   schema.file === undefined ? [] : [[schema.file.name, schema] as const],
 );
-
-/** The files that earlier versions used even with a shared database. They remain until the upgraded notary starts. */
-const leftFiles: readonly string[] = ["access.db", "anchors.db"];
 
 /** The files that are no longer used once the notary has a shared database. */
 export const replacedFiles: readonly string[] = moved.map(([file]) => file).filter((one) => !leftFiles.includes(one));

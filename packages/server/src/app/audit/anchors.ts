@@ -1,21 +1,21 @@
-/** Audits and repairs the stored anchors (`collection.ts`), in the data folder's file while that still exists. */
+/** Audits and repairs the stored anchors (`anchoring/collection.ts`), in the data folder's file while that still exists. */
 import { hasCode } from "@attestry/core/internal/fallback";
-import { currentStorage, hasFile } from "../db/left-file.ts";
-import type { Repaired, SaveEvidence } from "../db/mending.ts";
-import type { Storage } from "../db/storage.ts";
-import { createSealCheck } from "../keys/seal.ts";
-import type { Finding } from "../log/audit/finding.ts";
-import { openOwnEvents } from "../log/audit/own-events.ts";
-import { reasonOf } from "../log/audit/scan.ts";
-import { openLogKeys, readLogPublicKeys } from "../log/heads.ts";
-import type { OwnState } from "../log/map/own-state.ts";
-import { auditCollections } from "../log/state/audit.ts";
-import { repairCollections } from "../log/state/repair.ts";
-import { tablesIn } from "../log/state/rows.ts";
-import type { LogStore } from "../log/store/log-store.ts";
-import { anchorRows } from "./collection.ts";
-import { anchorsSchema } from "./schema.ts";
-import { createAnchorSealCheck } from "./seals.ts";
+import { anchorRows } from "../../anchoring/collection.ts";
+import { anchorsSchema } from "../../anchoring/schema.ts";
+import { createAnchorSealCheck } from "../../anchoring/seals.ts";
+import type { Repaired } from "../../db/mending.ts";
+import type { Storage } from "../../db/storage.ts";
+import { createSealCheck } from "../../keys/seal.ts";
+import type { Finding } from "../../log/audit/finding.ts";
+import { openOwnEvents } from "../../log/audit/own-events.ts";
+import { reasonOf } from "../../log/audit/scan.ts";
+import { openLogKeys, readLogPublicKeys } from "../../log/heads.ts";
+import type { OwnState } from "../../log/map/own-state.ts";
+import { auditCollections } from "../../log/state/audit.ts";
+import { openCopies, type RepairParts, repairCollections } from "../../log/state/repair.ts";
+import { tablesIn } from "../../log/state/rows.ts";
+import type { LogStore } from "../../log/store/log-store.ts";
+import { currentStorage, hasFile } from "../upgrade/left-files.ts";
 
 /** The number of final anchors or time stamps for each ledger or authority; undefined when they cannot be read. */
 export type AnchorCounts = ReadonlyMap<string, number> | undefined;
@@ -49,13 +49,7 @@ export async function* auditAnchors(
   }
 }
 
-export interface AnchorRepairParts {
-  readonly storage: Storage;
-  readonly older?: Storage | undefined;
-  readonly log: LogStore;
-  readonly passphrase?: string | undefined;
-  readonly saveEvidence: SaveEvidence;
-}
+export type AnchorRepairParts = RepairParts & { readonly log: LogStore; readonly passphrase?: string | undefined };
 
 /** Removes invalid anchors, and takes missing valid ones from a backup's copy. @throws as `openTables` */
 export async function repairAnchors(parts: AnchorRepairParts): Promise<Repaired> {
@@ -65,7 +59,7 @@ export async function repairAnchors(parts: AnchorRepairParts): Promise<Repaired>
   await using opened = new AsyncDisposableStack();
   const { es256: signer } = await openLogKeys(storage.folder.keys, { passphrase, create: false });
   const own = opened.use(await openOwnEvents(log, [], []));
-  const copy = older && tablesIn(opened, () => older, { readOnly: true });
+  const { older: copy } = openCopies(opened, parts);
   const sources = { ...(await sourcesOf(opened, storage, log, false)), own, older: copy, signer };
   return await repairCollections([anchorRows], sources, parts.saveEvidence);
 }

@@ -5,8 +5,14 @@
 import { existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { syncFolderSync } from "@attestry/files";
-import type { Schema } from "./sql/schema.ts";
-import { type Storage, storageOf } from "./storage.ts";
+import { accessSchema } from "../../access/schema.ts";
+import { accessStore } from "../../access/sql-store.ts";
+import type { AccessStore } from "../../access/store.ts";
+import type { OpenOptions, Schema } from "../../db/sql/schema.ts";
+import { type Storage, storageOf } from "../../db/storage.ts";
+import { openTables } from "../../db/tables.ts";
+
+export const leftFiles: readonly string[] = ["access.db", "anchors.db"];
 
 /** Whether the folder has the schema's file. */
 export function hasFile({ folder }: Pick<Storage, "folder">, { file }: Pick<Schema, "file">): boolean {
@@ -16,6 +22,11 @@ export function hasFile({ folder }: Pick<Storage, "folder">, { file }: Pick<Sche
 /** Where the schema's rows are now: in the folder's file if it still exists, or else in the database. */
 export function currentStorage(storage: Storage, schema: Pick<Schema, "file">): Storage {
   return hasFile(storage, schema) ? storageOf(storage.folder) : storage;
+}
+
+/** The access store that the folder's notary uses now. Nothing is moved. @throws as `openTables` */
+export async function openAccessStore(storage: Storage, options?: OpenOptions): Promise<AccessStore> {
+  return accessStore(await openTables(currentStorage(storage, accessSchema), accessSchema, options));
 }
 
 /** Removes a closed file, once its rows are durable in the database. */
