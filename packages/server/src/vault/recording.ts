@@ -17,8 +17,8 @@ import type { Logger } from "pino";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
 import { openJournal, type Pending } from "../log/state/journal.ts";
 import type { CustodyRow } from "./catalogue/catalogue.ts";
-import { parseIfEvent } from "./collections/derived.ts";
 import { discard, type ObjectStore } from "./objects/object-store.ts";
+import { parseIfEvent } from "./state/derived.ts";
 import { maxPending } from "./state/history.ts";
 import type { CatalogueWriter, ProvedObject, Reader } from "./state/reader.ts";
 import { type Ciphertext, stateEvent, stateLabel } from "./state/stated.ts";
@@ -102,14 +102,11 @@ export function createRecorder({ catalogue, reader, objects, issuer, now, logger
       // The key goes first, whatever the object store does. The event stays pending until the content is gone too.
       await catalogue.settleEvent(objectId, sequence, null, facts);
       await discard(objects, (await existing(objectId)).storageId);
-      // harmless: tried again; the label's key is destroyed, so the erasure has succeeded
-      if (
-        !(await catalogue.removeLabel(objectId).then(
-          () => true,
-          () => false,
-        ))
-      )
-        return;
+      try {
+        await catalogue.removeLabel(objectId);
+      } catch {
+        return; // harmless: tried again; the label's key is destroyed, so the erasure has succeeded
+      }
     }
     await catalogue.settleEvent(objectId, sequence, index, facts);
   }

@@ -4,8 +4,8 @@ import type { Repaired } from "../db/mending.ts";
 import { openCopies, type RepairParts, repairCollections } from "../log/state/repair.ts";
 import { catalogueSchema } from "./catalogue/schema.ts";
 import { createLabelTable } from "./catalogue/sql-labels.ts";
-import type { VaultSources } from "./collections/derived.ts";
 import { vaultCollections } from "./collections/index.ts";
+import type { VaultSources } from "./state/derived.ts";
 
 export type VaultRepairParts = RepairParts & Pick<VaultSources, "keys"> & { readonly issuer: NotaryIssuer };
 

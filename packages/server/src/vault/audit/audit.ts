@@ -9,8 +9,8 @@ import { createSealCheck } from "../../keys/seal.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import { checkStorage } from "../../log/audit/scan.ts";
 import { auditCollections } from "../../log/state/audit.ts";
-import { derive, type VaultSources } from "../collections/derived.ts";
 import { vaultCollections } from "../collections/index.ts";
+import { derive, type VaultSources } from "../state/derived.ts";
 import { unlessDamaged } from "../state/history.ts";
 import { type ContentAudit, type ContentSources, checkContent, nameDamage } from "./content.ts";
 

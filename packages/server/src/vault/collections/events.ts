@@ -14,8 +14,8 @@ import type { Collection, Expected } from "../../log/state/collection.ts";
 import { parseOwn } from "../../log/state/journal.ts";
 import { fromBytes } from "../catalogue/rows.ts";
 import { type CustodyTable, catalogueSchema } from "../catalogue/schema.ts";
+import { type Derived, derive, eventsOf, parseIfEvent, type VaultSources } from "../state/derived.ts";
 import { isPlaceStated } from "../state/stated.ts";
-import { type Derived, derive, eventsOf, parseIfEvent, type VaultSources } from "./derived.ts";
 
 export const events: Collection<CustodyTable, VaultSources> = {
   trust: "logged",

@@ -4,10 +4,10 @@ import type { WrappedKey } from "../catalogue/catalogue.ts";
 import { fromBytes, toUpload } from "../catalogue/rows.ts";
 import { type CatalogueTables, catalogueSchema, type UploadTable } from "../catalogue/schema.ts";
 import { examineLabel, sealLostFileName } from "../labels.ts";
+import { derive, type VaultSources } from "../state/derived.ts";
 import { unlessDamaged } from "../state/history.ts";
 import { isLabelStated } from "../state/stated.ts";
 import { isUploadWhole } from "../state/uploads.ts";
-import { derive, type VaultSources } from "./derived.ts";
 
 export const uploads: Collection<UploadTable, VaultSources> = {
   trust: "sealed",

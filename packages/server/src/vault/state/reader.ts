@@ -9,10 +9,10 @@ import type { Proved } from "../../log/map/own-state.ts";
 import { openStore } from "../../log/state/store.ts";
 import type { Catalogue, ObjectQuery, StoredObject } from "../catalogue/catalogue.ts";
 import { fromObject, toObject } from "../catalogue/rows.ts";
-import type { VaultSources } from "../collections/derived.ts";
-import { objects as objectRows } from "../collections/objects.ts";
 import type { CustodyRecord } from "../custody-record.ts";
+import type { VaultSources } from "./derived.ts";
 import { createHistories, findEventIn, type Histories } from "./history.ts";
+import { objects as objectRows } from "./object-rows.ts";
 import { findStated } from "./stated.ts";
 
 export type ProvedObject = Proved<StoredObject>;

@@ -7,7 +7,7 @@ import type { Catalogue, ObjectFacts } from "../catalogue/catalogue.ts";
 import { type CatalogueTables, catalogueSchema } from "../catalogue/schema.ts";
 import { sqlCatalogue } from "../catalogue/sql-catalogue.ts";
 import type { KeyWrapper } from "../keys/key-wrapper.ts";
-import { factsAfter } from "../state/facts.ts";
+import { factsAfter } from "./facts.ts";
 import {
   createHistories,
   type FindEvent,
@@ -16,8 +16,8 @@ import {
   mayLack,
   type ObjectHistory,
   type SubjectHistory,
-} from "../state/history.ts";
-import { findStated } from "../state/stated.ts";
+} from "./history.ts";
+import { findStated } from "./stated.ts";
 
 export interface VaultSources extends Sources {
   /** In a running notary, where an event counts only in its place and nothing damaged is remembered. */

@@ -8,9 +8,9 @@ import { differingColumns } from "../../log/state/rows.ts";
 import { fromBytes, fromFacts } from "../catalogue/rows.ts";
 import { catalogueSchema, type ObjectTable } from "../catalogue/schema.ts";
 import { wrapperIdOf } from "../keys/key-wrapper.ts";
-import type { ObjectHistory } from "../state/history.ts";
-import { isCiphertextStated } from "../state/stated.ts";
 import { derive, eventsOf, type VaultSources } from "./derived.ts";
+import type { ObjectHistory } from "./history.ts";
+import { isCiphertextStated } from "./stated.ts";
 
 const keyColumns = ["header", "wrapped_key", "wrapper_id", "place"] as const;
 type Holder = Pick<ObjectTable, (typeof keyColumns)[number]>;
