@@ -2,7 +2,8 @@
 import type { Command } from "commander";
 import { untilInterrupted } from "./interrupt.ts";
 import { applyNotaryOfFolder } from "./settings/folder.ts";
-import { createOutput, type Output } from "./terminal/output.ts";
+import type { Output } from "./terminal/output.ts";
+import { program } from "./terminal/program.ts";
 
 /** The context that a command receives besides its own arguments. */
 export interface Context {
@@ -19,9 +20,6 @@ export type ExitCode = 0 | 1 | 2 | 3;
 export interface CommandModule {
   configure(command: Command): void;
 }
-
-/** The running program; it sets the output before it runs a command. */
-export const program: { output: Output } = { output: createOutput(false) };
 
 const inner = new WeakMap<Command, { readonly context: Context; onExit(code: ExitCode): void }>();
 

@@ -6,7 +6,8 @@
 import { AttestryError } from "@attestry/core/errors";
 import { Command, CommanderError, Help } from "commander";
 import packageJson from "../package.json" with { type: "json" };
-import { type CommandModule, program as running } from "./command.ts";
+import type { CommandModule } from "./command.ts";
+import { program as running } from "./terminal/program.ts";
 import { asAttestryError } from "./errors.ts";
 import { tour } from "./help.ts";
 import { interrupt } from "./interrupt.ts";

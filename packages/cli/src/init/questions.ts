@@ -135,6 +135,7 @@ export function consequencesOf(answers: Readonly<Record<string, Value>>, isNew: 
   return {
     ...(hasCertificate && { host: "0.0.0.0", port: url?.port || "443" }),
     ...(!hasCertificate && url?.protocol === "https:" && { trustProxy: "127.0.0.1" }),
+    ...(!hasCertificate && url?.port === "8080" && { port: "8081" }), // Caddy listens there
     ...(url?.protocol === "http:" && { port: url.port || "80" }),
     // A log that is set up again at the same address must not have the name of the first one.
     ...(isNew && url !== null && { origin: `${url.hostname}/${crypto.randomUUID().slice(0, 8)}` }),

@@ -18,11 +18,12 @@ export async function askPassphrase(question: string): Promise<string> {
     );
   }
   asking = true;
-  process.stderr.write(`\r\x1b[2K${question}`); // there may be a progress line
   // Imported on demand, since most commands ask nothing.
   const { createInterface } = process.getBuiltinModule("node:readline/promises");
   const unseen = new Writable({ write: (_chunk, _encoding, done) => done() });
   const terminal = createInterface({ input: process.stdin, output: unseen, terminal: true });
+  // Only now is the echo off. There may be a progress line to erase.
+  process.stderr.write(`\r\x1b[2K${question}`);
   terminal.on("SIGINT", () => process.exit(130)); // the interface handles Ctrl-C itself
   try {
     const answer = await terminal.question("").catch((error: unknown) => {
