@@ -1,4 +1,4 @@
-// `npm run test:real -- besu|fabric|sqlserver|geth`: runs an end-to-end scenario (a "story") on the real programs, and
+// `npm run test:real -- besu|fabric|sqlserver|geth|keycloak`: runs an end-to-end scenario (a "story") on the real programs, and
 // prints a report to send in (docs/test-real.md). Exit code 1: a step failed. 2: it could not begin.
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
@@ -6,6 +6,7 @@ import { writeAtomically } from "@attestry/files";
 import { type AddOnName, findAddOn } from "@attestry/server/add-ons";
 import { findGeth } from "../../packages/network/src/ethereum/geth.ts";
 import { checkDocker } from "./docker.ts";
+import { keycloakStory, prepareKeycloak } from "./keycloak.ts";
 import { besuStory, fabricStory, gethStory } from "./ledgers.ts";
 import { sqlServerStory } from "./sql-server.ts";
 import { type Play, runStory } from "./story.ts";
@@ -35,6 +36,7 @@ const subjects: Readonly<Record<string, Subject>> = {
       throw new Error("Microsoft's image of SQL Server needs you to accept its licence. If you do, set ACCEPT_EULA=Y.");
     },
   },
+  keycloak: { play: keycloakStory, prepare: prepareKeycloak },
   geth: {
     play: gethStory,
     async prepare() {
