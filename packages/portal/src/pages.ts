@@ -127,6 +127,7 @@ const pages: readonly PageEntry[] = [
   }),
   page("staff", /^\/staff$/, () => import("./pages/staff/index.tsx"), staffWords),
   page("staff", /^\/staff\/invitation$/, () => import("./pages/staff/invitation.tsx"), staffWords),
+  page("staff", /^\/staff\/approvals$/, () => import("./pages/staff/approvals.tsx"), staffWords),
   page("admin", /^\/admin(?:\/(?<section>[a-z]+))?$/, () => import("./pages/admin/index.tsx"), {
     en: () => import("./words/en/admin.ts"),
     es: () => import("./words/es/admin.ts"),

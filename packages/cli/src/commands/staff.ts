@@ -146,6 +146,7 @@ async function removeMember(options: Options, name: string, output: Output): Pro
   const left = await staff.remove(id);
   output.value({ ...left, endedTokens: tokens });
   printMember(left, output, tokens);
+  output.line("If they keep a key with which they notarized, revoke it too: attestry issuer list");
   return left.offices.some(({ state }) => state === "stale") ? 1 : 0;
 }
 

@@ -51,7 +51,7 @@ export function printChange({ inForce, proposal }: RulesChange, output: Output):
   else {
     const missing = proposal.missing.map(({ as }) => as).join(", ");
     output.line(plain(`Proposed. Still to approve, by ${proposal.until.slice(0, 10)}: ${missing}.`));
-    output.line("They find it in the portal after signing in.");
+    output.line("They find it in the portal after signing in, or at /staff/approvals.");
   }
   return 0;
 }

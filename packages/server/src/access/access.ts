@@ -173,7 +173,7 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
   const credentials = createCredentials({ store, sources, checkCurrent, actions, now });
   const people = createPeople({ sources, actions, credentials, checkCurrent, now });
   const sessions = createSessions({ store, sources, checkCurrent, actions, late, people, now });
-  const invitations = createInvitations(store, sources);
+  const invitations = createInvitations(store, sources, people.hasLeft);
   const links = isShared ? createSharedLinks({ invitations, late, now, logger }) : createLocalLinks(now);
   const address: PublicAddress = { publicUrl };
   const sessionCookie = createCookie("attestry-session", address);

@@ -14,7 +14,12 @@ export interface Invitations {
   remove(invitation: Proved<Invitation>): Promise<boolean>;
 }
 
-export function createInvitations(store: AccessStore, sources: RunningSources): Invitations {
+/** @param hasLeft whether the member of staff of that name has left, which ends the codes that they have seen */
+export function createInvitations(
+  store: AccessStore,
+  sources: RunningSources,
+  hasLeft?: (name: string) => Promise<boolean>,
+): Invitations {
   const rows = openSealed(invitationRows, sources);
   return {
     async add({ key, name, by, as, expiresAt }, now) {
@@ -24,6 +29,7 @@ export function createInvitations(store: AccessStore, sources: RunningSources): 
     async find(key) {
       if (sources.storage.isShared) await sources.history(); // another notary may have recorded the code's use
       const [row] = await rows.find({ key });
+      if (row?.kind === "session" && (await hasLeft?.(row.by))) return undefined;
       return (
         row && ({ key, name: row.name, by: row.by, as: row.kind, expiresAt: row.expires_at } as Proved<Invitation>)
       );

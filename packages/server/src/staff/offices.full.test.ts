@@ -53,6 +53,10 @@ test("leaving proposes the removal, which an appointment that was pending does n
   assert.deepEqual(await officers(), ["Ana"]);
   await approveNewest(ana, eva);
   assert.deepEqual(await officers(), ["Ana", "Carl"]);
+  const dan = await hire("Dan");
+  await staff.appoint("land", [joins("officer", dan)]);
+  await staff.remove(dan.id);
+  await assert.rejects(approveNewest(ana), /appoints a passkey that has ended/);
   await server.close();
   assert.deepEqual(await findingsOf({ data: server.data }), []);
 });

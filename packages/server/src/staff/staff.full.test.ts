@@ -3,11 +3,12 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { createAccessClient, type SignWithPasskey, signInHash } from "@attestry/core/client";
+import { createAccessClient, createDeviceClient, type SignWithPasskey, signInHash } from "@attestry/core/client";
 import { writeApproval } from "@attestry/core/register";
 import { pino } from "pino";
 import { openOffice } from "../../test-kit/access/office.ts";
 import { acceptLink, newMember } from "../../test-kit/access/staff.ts";
+import { createIssuer } from "../../test-kit/notary.ts";
 import { passkeyAddressOf } from "../access/people/address.ts";
 
 const notValid = { code: "POLICY_SIGN_IN" };
@@ -97,6 +98,9 @@ test("leaving ends sessions, tokens and links at once, and each act is in the lo
     await access({ token: server.token }).addToken({ name: "ben", roles: ["auditor"] }),
   ];
   const kept = await access({ fetch: ana.fetch }).addToken({ name: "other", roles: ["auditor"] });
+  const devices = createDeviceClient({ url: server.url, fetch: ben.fetch });
+  const camera = await devices.enrol((await devices.invite("camera")).code, createIssuer().signer.publicKey);
+  const { code } = await devices.invite("unused");
   const { link } = await ben.staff.invite("Friend", ["administrator"]);
   assert.deepEqual((await staff.list())[1]?.tokens, ["script", "second hand", "ben"]);
 
@@ -105,6 +109,9 @@ test("leaving ends sessions, tokens and links at once, and each act is in the lo
   await assert.rejects(ben.staff.signIn(ben.sign), { code: "POLICY_FORBIDDEN" });
   for (const { token } of ended) await assert.rejects(access({ token }).listActions(), { code: "POLICY_UNAUTHORISED" });
   await assert.rejects(acceptLink(server.url, link), notValid);
+  await assert.rejects(devices.enrol(code, createIssuer().signer.publicKey), { code: "POLICY_UNAUTHORISED" });
+  const asCamera = { headers: { authorization: `Bearer ${camera.token}` } };
+  assert.equal((await server.fetch("/v1/record-classes", asCamera)).status, 200);
   await assert.rejects(staff.reset(ben.id), { code: "NOT_FOUND" });
   assert.deepEqual(
     (await access({ token: server.token }).listSessions()).map(({ name }) => name),

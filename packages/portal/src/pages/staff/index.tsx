@@ -44,6 +44,11 @@ function Own({ words, session }: { readonly words: Words; readonly session: Sess
       isFor: mayIn(session, register, "register:read"),
     })),
     { text: words.approvals, href: "/registers/passkey", isFor: inOffice.length > 0 },
+    {
+      text: words.work.proposed.heading,
+      href: "/staff/approvals",
+      isFor: all?.some((one) => one.proposals.length > 0),
+    },
     { text: common.pages.notarize, href: "/notarize", isFor: may(session, "object:store", "issuer:manage") },
     { text: common.pages.vault, href: "/vault", isFor: may(session, "object:read", "custody:read") },
     { text: common.pages.admin, href: "/admin", isFor: may(session, "access:manage", "audit:run") },

@@ -15,14 +15,13 @@ import {
 } from "../../../test-kit/people.ts";
 
 async function approve(page: Page, change: RegExp): Promise<void> {
-  await goTo(page, "/staff");
-  await page.getByText(change).first().waitFor();
-  const button = page.getByRole("button", { name: "Approve with your passkey" });
+  const button = page
+    .locator(".found__one", { hasText: change })
+    .getByRole("button", { name: "Approve with your passkey" });
   await Promise.all([
     page.waitForResponse((answer) => answer.url().endsWith("/approvals") && answer.ok()),
     button.click(),
   ]);
-  await button.waitFor({ state: "detached" });
 }
 
 test("staff are invited, appointed, helped after a lost passkey, and leave", async (t) => {
@@ -66,22 +65,29 @@ test("staff are invited, appointed, helped after a lost passkey, and leave", asy
   await ben.getByText("Eva Berg").waitFor();
   await look(ben, "staff");
   for (const officer of [ben, ana]) await approve(officer, /Eva Berg/);
+  await ana.getByText("Awaiting approval").waitFor({ state: "detached" });
 
   await actOn(ana, "Eva Berg", "Lost passkey");
   const evaAgain = await acceptInvitation(t, await shownLink(ana));
   await signInWithPasskey(eva);
   await eva.getByText("This passkey is not of anybody on the staff").waitFor();
   await look(eva, "staff-sign-in");
-  for (const officer of [ben, ana]) await approve(officer, /Eva Berg/);
-
-  await markAsLeft(ana, "Ben <b>Ruiz</b>");
-  await ben.reload();
-  await ben.getByText("Sign in first").waitFor();
   await evaAgain.getByRole("button", { name: "Sign out" }).click();
   await evaAgain.getByRole("link", { name: "For staff" }).waitFor();
   await evaAgain.evaluate(() => localStorage.clear()); // as on another device, to which the passkey was synced
   await signInWithPasskey(evaAgain);
   await evaAgain.getByRole("heading", { name: "Welcome, Eva Berg" }).waitFor();
+
+  // Ben is now the only registrar who can sign, so he approves Eva's new passkey after he has left.
+  await markAsLeft(ana, "Ben <b>Ruiz</b>");
+  await ben.reload();
+  await ben.getByText("Sign in first").waitFor();
+  await goTo(ben, "/staff/approvals");
+  await ben.getByRole("heading", { name: "Land register" }).waitFor();
+  await look(ben, "approvals");
+  for (const officer of [ben, ana]) await approve(officer, /Eva Berg/);
+  await goTo(evaAgain, "/staff");
+  await ana.getByText("Eva Berg (ended passkey)").first().waitFor({ state: "detached" });
   for (const officer of [evaAgain, ana]) await approve(officer, /Ben <b>Ruiz/);
   await ana.setViewportSize({ width: 360, height: 740 });
   await goTo(ana, "/admin/people?lang=es");

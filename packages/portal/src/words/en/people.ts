@@ -22,7 +22,7 @@ export const words = {
   submit: "Create the link",
   link: {
     heading: "Invitation",
-    text: "Give it to this person alone: whoever opens it first gets their access. It is not shown again, and works once, until",
+    text: "Give it to this person alone: whoever uses it first gets their access. It is not shown again, and works once, until",
     label: "QR code with the invitation",
     done: "I have passed it on",
   },
@@ -53,6 +53,7 @@ export const words = {
     label: "Has left",
     title: "Has this person left?",
     text: "Their sessions, roles and unused links end at once, and their removal from each office is proposed.",
+    issuers: "If they keep a device on which they notarized, also withdraw its key under Issuers.",
     tokens: "These tokens end too. Programs that use them need new ones:",
   },
   needed: (register: string): string =>
@@ -75,6 +76,7 @@ export const words = {
     appoint: "Appoint",
     propose: "Propose the change",
     pending: "Awaiting approval",
+    elsewhere: "Somebody who cannot sign in, such as a holder who has left, approves at",
     errors: {
       POLICY_LOCK_OUT: "Then nobody could ever approve a change: that takes different people. Add another person.",
       POLICY_TOO_LARGE: "Too many changes await approval. Have them decided first.",

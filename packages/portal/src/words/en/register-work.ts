@@ -17,7 +17,7 @@ export const words = {
   noPasskey: "To approve, you need a passkey, and an administrator must appoint you.",
   passkey: "Create your passkey",
   noOffice: "Your passkey holds no office in this register yet. An administrator picks you by name, under People.",
-  code: "Your code",
+  code: "Your passkey",
   nothing:
     "No applications are pending. Those that people send from a record’s page appear here; you can also start one below.",
   older: "Earlier ones",
@@ -55,6 +55,7 @@ export const words = {
     approve: "Approve with your passkey",
     errors: {
       NOT_FOUND: "This passkey does not belong to an office holder.",
+      POLICY_FORBIDDEN: "This change appoints a passkey that has ended since, so it can no longer be approved.",
       USAGE: "Nothing was signed. Your device did not ask you, or you declined.",
     },
   },

@@ -16,6 +16,11 @@ export const words = {
   offices: (register: string, offices: string): string => `${register}: you approve as ${offices}.`,
   nothing: "You have no role or office yet. An administrator can give you one.",
   waiting: (register: string): string => `${register}: changes that await your approval`,
+  pending: {
+    intro: "Those in office approve them with their passkeys. They need not sign in.",
+    approved: "Your approval was recorded.",
+    none: "No change awaits approval.",
+  },
   invitation: {
     title: "Your invitation",
     forName: (name: string): string => `This invitation is for ${name}. If that is not you, close this page.`,

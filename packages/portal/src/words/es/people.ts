@@ -24,7 +24,7 @@ export const words: typeof en = {
   submit: "Crear el enlace",
   link: {
     heading: "Invitación",
-    text: "Entréguela solo a esta persona: quien la abra primero obtiene su acceso. No se volverá a mostrar y sirve una vez, hasta el",
+    text: "Entréguela solo a esta persona: quien la use primero obtiene su acceso. No se volverá a mostrar y sirve una vez, hasta el",
     label: "Código QR con la invitación",
     done: "Ya la entregué",
   },
@@ -55,7 +55,8 @@ export const words: typeof en = {
     label: "Se ha ido",
     title: "¿Se ha ido esta persona?",
     text: "Sus sesiones, funciones y enlaces sin usar terminan de inmediato, y se propone su cese en cada cargo.",
-    tokens: "Estos tokens también terminan. Los programas que los usan necesitan otros:",
+    issuers: "Si se queda con un dispositivo con el que certificaba archivos, retire también su clave en Emisores.",
+    tokens: "Estas claves de acceso también terminan. Los programas que las usan necesitan otras:",
   },
   needed: (register) =>
     `${register}: sin esta llave no se puede aprobar ningún cambio de sus cargos, ni siquiera su propio cese. Mientras aún pueda firmar, nombre a un suplente.`,
@@ -76,6 +77,7 @@ export const words: typeof en = {
     appoint: "Nombrar",
     propose: "Proponer el cambio",
     pending: "Esperan aprobación",
+    elsewhere: "Quien no puede iniciar sesión, como un titular que se ha ido, aprueba en",
     errors: {
       POLICY_LOCK_OUT:
         "Así nadie podría aprobar nunca un cambio: hacen falta personas distintas. Añada a otra persona.",

@@ -20,7 +20,7 @@ export const words: typeof en = {
   passkey: "Crear su llave de acceso",
   noOffice:
     "Su llave de acceso aún no tiene ningún cargo en este registro. Un administrador le elige por su nombre, en Personas.",
-  code: "Su código",
+  code: "Su llave de acceso",
   nothing:
     "No hay solicitudes pendientes. Aquí aparecen las que se envían desde la página de una inscripción; también puede iniciar una abajo.",
   older: "Anteriores",
@@ -58,6 +58,7 @@ export const words: typeof en = {
     approve: "Aprobar con su llave de acceso",
     errors: {
       NOT_FOUND: "Esta llave de acceso no es de nadie que tenga un cargo.",
+      POLICY_FORBIDDEN: "Este cambio nombra una llave de acceso que se anuló después, así que ya no se puede aprobar.",
       USAGE: "No se firmó nada. Su dispositivo no le preguntó, o usted no quiso.",
     },
   },

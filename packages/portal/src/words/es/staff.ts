@@ -16,6 +16,11 @@ export const words: typeof en = {
   offices: (register, offices) => `${register}: usted aprueba como ${offices}.`,
   nothing: "Aún no tiene ninguna función ni cargo. Un administrador puede asignárselos.",
   waiting: (register) => `${register}: cambios que esperan su aprobación`,
+  pending: {
+    intro: "Quienes ocupan un cargo los aprueban con su llave de acceso. No necesitan iniciar sesión.",
+    approved: "Su aprobación quedó anotada.",
+    none: "Ningún cambio espera aprobación.",
+  },
   invitation: {
     title: "Su invitación",
     forName: (name) => `Esta invitación es para ${name}. Si no es usted, cierre esta página.`,

@@ -38,6 +38,8 @@ export interface People {
   findInvited(secret: string): Promise<Person>;
   /** Whether the person's link works. */
   isInvited(person: Person): Promise<boolean>;
+  /** Whether the latest person of that name has left. */
+  hasLeft(name: string): Promise<boolean>;
   /** The tokens that end when the person leaves. */
   tokensOf(person: Person): Promise<Credential[]>;
   /**
@@ -141,6 +143,7 @@ export function createPeople({ sources, actions, credentials, checkCurrent, now 
     isInvited,
     findInvited,
     tokensOf,
+    hasLeft: async (name) => (await list()).findLast((one) => one.name === name)?.leftAt !== undefined,
     findByParty: (party) => findBy("party", party),
 
     invite: (who, typed, roles, days = usualDays) =>

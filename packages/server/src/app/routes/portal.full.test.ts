@@ -65,6 +65,9 @@ test("every page's address returns the one document, with a policy against inlin
     "/vault/7",
     "/guards",
     "/admin",
+    "/staff",
+    "/staff/approvals",
+    "/staff/invitation",
     "/manual/verify",
   ]) {
     const { status, headers, body } = await get(server, path);

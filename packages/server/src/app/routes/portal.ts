@@ -23,6 +23,7 @@ const pages = [
   "/admin",
   "/admin/*",
   "/staff",
+  "/staff/approvals",
   "/staff/invitation",
   "/status",
   "/help",

@@ -2,9 +2,11 @@
  * Changes to a register's rules or office holders: an administrator proposes one, and the office holders approve it
  * with their own keys.
  */
-import type { Party } from "@attestry/core/register";
+import { AttestryError } from "@attestry/core";
+import { compareRules, type Party, parseRules } from "@attestry/core/register";
 import type { FastifyInstance } from "fastify";
 import { type TSchema, Type } from "typebox";
+import type { People } from "../../access/people/people.ts";
 import { resource } from "../../http/resource.ts";
 import { failures } from "../../http/schemas.ts";
 import type { Registers } from "../registers.ts";
@@ -113,6 +115,7 @@ export function addRegisterRules(app: FastifyInstance, registers: Registers, { a
         response: answers,
       },
       async handler({ params, body }) {
+        if (access !== undefined) await checkNobodyEnded(registers, access.people, params);
         return registers.approveRules(params.register, params.proposal, body);
       },
     },
@@ -167,4 +170,23 @@ export function addRegisterRules(app: FastifyInstance, registers: Registers, { a
       },
     },
   );
+}
+
+/** An appointment may have been proposed before the person left, or lost the passkey. @throws POLICY_FORBIDDEN */
+async function checkNobodyEnded(
+  registers: Registers,
+  people: People,
+  { register, proposal: id }: ProposalParams,
+): Promise<void> {
+  const found = (await registers.proposals(register)).find((one) => one.id === id);
+  if (found === undefined) return;
+  const changes = compareRules(parseRules(registers.rules(register).text), parseRules(found.text));
+  const joining = changes.flatMap((one) => (one.about === "office" && one.how === "joins" ? [one.party] : []));
+  if (joining.length === 0) return;
+  const ended = (await people.list()).flatMap(({ formerParties }) => formerParties);
+  if (joining.some((party) => ended.includes(party)))
+    throw new AttestryError(
+      "POLICY_FORBIDDEN",
+      "This change appoints a passkey that has ended. Propose another change.",
+    );
 }

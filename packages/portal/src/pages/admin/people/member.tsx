@@ -68,7 +68,7 @@ function Acts(props: MemberProps): VNode {
   const { id, name, state, tokens } = person;
   const [roles, setRoles] = useState(person.roles);
   const common = { words: admin, of: name || words.unnamed, onDone: onChange };
-  const { tokens: ending, ...leave } = words.leave;
+  const { tokens: ending, issuers, ...leave } = words.leave;
   return (
     <div class="member__acts">
       <Act {...common} {...words.changeRoles} id={`roles-${id}`} danger={false} act={() => staff.setRoles(id, roles)}>
@@ -84,6 +84,7 @@ function Acts(props: MemberProps): VNode {
         <Needed {...props} />
       </Act>
       <Act {...common} {...leave} id={`leave-${id}`} act={() => staff.remove(id)}>
+        <p>{issuers}</p>
         {tokens.length > 0 && (
           <p>
             {ending} <Name text={tokens.join(", ")} />

@@ -57,6 +57,9 @@ export function Offices(props: OfficesProps): VNode {
             <strong>{words.pending}</strong>
           </p>
           <ProposalList words={work} {...register} party={context.session.party} onChange={context.onChange} />
+          <p>
+            {words.elsewhere} <a href="/staff/approvals">{`${rules.page ?? location.origin}/staff/approvals`}</a>
+          </p>
         </>
       )}
       <Maker key={`${rules.version} ${proposals.length}`} title={words.edit}>

@@ -1,0 +1,41 @@
+/**
+ * All pending changes of rules and offices. An approval needs a passkey that is in office, but no account: so a sole
+ * holder who has left can still hand their office over.
+ */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import type { PageProps } from "../../page.ts";
+import { Problem } from "../../parts/problem.tsx";
+import { canSignAt } from "../../passkeys.ts";
+import { useRemote } from "../../remote.ts";
+import { useShell } from "../../shell.ts";
+import type { words as en } from "../../words/en/staff.ts";
+import { Elsewhere } from "../registers/elsewhere.tsx";
+import { ProposalList } from "../registers/work/proposals.tsx";
+import { fetchOffices } from "./registers.ts";
+import "../../style/registers.scss";
+
+export function Page({ words }: PageProps<typeof en>): VNode {
+  const { language } = useShell();
+  const [reloads, setReloads] = useState(0);
+  const { work, pending } = words;
+  const { value: all, problem } = useRemote(() => fetchOffices(work.terms), `${language} ${reloads}`);
+  const shown = all?.filter(({ proposals }) => proposals.length > 0);
+  return (
+    <div class="registers">
+      <h1>{work.proposed.heading}</h1>
+      <p class="intro">{pending.intro}</p>
+      {problem && <Problem error={problem} />}
+      <p role="status">
+        {reloads > 0 && pending.approved} {shown?.length === 0 && pending.none}
+      </p>
+      {shown?.map((one) => (
+        <section key={one.title} aria-label={one.title}>
+          <h2>{one.title}</h2>
+          {!canSignAt(one.rules.page) && <Elsewhere words={work.terms.elsewhere} page={one.rules.page} />}
+          <ProposalList words={work} {...one} onChange={() => setReloads(reloads + 1)} />
+        </section>
+      ))}
+    </div>
+  );
+}
