@@ -8,14 +8,14 @@ import { readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { drivers } from "../packages/cli/src/guard/drivers.ts";
-import { openNamed } from "../packages/guard/src/catalogue/named.ts";
+import { openSnapshot } from "../packages/guard/src/sources/open.ts";
 import { startPostgres } from "../packages/server/test-kit/postgres/server.ts";
 import { type Bench, type Figure, seconds } from "./figure.ts";
 import { startNotary } from "./notary.ts";
 
 const attestry = join(import.meta.dirname, "../node_modules/.bin/attestry");
 
-interface Source {
+export interface Source {
   readonly kind: string;
   readonly source: string;
   readonly passwordFile?: string;
@@ -25,7 +25,7 @@ interface Source {
   stop(): Promise<void>;
 }
 
-async function openSource(folder: string): Promise<Source> {
+export async function openSource(folder: string): Promise<Source> {
   const server = await startPostgres();
   if (server === undefined) {
     const db = new DatabaseSync(join(folder, "guarded.db"));
@@ -58,14 +58,14 @@ function tableOf(name: string, rows: number): string {
 }
 
 /** Elapsed seconds, processor seconds, and peak resident memory in MB. */
-interface Cost {
+export interface Cost {
   readonly time: number;
   readonly processor: number;
   readonly memory: number;
 }
 
 /** Runs a command to its end. */
-async function measure(args: readonly string[]): Promise<Cost> {
+export async function measure(args: readonly string[]): Promise<Cost> {
   const child = spawn(attestry, args, { stdio: ["ignore", "ignore", "inherit"] });
   let [memory, processor] = [0, 0];
   const watch = setInterval(() => {
@@ -81,8 +81,9 @@ async function measure(args: readonly string[]): Promise<Cost> {
 }
 
 async function readOnly({ source, passwordFile }: Source, name: string, scratch: string): Promise<void> {
-  const snapshot = await openNamed({ source, passwordFile, tables: [{ name, rules: [] }] }, drivers, scratch);
-  for (const layout of snapshot.layouts) for await (const _ of snapshot.rows(layout, 2000));
+  const settings = { source, passwordFile, tables: [] };
+  const snapshot = await openSnapshot(settings, (all) => all.filter((one) => one.name === name), drivers, scratch);
+  for (const table of snapshot.tables) for await (const _ of snapshot.rows(table, 2000));
   await snapshot.close();
 }
 

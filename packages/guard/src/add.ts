@@ -7,23 +7,17 @@ import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { makeFolder, renameFileSync } from "@attestry/files";
-import { type Layout, openNamed } from "./catalogue/named.ts";
 import type { Guard } from "./guard.ts";
 import { type Issuer, newestInLog } from "./log.ts";
-import { parseRule, type Settings, splitTable, type TableSettings, usage } from "./settings.ts";
+import { type Asked, type Plan, type PlannedTable, plan } from "./plan.ts";
+import { type Settings, usage } from "./settings.ts";
 import { type Drivers, isPostgres, parseSource } from "./sources/open.ts";
 import { guardFolder, hasState, openState, withLock } from "./state/state.ts";
-import { checkStream, dropSlot } from "./stream/slot.ts";
+import { checkServer, dropSlot } from "./stream/slot.ts";
 
-export interface AddOptions
-  extends Pick<Settings, "name" | "source" | "passwordFile" | "encoding" | "publication" | "keep" | "vault" | "rate"> {
+export interface AddOptions extends Asked, Pick<Settings, "name" | "keep" | "vault" | "rate"> {
   /** The data folder. */
   readonly data: string;
-  readonly tables: readonly string[];
-  /** The columns that identify a table's rows, each as `TABLE:COLUMN`. */
-  readonly keys?: readonly string[] | undefined;
-  /** `TABLE:RULE`. */
-  readonly rules?: readonly string[] | undefined;
   readonly vouch?: boolean | undefined;
   /**
    * What to do if the guard exists. `replace` changes its settings and keeps its state; `restart` begins with an empty
@@ -33,7 +27,7 @@ export interface AddOptions
 }
 
 export interface Added {
-  readonly layouts: readonly Layout[];
+  readonly tables: readonly PlannedTable[];
   /** The token with which the application sends vouchers, if a new one was made. The guard stores only its hash. */
   readonly token: string | undefined;
 }
@@ -65,20 +59,22 @@ export async function addGuard(
   }
   const passwordFile = options.passwordFile && resolve(options.passwordFile);
   const reading = { source, passwordFile, encoding: options.encoding };
-  const { tables, layouts } = await examineTables(options, reading, drivers, dirname(folder));
-  const { keep, vault, rate } = options;
+  if (publication !== undefined) await checkServer(reading, drivers);
+  const { tables, planned } = await planIn(folder, { ...options, ...reading }, existing === "replace", drivers);
+  const { all, ignore, keep, vault, rate } = options;
   const fresh: Settings = {
     name,
     secret: randomBytes(32).toString("hex"),
     ...reading,
     tables,
+    all,
+    ignore,
     publication,
     keep,
     vault,
     rate,
     follows,
   };
-  if (publication !== undefined) await checkStream({ ...fresh, publication }, drivers);
   if (existing === "restart" && hasState(folder)) await setAside(folder, drivers);
   return withLock(folder, async () => {
     const state = openState(folder);
@@ -88,45 +84,20 @@ export async function addGuard(
       const vouchToken = options.vouch ? (old?.vouchToken ?? hash("sha256", token ?? "")) : undefined;
       if (old?.publication !== undefined && publication === undefined) await dropSlot(old, drivers);
       state.write("settings", { ...fresh, ...(old && { secret: old.secret, follows: old.follows }), vouchToken });
-      return { layouts, token };
+      return { tables: planned, token };
     } finally {
       state.close();
     }
   });
 }
 
-/** Reads each table's layout from the source, and parses the table's rules against its column names. */
-async function examineTables(
-  { tables: names, keys = [], rules = [] }: AddOptions,
-  reading: Pick<Settings, "source" | "passwordFile" | "encoding">,
-  drivers: Drivers,
-  parent: string,
-): Promise<{ tables: TableSettings[]; layouts: readonly Layout[] }> {
-  if (names.length === 0 || new Set(names).size < names.length) throw usage("Name each table once: --table NAME");
-  const partsOf = (option: string, texts: readonly string[], name: string): string[] =>
-    texts.map((text) => splitTable(option, text, names)).flatMap(([table, rest]) => (table === name ? rest : []));
-  const chosen = names.map((name) => {
-    const key = [...new Set(partsOf("--row-key", keys, name))];
-    return { name, key: key.length === 0 ? undefined : key, rules: [] };
-  });
-  makeFolder(parent, 0o700);
-  const scratch = mkdtempSync(join(parent, ".scratch-"));
-  const opened = new AsyncDisposableStack();
-  try {
-    opened.defer(() => rmSync(scratch, { recursive: true, force: true }));
-    const snapshot = await openNamed({ ...reading, tables: chosen }, drivers, scratch);
-    opened.defer(snapshot.close);
-    const tables = chosen.map((table, at) => {
-      const columns = snapshot.layouts[at]?.columns.map(({ name }) => name) ?? [];
-      return {
-        ...table,
-        rules: partsOf("--rule", rules, table.name).map((rule) => parseRule(rule, table.name, columns)),
-      };
-    });
-    return { tables, layouts: snapshot.layouts };
-  } finally {
-    await opened.disposeAsync();
-  }
+async function planIn(folder: string, asked: Asked, isReplacing: boolean, drivers: Drivers): Promise<Plan> {
+  await using opened = new AsyncDisposableStack();
+  const old = isReplacing ? opened.adopt(openState(folder), (state) => state.close()).settings() : undefined;
+  makeFolder(dirname(folder), 0o700);
+  const scratch = mkdtempSync(join(dirname(folder), ".scratch-"));
+  opened.defer(() => rmSync(scratch, { recursive: true, force: true }));
+  return await plan(asked, old?.tables ?? [], drivers, scratch);
 }
 
 /** Renames the folder of a guard that is restarted. It is not deleted, since the old state may be evidence. */

@@ -19,7 +19,7 @@ export interface Guard {
 export function openGuard(data: string, name: string, drivers: Drivers): Guard {
   const folder = guardFolder(data, name);
   if (!hasState(folder))
-    throw usage(`There is no guard ${name} in ${data}. Add it: attestry guard add ${name} --source … --table …`);
+    throw usage(`There is no guard ${name} in ${data}. Add it: attestry guard add ${name} --source … --all`);
   return { state: openState(folder), drivers };
 }
 

@@ -2,6 +2,7 @@
 export { type AddOptions, addGuard, listGuards, releaseGuard } from "./add.ts";
 export { type Guard, openGuard, scanGuard } from "./guard.ts";
 export { type Issuer, loggedScan } from "./log.ts";
+export type { PlannedTable } from "./plan.ts";
 export { eraseRow, proveRow } from "./prove.ts";
 export { runGuard } from "./service.ts";
 export type { MysqlSession } from "./sources/mysql/session.ts";

@@ -2,15 +2,16 @@
 import { AttestryError } from "@attestry/core";
 import type { NotaryClient, VaultClient } from "@attestry/core/client";
 import { encodeRowProof, type ShownRow, type TableDescription } from "@attestry/core/row";
-import { type Layout, openNamed } from "./catalogue/named.ts";
+import { readCatalogue } from "./catalogue/pinned.ts";
 import type { Guard } from "./guard.ts";
 import { loggedScan } from "./log.ts";
-import { keyReader } from "./scan/spill.ts";
 import { usage } from "./settings.ts";
 import type { Row } from "./sources/source.ts";
-import { hashOf, hasValue, keyText, saltOf } from "./state/cells.ts";
-import { readRow, type Version } from "./state/rows.ts";
-import { lastNumber, readScan } from "./state/scans.ts";
+import { hashOf, keyHasher, keyText, nameOfRow, numberedKey, saltOf } from "./state/cells.ts";
+import { readRow } from "./state/rows.ts";
+import { lastNumber, readLastScan, readScan } from "./state/scans.ts";
+import type { State } from "./state/state.ts";
+import { findValues } from "./values.ts";
 import { type Erased, type Erasure, eraseEarlier, readKept } from "./vault.ts";
 
 export interface RowQuestion {
@@ -19,14 +20,12 @@ export interface RowQuestion {
   readonly key: string;
   /** The columns to show in the proof. Default: all. The key's columns are always shown. */
   readonly columns?: readonly string[] | undefined;
-  /** The number of the scan as of which the row is proved. Default: the newest. */
+  /** The number of the scan as of which the row is proved. Default: the newest that has the table. */
   readonly scan?: number | undefined;
   /** Opens the vault, if the values are stored there. The vault records `purpose` as the reason for reading them. */
   vault(): VaultClient;
   readonly purpose: string;
 }
-
-type Values = Map<string, string | null>;
 
 /**
  * @returns the text of the proof's file
@@ -37,7 +36,10 @@ export async function proveRow(
   notary: NotaryClient,
   question: RowQuestion,
 ): Promise<{ row: ShownRow; text: string }> {
-  const scan = await loggedScan(guard.state, notary, question.scan);
+  const { state } = guard;
+  const carried = (): number | undefined =>
+    readCatalogue(state, readLastScan(state)).tables.find(({ name }) => name === question.table)?.carried?.scan;
+  const scan = await loggedScan(state, notary, question.scan ?? carried());
   const at = scan.tables.findIndex(({ name }) => name === question.table);
   const table = scan.tables[at];
   if (table === undefined)
@@ -46,14 +48,14 @@ export async function proveRow(
     );
   const names = table.columns.map(({ name }) => name);
   const shown = new Set([...table.key, ...(question.columns ?? names).flatMap((text) => columnsOf(text, table))]);
-  const key = parseKey(question.key, table);
-  const found = readRow(guard.state, table, scan.number, keyText(key));
+  const { key, text: named } = parseKey(state, question.key, table);
+  const found = readRow(state, table, scan.number, named);
   if (found === undefined)
     throw new AttestryError("NOT_FOUND", `At scan ${scan.number} the table ${table.name} had no row ${question.key}.`);
   const { cells } = found.version;
   const text = found.version.kept;
   const kept = text === null ? undefined : await readKept(text, question.vault, question.purpose);
-  const values = await findValues(guard, table, { ...found.version, kept }, key, shown);
+  const values = await findValues(guard, { table, cells, kept, key }, shown);
   const lost = [...shown].filter((name) => !values.has(name));
   if (lost.length > 0) {
     const cure = "Choose other columns with --columns, or a later scan. A guard with --keep can prove earlier values.";
@@ -88,7 +90,7 @@ export function eraseRow(
   for (let number = Math.min(question.scan ?? Infinity, lastNumber(state)); number > 0; number--) {
     const table = readScan(state, number).tables.find(({ name }) => name === question.table);
     if (table !== undefined)
-      return eraseEarlier(state, vault, { ...question, table, key: keyText(parseKey(question.key, table)) });
+      return eraseEarlier(state, vault, { ...question, table, key: parseKey(state, question.key, table).text });
   }
   throw usage(`No scan has a table ${question.table}.`);
 }
@@ -102,44 +104,23 @@ function columnsOf(text: string, { name: table, columns }: TableDescription): st
   return wanted;
 }
 
-function parseKey(text: string, { name, key }: TableDescription): string[] {
-  if (key.length === 1) return [text];
+/** @returns the row's key as text, and its values. A row without a key is given by its name, or by all of its values. */
+function parseKey(state: State, text: string, table: TableDescription): { text: string; key?: string[] } {
+  if (table.keyless && /^[0-9a-f]{16}-\d+$/.test(text)) return { text };
+  const values = table.key.length === 1 ? [text] : parseValues(text, table);
+  if (!table.keyless) return { text: keyText(values.map(String)), key: values.map(String) };
+  const hashed = keyHasher(state.settings().secret, table.name)(JSON.stringify(values));
+  return { text: nameOfRow(numberedKey(hashed)) };
+}
+
+function parseValues(text: string, { name, key }: TableDescription): Row {
   let values: unknown;
   try {
     values = JSON.parse(text);
   } catch {
     values = text.split(","); // harmless: probe
   }
-  if (Array.isArray(values) && values.length === key.length) return values.map(String);
+  if (Array.isArray(values) && values.length === key.length)
+    return values.map((one) => (one === null ? null : String(one)));
   throw usage(`The key of ${name} is ${key.join(",")}. Give a value for each, with commas or as a JSON array.`);
-}
-
-/** Returns the wanted values that are still available, each checked against its cell's hash. */
-async function findValues(
-  { state, drivers }: Guard,
-  table: TableDescription,
-  { cells, kept, text }: Omit<Version, "kept"> & { readonly kept: Row | undefined },
-  key: readonly string[],
-  wanted: ReadonlySet<string>,
-): Promise<Values> {
-  const values: Values = new Map(table.key.map((name, at) => [name, key[at] as string]));
-  const take = ({ columns }: Layout, row: Row): void => {
-    for (const [at, { name }] of columns.entries()) {
-      const [column, value = null] = [table.columns.findIndex((one) => one.name === name), row[at]];
-      if (column >= 0 && hasValue(cells, column, value)) values.set(name, value);
-    }
-  };
-  if (kept !== undefined) take(table, kept);
-  if ([...wanted].every((name) => values.has(name))) return values;
-  const tables = [{ name: table.name, key: table.key, rules: [] }];
-  const snapshot = await openNamed({ ...state.settings(), tables }, drivers, state.scratch);
-  try {
-    for (const layout of snapshot.layouts) {
-      const textOf = keyReader(layout);
-      for (const row of await snapshot.find(layout, key)) if (textOf(row) === text) take(layout, row);
-    }
-    return values;
-  } finally {
-    await snapshot.close();
-  }
 }

@@ -12,6 +12,12 @@ export interface TableSettings {
   /** The columns that identify a row. Default: the primary key. */
   readonly key?: readonly string[] | undefined;
   readonly rules: readonly Rule[];
+  /** The schema that had the table when it was added. */
+  readonly schema?: string | undefined;
+  /** The columns that name files, each with the absolute path of the folder that has them. */
+  readonly files?: readonly { readonly column: string; readonly folder: string }[] | undefined;
+  /** Whether `all` took it although it could not be read. Until it can be, that is a notice and no alarm. */
+  readonly isWithheld?: boolean | undefined;
 }
 
 export interface Settings {
@@ -24,6 +30,10 @@ export interface Settings {
   /** The character encoding, if the source is an exported file. */
   readonly encoding?: string | undefined;
   readonly tables: readonly TableSettings[];
+  /** Whether every table of the source is guarded, also those that `tables` lacks because they are newer. */
+  readonly all?: boolean | undefined;
+  /** Columns that are not guarded, unless they are part of the key: `TABLE.COLUMN`, where `*` stands for any text. */
+  readonly ignore?: readonly string[] | undefined;
   /** The PostgreSQL publication whose changes are followed by logical replication. */
   readonly publication?: string | undefined;
   /** The SHA-256 of the application's token, if every change must be vouched for. */
@@ -51,7 +61,7 @@ export function usage(message: string): AttestryError {
 /** Splits `TABLE:REST`. A table's name may have colons, so the longest matching name is taken. @throws USAGE */
 export function splitTable(option: string, text: string, tables: readonly string[]): [table: string, rest: string] {
   const table = longest(tables.filter((name) => text.startsWith(`${name}:`)));
-  if (table === undefined) throw usage(`${option} ${text}: begin with the name of a --table, and a colon.`);
+  if (table === undefined) throw usage(`${option} ${text}: begin with the name of a guarded table, and a colon.`);
   return [table, text.slice(table.length + 1)];
 }
 
@@ -65,6 +75,31 @@ export function parseRule(text: string, table: string, columns: readonly string[
   const column = longest(columns.filter((name) => rest.startsWith(`${name}=`)));
   if (kind === "closed" && column !== undefined) return { kind, column, value: rest.slice(column.length + 1) };
   throw usage(`--rule ${text}: the table ${table} has no such column. It has: ${columns.join(", ")}.`);
+}
+
+export function encodeRule(rule: Rule): string {
+  if (rule.kind === "append-only") return rule.kind;
+  return `${rule.kind}:${rule.column}${"value" in rule ? `=${rule.value}` : ""}`;
+}
+
+/** `COLUMN=FOLDER`. @throws USAGE */
+export function parseFile(text: string, table: string, columns: readonly string[]): { column: string; folder: string } {
+  const column = longest(columns.filter((name) => text.startsWith(`${name}=`)));
+  if (column !== undefined) return { column, folder: text.slice(column.length + 1) };
+  throw usage(`--file takes TABLE:COLUMN=FOLDER. The table ${table} has: ${columns.join(", ")}.`);
+}
+
+/**
+ * Whether a pattern matches the column.
+ * @param names the table's names, with and without its schema
+ * @param column undefined asks whether it matches every column that the table could have
+ */
+export function isIgnored(patterns: Settings["ignore"], names: readonly string[], column: string | undefined): boolean {
+  return (patterns ?? []).some((pattern) => {
+    const parts = pattern.split("*").map(RegExp.escape);
+    const test = new RegExp(`^${parts.join(".*")}$`, "s");
+    return names.some((name) => test.test(`${name}.${column ?? "\0"}`));
+  });
 }
 
 function longest(names: readonly string[]): string | undefined {

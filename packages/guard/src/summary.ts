@@ -1,13 +1,16 @@
 /** What scans found, summed up for a person. */
 import { type ChangeGroup, createGrouper, type Finding, type RowCounts } from "@attestry/core/row";
 import { type Change, readChanges } from "./state/changes.ts";
-import { readScan, type StoredScan } from "./state/scans.ts";
+import { readFaults } from "./state/faults.ts";
+import { lastNumber, readScan, type StoredScan } from "./state/scans.ts";
 import type { State } from "./state/state.ts";
 
 /** A finding about a whole table or the guard. */
 type TableAlarm = Omit<Finding, "reason"> & {
   readonly scan: number;
   readonly key: null;
+  /** For a table that could not be read: why, and the cure. */
+  readonly message?: string;
   readonly reasons: readonly string[];
 };
 
@@ -31,19 +34,25 @@ export interface ScanResult extends RowCounts {
 }
 
 const mostListed = 1000;
-const reasonsOfRows = ["append-only", "fixed", "closed", "unvouched", "unstreamed"];
+const reasonsOfRows = ["append-only", "fixed", "closed", "unvouched", "unstreamed", "key-repeated"];
 
 /** Sums up the findings of the scans numbered `from` to `to`, inclusive. @throws VERIFY_AUDIT */
 export function summarise(state: State, from: number, to: number): ScanResult {
   const counts = { added: 0, changed: 0, removed: 0, alarmCount: 0 };
   const [changes, ofRows, ofTables, notices]: [Change[], Change[], TableAlarm[], Finding[]] = [[], [], [], []];
   const grouper = createGrouper<Change>();
+  const faults = to === lastNumber(state) ? readFaults(state) : undefined;
+  function why(reason: string, table: string | null): Pick<TableAlarm, "message"> {
+    const message = /^table-(missing|unreadable)$/.test(reason) ? faults?.get(table ?? "") : undefined;
+    return message === undefined ? {} : { message };
+  }
   for (let number = from; number <= to; number++) {
     const scan = readScan(state, number);
     for (const table of scan.report.tables)
       for (const kind of ["added", "changed", "removed"] as const) counts[kind] += table[kind];
     for (const { reason, ...finding } of scan.report.alarms)
-      if (!reasonsOfRows.includes(reason)) ofTables.push({ scan: number, ...finding, key: null, reasons: [reason] });
+      if (!reasonsOfRows.includes(reason))
+        ofTables.push({ scan: number, ...finding, ...why(reason, finding.table), key: null, reasons: [reason] });
     notices.push(...scan.report.notices);
     for (const change of readChanges(state, scan)) {
       grouper.add(change);

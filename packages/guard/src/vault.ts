@@ -145,8 +145,8 @@ export function eraseEarlier(state: State, vault: () => VaultClient, erasure: Er
 }
 
 function findVersions(state: State, { table, key, scan }: Erasure): Earlier[] {
-  const hashed = keyHasher(state.settings().secret, table.name)(key);
-  const all = state.db.prepare(`${earlier} WHERE name = ? AND key = ? ORDER BY since`).all(table.name, hashed);
+  const [column, value] = table.keyless ? ["text", key] : ["key", keyHasher(state.settings().secret, table.name)(key)];
+  const all = state.db.prepare(`${earlier} WHERE name = ? AND ${column} = ? ORDER BY since`).all(table.name, value);
   const versions = (all as unknown as Earlier[]).filter(
     ({ since, until }) => scan === undefined || (since <= scan && scan < until),
   );

@@ -1,6 +1,6 @@
 /** `attestry guard add`, and `release`. */
 import { AttestryError } from "@attestry/core";
-import { addGuard, releaseGuard } from "@attestry/guard";
+import { addGuard, type PlannedTable, releaseGuard } from "@attestry/guard";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
@@ -13,7 +13,10 @@ import { count } from "./words.ts";
 
 interface Options extends GuardOptions, IdentityOptions {
   readonly source: string;
-  readonly table: readonly string[];
+  readonly table?: readonly string[];
+  readonly all?: boolean;
+  readonly ignore?: readonly string[];
+  readonly file?: readonly string[];
   readonly rule?: readonly string[];
   readonly rowKey?: readonly string[];
   readonly passwordFile?: string;
@@ -39,7 +42,14 @@ export function configureAdd(guard: Command): void {
       "--source <address>",
       "postgres://USER@HOST/DATABASE, the same with mysql://, mariadb:// or sqlserver://, sqlite:FILE, access:FILE, csv:FILE, csv:FOLDER or xlsx:FILE",
     )
-    .requiredOption("--table <name>", "a table, or SCHEMA.TABLE; may be repeated", repeated)
+    .option("--all", "every table, also those without a key and those that are created later")
+    .option("--table <name>", "a table or view, or SCHEMA.TABLE; may be repeated", repeated)
+    .option("--ignore <pattern>", "TABLE.COLUMN is not guarded; * stands for any text; may be repeated", repeated)
+    .option(
+      "--file <column>",
+      "TABLE:COLUMN=FOLDER: guard the file in that folder which the column names; may be repeated",
+      repeated,
+    )
     .option(
       "--rule <rule>",
       "TABLE:append-only, TABLE:fixed:COLUMN, or TABLE:closed:COLUMN=VALUE (without a value: not null); may be repeated",
@@ -68,6 +78,10 @@ export function configureAdd(guard: Command): void {
   ).addHelpText(
     "after",
     examples(
+      [
+        'attestry guard add county --source postgres://reader@db/county --all --ignore "*.updated_at"',
+        "a whole database",
+      ],
       ["attestry guard add county --source sqlite:county.db --table deeds --rule deeds:append-only", "a SQLite file"],
       ["attestry guard add land --source postgres://reader@db/land --table parcels --stream guard", "with the stream"],
       ["attestry guard add taxes --source csv:taxes.csv --table taxes --row-key taxes:account", "a nightly export"],
@@ -97,10 +111,13 @@ async function addOne({ output }: Context, options: Options, name: string): Prom
   const keep = vault === undefined ? options.keep : true;
   if (replace && restart) throw new AttestryError("USAGE", "--replace and --restart exclude each other.");
   if (vault !== undefined) await checkClass(options, vault);
-  const { layouts, token } = await addGuard(
+  const { tables, token } = await addGuard(
     {
       ...{ name, source, passwordFile, encoding, vouch, keep, vault, data: dataFolder(options.data) },
-      tables: options.table,
+      tables: options.table ?? [],
+      all: options.all,
+      ignore: options.ignore,
+      files: options.file,
       keys: options.rowKey,
       rules: options.rule,
       publication: options.stream,
@@ -110,12 +127,28 @@ async function addOne({ output }: Context, options: Options, name: string): Prom
     drivers,
     await issuerOf(options, output),
   );
-  output.value({ guard: name, tables: layouts, token });
-  for (const { name: table, columns, key } of layouts)
-    output.line(plain(`${table}: ${count(columns.length, "column")}, with the key ${key.join(", ")}`));
+  output.value({ guard: name, tables, token });
+  for (const line of tables.flatMap(tableLines)) output.line(plain(line));
+  if (options.ignore !== undefined && tables.every(({ ignored }) => ignored.length === 0))
+    output.line("! --ignore matches no column of these tables.");
   if (token !== undefined) output.line(`The application's token, which is shown only now: ${token}`);
   output.line(`The guard ${name} is ready. Next: attestry guard scan ${name}`);
   return 0;
+}
+
+function tableLines({ name, path, key, columns, ignored, withheld, rules, isFollowed, fault }: PlannedTable): string[] {
+  if (fault !== undefined) return [`! ${fault}`];
+  const named =
+    key.length > 0
+      ? `with the key ${key.join(", ")}`
+      : "without a key, so a change shows as one row removed and one added";
+  return [
+    `${name}${path === name || path === `public.${name}` ? "" : ` (${path})`}: ${count(columns.length, "column")}, ${named}`,
+    ...rules.map(({ rule, rows }) => `  ${rows === 0 ? "! " : ""}${rule} covers ${count(rows, "row")} now`),
+    ...(ignored.length > 0 ? [`  ignored: ${ignored.join(", ")}`] : []),
+    ...(withheld.length > 0 ? [`  ! not guarded, since the login may not read them: ${withheld.join(", ")}`] : []),
+    ...(isFollowed === false ? ["  ! the stream cannot follow it, so only scans guard it"] : []),
+  ];
 }
 
 /** @throws USAGE, and the vault's refusal of the token */

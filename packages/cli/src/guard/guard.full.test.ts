@@ -1,6 +1,16 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { cpSync, globSync, mkdirSync, rmSync, statfsSync, statSync, truncateSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  globSync,
+  mkdirSync,
+  rmSync,
+  statfsSync,
+  statSync,
+  truncateSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
@@ -56,6 +66,7 @@ test("a guard notices each edit or rollback of its own state; --restart raises a
     ["scan", "UPDATE rows SET key = key || '0' WHERE text = '7'"],
     ["scan", "UPDATE buckets SET hash = zeroblob(32)"],
     ["scan", "UPDATE scans SET tables = replace(tables, 'owner', 'other')"],
+    ["scan", "UPDATE meta SET value = replace(value, 'owner', 'other') WHERE name = 'catalogue'"],
     ["scan", "DELETE FROM scans WHERE number = 2"],
     ["changes", "DELETE FROM changes"],
   ] as const) {
@@ -144,9 +155,12 @@ test("an exported table is guarded with --row-key; an unsuitable source is refus
   );
   await guard.begin(...options);
   write("A2;0\r\nA1;10\r\nA1;11\r\n");
-  await guard.fails(2, /same key \(account = A1\)/, "scan");
+  assert.deepEqual((await guard.scan()).said, ["append-only taxes A2 due", "key-repeated taxes A1 added"]);
   write("A2;0\r\nA1;10\r\n");
-  assert.deepEqual((await guard.scan()).said, ["append-only taxes A2 due"]);
+  assert.deepEqual((await guard.scan()).said, []);
+  utimesSync(join(home, "export/taxes.csv"), new Date(0), new Date(Date.now() - 2 * 86_400_000));
+  const stale = await guard.call("scan", "--every", "86400");
+  assert.deepEqual([stale.code, stale.value.alarms.map(describeAlarm)], [1, ["source-stale"]]);
 
   const workbook = join(import.meta.dirname, "../../../intake/samples/owners.xlsx");
   const sheet = guardOf("sheet", home, notaryArgs);

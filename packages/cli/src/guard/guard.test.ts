@@ -50,7 +50,8 @@ test("a scan reports each change, each rule raises its alarm, and a schema chang
   await guard.call("add", ...options.slice(0, 4), "--replace");
   assert.deepEqual((await guard.scan()).said, ["settings-changed"]);
   sql("rules.db", "DROP TABLE deeds");
-  await guard.fails(2, /no table deeds/, "scan");
+  assert.deepEqual((await guard.scan()).said, ["table-missing deeds"]);
+  await guard.fails(2, /no table deeds/, "add", ...options, "--replace");
 });
 
 test("chosen columns of a row verify offline as of any scan, and an edited proof does not", async () => {

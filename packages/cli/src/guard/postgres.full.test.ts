@@ -4,63 +4,20 @@ import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type TestContext, test } from "node:test";
+import { test } from "node:test";
 import { promisify } from "node:util";
-import { loadAddOn } from "@attestry/server/add-ons";
 import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
 import { until } from "../../../server/test-kit/postgres/until.ts";
-import { describeAlarm, guardOf, type TestGuard } from "../../test-kit/guard.ts";
+import { describeAlarm } from "../../test-kit/guard.ts";
+import { agenciesOn, connect } from "../../test-kit/guard-postgres.ts";
 import { type Json, launch, runJson, startSuite } from "../../test-kit/program.ts";
 import { vouch } from "../library/index.ts";
-
-const pg = loadAddOn<typeof import("pg")>("postgres", "pg");
-type Client = InstanceType<typeof pg.Client>;
 
 const postgres = postgresForTests(["wal_level=logical", "wal_writer_delay=10ms", "autovacuum=off"]);
 const needs = { skip: postgres.skip ?? false };
 const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 
-interface Agency {
-  readonly guard: TestGuard;
-  /** The options that name the database, for a role that may only read. */
-  readonly source: string[];
-  /** The URL with which the database's owner connects. */
-  readonly url: string;
-  /** Runs each text as the superuser, in a transaction of its own. @returns the last query's first value */
-  sql(...texts: string[]): Promise<unknown>;
-}
-
-async function agency(t: TestContext, name: string, ...tables: string[]): Promise<Agency> {
-  const server = await postgres.server();
-  const url = await server.createDatabase();
-  let session: Client | undefined;
-  async function sql(...texts: string[]): Promise<unknown> {
-    let value: unknown;
-    for (const text of texts) {
-      session ??= (await connect(url)).on("end", () => {
-        session = undefined;
-      });
-      value = (await session.query({ text, rowMode: "array" })).rows?.[0]?.[0];
-      if (/^SET /.test(text)) await session.query("RESET ALL");
-    }
-    return value;
-  }
-  t.after(() => session?.end());
-  await sql("ALTER SYSTEM SET max_slot_wal_keep_size = '1GB'", "SELECT pg_reload_conf()", ...tables);
-  await sql(
-    `CREATE ROLE ${name} LOGIN REPLICATION PASSWORD 'p@ss/%41 ${name}'; GRANT SELECT ON ALL TABLES IN SCHEMA public TO ${name}`,
-  );
-  writeFileSync(join(home, `${name}.password`), `p@ss/%41 ${name}\n`);
-  const address = `postgres://${name}@127.0.0.1:${server.port}${new URL(url).pathname}`;
-  const source = ["--source", address, "--password-file", `${name}.password`];
-  return { guard: guardOf(name, home, notaryArgs), source, url, sql };
-}
-
-async function connect(url: string): Promise<Client> {
-  const client = new pg.Client(url.replace(/\/\/\w+:/, "//admin:"));
-  await client.on("error", () => {}).connect();
-  return client;
-}
+const agency = agenciesOn(postgres, home, notaryArgs);
 
 const deeds = `CREATE TABLE deeds (id int PRIMARY KEY, owner text, price int, signed timestamptz, scan text);
   INSERT INTO deeds SELECT i, 'owner ' || i, i, '2020-01-01Z', NULL FROM generate_series(1, 300) i`;
@@ -121,7 +78,9 @@ test(
     await sql("ALTER TABLE deeds ALTER price TYPE numeric(9, 2)");
     assert.deepEqual((await guard.scan()).said, ["column-retyped deeds price"]);
     await sql("ALTER TABLE deeds ENABLE ROW LEVEL SECURITY");
-    await guard.fails(2, /has row security.*BYPASSRLS/, "scan");
+    const hidden = await guard.scan();
+    assert.deepEqual(hidden.said, ["table-unreadable deeds"]);
+    assert.match(hidden.alarms[0].message, /has row security.*BYPASSRLS/);
     await sql("ALTER TABLE deeds DISABLE ROW LEVEL SECURITY");
 
     // At one row a second these scans would take five minutes, so each is under way until it is ended.
@@ -192,11 +151,11 @@ test("a row change is reported however it is made; what the stream cannot see is
     ],
     [
       ["ALTER TABLE deeds ALTER price TYPE int USING CASE id WHEN 5 THEN 0 ELSE price END"],
-      ["append-only+unstreamed deeds 5 price"],
+      ["append-only+unstreamed deeds 5 price", "gap-table deeds"],
     ],
     [
       ["ALTER TABLE deeds ALTER price TYPE int8 USING CASE id WHEN 6 THEN 0 ELSE price END"],
-      ["append-only+unstreamed deeds 6 price", "column-retyped deeds price"],
+      ["append-only+unstreamed deeds 6 price", "column-retyped deeds price", "gap-table deeds"],
     ],
     [
       [

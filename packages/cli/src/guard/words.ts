@@ -12,9 +12,15 @@ export function changeLine({ table, key, kind, columns, reasons }: Change): stri
   return plain(reasons.length === 0 ? `  ${what}` : `✗ ${what}: ${meaningOf(reasons)}`);
 }
 
-function findingText({ table, columns, rows }: Omit<Finding, "reason">, reasons: readonly string[]): string {
-  const where = table === null ? "" : `${table} (${columns.join(", ")}): `;
-  return plain(`${where}${meaningOf(reasons)}${rows === 0 ? "" : `; ${count(rows, "row")} read differently`}`);
+function findingText(
+  finding: Omit<Finding, "reason"> & { readonly message?: string },
+  reasons: readonly string[],
+): string {
+  const { table, columns, rows, detail, message } = finding;
+  const where = table === null ? "" : `${table}${columns.length === 0 ? "" : ` (${columns.join(", ")})`}: `;
+  const counted =
+    rows === 0 ? "" : `; ${count(rows, "row")}${reasons[0]?.startsWith("column-") ? " read differently" : ""}`;
+  return plain(`${where}${meaningOf(reasons)}${detail ? `: ${detail}` : ""}${counted}${message ? `. ${message}` : ""}`);
 }
 
 export function alarmLine(alarm: Alarm): string {

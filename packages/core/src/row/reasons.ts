@@ -26,6 +26,8 @@ const meanings: Readonly<Record<string, string>> = {
   "column-withheld": "the login may not read the column, so it is not guarded",
   "content-unreadable": "the guard may not read the file or large object that the column names",
   "key-repeated": "the key is null, or another row has it too",
+  "key-replaced": "the table has another key, or none; its rows were compared by the earlier one",
+  "table-keyless": "the table has no key, so the application cannot vouch for its rows",
   "table-added": "new table; it is guarded from now on",
   "table-renamed": "the table was renamed or moved; its rows were compared all the same",
   "table-replaced": "another table now has this name; its rows were compared with the earlier one's",

@@ -33,7 +33,9 @@ export interface Scan {
   readonly time: string;
   /** The hash of the guard's settings, which include its rules and its secret. */
   readonly settings: string;
-  /** The hash of each table's description. */
+  /** The hash of what the guard knew of the source's catalogue. Earlier versions wrote none. */
+  readonly catalogue?: string;
+  /** The hash of the description of each table that was read. */
   readonly tables: readonly string[];
   /** The stream's position, and why changes since the previous scan may be missing; null without a stream. */
   readonly stream: { readonly position: string; readonly gap: string | null } | null;
@@ -57,6 +59,7 @@ export const parseScan: (text: string) => Scan = documentParser(
     previous: v.nullable(hash),
     time: string,
     settings: hash,
+    catalogue: v.exactOptional(hash),
     tables: v.array(hash),
     stream: v.nullable(openObject({ position: string, gap: v.nullable(string) })),
     report: hash,
@@ -74,6 +77,8 @@ export interface TableDescription {
   readonly name: string;
   /** The names of the columns that identify a row. */
   readonly key: readonly string[];
+  /** Set if the table has no key. `key` then has all of its columns, and rows may be equal. */
+  readonly keyless?: true;
   readonly columns: readonly Column[];
   readonly rows: number;
   /** The root of the map of its rows. */
@@ -82,9 +87,9 @@ export interface TableDescription {
 
 const tableFormat = "attestry-guard-table/1";
 
-export function encodeTableDescription({ name, key, columns, rows, root }: TableDescription): string {
+export function encodeTableDescription({ name, key, keyless, columns, rows, root }: TableDescription): string {
   const listed = columns.map((column) => ({ name: column.name, type: column.type }));
-  return JSON.stringify({ format: tableFormat, name, key, columns: listed, rows, root });
+  return JSON.stringify({ format: tableFormat, name, key, keyless, columns: listed, rows, root });
 }
 
 /** @throws MALFORMED_PROOF_FILE */
@@ -94,6 +99,7 @@ export const parseTableDescription: (text: string) => TableDescription = documen
     openObject({
       name: string,
       key: v.array(string),
+      keyless: v.exactOptional(v.literal(true)),
       columns: v.array(openObject({ name: string, type: string })),
       rows: count,
       root: hash,

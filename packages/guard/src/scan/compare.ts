@@ -1,15 +1,15 @@
 /** Compares a table's rows with the stored ones, bucket by bucket, and stores the differences. */
 import { setImmediate } from "node:timers/promises";
-import { usage } from "../settings.ts";
-import type { Row } from "../sources/source.ts";
-import { type CellSource, hasValue, isKnown, makeCells } from "../state/cells.ts";
+import { finding } from "../catalogue/differences.ts";
+import { noContent, type Row } from "../sources/source.ts";
+import { type CellSource, hasValue, isKnown, keyText, makeCells, nameOfRow } from "../state/cells.ts";
 import type { Version } from "../state/rows.ts";
 import { hashRows } from "../state/tree.ts";
 import type { Bucket, ComparedRows, NewRows } from "./bucket.ts";
 import { hashHere, hashOnTwoThreads } from "./buckets.ts";
 import { pack, unpack } from "./packed.ts";
-import { release, type Sorter } from "./sorter.ts";
-import { keyPlacesOf, keyReader } from "./spill.ts";
+import { release } from "./sorter.ts";
+import { keyValuesOf, type Spilled } from "./spill.ts";
 import type { Step, TableStep } from "./table.ts";
 
 /** The fewest rows for which a second thread is used. A smaller table is hashed faster than a thread starts. */
@@ -22,53 +22,67 @@ interface Task {
   readonly bucket: Bucket;
 }
 
-/** @param by `missed` if the replication stream was complete, so that any difference found here bypassed it */
+export interface CompareOptions {
+  /** Whether the stream should have shown each change of a value, and each row that came or went. */
+  readonly streamed: { readonly values: boolean; readonly rows: boolean };
+  /** Whether the rows are sorted by a key that the table no longer has, and which need not be unique any more. */
+  readonly isOldKey?: boolean;
+  readonly signal: AbortSignal | undefined;
+}
+
+/** @returns whether a row came or went */
 export async function compareTable(
-  { number, keep }: Step,
+  step: Step,
   table: TableStep,
-  sorter: Sorter,
-  { by, signal }: { readonly by: "scan" | "missed"; readonly signal: AbortSignal | undefined },
-): Promise<void> {
-  const { layout, columns, rows } = table;
-  const names = layout.columns.map(({ name }) => name);
-  /** For each column, its index in the stored rows, or -1. */
-  const places = names.map((name) => columns?.findIndex((column) => column.name === name) ?? -1);
-  const isSameLayout = columns?.length === names.length && places.every((place, at) => place === at);
-  const textOf = keyReader(layout);
+  { sorter, keying, nulls }: Spilled,
+  { streamed, isOldKey, signal }: CompareOptions,
+): Promise<boolean> {
+  const { number, keep } = step;
+  const { layout, stored, rows } = table;
+  const { columns } = layout;
+  const isSameLayout = stored?.columns.length === columns.length && columns.every(({ place }, at) => place === at);
+  const [byValue, byRow] = [streamed.values ? "missed" : "scan", streamed.rows ? "missed" : "scan"] as const;
+  const textOf = (key: string, row: Row): string =>
+    keying.isKeyless ? nameOfRow(key) : keyText(keyValuesOf(keying, row) as string[]);
+  const valuesOf = (row: Row): Map<string, string | null> =>
+    new Map(columns.map(({ name }, at) => [name, row[at] ?? null]));
+  /** For each content column: in how many rows the content was read before, and cannot be read now. */
+  const lost = new Map<string, number>();
+  let hasOtherRows = false;
 
   function* tasks(): Generator<Task> {
-    const shape = { width: names.length, keyPlaces: keyPlacesOf(layout), keep, isSameLayout };
+    const shape = { width: columns.length, keyPlaces: keying.places, isKeyless: keying.isKeyless, keep, isSameLayout };
     const occupied = rows.occupied();
     for (const [prefix, lines] of sorter.buckets()) {
       if (lines === undefined && !occupied.has(prefix)) continue;
       const versions = occupied.has(prefix) ? rows.unchecked(prefix) : [];
-      const stored = columns === undefined ? undefined : pack(versions);
-      yield { prefix, versions, bucket: { ...shape, lines: lines ?? new Uint8Array(), stored } };
+      yield {
+        prefix,
+        versions,
+        bucket: { ...shape, lines: lines ?? new Uint8Array(), stored: stored && pack(versions) },
+      };
     }
-  }
-
-  function refuseTwins(text: string): never {
-    const cure = "Remove one, or choose another key with --row-key.";
-    throw usage(`Two rows of ${layout.name} have the same key (${layout.key.join(", ")} = ${text}). ${cure}`);
   }
 
   function storeNew(prefix: string, made: NewRows): void {
-    let [at, previous] = [0, ""];
-    for (const { key, cells } of unpack(made.rows)) {
-      const text = made.texts[at] as string;
-      if (key === previous) refuseTwins(text);
-      rows.replace(undefined, { key, text, since: number, cells, kept: made.kept[at++] ?? null });
-      previous = key;
-    }
+    let at = 0;
+    for (const { key, cells } of unpack(made.rows).take(made.texts.length))
+      rows.replace(undefined, {
+        key,
+        text: made.texts[at] as string,
+        since: number,
+        cells,
+        kept: made.kept[at++] ?? null,
+      });
+    for (const text of made.repeated) table.noteRepeated(text);
     rows.settle(prefix, () => made.hash);
     release(made.rows.bytes);
   }
 
   function add(key: string, json: string): Version {
     const row: Row = JSON.parse(json);
-    const added = { key, text: textOf(row), since: number, cells: makeCells(row), kept: keep ? json : null };
-    const values = new Map(names.map((name, at) => [name, row[at] ?? null]));
-    table.judge({ key, text: added.text, before: undefined, values, by });
+    const added = { key, text: textOf(key, row), since: number, cells: makeCells(row), kept: keep ? json : null };
+    table.judge({ key, text: added.text, before: undefined, values: valuesOf(row), by: byRow });
     rows.replace(undefined, added);
     return added;
   }
@@ -76,28 +90,44 @@ export async function compareTable(
   function change(before: Version, json: string): Version {
     const { key, cells } = before;
     const row: Row = JSON.parse(json);
-    const sources = row.map((value, at): CellSource => {
-      const place = places[at] as number;
-      return place >= 0 && hasValue(cells, place, value) ? place : value;
-    });
     const values = new Map<string, string | null>();
-    for (const [at, place] of places.entries())
-      if (typeof sources[at] !== "number" && place >= 0 && isKnown(cells, place))
-        values.set(names[at] as string, row[at] ?? null);
-    const after = { key, text: textOf(row), since: number, cells: makeCells(sources, cells), kept: keep ? json : null };
-    if (values.size > 0) table.judge({ key, text: after.text, before, values, by });
+    const sources = columns.map((column, at): CellSource => {
+      const [{ name, place }, value = null] = [column, row[at]];
+      if (place < 0 || !isKnown(cells, place)) return value;
+      if (hasValue(cells, place, value)) return place;
+      if (table.isRespelled(cells, column, value)) return value;
+      // What the guard may not read has not changed for that. It is compared when it can be read again.
+      if (column.contentOf !== undefined && !values.has(column.contentOf)) {
+        if (hasValue(cells, place, noContent.unreadable)) return value;
+        if (value === noContent.unreadable) {
+          lost.set(name, (lost.get(name) ?? 0) + 1);
+          return place;
+        }
+      }
+      values.set(name, value);
+      return value;
+    });
+    if (isSameLayout && sources.every((source) => typeof source === "number")) return before;
+    const after = {
+      key,
+      text: textOf(key, row),
+      since: number,
+      cells: makeCells(sources, cells),
+      kept: keep ? json : null,
+    };
+    if (values.size > 0) table.judge({ key, text: after.text, before, values, by: byValue });
     rows.replace(before, after);
     return after;
   }
 
-  function storeDifferences({ prefix, versions }: Task, { keys, values, isUnchanged, storedHash }: ComparedRows): void {
-    rows.check(prefix, storedHash);
-    const stored = new Map(versions.map((version) => [version.key, version]));
+  function storeDifferences({ prefix, versions }: Task, hashed: ComparedRows): void {
+    const { keys, values, isUnchanged } = hashed;
+    rows.check(prefix, hashed.storedHash);
+    const left = new Map(versions.map((version) => [version.key, version]));
     const current: Version[] = [];
     for (const [at, key] of keys.entries()) {
-      if (key === keys[at - 1]) refuseTwins((current.at(-1) as Version).text);
-      const [before, json = null] = [stored.get(key), values[at]];
-      stored.delete(key);
+      const [before, json = null] = [left.get(key), values[at]];
+      left.delete(key);
       if (before === undefined) current.push(add(key, json as string));
       else if (!isUnchanged[at]) current.push(change(before, json as string));
       else {
@@ -105,13 +135,20 @@ export async function compareTable(
         current.push(before);
       }
     }
-    for (const before of stored.values()) {
-      table.judge({ key: before.key, text: before.text, before, values: undefined, by });
+    for (const { key, text: json } of hashed.repeated) {
+      const row: Row = JSON.parse(json);
+      if (isOldKey) table.judge({ key, text: textOf(key, row), before: undefined, values: valuesOf(row), by: "scan" });
+      else table.noteRepeated(textOf(key, row));
+    }
+    hasOtherRows ||= left.size > 0 || current.length !== versions.length;
+    for (const before of left.values()) {
+      table.judge({ key: before.key, text: before.text, before, values: undefined, by: byRow });
       rows.replace(before, undefined);
     }
     rows.settle(prefix, () => hashRows(current));
   }
 
+  for (const text of isOldKey ? [] : nulls) table.noteRepeated(text);
   let paused = performance.now();
   for await (const [task, hashed] of (sorter.count() < fewestForThread ? hashHere : hashOnTwoThreads)(tasks())) {
     if ("rows" in hashed) storeNew(task.prefix, hashed);
@@ -121,4 +158,7 @@ export async function compareTable(
     signal?.throwIfAborted();
     paused = performance.now();
   }
+  for (const [name, count] of lost)
+    step.alarms.push({ ...finding("content-unreadable", layout.name, [name]), rows: count });
+  return hasOtherRows;
 }

@@ -25,7 +25,7 @@ export function makeReport(
   const grouper = createGrouper();
   const changes = hashChanges(state, number, (change) => {
     const counts = named.get(change.table);
-    if (counts !== undefined) counts[change.kind] += 1;
+    if (counts !== undefined && !change.reasons.includes("key-repeated")) counts[change.kind] += 1;
     grouper.add(change);
   });
   const ofRows = limitFindings(grouper.groups().flatMap(findingsOf), mostGroups);

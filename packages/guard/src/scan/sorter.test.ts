@@ -4,7 +4,7 @@ import { readdirSync } from "node:fs";
 import { test } from "node:test";
 import { temporaryFolder } from "../../../files/test-kit/folder.ts";
 import { prefixes } from "../state/tree.ts";
-import { createSorter, sortLines } from "./sorter.ts";
+import { createSorter, openScratchFile, sortLines } from "./sorter.ts";
 
 test("texts of any length come back in the order of their keys, also if a large partition is read in parts", (t) => {
   const folder = temporaryFolder(t);
@@ -15,7 +15,8 @@ test("texts of any length come back in the order of their keys, also if a large 
     const rest = at % 3 === 1 ? (9999 - at).toString(16) : key.slice(common.length);
     return [common + rest, `é${"✓".repeat(at % 500 === 0 ? 40_000 : at % 50)}${at}`] as const;
   });
-  const sorter = createSorter(folder, 100_000);
+  const file = openScratchFile(folder);
+  const sorter = createSorter(file, 100_000);
   for (const [key, text] of pairs) sorter.add(key, text);
   sorter.end();
   assert.deepEqual(readdirSync(folder), [], "no value outlasts the process");
@@ -27,5 +28,5 @@ test("texts of any length come back in the order of their keys, also if a large 
     ),
     pairs.toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([key, text]) => [key, text, key.slice(0, 3)]),
   );
-  sorter.close();
+  file.close();
 });

@@ -23,42 +23,58 @@ export interface Sorter {
   add(key: string, text: string): void;
   /** How many texts were added. */
   count(): number;
-  /** Call it after the last `add`: it writes out the buffered texts and frees the buffer. */
+  /** Call it after the last `add`: it writes out the buffered texts. */
   end(): void;
   /** Yields every bucket in order. For an empty one, `lines` is undefined. */
   buckets(): Generator<readonly [prefix: string, lines: Lines | undefined]>;
-  close(): void;
 }
 
 export const keyLength = 64;
 /** The size of each partition's write buffer, in bytes. */
 const blockLength = 32_768;
 
-/**
- * @param folder where the temporary file is created; it is unlinked at once, so that no value outlasts the process
- * @param mostBytes the memory limit: a larger partition is read several times, for some of its buckets each time
- */
-export function createSorter(folder: string, mostBytes = 3_000_000): Sorter {
+/** The temporary file of all sorters of a step, and their buffers. Only one of them is added to at a time. */
+export interface ScratchFile {
+  readonly file: number;
+  readonly buffer: Buffer;
+  readonly readBuffer: Buffer;
+  written: number;
+  close(): void;
+}
+
+/** @param folder where the file is created; it is unlinked at once, so that no value outlasts the process */
+export function openScratchFile(folder: string): ScratchFile {
   const path = join(folder, randomUUID());
   const file = openSync(path, "wx+", 0o600);
   unlinkSync(path);
-  /** For each partition: the offsets and lengths of its blocks in the file, its buffered bytes, and its buckets' sizes. */
-  const parts = Array.from({ length: 256 }, () => ({ blocks: [] as number[], waiting: 0, sizes: Array(16).fill(0) }));
-  type Part = (typeof parts)[number];
-  const buffer = Buffer.allocUnsafeSlow(256 * blockLength);
-  const readBuffer = Buffer.allocUnsafe(blockLength);
-  let [written, count] = [0, 0];
+  const [buffer, readBuffer] = [Buffer.allocUnsafeSlow(256 * blockLength), Buffer.allocUnsafe(blockLength)];
+  return { file, buffer, readBuffer, written: 0, close: () => closeSync(file) };
+}
+
+/** The offsets and lengths of a partition's blocks in the file, its buffered bytes, and its buckets' sizes. */
+interface Part {
+  readonly blocks: number[];
+  waiting: number;
+  readonly sizes: number[];
+}
+
+/** @param mostBytes the memory limit: a larger partition is read several times, for some of its buckets each time */
+export function createSorter(scratch: ScratchFile, mostBytes = 3_000_000): Sorter {
+  const { file, buffer, readBuffer } = scratch;
+  const parts: (Part | undefined)[] = Array(256).fill(undefined);
+  let count = 0;
 
   function append(part: Part, block: Buffer): number {
     writeFileSync(file, block);
-    part.blocks.push(written, block.length);
-    written += block.length;
+    part.blocks.push(scratch.written, block.length);
+    scratch.written += block.length;
     return block.length;
   }
 
   function flush(at: number): void {
-    const part = parts[at] as Part;
-    if (part.waiting > 0) append(part, buffer.subarray(at * blockLength, at * blockLength + part.waiting));
+    const part = parts[at];
+    if (!part?.waiting) return;
+    append(part, buffer.subarray(at * blockLength, at * blockLength + part.waiting));
     part.waiting = 0;
   }
 
@@ -97,23 +113,23 @@ export function createSorter(folder: string, mostBytes = 3_000_000): Sorter {
   return {
     add(key, text) {
       const at = 16 * digitAt(key, 0) + digitAt(key, 1);
-      (parts[at] as Part).sizes[digitAt(key, 2)] += write(at, key, text);
+      parts[at] ??= { blocks: [], waiting: 0, sizes: Array(16).fill(0) };
+      (parts[at].sizes[digitAt(key, 2)] as number) += write(at, key, text);
       count += 1;
     },
     count: () => count,
     end() {
       for (const at of parts.keys()) flush(at);
-      release(buffer);
     },
     *buckets() {
       for (const [at, part] of parts.entries())
         for (let from = 0, to = 1; from < 16; from = to++) {
-          for (let size = part.sizes[from]; to < 16 && size + part.sizes[to] <= mostBytes; ) size += part.sizes[to++];
-          for (const [next, lines] of gather(part, from, to).entries())
-            yield [prefixes[16 * at + from + next] as string, lines];
+          const sizeOf = (bucket: number): number => part?.sizes[bucket] ?? 0;
+          for (let size = sizeOf(from); to < 16 && size + sizeOf(to) <= mostBytes; ) size += sizeOf(to++);
+          const gathered = part ? gather(part, from, to) : [];
+          for (let next = from; next < to; next++) yield [prefixes[16 * at + next] as string, gathered[next - from]];
         }
     },
-    close: () => closeSync(file),
   };
 }
 

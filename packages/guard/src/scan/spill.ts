@@ -3,53 +3,80 @@
  * for any number of rows, writes its state in order, and holds the snapshot only while it reads.
  */
 import { setImmediate, setTimeout as sleep } from "node:timers/promises";
-import type { Layout, NamedSnapshot as Snapshot } from "../catalogue/named.ts";
-import { usage } from "../settings.ts";
-import type { Row } from "../sources/source.ts";
-import { keyText } from "../state/cells.ts";
-import type { Sorter } from "./sorter.ts";
-import type { TableStep } from "./table.ts";
+import type { Layout } from "../catalogue/layout.ts";
+import type { Row, Snapshot } from "../sources/source.ts";
+import { keyText, numberedKey } from "../state/cells.ts";
+import { type Sorter, sortLines } from "./sorter.ts";
 
-export interface ReadOptions {
-  /** The maximum number of rows to read per second. */
-  readonly rate: number | undefined;
-  readonly signal: AbortSignal | undefined;
+/** How a table's rows are told apart. */
+export interface Keying {
+  /** The indexes of the key's columns. */
+  readonly places: readonly number[];
+  readonly isKeyless: boolean;
+  /** Gives the key's values the texts that they had under their earlier types. */
+  readonly respell?: ((values: Row) => Row) | undefined;
 }
 
-/** Adds each row to the sorter: its hashed key, and its values as a JSON array. */
+export function keyingOf({ key, columns, isKeyless }: Layout): Keying {
+  const places = new Map(columns.map(({ name }, at) => [name, at]));
+  return { places: key.map((name) => places.get(name) as number), isKeyless };
+}
+
+export function keyValuesOf({ places, respell }: Keying, row: Row): Row {
+  const values = places.map((at) => row[at] ?? null);
+  return respell === undefined ? values : respell(values);
+}
+
+/** Rows in a sorter: each with its hashed key, and its values as a JSON array. */
+export interface Spilled {
+  readonly sorter: Sorter;
+  readonly keying: Keying;
+  /** The keys that have a null, as JSON; their rows are not in the sorter. */
+  readonly nulls: readonly string[];
+  add(row: Row): void;
+}
+
+/** Of a table's rows that have no key of their own, so many are named. */
+export const mostRepeated = 1000;
+
+export function spillInto(sorter: Sorter, keying: Keying, keyOf: (text: string) => string): Spilled {
+  const nulls: string[] = [];
+  function add(row: Row): void {
+    const values = keyValuesOf(keying, row);
+    if (keying.isKeyless) sorter.add(numberedKey(keyOf(JSON.stringify(values))), JSON.stringify(row));
+    else if (!values.includes(null)) sorter.add(keyOf(keyText(values as string[])), JSON.stringify(row));
+    else if (nulls.length < mostRepeated) nulls.push(JSON.stringify(values.length === 1 ? null : values));
+  }
+  return { sorter, keying, nulls, add };
+}
+
+/** @param rate the most rows to read in a second */
 export async function spillTable(
   snapshot: Snapshot,
-  { layout, rows }: TableStep,
-  sorter: Sorter,
-  { rate, signal }: ReadOptions,
+  { source }: Layout,
+  into: Spilled,
+  { rate, signal }: { readonly rate: number | undefined; readonly signal: AbortSignal | undefined },
 ): Promise<void> {
-  const textOf = keyReader(layout);
   const start = performance.now();
   let count = 0;
-  for await (const batch of snapshot.rows(layout, Math.min(2000, Math.ceil((rate ?? 20_000) / 10)))) {
-    for (const row of batch) sorter.add(rows.keyOf(textOf(row)), JSON.stringify(row));
+  for await (const batch of snapshot.rows(source, Math.min(2000, Math.ceil((rate ?? 20_000) / 10)))) {
+    for (const row of batch) into.add(row);
     count += batch.length;
     const early = rate === undefined ? 0 : start + (1000 * count) / rate - performance.now();
     await (early > 0 ? sleep(early) : setImmediate());
     signal?.throwIfAborted();
   }
-  sorter.end();
+  into.sorter.end();
 }
 
-/** The indexes of the key's columns. */
-export function keyPlacesOf({ key, columns }: Layout): number[] {
-  return key.map((column) => columns.findIndex((one) => one.name === column));
-}
-
-/** Returns the function that gives a row's key as text. That function throws USAGE if a key column is null. */
-export function keyReader(layout: Layout): (row: Row) => string {
-  const { name, key } = layout;
-  const places = keyPlacesOf(layout);
-  return (row) => {
-    const values = places.map((at) => row[at]);
-    if (values.every((value) => typeof value === "string")) return keyText(values);
-    throw usage(
-      `A row of ${name} has null in its key (${key.join(", ")}). Give it a key, or choose another with --row-key.`,
-    );
-  };
+/** Sorts rows again: by another key, or with further values. */
+export async function respill(
+  from: Spilled,
+  into: Spilled,
+  extend: (row: Row) => Promise<Row> | Row,
+): Promise<Spilled> {
+  for (const [, lines] of from.sorter.buckets())
+    for (const { text } of lines ? sortLines(lines).sorted : []) into.add(await extend(JSON.parse(text)));
+  into.sorter.end();
+  return { ...into, nulls: [...from.nulls, ...into.nulls] };
 }

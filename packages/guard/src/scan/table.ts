@@ -1,23 +1,28 @@
-/** One table during a step: what changed in its definition, and whether the rules allow each row's change. */
-import type { Column, Finding, TableDescription } from "@attestry/core/row";
-import type { Layout } from "../catalogue/named.ts";
-import type { Rule } from "../settings.ts";
-import { hasValue, isKnown } from "../state/cells.ts";
+/** One table during a step: whether a value is the stored one, and whether the rules allow each row's change. */
+import type { TableDescription } from "@attestry/core/row";
+import { type Findings, finding, isReplaced } from "../catalogue/differences.ts";
+import type { GuardedColumn, Layout } from "../catalogue/layout.ts";
+import { answersTo, type PinnedColumn } from "../catalogue/pinned.ts";
+import type { Reading } from "../catalogue/survey.ts";
+import { cellsLength, hasValue, isKnown } from "../state/cells.ts";
 import { type Change, type changeWriter, explainByType } from "../state/changes.ts";
 import { type TableWriter, type Version, writeTable } from "../state/rows.ts";
 import { readScan } from "../state/scans.ts";
 import type { State } from "../state/state.ts";
 import type { Matcher } from "../vouch/match.ts";
+import { earlierTexts, excuser } from "./retyped.ts";
+import { type Rules, rulesOf } from "./rules.ts";
+import { mostRepeated } from "./spill.ts";
 
 /** The state that all tables of a step share. */
-export interface Step {
+export interface Step extends Findings {
   readonly state: State;
   readonly number: number;
   readonly keep: boolean;
   readonly matcher: Matcher | undefined;
   readonly write: ReturnType<typeof changeWriter>;
-  readonly alarms: Finding[];
-  readonly notices: Finding[];
+  /** The function that hashes the keys of a table. */
+  hasherOf(table: string): (text: string) => string;
 }
 
 export interface Found {
@@ -25,7 +30,7 @@ export interface Found {
   readonly text: string;
   /** The stored row, with the columns of the previous scan. Undefined for a new row. */
   readonly before: Version | undefined;
-  /** The new values of the columns that changed. Undefined for a removed row. */
+  /** The new values of the columns that changed, by their present names. Undefined for a removed row. */
   readonly values: ReadonlyMap<string, string | null> | undefined;
   /**
    * How the change was found: in the stream (its transaction id), or by a `scan`. `missed` means by a scan, although
@@ -34,131 +39,153 @@ export interface Found {
   readonly by: number | "scan" | "missed";
 }
 
+/** The stored rows that a table is compared with. */
+export interface Stored {
+  readonly table: TableDescription;
+  readonly columns: readonly PinnedColumn[];
+}
+
 export interface TableStep {
   readonly layout: Layout;
-  /** The columns of the stored rows. Undefined if there is nothing to compare with. */
-  readonly columns: readonly Column[] | undefined;
+  /** Undefined if there is nothing to compare with. */
+  readonly stored: Stored | undefined;
+  readonly rules: Rules;
   readonly rows: TableWriter;
+  /** Whether the stored cell has this value, written as under the column's earlier type. */
+  isRespelled(cells: Buffer, column: GuardedColumn, value: string | null): boolean;
   /** Checks a change against the rules, and records it. Call it before the stored row is replaced. */
   judge(found: Found): void;
-  finish(): TableDescription;
+  /** Records a row that cannot be stored, because its key is null or another row's. */
+  noteRepeated(text: string): void;
+  /** Call it after the last change. @returns in how many rows a changed definition may explain the difference */
+  conclude(): number;
 }
 
 /**
- * If a column's new type changes the text of more rows than this, or of over half the table, there is one alarm for the
- * column instead of one for each row.
+ * If a column's new definition may explain the difference in more rows than this, or in over half the table, there is
+ * one alarm for the column instead of one for each row.
  */
-const mostRetyped = 100;
+const mostDoubtful = 100;
 
 export function openTableStep(
   step: Step,
-  layout: Layout,
-  rules: readonly Rule[],
-  last: TableDescription | undefined,
+  { layout, rules: given, pinned }: Reading,
+  stored: Stored | undefined,
 ): TableStep {
   const { state, number, matcher } = step;
   const { name, key } = layout;
-  const before = last !== undefined && JSON.stringify(last.key) === JSON.stringify(key) ? last : undefined;
-  const note = (list: Finding[], reason: string, columns: readonly string[], rows = 0): void => {
-    if (columns.length > 0) list.push({ reason, table: name, columns, rows });
-  };
-  const [was, is] = [typesOf(before ?? layout), typesOf(layout)];
-  const retyped = [...is.keys()].filter((column) => was.has(column) && was.get(column) !== is.get(column));
-  const ruled = rules.flatMap((rule) => (rule.kind === "append-only" ? [] : rule.column));
-  if (last !== before) note(step.alarms, "key-changed", key);
-  note(step.alarms, "column-removed", without(was.keys(), is));
-  note(step.notices, "column-added", without(is.keys(), was));
-  note(step.notices, "rule-idle", without(ruled, is));
-  const rows = writeTable(state, name, number, before);
-  const stored = [...was.keys()];
-  const fixed = new Set(rules.flatMap((rule) => (rule.kind === "fixed" ? rule.column : [])));
-  const isAppendOnly = rules.some(({ kind }) => kind === "append-only");
-  let doubtful = 0;
+  const old = stored?.columns ?? [];
+  const rules = rulesOf(given, layout, old, pinned.spellings);
+  const rows = writeTable(state, name, number, stored?.table, step.hasherOf(name));
+  const byName = new Map(layout.columns.map((column) => [column.name, column]));
+  const storedNames = old.map((column) => column.name);
+  const typeOf = ({ place, type }: GuardedColumn): string => old[place]?.type ?? type;
+  const hasText = (cells: Buffer, at: number, value: string | null, was: string, is: string): boolean =>
+    value !== null && was !== is && earlierTexts(value, was, is).some((text) => hasValue(cells, at, text));
+  let [doubtful, repeated] = [0, 0];
 
-  function isClosed({ cells }: Version): boolean {
-    return rules.some((rule) => {
-      const at = rule.kind === "closed" ? stored.indexOf(rule.column) : -1;
-      if (rule.kind !== "closed" || at < 0 || !isKnown(cells, at)) return false;
-      return rule.value === undefined ? !hasValue(cells, at, null) : hasValue(cells, at, rule.value);
-    });
+  /** For each column whose definition changed: whether that may be why its value differs from the stored cell. */
+  const excuses = new Map<string, (cells: Buffer, value: string | null) => boolean>();
+  for (const column of layout.columns) {
+    const { place, origin, contentOf } = column;
+    const isGuessed = origin === undefined && contentOf === undefined && place >= 0 && old[place]?.name !== column.name;
+    if (isReplaced(column) || isGuessed)
+      excuses.set(column.name, (cells, value) => origin === undefined || origin < 0 || hasValue(cells, origin, value));
+    else if (typeOf(column) !== column.type) {
+      const excuse = excuser(typeOf(column), column.type);
+      excuses.set(column.name, (cells, value) => excuse(value, (text) => hasValue(cells, place, text)));
+    }
+  }
+  // If the text of a key cannot be restored, its row seems to be removed and added.
+  const isKeyDoubtful = key.some((column) => excuses.get(column)?.(Buffer.alloc(cellsLength(old.length)), "") === true);
+
+  const layouts = new Map<number, readonly PinnedColumn[] | undefined>([[number, stored?.columns]]);
+  function columnsAt(scan: number): readonly PinnedColumn[] | undefined {
+    if (!layouts.has(scan))
+      layouts.set(scan, readScan(state, scan).tables.find((table) => table.name === name)?.columns);
+    return layouts.get(scan);
   }
 
   /**
-   * The fixed columns in which a new row differs from a removed row with the same key. Without this check, deleting a
-   * row and inserting it again would evade the rule.
+   * The fixed columns in which a new row is not known to equal a removed row with the same key. Without this check,
+   * deleting a row and inserting it again would evade the rule.
    */
   function differingFromRemoved({ key: hash, values }: Found): string[] {
-    const removed = fixed.size === 0 ? undefined : rows.removed(hash);
+    const removed = rules.fixed.size === 0 ? undefined : rows.removed(hash);
     if (removed === undefined) return [];
-    const then =
-      removed.since === number ? before : readScan(state, removed.since).tables.find((table) => table.name === name);
-    return (then?.columns ?? []).flatMap(({ name: column, type }, at) => {
-      const isComparable = fixed.has(column) && type === is.get(column) && isKnown(removed.cells, at);
-      return isComparable && !hasValue(removed.cells, at, values?.get(column) ?? null) ? column : [];
+    const { cells, since } = removed;
+    // The stream writes a row with the columns of the scan before.
+    const isOfScan = since === 1 || cells.length === cellsLength(columnsAt(since)?.length ?? 0);
+    const then = columnsAt(isOfScan ? since : since - 1) ?? [];
+    return [...rules.fixed].filter((fixed) => {
+      const column = byName.get(fixed) as GuardedColumn;
+      const own = then.findIndex((one) => one.name === fixed);
+      const at = own >= 0 ? own : then.findIndex((one) => answersTo(column, one.name));
+      const value = values?.get(fixed);
+      if (at < 0 || !isKnown(cells, at)) return false;
+      return (
+        value === undefined ||
+        !(hasValue(cells, at, value) || hasText(cells, at, value, then[at]?.type ?? "", column.type))
+      );
     });
   }
 
-  function unvouched({ text, before: old, values, by }: Found): string[] {
+  function unvouched({ text, before, values, by }: Found): string[] {
     if (matcher === undefined) return [];
     const isOneWrite = typeof by === "number";
-    if (values === undefined) return matcher.isRemovalVouched(name, text, isOneWrite) ? [] : stored;
-    if (old !== undefined) return matcher.unvouched(name, text, values, isOneWrite);
+    if (values === undefined) return matcher.isRemovalVouched(name, text, isOneWrite) ? [] : storedNames;
+    // A voucher for a column also covers the file or large object that its new value names.
+    const own = [...values].filter(([column]) => !values.has(byName.get(column)?.contentOf as string));
+    if (before !== undefined) return matcher.unvouched(name, text, new Map(own), isOneWrite);
     // A voucher for a new row need not list the key columns (it names the key already), nor columns that are null.
-    const given = [...values].filter(([column, value]) => value !== null && !key.includes(column));
-    return matcher.unvouched(
-      name,
-      text,
-      new Map(given.length > 0 ? given : values.entries().filter(([column]) => key.includes(column))),
-      isOneWrite,
+    const listed = own.filter(([column, value]) => value !== null && !key.includes(column));
+    const wanted = listed.length > 0 ? listed : own.filter(([column]) => key.includes(column));
+    return matcher.unvouched(name, text, new Map(wanted), isOneWrite);
+  }
+
+  function isSent(column: string): boolean {
+    const { isGenerated, contentOf } = byName.get(column) ?? {};
+    return contentOf === undefined && !isGenerated;
+  }
+
+  function judge(found: Found): void {
+    const { before, values, by } = found;
+    const kind: Change["kind"] = before === undefined ? "added" : values === undefined ? "removed" : "changed";
+    const columns = values === undefined ? storedNames : [...values.keys()];
+    const fixed = kind === "changed" ? columns.filter((column) => rules.fixed.has(column)) : [];
+    const concerned: Record<string, readonly string[]> = {
+      "append-only": rules.isAppendOnly && before !== undefined ? columns : [],
+      fixed: kind === "added" ? differingFromRemoved(found) : fixed,
+      closed: before !== undefined && rules.isClosed(before.cells) ? columns : [],
+      unvouched: layout.isKeyless ? [] : unvouched(found),
+      unstreamed: by === "missed" ? columns.filter(isSent) : [],
+    };
+    const reasonsBeside = (excused: readonly string[]): string[] =>
+      Object.keys(concerned).filter((reason) => concerned[reason]?.some((column) => !excused.includes(column)));
+    const excused = columns.filter((column) =>
+      before && values ? excuses.get(column)?.(before.cells, values.get(column) ?? null) : isKeyDoubtful,
     );
+    doubtful += Number(excused.length > 0);
+    const change = { scan: number, table: name, key: found.text, kind, columns, reasons: reasonsBeside([]) };
+    const transaction = typeof by === "number" ? by : null;
+    step.write({ ...change, transaction }, excused.length > 0 ? reasonsBeside(excused) : undefined);
   }
 
   return {
     layout,
-    columns: before?.columns,
+    stored,
+    rules,
     rows,
-    judge(found) {
-      const { before: old, values, by } = found;
-      const kind: Change["kind"] = old === undefined ? "added" : values === undefined ? "removed" : "changed";
-      const columns = values === undefined ? stored : [...values.keys()];
-      const broken =
-        kind === "added"
-          ? differingFromRemoved(found)
-          : kind === "changed"
-            ? columns.filter((column) => fixed.has(column))
-            : [];
-      const concerned: Record<string, readonly string[]> = {
-        "append-only": isAppendOnly && old !== undefined ? columns : [],
-        fixed: broken,
-        closed: old !== undefined && isClosed(old) ? columns : [],
-        unvouched: unvouched(found),
-        unstreamed: by === "missed" ? columns : [],
-      };
-      const reasonsBeside = (excused: readonly string[]): string[] =>
-        Object.keys(concerned).filter((reason) => concerned[reason]?.some((column) => !excused.includes(column)));
-      // If a key column's type changed, the key's text may differ too. The row then seems to be removed and added.
-      const excused = kind === "changed" ? retyped : key.some((column) => retyped.includes(column)) ? columns : [];
-      const isDoubtful = columns.some((column) => excused.includes(column));
-      doubtful += Number(isDoubtful);
-      const change = { scan: number, table: name, key: found.text, kind, columns, reasons: reasonsBeside([]) };
-      step.write(
-        { ...change, transaction: typeof by === "number" ? by : null },
-        isDoubtful ? reasonsBeside(excused) : undefined,
-      );
+    judge,
+    isRespelled: (cells, column, value) => hasText(cells, column.place, value, typeOf(column), column.type),
+    noteRepeated(text) {
+      const change = { scan: number, table: name, key: text, kind: "added", columns: key, transaction: null } as const;
+      if (repeated++ < mostRepeated) step.write({ ...change, reasons: ["key-repeated"] });
     },
-    finish() {
-      const described = { ...layout, ...rows.finish() };
-      note(step.alarms, "column-retyped", retyped, doubtful);
-      if (doubtful > Math.min(mostRetyped, described.rows / 2)) explainByType(state, number, name);
-      return described;
+    conclude() {
+      if (doubtful > Math.min(mostDoubtful, (stored?.table.rows ?? 0) / 2)) explainByType(state, number, name);
+      if (matcher !== undefined && layout.isKeyless) step.notices.push(finding("table-keyless", name));
+      return doubtful;
     },
   };
-}
-
-function typesOf({ columns }: Layout): Map<string, string> {
-  return new Map(columns.map(({ name, type }) => [name, type]));
-}
-
-function without(names: Iterable<string>, others: ReadonlyMap<string, string>): string[] {
-  return [...new Set(names)].filter((name) => !others.has(name));
 }

@@ -16,7 +16,7 @@ const reads = `pg_depend d JOIN pg_rewrite r ON d.classid = 'pg_rewrite'::regcla
   AND d.refclassid = 'pg_class'::regclass`;
 
 /** As `withTree`. In `above`, `id` is also each view that shows the table `root`; `shown` adds what those views read. */
-const withViews = `${withTree},
+export const withViews: string = `${withTree},
   above(root, id) AS (SELECT * FROM tree UNION SELECT root, ev_class FROM above JOIN (${reads}) ON refobjid = id),
   shown(id) AS (SELECT id FROM above UNION SELECT refobjid FROM shown JOIN (${reads}) ON ev_class = id)`;
 

@@ -6,7 +6,6 @@
 import { isUtf8 } from "node:buffer";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { Column } from "@attestry/core/row";
-import type { PostgresConnection } from "./postgres-session.ts";
 
 /** A value for each column that was asked for, in that order. */
 export type Row = readonly (string | null)[];
@@ -105,7 +104,7 @@ export interface Mark {
   /** All visible transactions committed before this position of the write-ahead log. */
   readonly position: string;
   /** Runs a query in the snapshot, until that is closed. */
-  readonly query: PostgresConnection["query"];
+  readonly query: (text: string, values?: readonly unknown[]) => Promise<Row[]>;
 }
 
 /** The column that stands for the content of the large object or file that another column names. */

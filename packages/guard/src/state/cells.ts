@@ -30,6 +30,16 @@ export function keyHasher(secret: string, table: string): (text: string) => stri
   return (text) => hash("sha256", key + text);
 }
 
+/** In a table without a key, equal rows have the same hash of their values. Its last eight digits then count them. */
+export function numberedKey(hashed: string, count = 0): string {
+  return hashed.slice(0, 56) + count.toString(16).padStart(8, "0");
+}
+
+/** What people call a row without a key, such as `3fa9c01277be04d1-1`. It tells nothing of the row's values. */
+export function nameOfRow(key: string): string {
+  return `${key.slice(0, 16)}-${Number.parseInt(key.slice(56), 16) + 1}`;
+}
+
 const cellLength = 32 + saltLength;
 
 /** How many bytes the cells of a row with that many columns have. */

@@ -4,7 +4,7 @@
  */
 import type { MapPath } from "@attestry/core/map";
 import type { TableDescription } from "@attestry/core/row";
-import { type Hash, keyHasher, mapValueOf, sha256, viewOf } from "./cells.ts";
+import { type Hash, keyHasher, mapValueOf, nameOfRow, sha256, viewOf } from "./cells.ts";
 import { damaged, type State } from "./state.ts";
 import {
   branchesTo,
@@ -82,6 +82,7 @@ export function writeTable(
   name: string,
   scan: number,
   before: TableDescription | undefined,
+  keyOf: TableWriter["keyOf"],
 ): TableWriter {
   const { db } = state;
   const tbl = tableId(state, name);
@@ -94,7 +95,6 @@ export function writeTable(
   const hashes = new Map<string, Hash | undefined>(stored);
   const [checked, changed] = [new Set<string>(), new Set<string>()];
   let rows = before?.rows ?? 0;
-  const keyOf = keyHasher(state.settings().secret, name);
   const sql = {
     bucket: db.prepare(`SELECT ${fields} FROM rows WHERE ${inBucket} ORDER BY key`),
     next: db.prepare("SELECT key FROM rows WHERE tbl = ? AND key >= ? ORDER BY key LIMIT 1"),
@@ -153,7 +153,11 @@ export function writeTable(
     replace(old, next) {
       const { key } = (next ?? old) as Version;
       // No hash covers the stored key text, so it is checked here. It is used only to name a removed row.
-      if (old !== undefined && next === undefined && keyOf(old.text) !== key)
+      if (
+        old !== undefined &&
+        next === undefined &&
+        (before?.keyless ? nameOfRow(key) !== old.text : keyOf(old.text) !== key)
+      )
         throw damaged(`a key of ${name} was altered`);
       if (old !== undefined && (old.since < scan || next === undefined)) sql.retire.run(key);
       if (next === undefined) sql.remove.run(tbl, key);
@@ -186,16 +190,17 @@ export function readRow(
   text: string,
 ): { readonly version: Version; readonly path: MapPath } | undefined {
   const tbl = tableId(state, table.name);
-  const key = keyHasher(state.settings().secret, table.name)(text);
-  const prefix = key.slice(0, prefixLength);
+  const hashed = table.keyless ? text : keyHasher(state.settings().secret, table.name)(text);
+  const prefix = hashed.slice(0, prefixLength);
   const buckets = readBuckets(state, tbl, scan, table);
   const query = `SELECT ${fields} FROM rows WHERE ${inBucket} AND since <= :scan UNION ALL
     SELECT ${fields} FROM earlier WHERE ${inBucket} AND since <= :scan AND until > :scan ORDER BY key`;
   const versions = state.db.prepare(query).all({ tbl, prefix, scan }).map(asVersion);
   if (hashRows(versions) !== buckets.find((bucket) => bucket.key === prefix)?.hash)
     throw damaged(`its rows of ${table.name} are not those of scan ${scan}`);
-  const version = versions.find((one) => one.key === key);
+  const version = versions.find((one) => (table.keyless ? nameOfRow(one.key) : one.key) === hashed);
   if (version === undefined) return undefined;
+  const { key } = version;
   const leaf = { key: Buffer.from(key, "hex"), valueHash: Buffer.from(sha256(mapValueOf(version.cells)), "latin1") };
   return { version, path: { leaf, branches: [...branchesTo(versions.map(leafOf), key), ...branchesTo(buckets, key)] } };
 }

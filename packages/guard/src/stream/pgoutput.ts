@@ -1,5 +1,5 @@
 /** The messages of logical replication that a guard needs (PostgreSQL 15, §55.9; protocol version 1). */
-import { unreadable } from "../sources/source.ts";
+import { textOfBytes, unreadable } from "../sources/source.ts";
 
 /**
  * A value for each column of the relation; undefined for a large (TOASTed) value that did not change, which PostgreSQL
@@ -29,7 +29,7 @@ export function parseMessage(bytes: Buffer): Message | undefined {
   const tuple = (): Tuple =>
     list(bytes.readUInt16BE(take(2)), () => {
       const kind = letter();
-      return kind === "n" ? null : kind === "u" ? undefined : bytes.toString("utf8", take(int32()), at);
+      return kind === "n" ? null : kind === "u" ? undefined : textOfBytes(bytes.subarray(take(int32()), at));
     });
   const type = String.fromCharCode(bytes[0] ?? 0);
   switch (type) {

@@ -1,88 +1,89 @@
 /** Checks that a PostgreSQL publication sends every change of the guarded tables, and makes no updates fail. */
-import { type Settings, usage } from "../settings.ts";
-import type { PostgresConnection } from "../sources/postgres-session.ts";
-import { quoteName } from "../sources/source.ts";
+import type { Layout } from "../catalogue/layout.ts";
+import type { Settings } from "../settings.ts";
+import { quotedPath, withTree } from "../sources/postgres-locks.ts";
+import { type Mark, quoteName } from "../sources/source.ts";
 
 export interface Publication {
   /**
-   * Differs after any change to the publication, even one that was reverted, because it is made of the row versions
-   * (`xmin`) in PostgreSQL's catalogue.
+   * Differs after any change to the publication or to how it has these tables, even one that was reverted, because it
+   * is made of the row versions (`xmin`) in PostgreSQL's catalogue. Empty if there is no publication.
    */
-  readonly version: string;
-  /** Why changes could be missing from the stream, and how to fix that. */
+  versionOf(tables: ReadonlySet<string>): string;
+  /** Whether it exists, and has every kind of change. */
+  readonly isWhole: boolean;
+  /** The ids of the tables whose changes it sends. */
+  readonly followed: ReadonlySet<string>;
+  /** Why the stream lacks changes that it must have, and how to fix that. With `all`, it may lack whole tables. */
   readonly fault: string | undefined;
+  /** As `fault`, for a guard that is being added: also if the stream lacks a table that it could have. */
+  readonly refusal: string | undefined;
 }
 
-type Published = Pick<Settings, "tables"> & { readonly publication: string };
+export type Published = Pick<Settings, "tables" | "all"> & { readonly publication: string };
 
-interface Relation {
-  readonly id: number;
-  readonly sql: string;
-  readonly kind: string;
-}
+// `prqual` (row filter) and `prattrs` (column list) exist only from PostgreSQL 15 on, so they are read via JSON.
+const listedQuery = `SELECT prrelid, r.oid || '/' || r.xmin, to_jsonb(r) ->> 'prqual' IS NULL AND to_jsonb(r) ->> 'prattrs' IS NULL
+  FROM pg_publication_rel r WHERE prpubid = $1 ORDER BY r.oid`;
 
-async function findRelation(session: PostgresConnection, name: string): Promise<Relation> {
-  const [[id, schema, table, kind] = []] = await session.query(
-    `SELECT c.oid, nspname, relname, relkind FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
-     WHERE relkind IN ('r', 'p', 'v', 'm', 'f') AND relpersistence <> 't'
-       AND $1::text IN (relname::text, nspname || '.' || relname) ORDER BY nspname <> 'public'`,
+const tablesQuery = `${withTree} SELECT root, c.relkind, c.relreplident,
+    EXISTS (SELECT FROM pg_constraint WHERE conrelid = root AND contype = 'p' AND NOT condeferrable),
+    bool_and(m.relkind IN ('r', 'p') AND m.relpersistence = 'p' AND (id = root OR m.relispartition))
+  FROM tree JOIN pg_class c ON c.oid = root JOIN pg_class m ON m.oid = id GROUP BY 1, 2, 3`;
+
+export async function examinePublication(
+  query: Mark["query"],
+  settings: Published,
+  layouts: readonly Layout[],
+): Promise<Publication> {
+  const name = settings.publication;
+  const [[version, isOfAll, isOfEveryChange, isByRoot, id] = []] = await query(
+    `SELECT oid || ' ' || xmin, puballtables, pubinsert AND pubupdate AND pubdelete AND pubtruncate, pubviaroot, oid
+     FROM pg_publication WHERE pubname = $1`,
     [name],
   );
-  if (!id || !schema || !table || !kind) throw usage(`The source has no table ${name}.`);
-  return { id: Number(id), sql: `${quoteName(schema)}.${quoteName(table)}`, kind };
-}
-
-export async function examinePublication(session: PostgresConnection, settings: Published): Promise<Publication> {
-  const relations: Relation[] = [];
-  for (const { name } of settings.tables) relations.push(await findRelation(session, name));
-  const [found] = await session.query(
-    `SELECT concat_ws(' ', p.oid, p.xmin, (SELECT string_agg(r.oid || '/' || r.xmin, ' ' ORDER BY r.oid)
-         FROM pg_publication_rel r WHERE prpubid = p.oid AND prrelid = ANY ($2::oid[]))),
-       puballtables, pubinsert AND pubupdate AND pubdelete AND pubtruncate, pubviaroot, p.oid
-     FROM pg_publication p WHERE pubname = $1`,
-    [settings.publication, relations.map(({ id }) => id)],
+  const listed = new Map((await query(listedQuery, [id ?? 0])).map(([table, ...rest]) => [table as string, rest]));
+  const facts = new Map(
+    (await query(tablesQuery, [layouts.map(({ source }) => source.id)])).map((row) => [row[0], row]),
   );
-  const [version, isOfAll, isOfEveryChange, isByRoot, id] = found ?? [];
-  let fault: string | undefined;
-  let isListed = true;
-  for (const [at, relation] of relations.entries()) {
-    fault ??= await faultOfTable(session, relation, settings.tables[at]?.key);
-    // `prqual` (row filter) and `prattrs` (column list) exist only from PostgreSQL 15 on, so they are read via JSON.
-    const listed = await session.query(
-      `SELECT 1 FROM pg_publication_rel r WHERE prpubid = $1 AND prrelid = $2
-         AND to_jsonb(r) ->> 'prqual' IS NULL AND to_jsonb(r) ->> 'prattrs' IS NULL`,
-      [id ?? 0, relation.id],
-    );
-    isListed &&= listed.length > 0 && (relation.kind !== "p" || isByRoot === "t");
+  const withChosenKey = new Set(settings.tables.flatMap((table) => (table.key ? table.name : [])));
+  const [followed, fit] = [new Set<string>(), [] as string[]];
+  let [unfit, harmed]: [string?, string?] = [];
+  for (const { name: table, source, isKeyless } of layouts) {
+    const [sql, [own = "", kind, identity, hasKey, isLogged] = []] = [quotedPath(source), facts.get(source.id)];
+    const isNamed = hasKey === "t" && !isKeyless && !withChosenKey.has(table);
+    const why = faultOfTable(sql, isLogged === "t", isNamed, identity === "d" || identity === "f");
+    if (why !== undefined) unfit ??= why;
+    else fit.push(sql);
+    const [isListed, isUnfiltered] = [listed.has(own as string), listed.get(own as string)?.[1] === "t"];
+    if (why === undefined && isUnfiltered && (kind !== "p" || isByRoot === "t")) followed.add(own as string);
+    if (isListed && hasKey !== "t" && identity === "d")
+      harmed ??= `Publishing ${sql}, which has no primary key, makes its updates fail. Its owner mends that: ALTER PUBLICATION ${quoteName(name)} DROP TABLE ${sql}`;
   }
-  const tables = relations.map(({ sql }) => sql).join(", ");
-  const create = `CREATE PUBLICATION ${quoteName(settings.publication)} FOR TABLE ${tables} WITH (publish_via_partition_root)`;
+  const create = `CREATE PUBLICATION ${quoteName(name)} FOR TABLE ${fit.join(", ") || "…"} WITH (publish_via_partition_root)`;
   const cure = `The tables' owner creates it: ${create}`;
-  if (found === undefined) fault ??= `There is no publication ${settings.publication}. ${cure}`;
-  if (isOfAll === "t")
-    fault ??= `A publication FOR ALL TABLES makes updates fail in every table without a key. Drop it. ${cure}`;
-  if (isOfEveryChange !== "t" || !isListed)
-    fault ??= `The publication ${settings.publication} leaves out a table, rows, columns or a kind of change. Drop it. ${cure}`;
-  return { version: version ?? "", fault };
+  const lacking = `The publication ${name} leaves out a table, rows, columns or a kind of change. Drop it. ${cure}`;
+  const general = [
+    id === undefined && `There is no publication ${name}. ${cure}`,
+    isOfAll === "t" && `A publication FOR ALL TABLES makes updates fail in every table without a key. Drop it. ${cure}`,
+    isOfEveryChange !== "t" && lacking,
+  ].find((one) => one !== false);
+  const refusal = (settings.all ? harmed : unfit) ?? general ?? (followed.size < fit.length ? lacking : undefined);
+  return {
+    versionOf: (tables) =>
+      version ? [version, ...[...listed].flatMap(([table, [row]]) => (tables.has(table) ? row : []))].join(" ") : "",
+    isWhole: general === undefined,
+    followed,
+    fault: settings.all ? general : refusal,
+    refusal,
+  };
 }
 
-async function faultOfTable(
-  session: PostgresConnection,
-  { id, sql, kind }: Relation,
-  chosenKey: readonly string[] | undefined,
-): Promise<string | undefined> {
-  const [[identity, hasKey, hasChildren, persistence] = []] = await session.query(
-    `SELECT relreplident, EXISTS (SELECT FROM pg_constraint WHERE conrelid = c.oid AND contype = 'p' AND NOT condeferrable),
-       EXISTS (SELECT FROM pg_inherits WHERE inhparent = c.oid), relpersistence
-     FROM pg_class c WHERE oid = $1`,
-    [id],
-  );
-  const alone = "Guard it without --stream.";
-  if (!"rp".includes(kind) || persistence !== "p" || (kind === "r" && hasChildren === "t"))
-    return `The stream cannot follow ${sql}, which is a view, unlogged, or inherited from. ${alone}`;
-  if (hasKey !== "t" || chosenKey !== undefined)
+function faultOfTable(sql: string, isLogged: boolean, hasKey: boolean, sendsKey: boolean): string | undefined {
+  const alone = "Guard it without --stream, or with --all.";
+  if (!isLogged) return `The stream cannot follow ${sql}, which is a view, unlogged, or inherited from. ${alone}`;
+  if (!hasKey)
     return `The stream needs the primary key of ${sql}: publishing a table without one makes its updates fail. ${alone}`;
-  if (identity !== "d" && identity !== "f")
-    return `The stream would not name the rows of ${sql}. Its owner mends that: ALTER TABLE ${sql} REPLICA IDENTITY DEFAULT`;
-  return undefined;
+  if (sendsKey) return undefined;
+  return `The stream would not name the rows of ${sql}. Its owner mends that: ALTER TABLE ${sql} REPLICA IDENTITY DEFAULT`;
 }

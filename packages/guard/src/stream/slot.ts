@@ -6,22 +6,21 @@
  */
 import { hash } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
+import { fallbackIf } from "@attestry/core/internal/fallback";
+import type { Surveyed } from "../catalogue/survey.ts";
 import { type Settings, usage } from "../settings.ts";
 import { addressOf, type Drivers } from "../sources/open.ts";
 import { fetchAll, openSession, type Session, sqlStateOf } from "../sources/postgres-session.ts";
 import { type Mark, quoteName } from "../sources/source.ts";
+import { type Coverage, type Covering, readCoverage } from "./coverage.ts";
 import { encodePosition, type Message, parseMessage, parsePosition, parseSnapshot } from "./pgoutput.ts";
-import { examinePublication, type Publication } from "./publication.ts";
+import { examinePublication } from "./publication.ts";
 
 /** The position in the stream at the end of a step. */
-export interface Place {
-  readonly snapshot: string;
+export interface Place extends Covering {
   /** `read` is how far the stream was read; `done` is how far the slot may be advanced. */
   readonly read: string;
   readonly done: string;
-  /** The publication's version. `isWhole` says whether the publication covered every change of the guarded tables. */
-  readonly version: string;
-  readonly isWhole: boolean;
 }
 
 /** Why changes may be missing from the stream (docs/format/guard.md). */
@@ -30,16 +29,21 @@ export type Gap = "slot-lost" | "slot-moved" | "publication" | "late";
 export type Streamed = Extract<Message, { kind: "relation" | "row" | "truncate" }>;
 
 export interface Stream {
-  /** A gap that is already known before the stream is read. */
+  /** Why the slot does not continue where the last step ended. */
   readonly gap: Gap | undefined;
-  readonly publication: Publication;
+  /** Whether there was no usable slot before this step. */
+  readonly isNew: boolean;
+  /** Whether there is none yet, because making one waits for an open transaction. The stream cannot be read then. */
+  readonly isWaiting: boolean;
   /** Whether the server limits how much write-ahead log the slot may retain (`max_slot_wal_keep_size`). */
   readonly isBounded: boolean;
+  /** Call it while the snapshot is open. */
+  cover(mark: Mark, tables: readonly Surveyed[]): Promise<Coverage>;
   /**
    * Passes each change up to the snapshot to `take`, in order.
    * @returns `isComplete`: whether these are all changes since the last step, unless a write bypassed replication
    */
-  read(mark: Mark, take: (message: Streamed, xid: number) => void): Promise<StreamResult>;
+  read(coverage: Coverage, take: (message: Streamed, xid: number) => void): Promise<StreamResult>;
   /** Lets the server discard the changes up to `place`, which the guard must have stored durably. */
   advance(place: Place): Promise<void>;
   close(): Promise<void>;
@@ -51,21 +55,21 @@ export interface StreamResult {
   readonly isComplete: boolean;
 }
 
-export type StreamSettings = Settings & { readonly publication: string };
+type StreamSettings = Settings & { readonly publication: string };
 
 function slotName({ name, secret }: Settings): string {
   return `attestry_${name.replaceAll("-", "_")}_${hash("sha256", secret).slice(0, 8)}`;
 }
 
-function connect(settings: Settings, drivers: Drivers): Promise<Session> {
+function connect(settings: Parameters<typeof addressOf>[0], drivers: Drivers): Promise<Session> {
   return openSession(async () => drivers.postgres(addressOf(settings)));
 }
 
-/** Checks that the stream can be followed without harm; creates nothing. @throws USAGE, which says how to fix it */
-export async function checkStream(settings: StreamSettings, drivers: Drivers): Promise<void> {
+/** Checks that the server can be followed without harm; creates nothing. @throws USAGE, which says how to fix it */
+export async function checkServer(settings: Parameters<typeof addressOf>[0], drivers: Drivers): Promise<void> {
   const session = await connect(settings, drivers);
   try {
-    const fault = (await examineServer(session)).fault ?? (await examinePublication(session, settings)).fault;
+    const { fault } = await examineServer(session);
     if (fault !== undefined) throw usage(fault);
   } finally {
     await session.close();
@@ -103,23 +107,19 @@ export async function openStream(settings: StreamSettings, drivers: Drivers, las
   const session = await connect(settings, drivers);
   try {
     const slot = slotName(settings);
-    const [server, publication] = [await examineServer(session), await examinePublication(session, settings)];
-    if (last === undefined && publication.fault !== undefined) throw usage(publication.fault);
+    const server = await examineServer(session);
     const lost = await examineSlot(session, slot, last);
-    if (last === undefined || lost !== undefined) {
-      if (server.fault !== undefined) throw usage(server.fault);
-      await session.query(dropQuery, [slot]);
-      await session.query(
-        `SET LOCAL lock_timeout = '5s'; SELECT pg_create_logical_replication_slot('${slot}', 'pgoutput')`,
-      );
-    }
-    const gap = last && (lost ?? (last.version === publication.version ? undefined : "publication"));
-    const reader = { session, slot, name: settings.publication, publication, gap, last: lost ? undefined : last };
+    const isNew = last === undefined || lost !== undefined;
+    const fault = last === undefined ? (await examinePublication(session.query, settings, [])).fault : undefined;
+    if (isNew && (fault ?? server.fault) !== undefined) throw usage(fault ?? (server.fault as string));
+    const reader = { session, slot, name: settings.publication, lost, last: isNew ? undefined : last };
     return {
-      gap,
-      publication,
+      gap: lost,
+      isNew,
+      isWaiting: isNew && !(await createSlot(session, slot)),
       isBounded: server.isBounded,
-      read: (mark, take) => read(reader, mark, take),
+      cover: (mark, tables) => readCoverage(settings, mark, tables, last),
+      read: (coverage, take) => read(reader, coverage, take),
       async advance({ done }) {
         const query = `SELECT pg_replication_slot_advance(slot_name, $2) FROM pg_replication_slots
           WHERE slot_name = $1 AND confirmed_flush_lsn < $2::pg_lsn`;
@@ -131,6 +131,16 @@ export async function openStream(settings: StreamSettings, drivers: Drivers, las
     await session.close();
     throw error;
   }
+}
+
+/** A slot begins after every open transaction of the server that has written. @returns false if one stays open */
+async function createSlot(session: Session, slot: string): Promise<boolean> {
+  await session.query(dropQuery, [slot]);
+  const create = `SET LOCAL lock_timeout = '5s'; SELECT pg_create_logical_replication_slot('${slot}', 'pgoutput')`;
+  return session.query(create).then(
+    () => true,
+    fallbackIf((error) => sqlStateOf(error) === "55P03", false),
+  );
 }
 
 async function examineSlot(session: Session, slot: string, last: Place | undefined): Promise<Gap | undefined> {
@@ -149,7 +159,8 @@ async function examineSlot(session: Session, slot: string, last: Place | undefin
   return isRestored || parsePosition(confirmed) > parsePosition(last.done) ? "slot-moved" : undefined;
 }
 
-interface Reader extends Pick<Stream, "gap" | "publication"> {
+interface Reader {
+  readonly lost: Gap | undefined;
   readonly session: Session;
   readonly slot: string;
   /** The publication's name. */
@@ -158,20 +169,14 @@ interface Reader extends Pick<Stream, "gap" | "publication"> {
   readonly last: Place | undefined;
 }
 
-async function read(reader: Reader, mark: Mark, take: Parameters<Stream["read"]>[1]): Promise<StreamResult> {
-  const { session, slot, name, publication, last } = reader;
-  let { gap } = reader;
+async function read(reader: Reader, coverage: Coverage, take: Parameters<Stream["read"]>[1]): Promise<StreamResult> {
+  const { session, slot, name, last } = reader;
+  const { mark } = coverage;
+  let gap = reader.lost ?? (coverage.isRepublished ? "publication" : undefined);
   // If no transaction has ended since the last step, there is no commit to wait for.
   const flushed = await awaitFlush(session, mark.snapshot === last?.snapshot ? "0/0" : mark.position);
-  const isWhole = publication.fault === undefined;
-  const placeAt = (done: string): Place => ({
-    snapshot: mark.snapshot,
-    read: flushed,
-    done,
-    version: publication.version,
-    isWhole,
-  });
-  if (publication.version === "") return { place: placeAt(flushed), gap, isComplete: false };
+  const placeAt = (done: string): Place => ({ ...coverage.now, read: flushed, done });
+  if (coverage.now.version === "") return { place: placeAt(flushed), gap, isComplete: false };
   const [now, before] = [parseSnapshot(mark.snapshot), parseSnapshot(last?.snapshot ?? mark.snapshot)];
   const query = `SELECT encode(data, 'base64') FROM pg_logical_slot_peek_binary_changes($1, $2, NULL,
     'proto_version', '1', 'publication_names', $3)`;
@@ -198,7 +203,7 @@ async function read(reader: Reader, mark: Mark, take: Parameters<Stream["read"]>
     return { place: placeAt(flushed), gap, isComplete: false };
   }
   const place = placeAt(kept === undefined ? flushed : encodePosition(kept));
-  return { place, gap, isComplete: last?.isWhole === true && isWhole };
+  return { place, gap, isComplete: last?.isWhole === true && coverage.now.isWhole };
 }
 
 /**

@@ -59,7 +59,7 @@ export async function listenForVouchers(state: State, { host, port, tls }: Liste
 async function receive(request: IncomingMessage, state: State, inbox: Inbox): Promise<number> {
   if (request.method !== "POST" || request.url !== "/v1/vouchers")
     throw new AttestryError("NOT_FOUND", "A guard answers only POST /v1/vouchers.");
-  const { vouchToken, tables } = state.settings();
+  const { vouchToken, tables, all } = state.settings();
   const token = /^Bearer (.+)$/i.exec(request.headers.authorization ?? "")?.[1] ?? "";
   if (vouchToken === undefined || !timingSafeEqual(hash("sha256", token, "buffer"), Buffer.from(vouchToken, "hex")))
     throw new AttestryError(
@@ -73,7 +73,8 @@ async function receive(request: IncomingMessage, state: State, inbox: Inbox): Pr
     if (length <= maxBodyLength) chunks.push(chunk);
   }
   if (length > maxBodyLength) throw new AttestryError("POLICY_TOO_LARGE", "Send at most 4 MB of changes in one call.");
-  const names = tables.map(({ name }) => name);
+  // The application may write to a new table before a scan has noticed it.
+  const names = all ? undefined : tables.map(({ name }) => name);
   const vouchers = parseVouchers(decodeUtf8(Buffer.concat(chunks)), names);
   inbox.add(vouchers);
   return vouchers.length;

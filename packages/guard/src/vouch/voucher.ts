@@ -19,11 +19,11 @@ export interface Voucher {
 const keyPart = v.union([v.string(), v.pipe(v.number(), v.safeInteger())]);
 const keyForm = "it is not text or a whole number, or a list of those for a key of several columns";
 
-/** Reads the body `{"changes": […]}`. @throws MALFORMED_REQUEST */
-export function parseVouchers(body: string, tables: readonly string[]): Voucher[] {
+/** Reads the body `{"changes": […]}`. @param tables undefined for any @throws MALFORMED_REQUEST */
+export function parseVouchers(body: string, tables: readonly string[] | undefined): Voucher[] {
   const change = v.pipe(
     object({
-      table: v.picklist(tables, `it is not the name of a guarded table: ${tables.join(", ")}`),
+      table: tables ? v.picklist(tables, `it is not the name of a guarded table: ${tables.join(", ")}`) : v.string(),
       key: v.message(v.union([keyPart, v.pipe(v.array(keyPart), v.nonEmpty())]), keyForm),
       removed: v.optional(v.boolean(), false),
       values: v.optional(anyObject, {}),

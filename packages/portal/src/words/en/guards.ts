@@ -94,6 +94,8 @@ export const words = {
     "column-withheld": "The guard may not read a column, so that column is not guarded.",
     "content-unreadable": "The guard may not read the file that a column names.",
     "key-repeated": "A row has no key, or the same as another row.",
+    "key-replaced": "A table has another key, or none. Its rows were compared by the earlier one.",
+    "table-keyless": "A table has no key, so the application cannot vouch for its rows.",
     "table-added": "A table was added. It is guarded from now on.",
     "table-renamed": "A table was renamed or moved. Its rows were compared all the same.",
     "table-replaced": "Another table has taken a table’s name. Its rows were compared with the earlier table’s.",

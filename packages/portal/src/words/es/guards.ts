@@ -95,6 +95,8 @@ export const words: typeof en = {
     "column-withheld": "El vigilante no puede leer una columna, así que no la vigila.",
     "content-unreadable": "El vigilante no puede leer el archivo que nombra una columna.",
     "key-repeated": "Una fila no tiene clave, o tiene la misma que otra.",
+    "key-replaced": "Una tabla tiene otra clave, o ninguna. Sus filas se compararon por la anterior.",
+    "table-keyless": "Una tabla no tiene clave, así que la aplicación no puede avalar sus filas.",
     "table-added": "Se añadió una tabla. Se vigila desde ahora.",
     "table-renamed": "Una tabla cambió de nombre o de lugar. Sus filas se compararon igualmente.",
     "table-replaced": "Otra tabla tomó el nombre de una tabla. Sus filas se compararon con las de la anterior.",

@@ -1,0 +1,102 @@
+/** A database for a guard on a real PostgreSQL, with a login that has only the privileges that it needs. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { chmodSync, existsSync, writeFileSync } from "node:fs";
+import { delimiter, join } from "node:path";
+import type { TestContext } from "node:test";
+import { loadAddOn } from "@attestry/server/add-ons";
+import { temporaryFolder } from "../../files/test-kit/folder.ts";
+import { findPort } from "../../network/src/ports.ts";
+import { type PostgresForTests, unprivilegedUser } from "../../server/test-kit/postgres/server.ts";
+import { guardOf, type TestGuard } from "./guard.ts";
+
+export type Client = import("pg").Client;
+
+export interface Agency {
+  readonly guard: TestGuard;
+  /** The options that name the database, for a role that may only read. */
+  readonly source: string[];
+  /** The URL with which the database's owner connects. */
+  readonly url: string;
+  /** The password of the guard's role. */
+  readonly password: string;
+  /** Runs each text as the superuser, in a transaction of its own. @returns the last query's first value */
+  sql(...texts: string[]): Promise<unknown>;
+}
+
+/** Makes a database with these statements, and a guard and a role of that name. */
+export type MakeAgency = (t: TestContext, name: string, ...statements: string[]) => Promise<Agency>;
+
+export function agenciesOn(postgres: PostgresForTests, home: string, notaryArgs: readonly string[]): MakeAgency {
+  return async (t, name, ...statements) => {
+    const server = await postgres.server();
+    const url = await server.createDatabase();
+    let session: Client | undefined;
+    async function sql(...texts: string[]): Promise<unknown> {
+      let value: unknown;
+      for (const text of texts) {
+        session ??= (await connect(url)).on("end", () => {
+          session = undefined;
+        });
+        value = (await session.query({ text, rowMode: "array" })).rows?.[0]?.[0];
+        if (/^SET /.test(text)) await session.query("RESET ALL");
+      }
+      return value;
+    }
+    t.after(() => session?.end());
+    const password = `p@ss/%41 ${name}`;
+    await sql("ALTER SYSTEM SET max_slot_wal_keep_size = '1GB'", "SELECT pg_reload_conf()", ...statements);
+    await sql(
+      `CREATE ROLE ${name} LOGIN REPLICATION PASSWORD '${password}'; GRANT SELECT ON ALL TABLES IN SCHEMA public TO ${name}`,
+    );
+    writeFileSync(join(home, `${name}.password`), `${password}\n`);
+    const address = `postgres://${name}@127.0.0.1:${server.port}${new URL(url).pathname}`;
+    const source = ["--source", address, "--password-file", `${name}.password`];
+    return { guard: guardOf(name, home, notaryArgs), source, url, password, sql };
+  };
+}
+
+/** Connects as the superuser, or as `user`. */
+export async function connect(url: string, user = "admin"): Promise<Client> {
+  const client = new (loadAddOn<typeof import("pg")>("postgres", "pg").Client)(url.replace(/\/\/\w+:/, `//${user}:`));
+  await client.on("error", () => {}).connect();
+  return client;
+}
+
+const pgbouncer = [...(process.env["PATH"] ?? "").split(delimiter), "/usr/sbin"]
+  .map((folder) => join(folder, "pgbouncer"))
+  .find((path) => existsSync(path));
+
+/** Why tests through PgBouncer cannot run here. */
+export const pgbouncerWanted: string | undefined = pgbouncer
+  ? undefined
+  : "needs PgBouncer (Debian: apt-get install pgbouncer)";
+
+/** Starts PgBouncer in transaction mode, with two connections for that login. @returns the address through it */
+export async function startPool(t: TestContext, address: string, password: string): Promise<string> {
+  const [folder, url, port] = [temporaryFolder(t), new URL(address), await findPort()];
+  chmodSync(folder, 0o755);
+  writeFileSync(join(folder, "users"), `"${url.username}" "${password}"\n`, { mode: 0o644 });
+  const settings = [
+    `[databases]\n* = host=127.0.0.1 port=${url.port}\n[pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = ${port}`,
+    `unix_socket_dir =\nauth_type = scram-sha-256\nauth_file = ${join(folder, "users")}`,
+    "pool_mode = transaction\ndefault_pool_size = 2\n",
+  ];
+  writeFileSync(join(folder, "pool.ini"), settings.join("\n"), { mode: 0o644 });
+  const child = spawn(pgbouncer as string, [join(folder, "pool.ini")], {
+    ...unprivilegedUser(),
+    stdio: ["ignore", "ignore", "pipe"],
+  });
+  const ended = once(child, "exit");
+  t.after(() => (child.kill("SIGKILL") ? ended : undefined));
+  let printed = "";
+  await new Promise<void>((resolve, reject) => {
+    ended.then(() => reject(new Error(`PgBouncer did not start: ${printed}`)), reject);
+    child.stderr.on("data", (piece) => {
+      printed = (printed + piece).slice(-5000);
+      if (printed.includes("process up")) resolve();
+    });
+  });
+  url.port = String(port);
+  return url.href;
+}

@@ -1,0 +1,63 @@
+/**
+ * Compares a value with a stored cell after its column got another type. The cell is only a hash, so the texts that the
+ * same value could have had before are tried one by one.
+ */
+
+const isText = /char|text|clob|string/i;
+const isExact = /int|numeric|decimal|serial/i;
+const decimal = /^(-?\d+)(?:\.(\d*?)0*)?$/;
+const moment = /^(\d{4}-\d\d-\d\d)(?:([ T])(\d\d:\d\d:\d\d(?:\.\d+)?)(?:\+00)?)?$/;
+const truths = [
+  ["t", "true", "1"],
+  ["f", "false", "0"],
+];
+
+/** The texts that the same value may have had under the type `was`, the most likely first. */
+export function earlierTexts(text: string, was: string, is: string): string[] {
+  const [, whole, fraction = ""] = decimal.exec(text) ?? [];
+  const [, day, between = " ", time = "00:00:00"] = moment.exec(text) ?? [];
+  const width = Number(/^n?char(?:acter)?\((\d+)/i.exec(was)?.[1] ?? 0);
+  const unpadded = /^(n?char|character|bpchar)(\(|$)/i.test(is) ? text.replace(/ +$/, "") : text;
+  const texts = [unpadded + " ".repeat(Math.max(0, width - [...unpadded].length)), text];
+  if (/^bool/i.test(was) || /^bool/i.test(is)) texts.unshift(...(truths.find((one) => one.includes(text)) ?? []));
+  if (isText.test(is)) return texts;
+  if (whole !== undefined) {
+    const scale = Number(/,\s*(\d+)\)$/.exec(was)?.[1] ?? 0);
+    const scaled = (digits: number): string => `${whole}.${fraction.padEnd(digits, "0")}`.replace(/\.$/, "");
+    texts.unshift(scaled(scale), ...Array.from({ length: 13 }, (_, more) => scaled(fraction.length + more)));
+  }
+  const number = Number(text);
+  if (/^(real|float)/i.test(was) && Math.fround(number) === number) {
+    const digits = [1, 2, 3, 4, 5, 6, 7, 8, 9].find(
+      (count) => Math.fround(Number(number.toPrecision(count))) === number,
+    );
+    texts.unshift(String(Number(number.toPrecision(digits))));
+  }
+  if (day !== undefined) {
+    const zoned = [`${day}${between}${time}`, `${day} ${time}+00`];
+    if (/with time zone/.test(was)) zoned.reverse();
+    const days = /^[0:.]+$/.test(time) ? [day] : [];
+    texts.unshift(...(/^date(\(|$)/i.test(was) ? [...days, ...zoned] : [...zoned, ...days]));
+  }
+  return [...new Set(texts)];
+}
+
+/**
+ * Returns whether the new type could explain why a value has none of its earlier texts. It cannot if both types are
+ * exact numbers, or both text; nor for a time that no time zone would move to the stored one.
+ * @returns a function of the value, and of a test whether the stored cell has a text
+ */
+export function excuser(was: string, is: string): (text: string | null, wasText: (text: string) => boolean) => boolean {
+  if ([isText, isExact].some((family) => family.test(was) && family.test(is))) return () => false;
+  if (![was, is].every((type) => /^(timestamp|date$)/.test(type)) || is === "date") return () => true;
+  const shifts = Array.from({ length: 113 }, (_, at) => (at - 56) * 900_000);
+  return (text, wasText) => {
+    const [, day, , time = "00:00:00"] = moment.exec(text ?? "") ?? [];
+    if (day === undefined) return text !== null;
+    const start = Date.parse(`${day}T${time.slice(0, 8)}Z`);
+    const moved = (shift: number): string => new Date(start + shift).toISOString().slice(0, 19).replace("T", " ");
+    const at = shifts.findIndex((shift) => earlierTexts(moved(shift) + time.slice(8), was, is).some(wasText));
+    if (at > 0) shifts.unshift(...shifts.splice(at, 1)); // the next row is probably in the same zone
+    return at >= 0;
+  };
+}

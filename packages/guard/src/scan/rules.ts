@@ -1,0 +1,83 @@
+/** A table's rules. They follow a column through its renamings, and their values mean what they mean in SQL. */
+import { fallbackIf } from "@attestry/core/internal/fallback";
+import type { Layout } from "../catalogue/layout.ts";
+import { answersTo, type Pinned, type PinnedColumn } from "../catalogue/pinned.ts";
+import type { Rule } from "../settings.ts";
+import { isTableFault, type Snapshot } from "../sources/source.ts";
+import { hasValue, isKnown } from "../state/cells.ts";
+
+export interface Rules {
+  readonly isAppendOnly: boolean;
+  /** The names of the columns that may never change. A file or large object counts with the column that names it. */
+  readonly fixed: ReadonlySet<string>;
+  /** @param cells of a stored row */
+  isClosed(cells: Buffer): boolean;
+}
+
+/** @param stored the columns of the stored rows */
+export function rulesOf(
+  rules: readonly Rule[],
+  { columns }: Layout,
+  stored: readonly PinnedColumn[],
+  spellings: Pinned["spellings"],
+): Rules {
+  const named = (name: string): Layout["columns"] => columns.filter((column) => answersTo(column, name));
+  const fixed = new Set(
+    rules.flatMap((rule) => (rule.kind === "fixed" ? named(rule.column) : [])).map(({ name }) => name),
+  );
+  for (const { name, contentOf } of columns) if (contentOf !== undefined && fixed.has(contentOf)) fixed.add(name);
+  const tests = rules.flatMap((rule) => {
+    if (rule.kind !== "closed") return [];
+    const { column, value } = rule;
+    const texts = value === undefined ? undefined : (new Map(spellings).get(`${column}=${value}`) ?? [value]);
+    const places = [...stored.keys()].filter(
+      (at) => answersTo(stored[at] as PinnedColumn, column) || named(column).some(({ place }) => place === at),
+    );
+    return places.map((at) => ({ at, texts }));
+  });
+  return {
+    isAppendOnly: rules.some(({ kind }) => kind === "append-only"),
+    fixed,
+    isClosed: (cells) =>
+      tests.some(
+        ({ at, texts }) =>
+          isKnown(cells, at) && (texts?.some((text) => hasValue(cells, at, text)) ?? !hasValue(cells, at, null)),
+      ),
+  };
+}
+
+/** The columns of rules that can apply to no row: the column is not guarded, or the table has no key to hold it fixed by. */
+export function idleRules(rules: readonly Rule[], { columns, isKeyless }: Layout): string[] {
+  return rules.flatMap((rule) => {
+    if (rule.kind === "append-only") return [];
+    const isIdle = !columns.some((column) => answersTo(column, rule.column)) || (isKeyless && rule.kind === "fixed");
+    return isIdle ? rule.column : [];
+  });
+}
+
+/**
+ * Asks the source which texts equal the rules' values, and adds them to those known. A cell is only a hash, so a row
+ * that is closed now can be recognised at the next scan only by its exact text.
+ * @returns also `idle`: the columns whose type does not have the rule's value
+ */
+export async function readSpellings(
+  snapshot: Snapshot,
+  rules: readonly Rule[],
+  { columns, source }: Layout,
+  known: Pinned["spellings"],
+): Promise<{ readonly spellings: Pinned["spellings"]; readonly idle: readonly string[] }> {
+  const spellings = new Map<string, readonly string[]>();
+  const idle: string[] = [];
+  for (const rule of rules) {
+    if (rule.kind !== "closed" || rule.value === undefined) continue;
+    const id = `${rule.column}=${rule.value}`;
+    const texts = new Set([rule.value, ...(new Map(known).get(id) ?? [])]);
+    for (const { name } of columns.filter((column) => answersTo(column, rule.column))) {
+      const matches = await snapshot.match(source, name, rule.value).catch(fallbackIf(isTableFault, undefined));
+      if (matches === undefined) idle.push(rule.column);
+      for (const { text } of matches ?? []) texts.add(text);
+    }
+    spellings.set(id, [...texts]);
+  }
+  return { spellings: spellings.size > 0 ? [...spellings] : undefined, idle };
+}

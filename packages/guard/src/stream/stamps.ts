@@ -1,0 +1,101 @@
+/**
+ * Finds what the stream cannot have seen. PostgreSQL publishes neither ALTER TABLE nor the upkeep of partitions, but both
+ * leave new row versions (`xmin`) in its catalogue, even if they are undone. A table's stamps are those versions.
+ */
+import { withViews } from "../sources/postgres-catalogue.ts";
+import { quotedPath } from "../sources/postgres-locks.ts";
+import type { Mark, Table } from "../sources/source.ts";
+
+export interface Stamps {
+  readonly id: string;
+  /** By `table`, `column N`, `label N`, `policy NAME` and `rule NAME ON VIEW`. */
+  readonly parts: Readonly<Record<string, string>>;
+  /** By their ids. `link` is the version of its attachment, and `file` changes when it is emptied or rewritten. */
+  readonly partitions: Readonly<Record<string, { name: string; link: string; file: string; isMadeInPlace: boolean }>>;
+}
+
+export interface PartitionChange {
+  readonly name: string;
+  /** `made`: created as a partition, and never detached or rewritten since. */
+  readonly change: "made" | "moved" | "rewritten";
+}
+
+// The table's own row in pg_class changes with VACUUM FULL and GRANT too; that of its row type only with its name.
+const partsQuery = `${withViews}
+  SELECT root, 'table', concat_ws(' ', t.xmin, relkind = 'r' AND relhassubclass OR NULL)
+    FROM tree JOIN pg_class c ON c.oid = root AND id = root JOIN pg_type t ON t.oid = reltype
+  UNION ALL SELECT attrelid, 'column ' || attnum, concat_ws(' ', a.xmin, atthasmissing, d.oid)
+    FROM pg_attribute a LEFT JOIN pg_attrdef d ON adrelid = attrelid AND adnum = attnum
+    WHERE attrelid = ANY ($1::oid[]) AND attnum > 0 AND NOT attisdropped
+  UNION ALL SELECT attrelid, 'label ' || e.oid, e.xmin::text FROM pg_attribute JOIN pg_type t ON t.oid = atttypid
+    JOIN pg_enum e ON enumtypid IN (atttypid, typbasetype, typelem) WHERE attrelid = ANY ($1::oid[])
+  UNION ALL SELECT polrelid, 'policy ' || polname, p.xmin::text FROM pg_policy p WHERE polrelid = ANY ($1::oid[])
+  UNION ALL SELECT root, 'rule ' || rulename || ' ON ' || id::regclass, r.xmin::text FROM above JOIN pg_rewrite r ON ev_class = id`;
+
+const partitionsQuery = `${withViews}
+  SELECT root, id, id::regclass, i.xmin, relfilenode, i.xmin = t.xmin AND relfilenode IN (0, id)
+  FROM tree JOIN pg_inherits i ON inhrelid = id AND id <> root JOIN pg_class c ON c.oid = id JOIN pg_type t ON t.oid = reltype`;
+
+/** The stamps of these tables, by their ids. */
+export async function readStamps({ query }: Mark, ids: readonly string[]): Promise<Map<string, Stamps>> {
+  type Six = [string, string, string, string, string, string];
+  const ask = async (text: string): Promise<Map<string, Six[]>> =>
+    Map.groupBy((await query(text, [ids])) as Six[], ([id]) => id);
+  const [parts, partitions] = [await ask(partsQuery), await ask(partitionsQuery)];
+  const stampsOf = (id: string): Stamps => ({
+    id,
+    parts: Object.fromEntries((parts.get(id) ?? []).map(([, part, stamp]) => [part, stamp])),
+    partitions: Object.fromEntries(
+      (partitions.get(id) ?? []).map(([, own, name, link, file, isMade]) => [
+        own,
+        { name, link, file, isMadeInPlace: isMade === "t" },
+      ]),
+    ),
+  });
+  return new Map(ids.map((id) => [id, stampsOf(id)]));
+}
+
+/** Whether the table, a column, or something that shows them was altered in between. */
+export function isAltered(was: Stamps, is: Stamps): boolean {
+  return (
+    was.id !== is.id ||
+    Object.entries(was.parts).some(([part, before]) => {
+      const now = is.parts[part];
+      if (!part.startsWith("column ")) return now !== undefined && now !== before;
+      // VACUUM FULL stores a late column's default in the rows. ALTER TYPE does too, but makes the default anew.
+      const [, kept] = /^\d+ t (\d+)$/.exec(before) ?? [];
+      return now !== before && !(kept !== undefined && now?.endsWith(` f ${kept}`));
+    })
+  );
+}
+
+/** @param since the snapshot in which `was` was read */
+export async function changedPartitions(
+  mark: Mark,
+  table: Table,
+  was: Stamps,
+  is: Stamps,
+  since: string,
+): Promise<PartitionChange[]> {
+  const changes: PartitionChange[] = [];
+  for (const [id, { name }] of Object.entries(was.partitions))
+    if (!is.partitions[id]) changes.push({ name, change: "moved" });
+  for (const [id, { name, link, file, isMadeInPlace }] of Object.entries(is.partitions)) {
+    const before = was.partitions[id];
+    if (before === undefined && isMadeInPlace) changes.push({ name, change: "made" });
+    else if (before?.link !== link) changes.push({ name, change: "moved" });
+    else if (before.file !== file && !(await hasOlderRow(mark, table, id, since)))
+      changes.push({ name, change: "rewritten" });
+  }
+  return changes;
+}
+
+/** VACUUM FULL and CLUSTER keep the rows' transaction ids. After TRUNCATE, SET LOGGED or ALTER TYPE all are new. */
+async function hasOlderRow({ query }: Mark, table: Table, partition: string, since: string): Promise<boolean> {
+  const about = "SELECT has_table_privilege($1::oid, 'SELECT'), coalesce(pg_get_partition_constraintdef($2), 'true')";
+  const [[mayRead, bounds] = []] = await query(about, [table.id, partition]);
+  if (mayRead !== "t") return false;
+  const oldest = BigInt(since.split(":")[0] as string) & 0xffffffffn;
+  const older = `SELECT FROM ${quotedPath(table)} WHERE ${bounds} AND tableoid = $1 AND age(xmin) > age($2::xid) LIMIT 1`;
+  return (await query(older, [partition, String(oldest)])).length > 0;
+}
