@@ -33,6 +33,7 @@ const parts: Readonly<Record<string, () => Promise<Bench>>> = {
   video: async () => (await import("./video.ts")).benchVideo,
   postgres: async () => (await import("./postgres.ts")).benchPostgres,
   guard: async () => (await import("./guard.ts")).benchGuard,
+  "guard-tables": async () => (await import("./guard-tables.ts")).benchGuardTables,
   growth: async () => (await import("./growth.ts")).benchGrowth,
   status: async () => (await import("./status.ts")).benchStatus,
   queries: async () => (await import("./queries.ts")).benchQueries,
