@@ -211,6 +211,17 @@ test("the stream accepts nothing that a scan would not, and what it cannot have 
     [renamed("p = 0, owner = 'typo' WHERE id = 1"), ["fixed deeds 1 price", "gap-table deeds"]],
     [[renamed("p = 0 WHERE id = 2"), renamed("p = 2 WHERE id = 2")], ["gap-table deeds"]],
     [[using(0), using(3)], ["gap-table deeds"]],
+    [
+      "CREATE FUNCTION shows(int) RETURNS bool AS 'SELECT true' LANGUAGE sql; CREATE POLICY few ON deeds USING (shows(id))",
+      ["definition-added deeds"],
+    ],
+    [["ENABLE", "DISABLE"].map((how) => `ALTER TABLE deeds ${how} ROW LEVEL SECURITY`), ["gap-table deeds"]],
+    [
+      ["false", "true"].map(
+        (all) => `CREATE OR REPLACE FUNCTION shows(int) RETURNS bool AS 'SELECT ${all}' LANGUAGE sql`,
+      ),
+      ["gap-table deeds"],
+    ],
     ["UPDATE deeds SET area = 5 WHERE id = 4", ["fixed deeds 4 tax"]],
     [["ALTER TABLE fees_1 SET UNLOGGED", paid(9), paid(0), "ALTER TABLE fees_1 SET LOGGED"], ["gap-partition fees"]],
     [

@@ -23,11 +23,17 @@ function isOfFile(error: unknown): boolean {
 
 async function hashFile(given: string, name: string, signal: AbortSignal | undefined): Promise<string> {
   const folder = await realpath(given);
+  const isInside = (path: string): boolean =>
+    [folder, given]
+      .map((one) => relative(one, path))
+      .some((below) => !isAbsolute(below) && below.split(sep)[0] !== "..");
   // A database that was filled from Windows has backslashes.
-  const path = await realpath(resolve(folder, name.replaceAll("\\", sep))).catch(fallbackIf(isMissing, undefined));
+  const named = resolve(folder, name.replaceAll("\\", sep));
+  // Checked before the name is looked up too, since on Windows looking it up may call another machine.
+  if (!isInside(named)) return noContent.unreadable;
+  const path = await realpath(named).catch(fallbackIf(isMissing, undefined));
   if (path === undefined) return noContent.missing;
-  const below = relative(folder, path);
-  if (isAbsolute(below) || below.split(sep)[0] === "..") return noContent.unreadable;
+  if (!isInside(path)) return noContent.unreadable;
   await using file = await open(path, constants.O_RDONLY | constants.O_NONBLOCK);
   if (!(await file.stat()).isFile()) return noContent.unreadable;
   const hash = createHash("sha256");

@@ -8,7 +8,7 @@ import type { Mark, Table } from "../sources/source.ts";
 
 export interface Stamps {
   readonly id: string;
-  /** By `table`, `column N`, `label N`, `policy NAME` and `rule NAME ON VIEW`. */
+  /** By what they are the version of, such as `column 3`. Of a table with a policy, also whether policies apply. */
   readonly parts: Readonly<Record<string, string>>;
   /** By their ids. `link` is the version of its attachment, and `file` changes when it is emptied or rewritten. */
   readonly partitions: Readonly<Record<string, { name: string; link: string; file: string; isMadeInPlace: boolean }>>;
@@ -30,6 +30,12 @@ const partsQuery = `${withViews}
   UNION ALL SELECT attrelid, 'label ' || e.oid, e.xmin::text FROM pg_attribute JOIN pg_type t ON t.oid = atttypid
     JOIN pg_enum e ON enumtypid IN (atttypid, typbasetype, typelem) WHERE attrelid = ANY ($1::oid[])
   UNION ALL SELECT polrelid, 'policy ' || polname, p.xmin::text FROM pg_policy p WHERE polrelid = ANY ($1::oid[])
+  UNION ALL SELECT oid, concat_ws(' ', 'security', relfilenode, relacl), xmin::text FROM pg_class
+    WHERE oid = ANY ($1::oid[]) AND oid IN (SELECT polrelid FROM pg_policy)
+  UNION ALL SELECT root, 'function ' || f.oid, f.xmin::text FROM pg_proc f JOIN pg_depend ON refclassid = f.tableoid AND refobjid = f.oid
+    JOIN (SELECT root, r.tableoid, r.oid FROM above JOIN pg_rewrite r ON ev_class = id
+      UNION ALL SELECT root, p.tableoid, p.oid FROM tree JOIN pg_policy p ON polrelid = id) callers(root, class, object)
+    ON classid = class AND objid = object
   UNION ALL SELECT root, 'rule ' || rulename || ' ON ' || id::regclass, r.xmin::text FROM above JOIN pg_rewrite r ON ev_class = id`;
 
 const partitionsQuery = `${withViews}
