@@ -72,7 +72,7 @@ test("rows are read in a snapshot with quoted names; what could block writers or
   const views = guardOf("views", home, notaryArgs);
   await views.fails(2, /view dbo.outer shows dbo.de]eds, which has row security \(regions\)/, "add", ...view("outer"));
   await views.fails(2, /reads the database taxes/, "add", ...view("foreign"));
-  await guard.fails(2, /has row security \(regions\)/, "scan");
+  await guard.fails(1, /has row security \(regions\).*table-unreadable/, "scan");
   server.policies = [];
   const { rows: count, said } = await guard.scan();
   assert.deepEqual([count, said], [1200, ["append-only de]eds 1100 own]er"]]);
