@@ -287,6 +287,15 @@ test("the first start puts an earlier version's subscriptions in the log, and no
   assert.equal(await findingsAfter(plainRows("planted")), 3);
 });
 
+test("the audit accepts a subscription to a register that has no step yet", async (t) => {
+  const { url } = await listen(t, { status: 200 });
+  const server = await startTestServer(t, { alertNetworks: ["127.0.0.1"] });
+  const registrar = createRegisterClient({ url: server.url, token: server.token });
+  await registrar.importRecords("births", { records: [{ number: "B1", holders: [] }] });
+  await registrar.follow("land", url);
+  assert.deepEqual(await findingsOf({ data: server.data }), []);
+});
+
 test("followers who do not answer do not delay the others", async (t) => {
   const { promise: after, resolve: answer } = Promise.withResolvers<void>();
   t.after(() => answer());

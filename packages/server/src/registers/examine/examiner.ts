@@ -61,6 +61,8 @@ const pageLength = 400;
 export function createExaminer(parts: ExaminerParts): Examiner {
   const { store, backup, own, blinding, earlier } = parts;
   const damaged = new Map<string, ItemId<ItemKind>>();
+  /** For each damaged item, what `findCopy` has found. Each of its rows asks again. */
+  const copies = new Map<string, unknown>();
   const isSealedNow = createSealCheck(own.keys);
   const isSealed: IsSealed = async (...seal) =>
     (await isSealedNow(...seal)) || (await earlier?.isSealed(...seal)) === true;
@@ -84,7 +86,8 @@ export function createExaminer(parts: ExaminerParts): Examiner {
     damaged.set(fact.name, item);
     const older = (await backup?.readItems(item.kind, item.register, [item.id]))?.get(item.id);
     const copy = fits(fact, older) ? older : await parts.derive?.(item);
-    return fits(fact, copy) ? copy : doubtful;
+    copies.set(fact.name, fits(fact, copy) ? copy : doubtful);
+    return copies.get(fact.name);
   }
 
   /** The applications that have a valid seal, each with that seal. */
@@ -100,9 +103,13 @@ export function createExaminer(parts: ExaminerParts): Examiner {
   }
 
   async function examine(kind: ItemKind, register: string, given: readonly string[]): Promise<Map<string, unknown>> {
-    const ids = [...new Set(given)];
+    const copyOf = (id: string): unknown => copies.get(nameOf({ kind, register, id }));
+    const { ids = [], known = [] } = Object.groupBy(new Set(given), (id) =>
+      copyOf(id) === undefined ? "ids" : "known",
+    );
     // Sealed rows are read first, so that an application which enters the log meanwhile is found.
     const found = kind === "application" ? await readSealed(register, ids) : new Map<string, unknown>();
+    for (const id of known) found.set(id, copyOf(id));
     for (const [at, one] of (await prover.check(kind, register, ids)).entries()) {
       const id = ids[at] as string;
       found.set(id, one instanceof Error ? await findCopy({ kind, register, id }) : (one.value ?? found.get(id)));
