@@ -177,8 +177,8 @@ test("from imported records: a sale pays off the old loan, two heirs inherit, an
 
   writeFileSync(join(home, "births.csv"), "number,name\nB50,Eva Old\n");
   await register("import", "births", "births.csv");
-  await apply(["births", "B50", "entitle"], ["officer"], "--add", "entitled", "--to", "buyer.pem");
-  assert.equal((await apply(["births", "B50", "certify"], ["buyer", "surveyor"])).state, "registered");
+  await apply(["births", "B50", "entitle"], ["surveyor"], "--add", "entitled", "--to", "buyer.pem");
+  assert.equal((await apply(["births", "B50", "certify"], ["buyer", "surveyor", "officer"])).state, "registered");
   const own = ["--key", "buyer.pem"];
   assert.deepEqual(
     (await register("mine", "births", ...own)).records.map(({ number }: Json) => number),

@@ -95,8 +95,8 @@ const births: Walk = {
   register: "births",
   table: "number,name,date-of-birth\n#1,Eva Old,1990-01-31\n#2,Ida Old,1991-01-31",
   moves: [
-    { step: "entitle", on: "1", by: ["officer"], add: ["entitled", "mother"] },
-    { step: "certify", on: "1", by: ["clerk", "mother"] },
+    { step: "entitle", on: "1", by: ["clerk"], add: ["entitled", "mother"] },
+    { step: "certify", on: "1", by: ["clerk", "mother", "officer"] },
     { step: "certify-on-paper", on: "1", by: ["clerk", "officer"] },
     { step: "ask-correction", on: "1", by: ["mother"], add: ["correction", "mother"] },
     { step: "refuse-correction", on: "1", by: ["clerk", "officer"], end: "correction" },
