@@ -1,9 +1,6 @@
 /** The county's deeds, as plain text, so that anybody can read and change one. */
+import { dollars } from "../stage/tools.ts";
 import type { Parcel } from "./survey.ts";
-
-export function dollars(amount: number): string {
-  return `$${amount.toLocaleString("en-US")}`;
-}
 
 export function deedText({ number, address, area }: Parcel, seller: string, buyer: string, price: number): string {
   return `WARRANTY DEED

@@ -1,7 +1,6 @@
 /** What the tour does to files and databases. Its buttons call these functions, and so do its scripts, in any shell. */
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
-import { dollars } from "../county/deeds.ts";
 
 export interface Tool {
   /** The names of its arguments, all of which it needs. */
@@ -48,6 +47,10 @@ export const tools: Readonly<Record<ToolName, Tool>> = {
     },
   },
 };
+
+export function dollars(amount: number): string {
+  return `$${amount.toLocaleString("en-US")}`;
+}
 
 function wholeNumber(text: string): number {
   if (/^\d{1,15}$/.test(text)) return Number(text);
