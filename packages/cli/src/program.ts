@@ -35,6 +35,11 @@ export const commands: readonly Entry[] = [
   },
   { name: "up", summary: "start a notary", load: () => import("./commands/up.ts") },
   {
+    name: "service",
+    summary: "run it under systemd or as a Windows service",
+    load: () => import("./commands/service.ts"),
+  },
+  {
     name: "notarize",
     alias: "notarise",
     summary: "notarize files: write FILE.proof beside each",

@@ -3,6 +3,7 @@ import { statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { AttestryError } from "@attestry/core/errors";
 import { authorities, changeList, isTrusted, ownSid, readGrants, restriction } from "./access-list.ts";
+import { giveToOwner } from "./owner.ts";
 import { commandLine } from "./quote.ts";
 
 export type Exposure =
@@ -66,8 +67,9 @@ export function protect(path: string): Exposure["state"] {
 /** For each folder that something private was created in, whether that needs a list of its own. */
 const needsOwnList = new Map<string, boolean>();
 
-/** Gives a file or folder that was just created with this mode, and is still empty, what the mode means on Windows. */
+/** Gives a file or folder that was just created with this mode, and is still empty, its owner or its access list. */
 export function protectNew(path: string, mode: number | undefined): void {
+  giveToOwner(path);
   if (process.platform !== "win32" || mode === undefined || (mode & 0o077) !== 0) return;
   const folder = dirname(resolve(path));
   if (needsOwnList.get(folder) === false) return;

@@ -69,7 +69,7 @@ async function addFabricNodes(context: Context): Promise<string | null> {
 }
 
 /** @returns the folder that the add-on's libraries were installed in */
-function installLibraries(name: AddOnName): string {
+export function installLibraries(name: AddOnName): string {
   const folder = fileURLToPath(addOns[name].folder);
   try {
     accessSync(folder, constants.W_OK);
@@ -91,7 +91,8 @@ function installLibraries(name: AddOnName): string {
 function npm(args: readonly string[], cwd: string): { status: number | null; error?: Error } {
   const running = process.env["npm_execpath"]; // set when npm itself started this program
   const options = { cwd, stdio: ["ignore", 2, 2] as ("ignore" | number)[] };
-  return running?.endsWith("npm-cli.js")
-    ? spawnSync(process.execPath, [running, ...args], options)
-    : spawnSync("npm", args, { ...options, shell: process.platform === "win32" });
+  if (running?.endsWith("npm-cli.js")) return spawnSync(process.execPath, [running, ...args], options);
+  // On Windows npm is a batch file. A shell takes one line, and Node warns of separate arguments.
+  if (process.platform === "win32") return spawnSync(["npm", ...args].join(" "), { ...options, shell: true });
+  return spawnSync("npm", args, options);
 }

@@ -14,6 +14,7 @@ import { examples } from "../help.ts";
 import { type AnchoringOptions, configureLedgers, describeLedger } from "../serve/anchoring.ts";
 import { follow } from "../serve/follow.ts";
 import { planNetworks } from "../serve/planning.ts";
+import { announceListening } from "../serve/ready.ts";
 import { keepTlsCurrent } from "../serve/reload.ts";
 import {
   addServingOptions,
@@ -147,6 +148,7 @@ async function up(context: Context, options: Options): Promise<ExitCode> {
     { data, database: url, ...publicUrl, unlocking: await unlocking(options, data) },
     output,
   );
+  announceListening();
   flushCompileCache(); // Node saves the compile cache only at an orderly exit, which a server may never have
   await interrupted;
   output.note("Stopping: completing running requests.");

@@ -7,6 +7,7 @@ import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
 import { follow } from "../serve/follow.ts";
+import { announceListening } from "../serve/ready.ts";
 import { keepTlsCurrent } from "../serve/reload.ts";
 import {
   addServingOptions,
@@ -71,6 +72,7 @@ async function witness(context: Context, options: Options): Promise<ExitCode> {
   const running = await keepTlsCurrent(withPassphrase(settings, startWitness), options, rest.logger, held);
   held.use(accepted.start(() => running.witness.replaceLogs(logs())));
   welcome(running, settings.data, output);
+  announceListening();
   flushCompileCache(); // Node saves the compile cache only at an orderly exit, which a server may never have
   await interrupted;
   await held.disposeAsync();

@@ -12,6 +12,7 @@ import {
   parseCertificateFile,
 } from "@attestry/core";
 import type { Form } from "@attestry/core/client";
+import { keepOwnerOf } from "@attestry/files/internal/owner";
 import { fileError } from "../errors.ts";
 import { homeFolder } from "./home.ts";
 
@@ -21,7 +22,10 @@ import { homeFolder } from "./home.ts";
  */
 export function dataFolder(option: string | undefined): string {
   const folder = option ? resolve(option) : usualDataFolder();
-  if (folder !== undefined) return folder;
+  if (folder !== undefined) {
+    keepOwnerOf(folder); // sudo must not leave files that the service cannot read
+    return folder;
+  }
   const message = "There is no home folder for the data ($HOME). Name a folder: --data DIR, or $ATTESTRY_DATA.";
   throw new AttestryError("USAGE", message);
 }

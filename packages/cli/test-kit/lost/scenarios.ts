@@ -40,6 +40,7 @@ export const sendingNoChange: readonly string[] = [
   ...below("register", "disclose export find mine show steps work"),
   ...below("renew", "files key"),
   ...below("staff", "list"),
+  ...below("service", "install start status stop uninstall"),
   ...below("token", "list"),
   ...below("trust", "export new show"),
   ...below("vault", "classes list"),

@@ -44,7 +44,7 @@ export const addOns: Readonly<Record<AddOnName, AddOn>> = {
   postgres: { folder: new URL("../../add-ons/postgres/", import.meta.url), about: "PostgreSQL" },
   windows: {
     folder: new URL("../../add-ons/windows/", import.meta.url),
-    about: "keys in Windows' VBS, for attestry record",
+    about: "Windows services; keys in Windows' VBS, for attestry record",
   },
 };
 

@@ -1,0 +1,187 @@
+/** `attestry service`: runs a notary or a witness under systemd or as a Windows service (docs/deploy.md). */
+import { AttestryError } from "@attestry/core";
+import type { Command } from "commander";
+import packageJson from "../../package.json" with { type: "json" };
+import { action, type Context, type ExitCode } from "../command.ts";
+import { examples } from "../help.ts";
+import { describeService, type InstallOptions, serviceName } from "../service/describe.ts";
+import type { Manager, Step } from "../service/manager.ts";
+import { systemd } from "../service/systemd.ts";
+import { windows } from "../service/windows.ts";
+import { type Output, plain, quoted } from "../terminal/output.ts";
+
+interface Options extends InstallOptions {
+  readonly dryRun?: boolean;
+}
+
+const dryRun = ["--dry-run", "print what would be done, and change nothing"] as const;
+
+export function configure(command: Command): void {
+  command.description(
+    "Runs a notary or a witness as a service: under systemd, or on Windows. It starts with the machine, and again after a failure.",
+  );
+  const add = (name: string, description: string): Command =>
+    command
+      .command(name)
+      .description(description)
+      .option("--witness", "the service is a witness")
+      .option("--name <name>", "the service's name (default: attestry, or attestry-witness)")
+      .option("--json", "print one JSON object");
+  const installing = add(
+    "install",
+    "Installs the service under an account of its own, starts it, and waits until it listens. Run it as root or as an " +
+      "administrator, and again after an upgrade or when the settings name other files.",
+  )
+    .argument("[option...]", "after --: further options of attestry up or attestry witness")
+    .option("--data <dir>", "data folder (default: $ATTESTRY_DATA or ~/.attestry)")
+    .option("--passphrase-file <file>", "file with the passphrase of the keys (default: as in the settings)")
+    .option("--tls-cert <file>", "PEM certificate chain: serve HTTPS; a renewed file is noticed")
+    .option("--tls-key <file>", "PEM key of that certificate")
+    .option("--tls-pfx <file>", "certificate and key in one .pfx or .p12 file, in place of those two")
+    .option("--tls-password-file <file>", "file with the password of that .pfx file")
+    .option(
+      "--caddy [url]",
+      "write the configuration for Caddy, which gets the certificate (default: the settings' address)",
+    )
+    .option("--user <name>", "under systemd, run as this user (default: the folder's owner; for root's, a new user)")
+    .option(...dryRun)
+    .addHelpText(
+      "after",
+      examples(
+        ["attestry service install --data /var/lib/attestry", "with the settings that attestry init wrote"],
+        [
+          "attestry service install --data C:\\Attestry --tls-pfx notary.pfx --tls-password-file pfx.secret",
+          "with its own certificate",
+        ],
+        [
+          "attestry service install --witness --data /var/lib/witness --caddy https://witness.example.org -- --name witness.example.org",
+          "a witness behind Caddy",
+        ],
+      ),
+    );
+  action<Options>(installing, (context, options, further) => install(context, options, further as string[]), false);
+  const others = [
+    [
+      "status",
+      "Shows whether the service runs, and where its log is.",
+      "exit code 0 if it runs, and otherwise 1",
+      status,
+    ],
+    [
+      "start",
+      "Starts the service, and waits until it listens.",
+      "also after a change of its settings, once it is stopped",
+      start,
+    ],
+    ["stop", "Stops the service in order. It starts again with the machine.", "before a repair or a restore", stop],
+    ["uninstall", "Stops and removes the service.", "its data and keys stay", uninstall],
+  ] as const;
+  for (const [name, description, meaning, body] of others) {
+    const one = add(name, description).addHelpText("after", examples([`attestry service ${name}`, meaning]));
+    action<Options>(name === "uninstall" ? one.option(...dryRun) : one, body, false);
+  }
+}
+
+function managerHere(): Manager {
+  if (process.platform === "win32") return windows();
+  if (process.platform === "linux") return systemd();
+  throw new AttestryError(
+    "USAGE",
+    "Services need systemd or Windows. Let this system's own manager start attestry up.",
+  );
+}
+
+/** Takes the steps, or with `--dry-run` prints them. @returns their warnings */
+async function take(steps: readonly Step[], manager: Manager, options: Options, output: Output): Promise<string[]> {
+  if (options.dryRun) {
+    output.value({ steps: steps.map(({ text, content }) => ({ text, content })) });
+    for (const { text, content } of steps)
+      output.line(plain(text) + (content === undefined ? "" : `:\n${content.replace(/^(?=.)/gm, "    ")}`));
+    output.note("Nothing was changed.");
+    return [];
+  }
+  manager.checkRights();
+  const warnings: string[] = [];
+  for (const { run } of steps) {
+    const warning = await run();
+    if (warning !== undefined) warnings.push(warning);
+  }
+  for (const warning of warnings) output.line(output.style("yellow", plain(warning)));
+  return warnings;
+}
+
+async function install({ output }: Context, options: Options, further: readonly string[]): Promise<ExitCode> {
+  const manager = managerHere();
+  if (!options.dryRun) manager.checkRights();
+  const { service, address, ...tls } = await describeService(options, further);
+  const { name, role, data } = service;
+  const named = name === "attestry" ? "" : ` --name ${name}`;
+  const before = manager.status(name);
+  if (before.state === "running" && before.data !== undefined && before.data !== data) {
+    const message = `The service ${name} runs the folder ${before.data}. Choose another --name, or to replace it, stop it first: attestry service stop${named}`;
+    throw new AttestryError("USAGE", message);
+  }
+  const { account, steps, ...rest } = manager.install(service);
+  if (!options.dryRun) output.note(`Installing the service ${name}, and waiting until it listens …`);
+  const warnings = await take([...tls.steps, ...steps, manager.start(name)], manager, options, output);
+  if (options.dryRun) return 0;
+  const { log } = manager.status(name);
+  const last =
+    role === "witness"
+      ? `Accept a notary: attestry witness accept NOTARY_ADDRESS --data ${quoted(data)}. The log has your fingerprint.`
+      : `Open the link that attestry init printed. For another: attestry staff invite NAME --role administrator --data ${quoted(data)}`;
+  const next = [...tls.next, ...rest.next, last];
+  output.value({ name, state: "running", address, data, account, log, warnings, next });
+  output.line(`${output.style(["green", "bold"], `The ${role} runs as the service ${name}.`)} It starts with the machine.
+
+  address   ${plain(address)}
+  data      ${plain(data)}
+  account   ${account}
+  log       ${plain(log ?? "")}
+
+Next:
+${next.map((text, at) => `  ${at + 1}. ${plain(text)}`).join("\n")}
+
+To look after it: attestry service status${named}`);
+  return 0;
+}
+
+async function status({ output }: Context, options: Options): Promise<ExitCode> {
+  const name = serviceName(options);
+  const { state, data, log, version } = managerHere().status(name);
+  output.value({ name, state, data, log, version });
+  const words = {
+    missing: "is not installed. Install it: attestry service install",
+    failed: "has failed; its log says why",
+  };
+  output.line(`The service ${name} ${state === "missing" || state === "failed" ? words[state] : `is ${state}`}.`);
+  for (const [label, text] of Object.entries({ data, log }))
+    if (text) output.line(`  ${label.padEnd(6)}${plain(text)}`);
+  if (version !== undefined && version !== packageJson.version)
+    output.line(`It has version ${plain(version)}. For ${packageJson.version}, run attestry service install again.`);
+  return state === "running" ? 0 : 1;
+}
+
+/** @param steps the steps for the installed service of that name */
+function change(done: "running" | "stopped" | "missing", steps: (manager: Manager, name: string) => Step[]) {
+  return async ({ output }: Context, options: Options): Promise<ExitCode> => {
+    const [manager, name] = [managerHere(), serviceName(options)];
+    const { state, data } = manager.status(name);
+    if (state === "missing")
+      throw new AttestryError(
+        "USAGE",
+        `There is no service ${name}. Name another with --name or --witness, or install it: attestry service install`,
+      );
+    await take(steps(manager, name), manager, options, output);
+    if (options.dryRun) return 0;
+    output.value({ name, state: done, data });
+    output.line(
+      `The service ${name} is ${done === "missing" ? `removed. Its data stays in ${plain(data ?? "its folder")}` : done}.`,
+    );
+    return 0;
+  };
+}
+
+const start = change("running", (manager, name) => [manager.start(name)]);
+const stop = change("stopped", (manager, name) => [manager.stop(name)]);
+const uninstall = change("missing", (manager, name) => [manager.stop(name), ...manager.remove(name)]);

@@ -1,0 +1,166 @@
+/** Works out a service from its data folder and the options of `attestry service install`. It changes nothing. */
+import { existsSync, readdirSync } from "node:fs";
+import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
+import { AttestryError } from "@attestry/core";
+import { isWitnessFolder, dataFolder as pathsOf } from "@attestry/server/folder";
+import { settings } from "@attestry/server/internal/settings";
+import { Command } from "commander";
+import { passphraseOfFolder } from "../serve/serving.ts";
+import { applySettings, openFolderSettings } from "../settings/folder.ts";
+import { homeFolder } from "../settings/home.ts";
+import { loadKeys } from "../settings/load-keys.ts";
+import { dataFolder } from "../settings/settings.ts";
+import { quoted } from "../terminal/output.ts";
+import { logsFile } from "../witness/lists.ts";
+import type { Service, Step } from "./manager.ts";
+import { chooseTls, type TlsChoice, type Values } from "./tls.ts";
+
+export interface InstallOptions extends TlsChoice {
+  readonly data?: string;
+  readonly name?: string;
+  readonly witness?: boolean;
+  readonly user?: string;
+  readonly passphraseFile?: string;
+}
+
+export interface Described {
+  readonly service: Service;
+  /** The address at which people reach it. */
+  readonly address: string;
+  /** The steps that record the choice of TLS. */
+  readonly steps: readonly Step[];
+  readonly next: readonly string[];
+}
+
+/** The settings that name what the service writes to. It reads every other path. */
+const written = ["backupTo", "backupKeys", "backupScratch", "securityLog", "network"];
+
+/** @throws USAGE */
+export function serviceName({ name, witness }: Pick<InstallOptions, "name" | "witness">): string {
+  if (name === undefined) return witness ? "attestry-witness" : "attestry";
+  if (/^[a-z][a-z\d-]{0,30}$/.test(name)) return name;
+  throw new AttestryError("USAGE", `--name takes up to 31 small letters, digits and hyphens, not "${name}".`);
+}
+
+/**
+ * Refuses what would keep the service from starting, as far as that can be told beforehand.
+ * @param further options for `up` or `witness`
+ * @throws USAGE, USAGE_FILE, USAGE_PASSPHRASE
+ */
+export async function describeService(options: InstallOptions, further: readonly string[]): Promise<Described> {
+  const data = dataFolder(options.data);
+  const witness = options.witness === true || isWitnessFolder(pathsOf(data));
+  const file = witness ? undefined : await openFolderSettings(data);
+  if (!witness && file === undefined && !existsSync(join(data, "keys")))
+    refuse(`${data} has no notary. Set one up first: attestry init --data ${quoted(data)}`);
+  if (data === homeFolder() || data === dirname(data) || (witness && isOthers(data)))
+    refuse(`The service would get all of ${data}, which has other files. Name a folder of its own: --data DIR`);
+  if (options.user !== undefined && !/^\w[\w.-]*$/.test(options.user))
+    refuse(`"${options.user}" is not a user's name.`);
+  const name = serviceName({ ...options, witness });
+  const server = await parseFurther(witness, further);
+  applySettings(server, file);
+  const tls = chooseTls(options, { data, file, values: server.opts() });
+  const values: Values = { ...server.opts(), ...tls.changes };
+  const passphraseFile =
+    options.passphraseFile === undefined
+      ? (values["passphraseFile"] as string | undefined)
+      : resolve(options.passphraseFile);
+  await checkSecrets(data, passphraseFile, values);
+  const outside = pathsIn(values).filter(([key, path]) => key !== "passphraseFile" && !isInside(data, path));
+  const { host, port, publicUrl } = values;
+  const isOpen = !/^(localhost|::1|127\.[\d.]+)$/.test(String(host));
+  if (isOpen && passphraseFile === undefined && values["passphrase"] !== false)
+    refuse("Others can reach this address, so the keys need a passphrase. Name its file: --passphrase-file FILE");
+  const service: Service = {
+    name,
+    role: witness ? "witness" : "notary",
+    data,
+    args: [witness ? "witness" : "up", "--data", data, ...further, ...tls.args],
+    passphraseFile,
+    reads: outside.filter(([key]) => !written.includes(key)).map(([, path]) => path),
+    writes: outside.filter(([key]) => written.includes(key)).map(([key, path]) => ownFolder(key, path)),
+    openPort: isOpen ? String(port) : undefined,
+    user: options.user,
+  };
+  const scheme = (values["tlsCert"] ?? values["tlsPfx"]) === undefined ? "http" : "https";
+  const address = String(tls.address ?? publicUrl ?? `${scheme}://localhost:${port}`);
+  return { service, address, steps: tls.steps, next: tls.next };
+}
+
+/** Whether a new witness's folder has anything but the logs that it has accepted. */
+function isOthers(data: string): boolean {
+  const names = existsSync(data) && !isWitnessFolder(pathsOf(data)) ? readdirSync(data) : [];
+  return names.some((name) => ![basename(logsFile(data)), "Caddyfile", "service.log", "lost+found"].includes(name));
+}
+
+function refuse(message: string): never {
+  throw new AttestryError("USAGE", message);
+}
+
+async function parseFurther(witness: boolean, further: readonly string[]): Promise<Command> {
+  const server = new Command(witness ? "witness" : "up").exitOverride();
+  (await (witness ? import("../commands/witness.ts") : import("../commands/up.ts"))).configure(server);
+  const { operands, unknown } = server.parseOptions([...further]);
+  const [stray] = [...unknown, ...operands];
+  if (stray !== undefined) refuse(`attestry ${server.name()} takes no ${stray}.`);
+  const given = server.opts();
+  if ((given["data"] ?? given["passphraseFile"]) !== undefined)
+    refuse("Write --data and --passphrase-file before the --.");
+  const once = [...settings].find(([key, { isForOneStart }]) => isForOneStart && given[key] !== undefined);
+  if (once !== undefined) refuse(`${once[1].flags} confirms one start. Give it to attestry up by hand.`);
+  // Every user of a machine can read its services' command lines.
+  if (given["database"] !== undefined)
+    refuse('The address of a database has its password. Put "database" into settings.yaml.');
+  const unrooted = pathsIn(given).find(([, path]) => !isAbsolute(path));
+  if (unrooted !== undefined) refuse(`A service starts in another folder. Write ${resolve(unrooted[1])} in full.`);
+  return server;
+}
+
+/** A service sees none of this terminal's variables, and cannot ask. */
+async function checkSecrets(data: string, passphraseFile: string | undefined, values: Values): Promise<void> {
+  if (process.env["ATTESTRY_DATABASE"])
+    refuse('The service will not see $ATTESTRY_DATABASE. Put "database" into settings.yaml, and remove the variable.');
+  if (passphraseFile !== undefined) return void (await passphraseOfFolder({ data, passphraseFile }));
+  const keys = await (await loadKeys()).listKeyFiles(join(data, "keys"));
+  if (values["passphrase"] !== false && keys.some(({ encrypted }) => encrypted))
+    refuse(
+      "The keys are encrypted, and a service cannot ask for their passphrase. Name its file: --passphrase-file FILE",
+    );
+}
+
+/** The files and folders that these values name, each with its setting. "-" and addresses are no paths. */
+function pathsIn(values: Values): [setting: string, path: string][] {
+  return Object.entries(values).flatMap(([key, value]) => {
+    const kind = key === "logList" ? "whole" : settings.get(key)?.path;
+    if (kind === undefined || value === undefined) return [];
+    const texts = [value]
+      .flat()
+      .map(String)
+      .map((text) => (kind === "whole" ? text : text.slice(text.lastIndexOf("=") + 1)));
+    return texts.filter((text) => !/^(-$|[a-z][a-z\d]+:)/.test(text)).map((path): [string, string] => [key, path]);
+  });
+}
+
+function isInside(folder: string, path: string): boolean {
+  const way = relative(folder, path);
+  return !isAbsolute(way) && way.split(sep)[0] !== "..";
+}
+
+/** What marks a folder as the service's own, by the setting that names it. */
+const marks: Readonly<Record<string, readonly string[]>> = {
+  backupTo: ["backup.id"],
+  backupKeys: ["backup.id"],
+  network: ["network.yaml"],
+};
+
+/** The folder that a setting lets the service write to. It gets all of it, so that must not be one such as /var/log. */
+function ownFolder(setting: string, path: string): string {
+  const [folder, prefix] = setting === "securityLog" ? [dirname(path), basename(path)] : [path, "attestry"];
+  const names = existsSync(folder) ? readdirSync(folder) : [];
+  const isOwn = (name: string): boolean => name.includes(prefix) || name === "lost+found";
+  if (names.every(isOwn) || marks[setting]?.some((mark) => names.includes(mark))) return folder;
+  return refuse(
+    `The service would get all of ${folder}, which has other files. Give "${setting}" a folder of its own.`,
+  );
+}

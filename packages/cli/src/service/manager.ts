@@ -1,0 +1,108 @@
+/** What `attestry service` needs of a system's service manager, and the steps that it shows or takes. */
+import { spawnSync } from "node:child_process";
+import { AttestryError } from "@attestry/core";
+import { commandLine } from "@attestry/files/internal/quote";
+
+/** A notary or witness as a service. All paths are absolute. */
+export interface Service {
+  readonly name: string;
+  readonly role: "notary" | "witness";
+  readonly data: string;
+  /** The command and its options, without the passphrase's. */
+  readonly args: readonly string[];
+  readonly passphraseFile: string | undefined;
+  /** Files outside the data folder that it reads, except the passphrase. */
+  readonly reads: readonly string[];
+  /** Folders outside the data folder that it writes to. */
+  readonly writes: readonly string[];
+  /** The port at which other machines reach it directly, if they do. */
+  readonly openPort: string | undefined;
+  /** The account that was asked for. */
+  readonly user: string | undefined;
+}
+
+export interface Step {
+  /** A command line that does the same, or a sentence. */
+  readonly text: string;
+  /** What it writes. */
+  readonly content?: string;
+  /** @returns a warning, if there is one */
+  run(): Promise<string | undefined>;
+}
+
+export interface ServiceStatus {
+  readonly state: "missing" | "starting" | "running" | "stopping" | "stopped" | "failed";
+  readonly data?: string | undefined;
+  /** The command or file that shows its log. */
+  readonly log?: string | undefined;
+  /** The version that it runs, if it has its own copy of the program. */
+  readonly version?: string | undefined;
+}
+
+export interface Installation {
+  readonly account: string;
+  /** They may be repeated. The service is stopped after them, and `start` follows. */
+  readonly steps: readonly Step[];
+  /** What remains to be done by hand. */
+  readonly next: readonly string[];
+}
+
+export interface Manager {
+  /** @throws USAGE unless this process may change services */
+  checkRights(): void;
+  /** Changes nothing. @throws USAGE */
+  install(service: Service): Installation;
+  /** The steps that remove a stopped service. Its data stays. */
+  remove(name: string): readonly Step[];
+  /** It ends once the service listens, or throws with the last lines of its log. */
+  start(name: string): Step;
+  /** It ends once the service has stopped. */
+  stop(name: string): Step;
+  status(name: string): ServiceStatus;
+}
+
+export interface Ended {
+  readonly status: number | null;
+  /** Standard output, then standard error. */
+  readonly printed: string;
+}
+
+/** Runs a program to its end. The status is null if it cannot be started. */
+export type Run = (words: readonly string[]) => Ended;
+
+export const runProgram: Run = ([program = "", ...args]) => {
+  const { status, stdout, stderr, error } = spawnSync(program, args, { encoding: "utf8", windowsHide: true });
+  return { status, printed: error?.message ?? stdout + stderr };
+};
+
+/** A step that runs a program. @param orElse makes a failure a warning with this text, instead of USAGE */
+export function commandStep(run: Run, words: readonly string[], orElse?: string): Step {
+  const text = commandLine(words);
+  return {
+    text,
+    async run() {
+      const { status, printed } = run(words);
+      if (status === 0) return undefined;
+      if (orElse !== undefined) return orElse;
+      throw new AttestryError("USAGE", `${text} failed: ${printed.trim().replace(/\s+/g, " ")}`);
+    },
+  };
+}
+
+export function step(text: string, act: () => unknown, content?: string): Step {
+  return { text, ...(content !== undefined && { content }), run: async () => void (await act()) };
+}
+
+/** The error of a start that failed. */
+export function notStarted(name: string, lastLines: string, log: string): AttestryError {
+  const reason =
+    lastLines
+      .match(/^attestry: .*/gm)
+      ?.at(-1)
+      ?.slice("attestry: ".length) ?? lastLines.trim().split("\n").at(-1);
+  return new AttestryError(
+    "USAGE",
+    `The service ${name} did not start. ${reason?.trim()} Correct that, and try again. ` +
+      `If the settings name new files, attestry service install lets it use them. Its log: ${log}`,
+  );
+}

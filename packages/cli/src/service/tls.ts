@@ -1,0 +1,108 @@
+/** A service's choice of TLS: its own certificate, as PEM or .pfx, or Caddy in front of it. */
+import { existsSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { AttestryError } from "@attestry/core";
+import { writeAtomically } from "@attestry/files";
+import { settings } from "@attestry/server/internal/settings";
+import type { SettingsFile } from "@attestry/server/internal/settings-file";
+import { caddyfileOf } from "../init/caddy.ts";
+import { readTls, type TlsFiles } from "../serve/tls.ts";
+import { quoted } from "../terminal/output.ts";
+import { type Step, step } from "./manager.ts";
+
+export type Values = Readonly<Record<string, unknown>>;
+
+export interface TlsChoice extends Omit<TlsFiles, "clientCa"> {
+  /** The public address, or true for that of the settings. */
+  readonly caddy?: string | true;
+}
+
+interface Folder {
+  readonly data: string;
+  /** Undefined for a witness, and for a notary that was set up by options alone. */
+  readonly file: SettingsFile | undefined;
+  /** Its settings until now. */
+  readonly values: Values;
+}
+
+export interface ChosenTls {
+  /** The settings that change; undefined removes one. */
+  readonly changes: Values;
+  /** The same as options, where there is no settings file to hold them. */
+  readonly args: readonly string[];
+  readonly address: string | undefined;
+  readonly steps: readonly Step[];
+  readonly next: readonly string[];
+}
+
+const fileSettings = ["tlsCert", "tlsKey", "tlsPfx", "tlsPasswordFile"] as const;
+const servesTls = (values: Values): boolean => (values["tlsCert"] ?? values["tlsPfx"]) !== undefined;
+
+/** Without a choice, the folder's settings stay. @throws USAGE, USAGE_FILE, MALFORMED_CERTIFICATE */
+export function chooseTls(choice: TlsChoice, { data, file, values }: Folder): ChosenTls {
+  const files = Object.fromEntries(fileSettings.map((name) => [name, choice[name] && resolve(choice[name])]));
+  const hasFiles = Object.values(files).some(Boolean);
+  if (hasFiles && choice.caddy !== undefined)
+    throw new AttestryError("USAGE", "Caddy gets its own certificate. Choose either --caddy or a certificate's files.");
+  const address = typeof choice.caddy === "string" ? choice.caddy : (values["publicUrl"] as string | undefined);
+  const wanted = hasFiles
+    ? direct(values, address)
+    : choice.caddy !== undefined
+      ? behindCaddy(values, address)
+      : undefined;
+  const differs = ([name, value]: [string, unknown]): boolean => values[name] !== value;
+  const changed = wanted === undefined ? [] : Object.entries({ ...files, ...wanted }).filter(differs);
+  const changes = Object.fromEntries(changed);
+  const after = { ...values, ...changes };
+  readTls(after);
+  const steps: Step[] = [];
+  if (file !== undefined && changed.length > 0) {
+    const lines = changed.map(([name, value]) => `${name}: ${value ?? "(removed)"}\n`);
+    const change = (): Promise<void> => file.change(...changed.map(([name, value]) => [[name], value] as const));
+    steps.push(step(`Change ${file.path}`, change, lines.join("")));
+  }
+  const caddyfile = join(data, "Caddyfile");
+  if (choice.caddy !== undefined) {
+    const text = caddyfileOf(String(address), `http://127.0.0.1:${after["port"]}`);
+    steps.push(step(`Write ${caddyfile}`, () => writeAtomically(caddyfile, text, { folderMode: 0o700 }), text));
+  }
+  const needsCaddy = choice.caddy !== undefined || (!servesTls(after) && existsSync(caddyfile));
+  const flagOf = (name: string): string => settings.get(name)?.flags.split(" ")[0] ?? name;
+  const args = changed.flatMap(([name, value]) =>
+    file !== undefined || value === undefined ? [] : [flagOf(name), String(value)],
+  );
+  return { changes, args, address, steps, next: needsCaddy ? [caddyAdvice(caddyfile)] : [] };
+}
+
+/** With its own certificate, it listens where its public address says. */
+function direct(values: Values, address: string | undefined): Values {
+  if (servesTls(values)) return {};
+  const url = URL.parse(address ?? "");
+  if (url !== null && url.protocol !== "https:")
+    throw new AttestryError("USAGE", `With a certificate, "publicUrl" must begin with https://, and it is ${address}.`);
+  return {
+    ...(values["host"] === "127.0.0.1" && url?.hostname !== "localhost" && { host: "0.0.0.0" }),
+    ...(url !== null && { port: url.port || "443" }),
+    ...(values["trustProxy"] === "127.0.0.1" && { trustProxy: undefined }),
+  };
+}
+
+function behindCaddy(values: Values, address: string | undefined): Values {
+  const url = URL.parse(address ?? "");
+  if (url?.protocol !== "https:")
+    throw new AttestryError("USAGE", "Caddy needs the public address, such as --caddy https://notary.example.gov");
+  const isNotary = "auditEvery" in values; // a witness has neither of the two settings below
+  return {
+    host: "127.0.0.1",
+    ...(values["port"] === (url.port || "443") && { port: url.port === "8080" ? "8081" : "8080" }),
+    ...(isNotary && { publicUrl: address, trustProxy: values["trustProxy"] ?? "127.0.0.1" }),
+  };
+}
+
+function caddyAdvice(caddyfile: string): string {
+  const how =
+    process.platform === "win32"
+      ? `caddy run --config ${quoted(caddyfile)} (as a service: docs/windows.md)`
+      : `add ${caddyfile} to /etc/caddy/Caddyfile, then: systemctl reload caddy`;
+  return `Put Caddy in front, with TCP ports 80 and 443 open: ${how}`;
+}

@@ -1,0 +1,61 @@
+/** What a Windows service's account may use: its data folder, and the files and folders that its settings name. */
+import { hash } from "node:crypto";
+import { existsSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { AttestryError } from "@attestry/core";
+import { makeFolder } from "@attestry/files";
+import {
+  authorities,
+  isTrusted,
+  ownSid,
+  readGrants,
+  restriction,
+  systemProgram,
+} from "@attestry/files/internal/access-list";
+import { commandStep, type Run, type Service, type Step, step } from "./manager.ts";
+
+export const isShare = (path: string): boolean => path.startsWith("\\\\");
+
+/** The identifier of a service's virtual account (MS-DTYP §2.4.2.4, NT_SERVICE; MS-LSAT §3.1.1.1.2). */
+export function serviceSid(name: string): string {
+  const digest = hash("sha1", Buffer.from(name.toUpperCase(), "utf16le"), "buffer");
+  return `S-1-5-80-${[0, 4, 8, 12, 16].map((at) => digest.readUInt32LE(at)).join("-")}`;
+}
+
+/** The data folder is left to the service, the administrators and the system. */
+export function accessSteps(run: Run, { name, data, passphraseFile, reads, writes }: Service): Step[] {
+  const sid = serviceSid(name);
+  const icacls = (...args: string[]): Step => commandStep(run, [systemProgram("icacls"), ...args, "/q"]);
+  const folders = [data, ...writes].filter((path) => !isShare(path));
+  const files = [passphraseFile ?? [], ...reads].flat().filter((path) => !isShare(path));
+  // To the service, the person who made the folder is a stranger. They keep their access as an administrator.
+  const present = [ownSid() ?? [], ...((existsSync(data) && readGrants(data)) || []).map((grant) => grant.sid)].flat();
+  const strangers = [...new Set(present)].filter((one) => !isTrusted(one, sid)).map((one) => `*${one}`);
+  const inherit = icacls(join(data, "*"), "/reset", "/t", "/l");
+  return [
+    ...folders.filter((path) => !existsSync(path)).map((path) => step(`Create ${path}`, () => makeFolder(path, 0o700))),
+    icacls(...restriction(data, true, authorities)),
+    ...(strangers.length > 0 ? [icacls(data, "/remove:g", ...strangers)] : []),
+    ...folders.map((path) => icacls(path, "/grant:r", `*${sid}:(OI)(CI)M`)),
+    step(inherit.text, () => readdirSync(data).length > 0 && inherit.run()),
+    ...files.map((path) => icacls(path, "/grant:r", `*${sid}:R`)),
+    { text: "Read the access lists back", run: async () => checkLists(sid, data, [...folders, ...files]) },
+  ];
+}
+
+/** @returns a warning if a list cannot be read @throws USAGE_FILE if one is not what was set */
+function checkLists(sid: string, data: string, paths: readonly string[]): string | undefined {
+  for (const path of paths) {
+    const sids = readGrants(path)?.map((grant) => grant.sid);
+    if (sids === undefined)
+      return `The access list of ${path} cannot be read, so it is not known who can read the keys.`;
+    const stranger = path === data ? sids.find((one) => !isTrusted(one, sid)) : undefined;
+    if (sids.includes(sid) && stranger === undefined) continue;
+    const fault = stranger === undefined ? "lacks the service" : `still has ${stranger}`;
+    throw new AttestryError(
+      "USAGE_FILE",
+      `The access list of ${path} ${fault}. Use a folder on an NTFS or ReFS disk that you own.`,
+    );
+  }
+  return undefined;
+}

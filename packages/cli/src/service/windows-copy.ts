@@ -1,0 +1,77 @@
+/**
+ * A Windows service's own copy of Node and Attestry, under Program Files. npm installs into a user's profile, which the
+ * service cannot read, which that user could change under it, and which a running service would lock against upgrades.
+ */
+import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { basename, join, relative } from "node:path";
+import { fileURLToPath } from "node:url";
+import { AttestryError } from "@attestry/core";
+import { renameFile } from "@attestry/files";
+import { findAddOn } from "@attestry/server/add-ons";
+import manifest from "../../package.json" with { type: "json" };
+import { installLibraries } from "../commands/install.ts";
+import { type Service, type Step, step } from "./manager.ts";
+import { isPacked, mainFile, nodeOptions, programRoot } from "./program.ts";
+
+/** What the service's host reads, from `service.json` in the copy. */
+export interface HostSettings {
+  readonly name: string;
+  readonly version: string;
+  readonly data: string;
+  readonly log: string;
+  /** Node's arguments. */
+  readonly args: readonly string[];
+}
+
+const host = fileURLToPath(new URL("./windows-host.ts", import.meta.url));
+
+export function copyOf(name: string): string {
+  return join(process.env["ProgramFiles"] ?? "C:\\Program Files", "Attestry", name);
+}
+
+const inCopy = (copy: string, file: string): string => join(copy, "node_modules/attestry", relative(programRoot, file));
+
+/** The service's command line, the same in every version. Without the quotes, Windows would also try C:\Program.exe. */
+export function hostCommand(name: string): string {
+  const copy = copyOf(name);
+  return [join(copy, "node.exe"), join(copy, "service.mjs"), join(copy, "service.json")].map((path) => `"${path}"`).join(" ");
+}
+
+/** Undefined if there is no such copy. */
+export function readHostSettings(name: string): HostSettings | undefined {
+  const path = join(copyOf(name), "service.json");
+  return existsSync(path) ? (JSON.parse(readFileSync(path, "utf8")) as HostSettings) : undefined;
+}
+
+/** The steps that make a new copy while the service may still run, and the one that puts it in place. */
+export function copySteps(service: Service): [prepare: Step[], replace: Step] {
+  if (!isPacked)
+    throw new AttestryError("USAGE", "A Windows service needs the installed package, not a clone (docs/windows.md).");
+  const { name, data, passphraseFile } = service;
+  const [copy, draft] = [copyOf(name), `${copyOf(name)}.new`];
+  const passphrase = passphraseFile === undefined ? [] : ["--passphrase-file", passphraseFile];
+  const args = [...nodeOptions(service), inCopy(copy, mainFile), ...service.args, ...passphrase];
+  const settings: HostSettings = { name, version: manifest.version, data, log: join(data, "service.log"), args };
+  const text = `${JSON.stringify(settings, undefined, 2)}\n`;
+  const remove = (path: string): void => rmSync(path, { recursive: true, force: true, maxRetries: 10 });
+  function make(): void {
+    remove(draft);
+    cpSync(programRoot, inCopy(draft, programRoot), { recursive: true, dereference: true });
+    const ledger = join(programRoot, "../@foundry-rs");
+    if (existsSync(ledger))
+      cpSync(ledger, join(draft, "node_modules/@foundry-rs"), { recursive: true, dereference: true });
+    cpSync(process.execPath, join(draft, "node.exe"));
+    writeFileSync(join(draft, "service.mjs"), `import "./node_modules/attestry/dist/${basename(host)}";\n`);
+    writeFileSync(join(draft, "service.json"), text);
+  }
+  const hasLibrary = findAddOn("windows", "koffi")?.startsWith(programRoot) ?? false;
+  const prepare = [
+    ...(hasLibrary ? [] : [step("attestry install windows", () => installLibraries("windows"))]),
+    step(`Copy Node and Attestry to ${draft}, with service.json`, make, text),
+  ];
+  const replace = step(`Rename that to ${copy}`, () => {
+    remove(copy);
+    return renameFile(draft, copy);
+  });
+  return [prepare, replace];
+}

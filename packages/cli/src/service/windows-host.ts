@@ -1,0 +1,98 @@
+/**
+ * The program that Windows starts as a service: `windows-host SETTINGS_FILE`. It runs the server as its child, keeps
+ * its log, and answers the service control manager (winsvc.h, through the add-on `koffi`).
+ */
+import { spawn } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { loadAddOn } from "@attestry/server/add-ons";
+import { appendToLog } from "./log.ts";
+import type { HostSettings } from "./windows-copy.ts";
+
+/** The part of `koffi` that is used here. */
+interface Koffi {
+  load(path: string): { func(definition: string): NativeFunction };
+  proto(definition: string): unknown;
+  pointer(type: unknown): unknown;
+  struct(name: string, members: Readonly<Record<string, unknown>>): unknown;
+  register(callback: (control: number) => unknown, type: unknown): unknown;
+}
+
+interface NativeFunction {
+  (...parameters: unknown[]): unknown;
+  async(...parameters: unknown[]): void;
+}
+
+const [stopped, startPending, stopPending, running] = [1, 2, 3, 4];
+const [stop, interrogate, preshutdown] = [1, 4, 15];
+const [ownProcess, acceptsStopAndPreshutdown, serviceSpecificError, notImplemented] = [0x10, 0x101, 1066, 120];
+
+const { name, data, log, args } = JSON.parse(readFileSync(process.argv[2] ?? "", "utf8")) as HostSettings;
+const say = (text: string): void => appendToLog(log, `${new Date().toISOString()} ${text}\n`);
+/** Ends without a report, which Windows takes for a crash, and answers with a restart. */
+const crash = (): void => void process.kill(process.pid);
+process.on("uncaughtException", (error) => {
+  say(`The service's host failed.\nattestry: ${error.message}`);
+  crash();
+});
+
+const koffi = loadAddOn<Koffi>("windows", "koffi");
+const mainType = koffi.pointer(koffi.proto("void __stdcall ServiceMain(uint32_t, void *)"));
+const handlerType = koffi.pointer(koffi.proto("uint32_t __stdcall HandlerEx(uint32_t, uint32_t, void *, void *)"));
+koffi.struct("TableEntry", { name: "str16", main: mainType });
+const library = koffi.load("advapi32.dll");
+const dispatch = library.func("int __stdcall StartServiceCtrlDispatcherW(TableEntry *)");
+const registerHandler = library.func("void * __stdcall RegisterServiceCtrlHandlerExW(str16, HandlerEx *, void *)");
+const setStatus = library.func("int __stdcall SetServiceStatus(void *, uint32_t *)");
+
+function serve(): void {
+  let [state, checkpoint] = [startPending, 0];
+  const handle = registerHandler(name, koffi.register(control, handlerType), null);
+  const isPending = (): boolean => state === startPending || state === stopPending;
+
+  function report(now: number, exitCode = 0): void {
+    state = now;
+    const accepts = state === running ? acceptsStopAndPreshutdown : 0;
+    const error = exitCode === 0 ? 0 : serviceSpecificError;
+    const progress = isPending() ? [++checkpoint, 30_000] : [0, 0];
+    setStatus(handle, Uint32Array.of(ownProcess, state, accepts, error, exitCode, ...progress));
+  }
+
+  function control(code: number): number {
+    if (code !== stop && code !== preshutdown) return code === interrogate ? 0 : notImplemented;
+    report(stopPending);
+    if (child.connected) child.disconnect(); // a server stops in order when its parent's channel closes
+    return 0;
+  }
+
+  report(startPending);
+  say("The service starts.");
+  const env = { ...process.env, ATTESTRY_SERVICE: "windows" };
+  const child = spawn(process.execPath, args, {
+    cwd: data,
+    env,
+    stdio: ["ignore", "pipe", "pipe", "ipc"],
+    windowsHide: true,
+  });
+  for (const stream of [child.stdout, child.stderr]) stream?.on("data", (piece: Buffer) => appendToLog(log, piece));
+  // Windows gives up on a start or a stop that shows no progress.
+  setInterval(() => isPending() && report(state), 2000);
+  child.once("message", () => state === startPending && report(running));
+  // "close" never comes after `disconnect`, so the end of the output is awaited by itself.
+  const printed = new Promise((resolve) => child.stderr?.once("close", resolve));
+  child.once("exit", async (code) => {
+    await Promise.race([printed, new Promise((resolve) => setTimeout(resolve, 2000))]); // its own children may hold the pipe
+    say(`The server ended with exit code ${code}.`);
+    if (state === running) crash();
+    else report(stopped, code ?? 1);
+  });
+}
+
+const table = [
+  { name, main: koffi.register(serve, mainType) },
+  { name: null, main: null },
+];
+// It returns once the service has reported that it has stopped.
+dispatch.async(table, (error: unknown, succeeded: number) => {
+  if (error || succeeded === 0) say("This program runs only as a Windows service: attestry service start");
+  process.exit(error || succeeded === 0 ? 1 : 0);
+});

@@ -1,0 +1,186 @@
+/**
+ * Windows services, through `sc.exe`. Each runs as its own virtual account, `NT SERVICE\NAME`, which has no password and
+ * belongs to no privileged group.
+ */
+import { existsSync, readFileSync, realpathSync, rmSync } from "node:fs";
+import { join, parse } from "node:path";
+import { AttestryError } from "@attestry/core";
+import { pause } from "@attestry/core/retry";
+import { makeFolder } from "@attestry/files";
+import { systemProgram } from "@attestry/files/internal/access-list";
+import {
+  commandStep,
+  type Manager,
+  notStarted,
+  type Run,
+  runProgram,
+  type ServiceStatus,
+  type Step,
+  step,
+} from "./manager.ts";
+import { accessSteps, isShare } from "./windows-access.ts";
+import { copyOf, copySteps, hostCommand, readHostSettings } from "./windows-copy.ts";
+
+/** By the numbers of SERVICE_STATUS, which do not depend on the system's language. */
+const states: Readonly<Record<string, ServiceStatus["state"]>> = {
+  1: "stopped",
+  2: "starting",
+  3: "stopping",
+  4: "running",
+};
+const noSuchService = 1060;
+
+export function windows(run: Run = runProgram): Manager {
+  const sc = (...args: string[]): string[] => [systemProgram("sc"), ...args];
+
+  function status(name: string): ServiceStatus {
+    const { status: code, printed } = run(sc("query", name));
+    const state = states[/: +(\d) +(?:STOPPED|START_PENDING|STOP_PENDING|RUNNING)/.exec(printed)?.[1] ?? ""];
+    if (state === undefined && (code === noSuchService || printed.includes(String(noSuchService))))
+      return { state: "missing" };
+    if (state === undefined)
+      throw new AttestryError("UNAVAILABLE_SERVER", `Windows does not tell the service's state: ${printed.trim()}`);
+    const { data, log, version } = readHostSettings(name) ?? {};
+    // 1077 means that it has not been started since the machine was.
+    const hasFailed = state === "stopped" && !/WIN32\w* *: +(0|1077)\b/.test(printed);
+    return { state: hasFailed ? "failed" : state, data, log, version };
+  }
+
+  async function settled(name: string): Promise<ServiceStatus> {
+    for (;;) {
+      const now = status(name);
+      if (now.state !== "starting" && now.state !== "stopping") return now;
+      await pause(250);
+    }
+  }
+
+  function checkOurs(name: string): void {
+    if (status(name).state === "missing" || existsSync(copyOf(name))) return;
+    throw new AttestryError(
+      "USAGE",
+      `The service ${name} was not installed by Attestry. Remove it, or choose another --name.`,
+    );
+  }
+
+  function stop(name: string): Step {
+    const order = commandStep(run, sc("stop", name));
+    return step(order.text, async () => {
+      if ((await settled(name)).state !== "running") return;
+      await order.run();
+      // The service reports STOP_PENDING before it answers the order.
+      await settled(name);
+    });
+  }
+
+  return {
+    status,
+    stop,
+
+    checkRights() {
+      // Only an elevated administrator may write there.
+      const probe = `${copyOf("probe")}.${process.pid}`;
+      try {
+        makeFolder(probe);
+        rmSync(probe, { recursive: true, maxRetries: 5 });
+      } catch (cause) {
+        throw new AttestryError(
+          "USAGE",
+          'Only an administrator can change services. Open the terminal with "Run as administrator".',
+          { cause },
+        );
+      }
+    },
+
+    install(service) {
+      const { name, role, data, passphraseFile, reads, writes, openPort, user } = service;
+      if (user !== undefined)
+        throw new AttestryError("USAGE", "On Windows the service has an account of its own. Leave out --user.");
+      for (const path of [data, passphraseFile ?? data, ...reads, ...writes]) checkNotMapped(path);
+      checkOurs(name);
+      const [account, isNew] = [`NT SERVICE\\${name}`, status(name).state === "missing"];
+      const settings = [
+        "binPath=",
+        hostCommand(name),
+        "start=",
+        "auto",
+        "obj=",
+        account,
+        "DisplayName=",
+        `Attestry ${role} (${name})`,
+      ];
+      const [prepare, replace] = copySteps(service);
+      const extra = (lack: string, ...args: string[]): Step =>
+        commandStep(run, sc(...args), `sc ${args[0]} failed: ${lack}.`);
+      const steps = [
+        ...prepare,
+        ...(isNew ? [] : [stop(name)]),
+        replace,
+        // What an administrator has changed about an existing service stays.
+        ...(isNew ? [commandStep(run, sc("create", name, ...settings))] : []),
+        commandStep(run, sc("description", name, `Data and log: ${data}`)),
+        commandStep(
+          run,
+          sc("failure", name, "reset=", "86400", "actions=", "restart/5000/restart/30000/restart/60000"),
+        ),
+        extra(
+          "Windows restarts the service after a crash, but not after a start that failed",
+          "failureflag",
+          name,
+          "1",
+        ),
+        extra("the service keeps the privileges that every service has", "privs", name, "SeChangeNotifyPrivilege"),
+        ...accessSteps(run, service),
+      ];
+      const rule = `netsh advfirewall firewall add rule name=${name} dir=in action=allow protocol=TCP localport=${openPort}`;
+      const next = [
+        ...(openPort === undefined ? [] : [`Open the port: ${rule}`]),
+        ...[...reads, ...writes]
+          .filter(isShare)
+          .map((path) => `Let this computer's domain account (${process.env["COMPUTERNAME"]}$) use ${path}.`),
+        ...(reads.length > 0
+          ? [`When you replace ${reads.join(" or ")}, copy the new file over it, so that ${account} may still read it.`]
+          : []),
+      ];
+      return { account, steps, next };
+    },
+
+    remove(name) {
+      checkOurs(name);
+      const copy = copyOf(name);
+      return [
+        commandStep(run, sc("delete", name)),
+        step(`Delete ${copy}`, () => rmSync(copy, { recursive: true, maxRetries: 10 })),
+      ];
+    },
+
+    start(name) {
+      const order = commandStep(run, sc("start", name));
+      return step(order.text, async () => {
+        const { state, log = "" } = await settled(name);
+        if (state === "running") return;
+        const read = (): string => (existsSync(log) ? readFileSync(log, "utf8") : "");
+        const before = read();
+        const { printed } = run(sc("start", name));
+        if ((await settled(name)).state === "running") return;
+        const after = read();
+        throw notStarted(
+          name,
+          (after.startsWith(before) ? after.slice(before.length) : after) || printed.replace(/\s+/g, " "),
+          log,
+        );
+      });
+    },
+  };
+}
+
+/** A drive letter for a share belongs to one user's session. */
+function checkNotMapped(path: string): void {
+  const { root } = parse(path);
+  if (isShare(path) || !existsSync(root)) return;
+  const real = realpathSync.native(root);
+  if (isShare(real))
+    throw new AttestryError(
+      "USAGE",
+      `A service does not see the drive ${root}. Write ${join(real, path.slice(root.length))} instead.`,
+    );
+}

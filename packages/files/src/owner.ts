@@ -1,0 +1,16 @@
+/** A service's folder belongs to its own user. What root's commands put into it must stay readable for that user. */
+import { existsSync, lchownSync, statSync } from "node:fs";
+import { resolve, sep } from "node:path";
+
+let kept: { readonly prefix: string; readonly uid: number; readonly gid: number } | undefined;
+
+/** From now on, if this process is root's, the files and folders that it creates in `folder` go to the folder's owner. */
+export function keepOwnerOf(folder: string): void {
+  const facts = process.getuid?.() === 0 && existsSync(folder) ? statSync(folder) : undefined;
+  kept = facts?.uid ? { prefix: resolve(folder) + sep, uid: facts.uid, gid: facts.gid } : undefined;
+}
+
+/** Called for each new file and folder. @throws the system's error */
+export function giveToOwner(path: string): void {
+  if (kept !== undefined && resolve(path).startsWith(kept.prefix)) lchownSync(path, kept.uid, kept.gid);
+}
