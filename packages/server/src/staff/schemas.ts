@@ -16,7 +16,10 @@ const days = Type.Optional(
   Type.Integer({ minimum: 1, maximum: 30, description: "How long the link works; default 7" }),
 );
 
-export const personParams: TSchema = Type.Object({ id: Type.String({ pattern: "^[0-9a-f]{16}$", description: "The id in the list of staff" }) }, strict);
+export const personParams: TSchema = Type.Object(
+  { id: Type.String({ pattern: "^[0-9a-f]{16}$", description: "The id in the list of staff" }) },
+  strict,
+);
 export const inviteBody: TSchema = Type.Object({ name: Type.String({ maxLength: 200 }), roles, days }, strict);
 export const rolesBody: TSchema = Type.Object({ roles }, strict);
 export const resetBody: TSchema = Type.Object({ days }, strict);
