@@ -6,13 +6,13 @@ import { dirname, join, sep } from "node:path";
 import { tryAttester } from "@attestry/agent";
 import { AttestryError } from "@attestry/core";
 import { Command } from "commander";
-import { program } from "../../packages/cli/src/command.ts";
 import { configure } from "../../packages/cli/src/commands/record.ts";
 import { asAttestryError } from "../../packages/cli/src/errors.ts";
 import { interrupt } from "../../packages/cli/src/interrupt.ts";
 import { enrolDevice } from "../../packages/cli/src/recording/enrol.ts";
 import { isAddress, isTopic, type RecorderSettings, readSettings } from "../../packages/cli/src/recording/settings.ts";
 import { printError } from "../../packages/cli/src/terminal/output.ts";
+import { program } from "../../packages/cli/src/terminal/program.ts";
 
 interface Options {
   readonly config: string;
