@@ -1,24 +1,27 @@
 /** Real nodes of the geth family, for tests, where a machine has them: geth itself, and networks of GoQuorum validators. */
-import { type ChildProcess, execFileSync, spawn } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
 import { createECDH } from "node:crypto";
 import { once } from "node:events";
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { createInterface } from "node:readline";
 import { concatBytes, encodeHex } from "@attestry/core";
 import { encodeExtraData } from "../../core/src/anchor/evm/extra-data.ts";
 import { encodeRlp } from "../../core/src/anchor/evm/rlp.ts";
 import { addressOf, validatorKey } from "../../core/test-kit/ledger.ts";
+import { callIpc } from "../../network/src/ethereum/ipc.ts";
 import { findPort } from "../../network/src/ports.ts";
 
 // In .nodes, where scripts/get-geth.sh puts geth, unless an environment variable names another folder.
 const nodes = join(import.meta.dirname, "../../../.nodes");
 const geth = process.env["ATTESTRY_GETH"] ?? join(nodes, "geth");
+const current = join(nodes, "current-geth/geth");
 const quorum = process.env["ATTESTRY_QUORUM"] ?? join(nodes, "quorum");
 
 /** Why tests with such a node are skipped; `false` if they can run. */
 export const noGeth: string | false = !existsSync(geth) && "there is no geth: scripts/get-geth.sh makes one";
+export const noCurrentGeth: string | false =
+  !existsSync(current) && "there is no current geth: scripts/get-geth.sh current makes one";
 export const noQuorum: string | false =
   !existsSync(quorum) && "there is no GoQuorum: set ATTESTRY_QUORUM to the geth of its version 24.4.1";
 
@@ -74,6 +77,58 @@ export async function startClique(rich: string): Promise<GethNode> {
   const network = ["--networkid", "1338", "--port", "0", "--maxpeers", "0", "--authrpc.port", "0", "--http.api", "eth"];
   const node = await run(geth, [...at, ...alone, ...network, ...mining, "--syncmode", "full"]);
   return { url: node.url, close: () => node.close().finally(() => remove(folder)) };
+}
+
+export interface DrivenGeth extends GethNode {
+  /** Makes blocks, the first with the pending transactions. With `isFinal`, the last one is finalized. */
+  mine(blocks?: number, isFinal?: boolean): Promise<void>;
+}
+
+/** A current geth with this genesis block. The test is its beacon node, by the Engine API of Shanghai. */
+export async function startCurrentGeth(genesis: object): Promise<DrivenGeth> {
+  const folder = newFolder();
+  const [file, ipc] = [join(folder, "genesis.json"), join(folder, "ipc")];
+  writeFileSync(file, JSON.stringify(genesis));
+  execFileSync(current, ["--datadir", folder, "init", file], { stdio: "ignore" });
+  const network = ["--port", "0", "--maxpeers", "0", "--authrpc.port", "0", "--http.api", "eth", "--ipcpath", ipc];
+  const node = await run(current, [
+    "--datadir",
+    folder,
+    "--syncmode",
+    "full",
+    ...alone.filter((one) => one !== "--ipcdisable"),
+    ...network,
+  ]);
+  const call = (method: string, ...parameters: unknown[]) =>
+    callIpc(ipc, method, parameters) as Promise<Record<string, never>>;
+  const zero = `0x${"00".repeat(32)}`;
+  let final = zero;
+  const choose = (headBlockHash: unknown, next: object | null = null) =>
+    call("engine_forkchoiceUpdatedV2", { headBlockHash, safeBlockHash: final, finalizedBlockHash: final }, next);
+  return {
+    url: node.url,
+    close: () => node.close().finally(() => remove(folder)),
+    async mine(blocks = 1, isFinal = false) {
+      for (let left = blocks; left > 0; left--) {
+        const { hash, timestamp } = await call("eth_getBlockByNumber", "latest", false);
+        const time = Math.max(Number(timestamp) + 1, Math.floor(Date.now() / 1000) - 3600);
+        const next = {
+          timestamp: `0x${time.toString(16)}`,
+          prevRandao: zero,
+          suggestedFeeRecipient: zero.slice(0, 42),
+          withdrawals: [],
+        };
+        const { payloadId } = await choose(hash, next);
+        // geth answers with an empty block until it has built the full one, which only its log tells.
+        if (Number((await call("txpool_status"))["pending"]) > 0) await node.said(`Updated payload.*id=${payloadId}`);
+        const { executionPayload } = await call("engine_getPayloadV2", payloadId);
+        await call("engine_newPayloadV2", executionPayload);
+        const made = (executionPayload as unknown as { blockHash: string }).blockHash;
+        if (isFinal && left === 1) final = made;
+        await choose(made);
+      }
+    },
+  };
 }
 
 export type QuorumConsensus = "qbft" | "ibft";
@@ -145,27 +200,27 @@ function extraDataOf(consensus: QuorumConsensus, validators: readonly Uint8Array
 }
 
 /** Starts a node, and resolves when it prints its address. */
-async function run(program: string, args: readonly string[], env: Record<string, string> = {}): Promise<GethNode> {
+async function run(
+  program: string,
+  args: readonly string[],
+  env: Record<string, string> = {},
+): Promise<GethNode & { said(pattern: string): Promise<string[]> }> {
   const child = spawn(program, args, { stdio: ["ignore", "ignore", "pipe"], env: { ...process.env, ...env } });
-  const said: string[] = [];
-  const close = async (): Promise<void> => {
-    if (child.exitCode !== null || child.signalCode !== null) return;
-    child.kill("SIGKILL");
-    await once(child, "exit");
-  };
-  for await (const line of linesOf(child)) {
-    said.push(line);
-    const endpoint = /HTTP server started\s.*endpoint=(?:http:\/\/)?([0-9.:]+)/.exec(line)?.[1];
-    if (endpoint === undefined) continue;
-    child.stderr?.resume();
-    return { url: `http://${endpoint}`, close };
+  const ended = once(child, "close");
+  let log = "";
+  child.stderr.on("data", (part) => {
+    log += part;
+  });
+  async function said(pattern: string): Promise<string[]> {
+    for (;;) {
+      const found = new RegExp(pattern).exec(log);
+      if (found !== null) return found;
+      if (child.stderr.readableEnded) throw new Error(`${program} has ended: ${log.slice(-1000)}`);
+      await Promise.race([once(child.stderr, "data"), ended]);
+    }
   }
-  throw new Error(`${program} does not start: ${said.slice(-5).join("\n")}`);
-}
-
-async function* linesOf(child: ChildProcess): AsyncGenerator<string> {
-  if (child.stderr === null) return;
-  yield* createInterface({ input: child.stderr });
+  const [, endpoint] = await said(String.raw`HTTP server started\s.*endpoint=(?:http://)?([0-9.:]+) (?!auth=true)`);
+  return { url: `http://${endpoint}`, said, close: async () => void (child.kill("SIGKILL") && (await ended)) };
 }
 
 /** The uncompressed public key without its first byte. */

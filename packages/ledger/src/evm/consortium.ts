@@ -213,7 +213,7 @@ function parseAction(data: Hex): ConsortiumAction | undefined {
 
 async function readEvents<N extends ContractEventName<typeof abi>>({ rpc, contract }: ContractAt, eventName: N) {
   const topics = encodeEventTopics({ abi, eventName } as Parameters<typeof encodeEventTopics>[0]);
-  const pages = await Array.fromAsync(readEventPages(rpc, { address: contract, topics }));
+  const pages = await Array.fromAsync(readEventPages(rpc, { address: contract, topics, anchors: contract }));
   const logs = pages.reverse().flat() as Parameters<typeof parseEventLogs>[0]["logs"];
   return parseEventLogs({ abi, eventName, logs });
 }

@@ -1,9 +1,13 @@
 /** Reads a contract's events in pages, since nodes limit the range of `eth_getLogs`: Besu to 5,000 blocks by default. */
-import { parseQuantity, type Rpc, toQuantity } from "./rpc.ts";
+import { keccak256, pad, stringToHex } from "viem";
+import type { Hex } from "./contract.ts";
+import { asRecord, parseQuantity, type Rpc, toQuantity } from "./rpc.ts";
 
 export interface EventFilter {
   readonly address: string;
   readonly topics: readonly unknown[];
+  /** The anchors' contract. None of our contracts is older, so the search ends at its deployment. */
+  readonly anchors: string;
 }
 
 /**
@@ -13,30 +17,47 @@ export interface EventFilter {
 const widest = 100_000;
 const usualLimit = 5000;
 const narrowest = 50;
+/** The error for a range that begins in history which the node has deleted (EIP-4444). */
+const pruned = 4444;
+const roleGranted = keccak256(stringToHex("RoleGranted(bytes32,address,address)"));
 
 /**
- * The events of the whole chain, the newest page first; within a page, the oldest event first.
+ * All events, the newest page first; within a page, the oldest event first.
  * @param firstRange blocks in the first page. Each further one has twice as many, until the node refuses.
  * @throws UNAVAILABLE_LEDGER
  */
 export async function* readEventPages(
   rpc: Rpc,
-  filter: EventFilter,
+  { anchors, ...filter }: EventFilter,
   firstRange: number = widest,
 ): AsyncGenerator<readonly unknown[]> {
   let last = Number(parseQuantity(await rpc.call("eth_blockNumber", []), "the newest block's number"));
   let [range, limit] = [firstRange, widest];
   while (last >= 0) {
     range = Math.min(range, limit, last + 1);
-    const request = [{ ...filter, fromBlock: toQuantity(last - range + 1), toBlock: toQuantity(last) }];
+    const blocks = { fromBlock: toQuantity(last - range + 1), toBlock: toQuantity(last) };
+    const request = [{ ...filter, ...blocks }];
+    let answer = await rpc.ask("eth_getLogs", request);
     // Each kind of node has its own error for a range that is too wide, so the range is narrowed after any error.
-    const answer =
-      range > narrowest ? await rpc.ask("eth_getLogs", request) : { result: await rpc.call("eth_getLogs", request) };
+    if ("error" in answer && range <= (answer.error.code === pruned ? 1 : narrowest))
+      answer = { result: await rpc.call("eth_getLogs", request) };
     if ("error" in answer) {
       limit = range > usualLimit ? usualLimit : Math.ceil(range / 2);
       continue;
     }
     yield Array.isArray(answer.result) ? answer.result : [];
     [last, range] = [last - range, 2 * range];
+    if (last >= 0 && (await isDeployedIn(rpc, anchors, blocks))) return;
   }
+}
+
+/** After its constructor, the contract alone grants roles. One that is in the chain's first block has no such event. */
+async function isDeployedIn(rpc: Rpc, anchors: string, blocks: object): Promise<boolean> {
+  const events = await rpc.call("eth_getLogs", [{ address: anchors, topics: [roleGranted], ...blocks }]);
+  const senders = (Array.isArray(events) ? events : []).map(
+    (event) => asRecord(asRecord(event, "an event")["topics"], "its topics")[3],
+  );
+  return senders.some(
+    (sender) => typeof sender === "string" && sender.toLowerCase() !== pad(anchors.toLowerCase() as Hex),
+  );
 }

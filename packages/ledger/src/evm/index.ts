@@ -21,6 +21,7 @@ export { type Address, type ContractAt, type Hex, keyCoordinates } from "./contr
 export { type Deployment, type DeployOptions, deployContract } from "./deploy.ts";
 export { createEvmLedger, type EvmLedgerOptions } from "./evm-ledger.ts";
 export type { Finality } from "./finality.ts";
+export { contractInFirstBlock } from "./first-block.ts";
 export type { Role } from "./refusal.ts";
 export { deployRegister, type EvmRegisterOptions, openRegisterLedger } from "./register/evm-register.ts";
 export { createTrialCall } from "./trial-call.ts";

@@ -25,10 +25,12 @@ export interface Rpc {
 /**
  * @param url http or https; user name and password in it are sent as Basic authentication
  * @param timeout the time limit of a request, in milliseconds
+ * @param token sent as a bearer token, unless the address has a user name
  * @throws USAGE if the address is not http or https
  */
-export function openRpc(url: string, timeout = 10_000): Rpc {
+export function openRpc(url: string, timeout = 10_000, token?: string): Rpc {
   const { address, node, headers } = parseUrl(url);
+  if (token !== undefined) headers["authorization"] ??= `Bearer ${token}`;
   const ask = async (method: string, params: readonly unknown[]): Promise<RpcAnswer> => {
     const body = JSON.stringify({ jsonrpc: "2.0", id: 1, method, params });
     try {

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError, decodeHex, type Signer } from "@attestry/core";
 import type { LedgerReason, LedgerRecord, Rules } from "@attestry/core/register";
-import { decodeErrorResult, encodeDeployData, encodeEventTopics, encodeFunctionData, hexToString } from "viem";
+import { decodeErrorResult, encodeDeployData, encodeFunctionData, hexToString } from "viem";
 import artifact from "../../../contracts/AttestryRegister.json" with { type: "json" };
 import { admissionSeconds, type RegisterLedger, type SentStep } from "../../register-ledger.ts";
 import type { EvmAccount } from "../account.ts";
@@ -20,7 +20,7 @@ import { canCheck, encodeAdoption, encodeTake } from "./encode.ts";
 import { createHeadReader } from "./heads.ts";
 import { createSender } from "./send-together.ts";
 import { hashOfRules, type RuleTable, ruleTable } from "./table.ts";
-import { readBack } from "./taken-steps.ts";
+import { readBack, takenEvents } from "./taken-steps.ts";
 
 export interface EvmRegisterOptions {
   /** The node's JSON-RPC address. */
@@ -183,9 +183,8 @@ export async function openRegisterLedger(
     read: heads.read,
     readBack: (rules) => readBack(rpc, address, rules),
     async blockOf(record, version) {
-      const topics = encodeEventTopics({ abi, eventName: "Taken", args: { name: `0x${record}` } });
       const number = version.toString(16).padStart(64, "0");
-      for await (const page of readEventPages(rpc, { address: to, topics })) {
+      for await (const page of readEventPages(rpc, await takenEvents(rpc, to, `0x${record}`))) {
         const events = page.map((event) => asRecord(event, "the event"));
         const event = events.find(({ data }) => String(data).slice(2, 66) === number);
         if (event !== undefined) return Number(event["blockNumber"]);

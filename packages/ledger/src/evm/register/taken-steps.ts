@@ -8,12 +8,13 @@ import {
   type DecodeFunctionDataReturnType,
   decodeFunctionData,
   encodeEventTopics,
+  encodeFunctionData,
   hexToBytes,
   numberToBytes,
 } from "viem";
 import type { TakenStep } from "../../register-ledger.ts";
 import { type Hex, toHex } from "../contract.ts";
-import { readEventPages } from "../events.ts";
+import { type EventFilter, readEventPages } from "../events.ts";
 import { asRecord, parseQuantity, type Rpc } from "../rpc.ts";
 import { abi } from "./abi.ts";
 import { clientDataStart } from "./encode.ts";
@@ -30,9 +31,20 @@ interface TakenEvent {
 /** Blocks in the first request for events; each further one covers twice as many. */
 const firstRange = 64;
 
+/** The events of a register's steps: of all, or of one record's. */
+export async function takenEvents(rpc: Rpc, contract: string, name?: Hex): Promise<EventFilter> {
+  const data = encodeFunctionData({ abi, functionName: "consortium" });
+  const anchors = `0x${String(await rpc.call("eth_call", [{ to: contract, data }, "latest"])).slice(-40)}`;
+  return {
+    address: contract,
+    anchors,
+    topics: encodeEventTopics({ abi, eventName: "Taken", ...(name && { args: { name } }) }),
+  };
+}
+
 /** Yields the steps that the contract accepted, block by block from the newest; within a block, in their order. */
 export async function* readBack(rpc: Rpc, address: LedgerAddress, rules: Rules): AsyncGenerator<TakenStep[]> {
-  const filter = { address: `0x${address.contract}`, topics: encodeEventTopics({ abi, eventName: "Taken" }) };
+  const filter = await takenEvents(rpc, `0x${address.contract}`);
   for await (const page of readEventPages(rpc, filter, firstRange)) {
     const events = parseEvents(page);
     for (const inBlock of [...Map.groupBy(events, ({ block }) => block).values()].reverse()) {
