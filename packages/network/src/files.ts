@@ -7,7 +7,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { basename, dirname, join, relative, sep } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { writeWhole } from "./folder.ts";
-import { type FileOptions, type Target, targetNames } from "./kind.ts";
+import { type FileOptions, type MadeFiles, type Target, targetNames } from "./kind.ts";
 import { kindFor } from "./kinds.ts";
 import { openFolder } from "./network.ts";
 
@@ -67,7 +67,7 @@ export async function writeFiles(
     throw new AttestryError("USAGE", `A network of kind ${kind} has no files for ${target}. ${instead}`);
   }
   const { files, keys, note } = await make(network, options);
-  checkNotInUse(out, Object.keys(files));
+  await checkNotInUse(out, files);
   const all = Object.entries(files).map(([name, content]) => ({ name, content, mode: 0o644 }));
   const secrets: { node: string; key: string }[] = [];
   for (const { node, from, path: name } of keys) {
@@ -102,11 +102,20 @@ const networksAmong = (names: readonly string[]): string[] =>
  * The files generated from a trial include a network folder for each member. Once that network has started, its plan
  * and keys are newer than the trial's and must not be overwritten.
  */
-function checkNotInUse(out: string, names: readonly string[]): void {
-  const used = networksAmong(names).find((folder) => existsSync(join(out, folder, "contract.json")));
-  if (used === undefined) return;
-  const message = `The network in ${join(out, used)} has started, and the trial would overwrite its plan and keys. Run attestry network files on that folder.`;
-  throw new AttestryError("USAGE", message);
+async function checkNotInUse(out: string, files: MadeFiles["files"]): Promise<void> {
+  for (const folder of networksAmong(Object.keys(files))) {
+    const [name, cure] = [
+      `${folder}/genesis.json`,
+      "Run attestry network files on that folder, or name another --out.",
+    ];
+    const isOther = existsSync(join(out, name)) && (await readFile(join(out, name), "utf8")) !== files[name];
+    if (!isOther && !existsSync(join(out, folder, "contract.json"))) continue;
+    const what = isOther ? "has another first block" : "has started";
+    throw new AttestryError(
+      "USAGE",
+      `The network in ${join(out, folder)} ${what}, and the trial would overwrite its plan and keys. ${cure}`,
+    );
+  }
 }
 
 /**

@@ -1,4 +1,6 @@
 /** `@attestry/network`: ledger networks of several organizations, from a plan to running nodes. */
+export { notaryOnAzure } from "./deploy/azure/alone.ts";
+export { portalLink } from "./deploy/azure/portal-link.ts";
 export { type WrittenFiles, writeFiles } from "./files.ts";
 export { checkEmpty } from "./folder.ts";
 export { installProgram, type ProgramName } from "./install/install.ts";

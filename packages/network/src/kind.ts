@@ -147,7 +147,7 @@ export interface StartedNetwork {
   readonly nodes: readonly { readonly name: string; readonly url: string }[];
   /** What must still happen before the network accepts this member's anchors. */
   readonly next?: string | undefined;
-  /** A warning about how this start has affected the existing blocks. */
+  /** A warning about the nodes' program, or about how this start has affected the existing blocks. */
   readonly warning?: string | undefined;
 }
 
@@ -233,6 +233,8 @@ export type Target = (typeof targetNames)[number];
 export interface FileOptions {
   /** Also deploys notary, portal, database and storage beside the nodes. */
   readonly withNotary?: boolean;
+  /** For Azure: the folder in which its portal can read one member's template and form. */
+  readonly filesUrl?: string | undefined;
 }
 
 export type Content = string | Uint8Array;

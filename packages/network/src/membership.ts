@@ -60,6 +60,8 @@ export interface JoinOptions {
    * machines.
    */
   readonly hosts?: readonly string[] | undefined;
+  /** The addresses that its nodes' connections come from. */
+  readonly outbound?: readonly string[] | undefined;
   /** Where the request is written. */
   readonly request: string;
 }

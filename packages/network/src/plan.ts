@@ -1,4 +1,5 @@
 /** The plan of a network: `network.yaml`, which people read and edit. Everything else follows from it. */
+import { isIPv4 } from "node:net";
 import { AttestryError } from "@attestry/core";
 import { stringify } from "yaml";
 
@@ -56,6 +57,7 @@ export function makeMember(options: {
   readonly region?: string | undefined;
   /** The nodes' hosts, one for each node. */
   readonly hosts?: readonly string[] | undefined;
+  readonly outbound?: readonly string[] | undefined;
 }): Member {
   const { hosts, nodes } = options;
   const name = checkName(options.member, "member");
@@ -65,9 +67,22 @@ export function makeMember(options: {
   }
   const nodeAt = (at: number): PlannedNode => {
     const host = hosts?.[at];
-    return { name: `${name}-${at + 1}`, region, ...(host !== undefined && { host: checkHost(host) }) };
+    return {
+      name: `${name}-${at + 1}`,
+      region,
+      ...(host !== undefined && { host: checkHost(host) }),
+      ...outboundOf(options.outbound),
+    };
   };
   return { name, nodes: Array.from({ length: nodes }, (_, at) => nodeAt(at)) };
+}
+
+/** @throws USAGE */
+export function outboundOf(typed: readonly string[] | undefined): Pick<PlannedNode, "outbound"> {
+  const outbound = typed?.map((address) => address.trim());
+  if (outbound === undefined || (outbound.length <= 16 && outbound.every((one) => isIPv4(one))))
+    return outbound ? { outbound } : {};
+  throw new AttestryError("USAGE", "--outbound takes up to 16 IPv4 addresses, such as 203.0.113.7.");
 }
 
 /** @throws USAGE */

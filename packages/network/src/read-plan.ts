@@ -24,6 +24,7 @@ import {
   type NetworkKindName,
   networkKinds,
   nodesOf,
+  outboundOf,
   type Plan,
   regionsOf,
   type Settings,
@@ -38,6 +39,8 @@ export interface PlanOptions {
   readonly regions?: readonly string[] | undefined;
   /** Each node's host is its name in this domain. */
   readonly domain?: string | undefined;
+  /** The addresses that all nodes' connections come from. */
+  readonly outbound?: readonly string[] | undefined;
   /** Who may join: "anyone", "nobody", or names separated by commas. */
   readonly mayJoin?: string | undefined;
   /** Overrides of the kind's defaults. */
@@ -58,6 +61,7 @@ export function makePlan(options: PlanOptions): Plan {
       name: `${name}-${at + 1}`,
       region: regions[placed++ % regions.length] ?? thisMachine,
       ...(domain !== undefined && { host: checkHost(`${name}-${at + 1}.${checkHost(domain)}`) }),
+      ...outboundOf(options.outbound),
     })),
   }));
   const kind = parseKind(options.kind);

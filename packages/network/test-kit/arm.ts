@@ -83,7 +83,10 @@ export function openSchemas(): ArmSchemas {
       load(path);
       return errorsOf(path, form);
     },
-    checkResource: (resource: Resource): string[] => {
+    checkResource: function check(resource: Resource): string[] {
+      // The set lacks these schemas. `npm run test:real -- azure` checks them with the types of Microsoft's Bicep.
+      if (/^Microsoft\.(Insights|Resources)\//.test(resource.type))
+        return ((resource as Schema).properties.template?.resources ?? []).flatMap(check);
       const [provider = ""] = resource.type.split("/");
       const files = existsSync(join(schemas, resource.apiVersion))
         ? readdirSync(join(schemas, resource.apiVersion))

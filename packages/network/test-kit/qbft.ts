@@ -3,11 +3,14 @@
  * Contracts run on anvil; blocks, validators and votes are added here, by QBFT's rules. The nodes have Besu's default
  * limits, as another member's real node may.
  */
+import { verify } from "node:crypto";
 import { createServer, type IncomingMessage, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { type Anvil, startAnvil } from "@attestry/ledger";
 import { openRpc } from "@attestry/ledger/rpc";
 import { type Hex, keccak256, toRlp } from "viem";
+import type { EvmNetwork } from "../src/evm/cards.ts";
+import { openMethods } from "../src/quorum/operator.ts";
 import { defaultLimits } from "./besu.ts";
 
 export type Program = "besu" | "goquorum";
@@ -34,16 +37,30 @@ export interface QbftChain {
   close(): Promise<void>;
 }
 
+interface Account {
+  readonly code: string;
+  readonly storage: Readonly<Record<string, string>>;
+}
+
 interface Vote {
   readonly voter: string;
   readonly subject: string;
   readonly join: boolean;
 }
 
-export async function startQbft(program: Program, first: readonly string[]): Promise<QbftChain> {
+/** @param operators the keys whose tokens Besu's nodes accept now: PEM */
+export async function startQbft(
+  program: Program,
+  { cards, genesis }: EvmNetwork,
+  operators: () => Promise<string[]>,
+): Promise<QbftChain> {
   const anvil: Anvil = await startAnvil();
   const rpc = openRpc(anvil.url);
-  let validators = first.map((address) => address.toLowerCase());
+  for (const [address, { code, storage }] of Object.entries((genesis as { alloc: Record<string, Account> }).alloc)) {
+    await rpc.call("anvil_setCode", [address, code]);
+    for (const entry of Object.entries(storage)) await rpc.call("anvil_setStorageAt", [address, ...entry]);
+  }
+  let validators = cards.flatMap(({ nodes }) => nodes.map(({ validator }) => validator.toLowerCase()));
   let open: Vote[] = [];
   const waiting: Vote[] = [];
   const blocks = new Map<number, { validators: readonly string[]; vote: Vote }>();
@@ -139,7 +156,15 @@ export async function startQbft(program: Program, first: readonly string[]): Pro
   for (const validator of validators) {
     const server = createServer(async (request, response) => {
       const { method, params } = JSON.parse(await textOf(request)) as { method: string; params: unknown[] };
-      response.end(JSON.stringify({ jsonrpc: "2.0", id: 1, ...(await answer(validator, method, params)) }));
+      const mayCall =
+        program !== "besu" ||
+        openMethods.includes(method) ||
+        method.startsWith("anvil_") ||
+        isOperator(request, await operators());
+      const answered = mayCall
+        ? await answer(validator, method, params)
+        : { error: { code: -40100, message: "Unauthorized" } };
+      response.end(JSON.stringify({ jsonrpc: "2.0", id: 1, ...answered }));
     });
     server.maxConnections = defaultLimits.connections;
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
@@ -166,6 +191,21 @@ export async function startQbft(program: Program, first: readonly string[]): Pro
       await anvil.close();
     },
   };
+}
+
+/** As Besu's DefaultAuthenticationService. */
+function isOperator({ headers }: IncomingMessage, keys: readonly string[]): boolean {
+  const [head, body, signature] = headers.authorization?.replace(/^Bearer /, "").split(".") ?? [];
+  if (body === undefined || signature === undefined) return false;
+  const { permissions, exp } = JSON.parse(Buffer.from(body, "base64url").toString());
+  const isBy = (key: string): boolean =>
+    verify(
+      "sha256",
+      Buffer.from(`${head}.${body}`),
+      { key, dsaEncoding: "ieee-p1363" },
+      Buffer.from(signature, "base64url"),
+    );
+  return keys.some(isBy) && exp > Date.now() / 1000 && permissions.includes("*:*");
 }
 
 async function textOf(request: IncomingMessage): Promise<string> {

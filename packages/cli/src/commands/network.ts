@@ -14,6 +14,7 @@ interface FilesOptions {
   readonly for: string;
   readonly out: string;
   readonly withNotary?: boolean;
+  readonly filesUrl?: string;
   readonly dryRun?: boolean;
 }
 
@@ -44,6 +45,10 @@ export function configure(command: Command): void {
   const files = onFolder(command, "files", "Writes the deployment files for real machines.")
     .requiredOption("--for <target>", "azure, compose, kubernetes or systemd")
     .option("--with-notary", "for azure: notary, portal, database, storage and sign-in beside the nodes")
+    .option(
+      "--files-url <url>",
+      "for azure: where you will put your member's folder, so that the portal shows its form",
+    )
     .requiredOption("--out <folder>", "output folder; after a change to the plan, only changed files are written")
     .option("--dry-run", "show what would change, without writing");
   action<FilesOptions>(files, (context, options, dir) => writeFiles(context, options, dir as string));
@@ -130,6 +135,7 @@ async function writeFiles({ output }: Context, options: FilesOptions, dir: strin
   await warnOfPlan(output, dir);
   const made = await (await load()).writeFiles(resolve(dir), options.for, resolve(options.out), {
     withNotary,
+    filesUrl: options.filesUrl,
     dryRun,
     announce({ added, changed, left, keep }) {
       say("new", added);

@@ -16,6 +16,7 @@ interface JoinOptions extends FileOptions {
   readonly nodes?: string;
   readonly region?: string;
   readonly host?: string;
+  readonly outbound?: string;
 }
 
 export function addMembership(command: Command): void {
@@ -37,6 +38,7 @@ export function addMembership(command: Command): void {
     .option("--nodes <n>", "number of your nodes", "1")
     .option("--region <name>", "the nodes' region (default: on this machine)")
     .option("--host <names>", "the nodes' host names, comma-separated; not for trials on one machine")
+    .option("--outbound <addresses>", "in a cluster or behind NAT: the IPv4 addresses that their connections come from")
     .option("--out <file>", "where to write the request (default: request.json in the new folder)")
     .option("--json", "print one JSON object");
   action<JoinOptions>(join, (context, options, file, dir) =>
@@ -95,6 +97,7 @@ async function joinNetwork(
     nodes: wholeNumber(options.nodes ?? "1", "--nodes", 1, 50),
     region: options.region,
     hosts: options.host?.split(",").map((name) => name.trim()),
+    outbound: options.outbound?.split(","),
     request,
   });
   output.value({ folder: resolve(dir), request, fingerprint });

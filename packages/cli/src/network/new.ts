@@ -11,7 +11,7 @@ import { canAsk, withQuestions } from "../terminal/questions.ts";
 import { load } from "./shared.ts";
 
 type Options = Readonly<
-  Partial<Record<"kind" | "consensus" | "members" | "nodes" | "regions" | "mayJoin" | "domain", string>>
+  Partial<Record<"kind" | "consensus" | "members" | "nodes" | "regions" | "mayJoin" | "domain" | "outbound", string>>
 >;
 
 export function addNew(network: Command): void {
@@ -31,6 +31,10 @@ export function addNew(network: Command): void {
     .option("--nodes <n>", "nodes per member (default: 1)")
     .option("--regions <names>", "comma-separated regions; nodes are spread evenly (default: on this machine)")
     .option("--domain <name>", "for real machines: each node is reached at NODE.DOMAIN")
+    .option(
+      "--outbound <addresses>",
+      "in a cluster or behind NAT: the IPv4 addresses that the nodes' connections come from",
+    )
     .option("--may-join <names>", "who may be voted in later: anyone (default), nobody, or comma-separated names")
     .option("--json", "print one JSON object")
     .addHelpText(
@@ -57,6 +61,7 @@ function planOptions({
   regions,
   mayJoin,
   domain,
+  outbound,
 }: Options): PlanOptions {
   return {
     kind,
@@ -65,6 +70,7 @@ function planOptions({
     regions: regions === undefined ? undefined : namesIn(regions),
     mayJoin,
     domain,
+    outbound: outbound?.split(","),
     settings: consensus === undefined ? undefined : { consensus },
   };
 }

@@ -16,7 +16,7 @@ import { parseVaultConfig } from "../../../server/src/vault/config.ts";
 import { startNotary, temporaryHome } from "../../test-kit/program.ts";
 
 /** The settings as the template fills them in, except for the sign-in address: `own` is the test's server. */
-const valuesWith = (own: string): Readonly<Record<keyof typeof marks, string>> => ({
+const valuesWith = (own: string, backups: string): Readonly<Record<keyof typeof marks, string>> => ({
   image: "agency.azurecr.us/attestry:0.1.0",
   registry: "agency.azurecr.us",
   manager: "https://management.usgovcloudapi.net/",
@@ -24,6 +24,7 @@ const valuesWith = (own: string): Readonly<Record<keyof typeof marks, string>> =
   vault: "https://agency.vault.usgovcloudapi.net/",
   identity: "2f1c0d6e-0000-4000-8000-000000000001",
   blobs: "https://agency.blob.core.usgovcloudapi.net/",
+  backups,
   publicUrl: "https://notary.county.example.gov",
   login: `${own}/`,
   tenant: "2f1c0d6e-0000-4000-8000-000000000002",
@@ -40,17 +41,20 @@ test("a notary starts with the template's settings", { timeout: 120_000 }, async
     server.close();
   });
   const own = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  const values = valuesWith(own);
+  const values = valuesWith(own, join(home, "backups"));
   const fill = (text: string): string =>
     Object.entries(marks).reduce((all, [name, mark]) => all.replaceAll(mark, values[name as keyof typeof marks]), text);
   const made = join(home, "made");
   await createNetwork(made, makePlan({ kind: "quorum", members: ["county", "court"] }));
   const near = { name: "county-1", member: "county", region: "usgovvirginia", host: "node.invalid" };
-  const settings = notarySettings(describeBesu(await openCards(await openFolder(made))).notaryOf("county", [near]));
+  const settings = notarySettings({
+    region: near.region,
+    ledger: describeBesu(await openCards(await openFolder(made))).notaryOf("county", [near]),
+  });
 
   const data = join(home, "notary");
-  const { "vault.json": vault = "", ...others } = settings.files;
-  for (const [name, text] of Object.entries(others)) {
+  const { "vault.json": vault = "", ...others } = { ...settings.files, ...settings.optional };
+  for (const [name, text] of Object.entries(others).filter(([name]) => name !== "notices.json")) {
     mkdirSync(dirname(join(data, name)), { recursive: true, mode: 0o700 });
     writeFileSync(join(data, name), fill(text).replace("http://node.invalid:8545", own), { mode: 0o600 });
   }

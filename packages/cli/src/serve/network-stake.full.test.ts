@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { createNetwork, makePlan, openFolder, writeFiles, writeInvitation } from "@attestry/network";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
-import { noGeth } from "../../../ledger/test-kit/geth.ts";
+import { noCurrentGeth } from "../../../ledger/test-kit/geth.ts";
 import { findLodestar } from "../../../network/src/ethereum/stake/lodestar.ts";
 import { readBlock } from "../../../network/src/ethereum/stake/start.ts";
 import { listeningAt } from "../../../network/test-kit/sockets.ts";
@@ -33,7 +33,7 @@ test("proof of stake is offered only for ethereum and cannot be changed later, a
 });
 
 test("an anchor is final when the beacon chain has finalized it, and stays when all nodes restart", {
-  skip: noGeth || noLodestar,
+  skip: noCurrentGeth || noLodestar,
   timeout: 1_200_000,
 }, async (t) => {
   const cleanups: (() => void | Promise<void>)[] = [];

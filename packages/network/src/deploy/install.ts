@@ -4,10 +4,10 @@
  */
 import { basename } from "node:path";
 import type { Distribution, Program } from "./deployment.ts";
-import { type Alias, portTest, printHosts, shellWord } from "./machines.ts";
+import { portTest, shellWord } from "./machines.ts";
 import { shellScript } from "./shell.ts";
 
-export function installScript(programs: readonly Program[], aliases: readonly Alias[]): string {
+export function installScript(programs: readonly Program[]): string {
   const named = programs.flatMap(({ installed }) => installed.distribution ?? []);
   const distributions = [...new Map(named.map((one) => [one.url, one])).values()];
   return shellScript("install.sh", {
@@ -25,7 +25,6 @@ export function installScript(programs: readonly Program[], aliases: readonly Al
     DOWNLOAD: distributions.map(download).join(""),
     UNPACK: distributions.map(unpack).join("\n"),
     HAND_OVER: programs.map(({ installed: { user, config } }) => `hand_over ${user} ${config}`).join("\n"),
-    WRITE_HOSTS: aliases.length === 0 ? "" : shellScript("install-hosts.sh", { PRINT_HOSTS: printHosts(aliases) }),
   });
 }
 

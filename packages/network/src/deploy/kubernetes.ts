@@ -16,6 +16,7 @@ import {
   inFolder,
   type Machine,
   openPorts,
+  podSecurity,
   programsAt,
   publicFiles,
   yaml,
@@ -46,6 +47,7 @@ export function kubernetesFiles(deployment: Deployment): MadeFiles {
         deployment,
         machines.filter((one) => !isTrial && !placed.includes(one)),
       ).flatMap(nameFor),
+      ...budgetsOf(member, own),
       ...snapshotObjects(member, own, machines, deployment.registries?.get(member)),
     ];
     const keys = programs.flatMap((one) => one.keys.map(({ name, from }) => ({ node: name, from, path: undefined })));
@@ -61,7 +63,33 @@ export function kubernetesFiles(deployment: Deployment): MadeFiles {
       deployment.extras?.("kubernetes", own),
     );
   });
-  return inFolder("", ...folders);
+  const silent = machines.filter(
+    ({ outbound, programs }) =>
+      !isTrial && outbound === undefined && programs.flatMap(openPorts).some((port) => port.checksSource),
+  );
+  const note = `These nodes have no "outbound" in network.yaml: ${silent.map(({ name }) => name).join(", ")}. A pod's connections seldom come from its host's address, and then the others refuse them, and no block is made. Add the addresses that they come from, in every member's plan.`;
+  return {
+    ...inFolder("", ...folders),
+    ...(silent.length > 0 && new Set(machines.map(clusterOf)).size > 1 && { note }),
+  };
+}
+
+/** A drain takes one of a member's pods of each kind at a time. */
+function budgetsOf(member: string, own: readonly Machine[]): object[] {
+  const products = new Set(own.flatMap(({ programs }) => programs.map(({ product }) => product)));
+  return [...products].map((product) => ({
+    apiVersion: "policy/v1",
+    kind: "PodDisruptionBudget",
+    metadata: { name: `${member}-${product}` },
+    spec: {
+      maxUnavailable: 1,
+      unhealthyPodEvictionPolicy: "AlwaysAllow",
+      selector: {
+        matchLabels: { "app.kubernetes.io/name": product },
+        matchExpressions: [{ key: nodeLabel, operator: "In", values: own.map(({ name }) => name) }],
+      },
+    },
+  }));
 }
 
 const service = (name: string, spec: object): object => ({
@@ -162,7 +190,7 @@ const clients = [{ podSelector: {} }, { namespaceSelector: { matchLabels: { "led
 
 function statefulSet(program: Program, configuration: Configuration, labels: object, node: string): object {
   const { name, keys, needs } = program;
-  const { user } = program.container;
+  const { user = 1000 } = program.container; // Pod Security "restricted" admits no root
   const sources = [
     { configMap: { name, items: Object.keys(configuration.files).map((path) => ({ key: keyOf(path), path })) } },
     ...keys.map((key) => ({ secret: { name: `${key.name}-key`, items: [{ key: "node.key", path: key.path }] } })),
@@ -183,9 +211,7 @@ function statefulSet(program: Program, configuration: Configuration, labels: obj
       metadata: { labels: { ...labels, [nodeLabel]: node } },
       spec: {
         affinity: { podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: apart } },
-        ...(user !== undefined && {
-          securityContext: { runAsUser: user, runAsGroup: user, runAsNonRoot: true, fsGroup: user },
-        }),
+        securityContext: podSecurity(user),
         automountServiceAccountToken: false,
         terminationGracePeriodSeconds: 60,
         containers: [containerOf(program, configuration)],

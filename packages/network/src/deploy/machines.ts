@@ -95,6 +95,17 @@ export function inFolder(folder: string, ...parts: readonly (MadeFiles | undefin
   return { files: Object.fromEntries(files), keys: [...once.values()] };
 }
 
+/** What a namespace with Pod Security "restricted" demands of a pod. */
+export function podSecurity(user: number): object {
+  return {
+    runAsUser: user,
+    runAsGroup: user,
+    runAsNonRoot: true,
+    fsGroup: user,
+    seccompProfile: { type: "RuntimeDefault" },
+  };
+}
+
 export const yaml = (value: unknown): string => stringify(value, { lineWidth: 0, aliasDuplicateObjects: false });
 
 export const json = (value: unknown): string => `${JSON.stringify(value, undefined, 2)}\n`;

@@ -16,15 +16,18 @@ export function scrapedOf({ programs }: Machine, addressOf: (program: string, po
   );
 }
 
+/** @param alertmanager the host and port to which alerts are sent */
 export function monitoringFiles(
   { height, knownHeight, alerts = [] }: Metrics,
   nodes: readonly Scraped[],
   backups: WatchedBackups,
+  alertmanager?: string,
 ): MadeFiles {
   const scrape = nodes.map(({ node, address }) => ({ targets: [address], labels: { node } }));
   const config = {
     global: { scrape_interval: "15s" },
     rule_files: ["rules.yml"],
+    ...(alertmanager && { alerting: { alertmanagers: [{ static_configs: [{ targets: [alertmanager] }] }] } }),
     scrape_configs: [{ job_name: "ledger", static_configs: scrape }, backups.scrape],
   };
   const rules = [

@@ -27,8 +27,8 @@ test("no source file has a shell script in a string", () => {
 });
 
 test("values are filled in literally, and a placeholder without a value or a value without a placeholder is an error", () => {
-  assert.match(shellScript("install-hosts.sh", { PRINT_HOSTS: "echo $& @URL@" }), /^sed .*\n\{\necho \$& @URL@\n\} /);
-  assert.match(shellScript("install-hosts.sh", { PRINT_HOSTS: "" }), /\n\{\n\} /);
+  assert.match(shellScript("install-hosts.sh", { PRINT_HOSTS: "echo $& @URL@" }), /^found=\$\(\necho \$& @URL@\n\)\n/);
+  assert.match(shellScript("install-hosts.sh", { PRINT_HOSTS: "" }), /^found=\$\(\n\)\n/);
   assert.throws(() => shellScript("install-hosts.sh"), /needs a value for PRINT_HOSTS/);
   assert.throws(() => shellScript("install-hosts.sh", { PRINT_HOSTS: "", URL: "" }), /has no mark for URL/);
 });

@@ -1,17 +1,17 @@
 /** systemd: a folder for each machine, with units, settings, the firewall's rules, and a script that installs them. */
-import { isIP } from "node:net";
 import type { MadeFiles } from "../kind.ts";
 import { watchTimer } from "./backup/alerts.ts";
 import { type Copier, unitCopier } from "./backup/script.ts";
 import { timerFiles } from "./backup/timer.ts";
 import type { Deployment, Layout, Program } from "./deployment.ts";
+import { firewallFiles } from "./firewall.ts";
 import { installScript } from "./install.ts";
 import {
+  type Alias,
   aliasesOf,
   assignMachines,
   inFolder,
   type Machine,
-  openPorts,
   programFiles,
   publicFiles,
   shellWord,
@@ -20,15 +20,19 @@ import { monitoringFiles, scrapedOf } from "./monitoring.ts";
 
 export function systemdFiles(deployment: Deployment): MadeFiles {
   const machines = assignMachines(deployment);
-  const aliases = aliasesOf(deployment, machines);
+  // Behind NAT, a machine's connections to its own public address come from outside, or never arrive.
+  const aliasesAt = (own: Machine): Alias[] =>
+    aliasesOf(
+      deployment,
+      machines.map((one) => (one === own ? { ...one, host: "127.0.0.1" } : one)),
+    );
   const folders = machines.map((machine) =>
     inFolder(
       `${machine.member}/${machine.name}`,
       ...machine.programs.map((program) => filesOf(program, machine)),
       publicFiles({
-        "firewall.nft": firewallOf(machine, machines),
-        "ledger-firewall.service": firewallUnit,
-        "install.sh": installScript(machine.programs, aliases),
+        ...firewallFiles(machine, machines, aliasesAt(machine)),
+        "install.sh": installScript(machine.programs),
       }),
       timerFiles(copierOf(machine), [machine], machines),
       monitoringFiles(
@@ -70,8 +74,9 @@ function unitOf({ product, installed }: Program, { name, member }: Machine, comm
   return `[Unit]
 Description=Ledger node ${name} of ${member}: ${product}
 # A clock that is wrong makes blocks that the others refuse.
-Wants=network-online.target time-sync.target
-After=network-online.target time-sync.target ledger-firewall.service
+Wants=network-online.target time-sync.target ledger-names.service
+Requires=ledger-firewall.service
+After=network-online.target time-sync.target ledger-firewall.service ledger-names.service
 
 [Service]
 ExecStart=${command.map(unitWord).join(" ")}
@@ -108,47 +113,6 @@ UMask=0077
 
 [Install]
 WantedBy=multi-user.target
-`;
-}
-
-const firewallUnit = `[Unit]
-Description=Opens the ledger's ports to its nodes alone
-Wants=network-online.target
-After=network-online.target nftables.service
-
-[Service]
-Type=oneshot
-RemainAfterExit=yes
-ExecStart=/usr/sbin/nft -f /etc/ledger-firewall.nft
-
-[Install]
-WantedBy=multi-user.target
-`;
-
-/**
- * The firewall rules, which let only the other nodes reach this machine. Host names are resolved when the rules are
- * loaded.
- */
-function firewallOf(own: Machine, machines: readonly Machine[]): string {
-  const ports = own.programs.flatMap(openPorts).map(({ number }) => `tcp dport ${number}`);
-  const sources = machines
-    .filter((one) => one !== own)
-    .flatMap(({ host, outbound = [] }) => [host, ...outbound])
-    .map((host) => `${isIP(host) === 6 ? "ip6" : "ip"} saddr ${host}`);
-  const rules = [
-    ...sources.flatMap((source) => ports.map((port) => `${source} ${port} accept`)),
-    ...ports.map((port) => `${port} drop`),
-  ];
-  return `# nft -f firewall.nft
-table inet ledger
-flush table inet ledger
-table inet ledger {
-  chain input {
-    type filter hook input priority 0; policy accept;
-    iifname "lo" accept
-    ${rules.join("\n    ")}
-  }
-}
 `;
 }
 

@@ -116,6 +116,16 @@ test("a trial of geth is deployed as Besu, and a member's own folder gives the s
   const own = join(home, "ethereum/systemd/court/network");
   assert.equal((await openFolder(own)).plan.kind, "quorum");
   assert.deepEqual((await writeFiles(own, "systemd", join(home, "ethereum/systemd"), { dryRun: true })).written, []);
+  for (const key of ["court-1.key", "account.key"])
+    assert.notEqual(
+      read(`ethereum/systemd/court/network/keys/court/${key}`),
+      read(`networks/ethereum/keys/court/${key}`),
+    );
+  writeFileSync(join(own, "genesis.json"), "{}");
+  await assert.rejects(
+    writeFiles(join(home, "networks/ethereum"), "systemd", join(home, "ethereum/systemd")),
+    /has another first block/,
+  );
 });
 
 test("a member's folder is never reported as unused, and is not overwritten once its network has started", async () => {

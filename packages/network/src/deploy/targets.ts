@@ -24,7 +24,9 @@ export function targetsOf(describe: (network: NetworkFolder) => Promise<Deployme
         const registries = new Map(network.plan.members.map(({ name, registry }) => [name, registry]));
         const deployment = { ...(await describe(network)), registries };
         const { beside } = deployment;
-        return { ...inFolder("", make(deployment, network.plan, options), beside), note: beside?.note };
+        const made = make(deployment, network.plan, options);
+        const notes = [beside?.note, made.note].filter((note) => note !== undefined);
+        return { ...inFolder("", made, beside), note: notes.join("\n") || undefined };
       },
     ]),
   );

@@ -17,7 +17,7 @@ import { type ProcessRecord, runningProcess, stopProcess } from "../process.ts";
 import { targets } from "./for-real.ts";
 import { fund } from "./fund.ts";
 import { checkGenesis, makeGenesis } from "./genesis.ts";
-import { findGeth, readPeers, startNodes, startSigning } from "./geth.ts";
+import { findGeth, readPeers, startNodes, startSigning, warningOf } from "./geth.ts";
 import { knownPeers, meetPeers, withAddresses } from "./peers.ts";
 import { settings } from "./settings.ts";
 import { cliqueVoter } from "./voter.ts";
@@ -104,12 +104,17 @@ async function votersOf(network: EvmNetwork): Promise<Voter[]> {
 async function start(folder: NetworkFolder): Promise<StartedNetwork> {
   const network = await openCards(folder);
   const nodes = ownNodes(network);
-  const running = await startNodes(await findGeth(), network, await knownPeers(network));
+  const geth = await findGeth();
+  const running = await startNodes(geth, network, await knownPeers(network));
   const urls = running.map(({ url }) => url);
   const sign = async (): Promise<void> => {
     await Promise.all(running.map(startSigning));
     await awaitBlocks(network.plan, urls);
   };
   const contract = await findContract(network, urls[0] ?? "", { urls: urls.slice(1), start: sign });
-  return { contract, nodes: nodes.map(({ node }, at) => ({ name: node.name, url: urls[at] ?? "" })) };
+  return {
+    contract,
+    nodes: nodes.map(({ node }, at) => ({ name: node.name, url: urls[at] ?? "" })),
+    warning: warningOf(geth),
+  };
 }

@@ -1,21 +1,56 @@
 /**
- * Deployment files for a geth trial. geth 1.13 gets no more fixes, so real machines run Besu: a new chain with the
- * trial's members, nodes and keys. Each member gets a network folder of kind `quorum`, with only its own keys.
+ * Deployment files for a geth trial. Real machines run Besu: a new chain with the trial's members and nodes, and new
+ * keys, since the trial's have run in programs that may leak them. Each member gets a network folder of kind `quorum`,
+ * with only its own keys.
  */
+import { createHash } from "node:crypto";
+import { existsSync } from "node:fs";
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
+import { AttestryError } from "@attestry/core";
 import { inFolder } from "../deploy/machines.ts";
 import { targetsOf } from "../deploy/targets.ts";
-import { type EvmNetwork, openCards, settingsOf } from "../evm/cards.ts";
-import type { MadeFiles, NetworkKind } from "../kind.ts";
+import { type EvmNetwork, evmPathsOf, openCards, settingsOf } from "../evm/cards.ts";
+import type { NetworkFolder } from "../folder.ts";
+import type { FileOptions, MadeFiles, NetworkKind } from "../kind.ts";
 import { describeBesu, folderFiles } from "../quorum/deployment.ts";
-import { makeGenesis } from "../quorum/genesis.ts";
+import { createChain } from "../quorum/genesis.ts";
+import { operatorKeys } from "../quorum/operator.ts";
 
-export const targets: NetworkKind["targets"] = targetsOf(async (folder) => {
-  const { cards } = await openCards(folder);
-  const chainId = settingsOf(folder.plan).chainId + 1; // so that the trial's transactions cannot be replayed there
-  const plan = { ...folder.plan, kind: "quorum", settings: { ...settingsOf(folder.plan), chainId } } as const;
-  const chain = { ...folder, plan, cards, genesis: makeGenesis(plan, cards) };
-  return { ...describeBesu(chain), beside: foldersOf(chain) };
+const ofChain = targetsOf(async (folder) => {
+  const chain = await openCards(folder);
+  return { ...describeBesu(chain, operatorKeys(chain)), beside: foldersOf(chain) };
 });
+
+export const targets: NetworkKind["targets"] = Object.fromEntries(
+  Object.entries(ofChain).map(([target, make]) => [
+    target,
+    async (trial: NetworkFolder, options: FileOptions): Promise<MadeFiles> => {
+      const { below, chain } = await openChain(trial);
+      const made = await make(chain, options);
+      return { ...made, keys: made.keys.map((key) => ({ ...key, from: `${below}/${key.from}` })) };
+    },
+  ]),
+);
+
+/** The new chain's folder, among the trial's keys. It is made once for each set of nodes. @throws USAGE */
+async function openChain(trial: NetworkFolder): Promise<{ below: string; chain: NetworkFolder }> {
+  const absent = trial.plan.members.find(({ name }) => !existsSync(evmPathsOf(trial.path).account(name)));
+  if (absent !== undefined) {
+    const message = `Real machines need new keys, and ${absent.name} makes its own. Run attestry network new --kind quorum, and invite it.`;
+    throw new AttestryError("USAGE", message);
+  }
+  const chainId = settingsOf(trial.plan).chainId + 1; // so that the trial's transactions cannot be replayed there
+  const plan = { ...trial.plan, kind: "quorum", settings: { ...settingsOf(trial.plan), chainId } } as const;
+  const names = JSON.stringify(plan.members.map(({ name, nodes }) => [name, nodes.map((node) => node.name)]));
+  const below = `keys/.for-real-${createHash("sha256").update(names).digest("hex").slice(0, 8)}`;
+  const chain = { path: join(trial.path, below), plan };
+  if (!existsSync(evmPathsOf(chain.path).genesis)) {
+    await rm(chain.path, { recursive: true, force: true }); // left by an interrupted run
+    await createChain(chain);
+  }
+  return { below, chain };
+}
 
 function foldersOf(chain: EvmNetwork): MadeFiles {
   const folders = chain.cards.map(({ name, nodes }) => {
@@ -26,6 +61,6 @@ function foldersOf(chain: EvmNetwork): MadeFiles {
     return inFolder(name, { files: folderFiles(chain, "network"), keys });
   });
   const note =
-    "geth is for trials. These files run Besu: a new chain with the same members and keys. From now on each member uses its folder MEMBER/network there.";
+    "geth is for trials. These files run Besu: a new chain with the same members, and new keys. From now on each member uses its folder MEMBER/network there.";
   return { ...inFolder("", ...folders), note };
 }

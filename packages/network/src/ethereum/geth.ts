@@ -1,4 +1,4 @@
-/** Runs a node of geth 1.13, the last version with built-in consensus: for trials on one machine. */
+/** Runs a node of geth, for trials on one machine. Only 1.13 and earlier make blocks without a beacon node. */
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, readFile, rm } from "node:fs/promises";
@@ -18,31 +18,47 @@ import { formatKeystore, keystorePassword } from "./keystore.ts";
 
 const run = promisify(execFile);
 
-/** The path at which scripts/get-geth.sh installs geth in a clone. */
-const built = join(import.meta.dirname, "../../../../.nodes/geth");
+/** The folder in which scripts/get-geth.sh installs geth in a clone. */
+const built = join(import.meta.dirname, "../../../../.nodes");
+
+export interface Geth {
+  readonly program: string;
+  readonly version: string;
+  /** Whether it is an old version, which signs blocks itself. */
+  readonly signs: boolean;
+}
 
 /**
  * Finds geth: $ATTESTRY_GETH if it is set; otherwise in this clone, in the user's cache or on the PATH, in that order.
+ * @param hasBeacon whether a beacon node makes the blocks. Then any version will do, and a current one comes first.
  * @throws UNAVAILABLE_LEDGER saying how to install geth
  */
-export async function findGeth(): Promise<string> {
+export async function findGeth(hasBeacon = false): Promise<Geth> {
   const named = process.env["ATTESTRY_GETH"];
   const onPath = (process.env["PATH"] ?? "").split(delimiter).map((folder) => join(folder, "geth"));
-  const program = named ? [named] : [built, installedGeth() ?? [], ...onPath].flat();
-  const found = program.find((path) => existsSync(path));
-  const how = "attestry install geth gets it, or name yours in $ATTESTRY_GETH";
-  const offer = named ? {} : curedBy("geth");
+  const old = [join(built, "geth"), installedGeth() ?? []];
+  const usual = hasBeacon ? [join(built, "current-geth/geth"), ...onPath, ...old] : [...old, ...onPath];
+  const found = (named ? [named] : usual.flat()).find((path) => existsSync(path));
+  const how = `${hasBeacon ? "scripts/get-geth.sh current" : "attestry install geth"} gets it, or name yours in $ATTESTRY_GETH`;
+  const [wanted, offer] = [hasBeacon ? "1.17.10" : "1.13.15", named || hasBeacon ? {} : curedBy("geth")];
   if (found === undefined) {
     const what = named ? `There is no ${named}, which $ATTESTRY_GETH names.` : "There is no geth on this machine.";
-    throw new AttestryError("UNAVAILABLE_LEDGER", `${what} A trial network runs version 1.13.15: ${how}.`, offer);
+    throw new AttestryError("UNAVAILABLE_LEDGER", `${what} A trial network runs version ${wanted}: ${how}.`, offer);
   }
   const { stdout } = await run(found, ["version"]).catch((cause: unknown) => {
-    throw new AttestryError("UNAVAILABLE_LEDGER", `${found} does not run. Use geth 1.13.15: ${how}.`, { cause });
+    throw new AttestryError("UNAVAILABLE_LEDGER", `${found} does not run. Use geth ${wanted}: ${how}.`, { cause });
   });
   const version = /^Version: (\S+)/m.exec(stdout)?.[1] ?? "of unknown version";
-  if (/^1\.1[0-3]\./.test(version)) return found;
-  const why = "From 1.14 on, geth needs a second program to make blocks.";
+  const signs = /^1\.1[0-3]\./.test(version);
+  if (signs || hasBeacon) return { program: found, version, signs };
+  const why = "From 1.14 on, geth needs a second program to make blocks, as with --consensus stake.";
   throw new AttestryError("UNAVAILABLE_LEDGER", `${found} is geth ${version}. ${why} Use 1.13.15: ${how}.`, offer);
+}
+
+export function warningOf({ version, signs }: Geth): string | undefined {
+  return signs
+    ? `geth ${version} has published vulnerabilities. Use this network only for trials, on this machine.`
+    : undefined;
 }
 
 export function hasGeth(): Promise<boolean> {
@@ -52,7 +68,7 @@ export function hasGeth(): Promise<boolean> {
 
 /** Starts this machine's stopped nodes, and connects them to one another and to `others`. */
 export async function startNodes(
-  geth: string,
+  geth: Geth,
   network: EvmNetwork,
   others: readonly string[] = [],
 ): Promise<ProcessRecord[]> {
@@ -67,13 +83,15 @@ export async function startNodes(
   return running;
 }
 
+const listens = /HTTP server started\s.*endpoint=(?:http:\/\/)?([0-9.:]+)/;
+
 interface NodeAt {
   readonly network: EvmNetwork;
   readonly member: string;
   readonly node: NodeCard;
 }
 
-async function startNode(geth: string, { network, member, node }: NodeAt): Promise<ProcessRecord> {
+async function startNode({ program: geth, signs }: Geth, { network, member, node }: NodeAt): Promise<ProcessRecord> {
   const paths = evmPathsOf(network.path);
   const [folder, key] = [pathsOf(network.path).node(node.name), paths.nodeKey(member, node.name)];
   const keystore = `${key}store`;
@@ -83,7 +101,7 @@ async function startNode(geth: string, { network, member, node }: NodeAt): Promi
     await mkdir(folder, { recursive: true });
     await run(geth, ["init", "--datadir", folder, paths.genesis]);
   }
-  if (!existsSync(password)) {
+  if (signs && !existsSync(password)) {
     await rm(keystore, { recursive: true, force: true }); // left over from an interrupted start
     const text = formatKeystore((await readFile(key, "utf8")).trim(), node.validator);
     await writeWhole(join(keystore, "key.json"), text, 0o600);
@@ -98,12 +116,14 @@ async function startNode(geth: string, { network, member, node }: NodeAt): Promi
     ipc,
     // Also waits for the account to be unlocked. geth listens before it can sign; if it is asked to make a block in
     // between, it fails and then waits for the other nodes forever.
-    listening: /HTTP server started\s.*endpoint=(?:http:\/\/)?([0-9.:]+)[\s\S]*Unlocked account/,
+    listening: new RegExp(`${listens.source}${signs ? "[^]*Unlocked account" : ""}`),
   };
   const start = async (httpPort: string, peerPort: string): Promise<ProcessRecord> => {
     await writeWhole(config, configOf(chainId, peerPort));
-    const program = argumentsOf({ config, ipc, key, password, httpPort, node });
-    const started = await startProcess({ ...options, arguments: [...at, ...program] });
+    const program = argumentsOf({ config, ipc, key, httpPort });
+    const signing = ["--miner.etherbase", node.validator, "--miner.gasprice", "0", "--unlock", node.validator];
+    const more = signs ? [...signing, "--password", password, "--allow-insecure-unlock"] : [];
+    const started = await startProcess({ ...options, arguments: [...at, ...program, ...more] });
     await writeWhole(config, configOf(chainId, new URL((await readPeers(ipc)).self).port));
     return started;
   };
@@ -153,19 +173,15 @@ interface Arguments {
   readonly config: string;
   readonly ipc: string;
   readonly key: string;
-  readonly password: string;
   readonly httpPort: string;
-  readonly node: NodeCard;
 }
 
-function argumentsOf({ config, ipc, key, password, httpPort, node }: Arguments): string[] {
+function argumentsOf({ config, ipc, key, httpPort }: Arguments): string[] {
   return [
     ...["--config", config, "--nodekey", key, "--nat", "none", "--syncmode", "full", "--cache", "64"],
     // The HTTP port serves no admin calls; they go through the IPC socket.
     ...["--http", "--http.addr", "127.0.0.1", "--http.port", httpPort, "--http.api", "eth,net", "--ipcpath", ipc],
     ...["--authrpc.addr", "127.0.0.1", "--authrpc.port", "0"],
-    ...["--miner.etherbase", node.validator, "--miner.gasprice", "0"],
-    ...["--unlock", node.validator, "--password", password, "--allow-insecure-unlock"],
   ];
 }
 

@@ -11,8 +11,8 @@ import {
   voteTogether,
 } from "@attestry/ledger/evm";
 import type { ChainAccess, Registration } from "../kind.ts";
-import { type EvmNetwork, evmPathsOf } from "./cards.ts";
-import { type ContractAt, findContract, ownAccounts } from "./contract.ts";
+import { type EvmNetwork, evmPathsOf, readContract } from "./cards.ts";
+import { type ContractAt, ownAccounts } from "./contract.ts";
 import { addressesOf, type NodeAddress } from "./nodes.ts";
 
 export interface EvmAccess extends ChainAccess {
@@ -43,11 +43,11 @@ export async function openAccess(network: EvmNetwork, name?: string, except?: st
   if (url === undefined || !nodes.some(({ mayRun }) => mayRun)) {
     throw new AttestryError("UNAVAILABLE_LEDGER", `No node is running. Start the network: attestry network up ${path}`);
   }
-  if (!existsSync(paths.contract)) {
+  const contract = await readContract(path);
+  if (contract === undefined) {
     const message = `The network has no contract for anchors yet. One member runs attestry network up ${path}, and gives the others its contract.json.`;
     throw new AttestryError("UNAVAILABLE_LEDGER", message);
   }
-  const contract = await findContract(network, url);
   return {
     url,
     urls,

@@ -1,5 +1,4 @@
 /** Checks that a member's anchors get into blocks. A chain may produce only empty blocks, or lack the contract. */
-import { existsSync } from "node:fs";
 import { isAttestryError } from "@attestry/core";
 import { connect, createTrialCall, type Finality, isWriter, openAccountFile } from "@attestry/ledger/evm";
 import type { Rpc } from "@attestry/ledger/rpc";
@@ -8,7 +7,7 @@ import type { NetworkKind } from "../kind.ts";
 import type { MemberNode, Plan } from "../plan.ts";
 import { awaitFinal } from "../test-anchor.ts";
 import { waitFor } from "../wait.ts";
-import { evmPathsOf, type MemberCard, settingsOf } from "./cards.ts";
+import { evmPathsOf, type MemberCard, readContract, settingsOf } from "./cards.ts";
 
 /**
  * Says why this member's anchors would not get into a block, and how to fix that; undefined if they would.
@@ -20,10 +19,9 @@ export async function findAnchoringProblem(
   url: string,
   pause = 0,
 ): Promise<string | undefined> {
-  const file = evmPathsOf(path).contract;
-  if (!existsSync(file))
+  const contract = await readContract(path);
+  if (contract === undefined)
     return `It makes blocks, but there is no contract for anchors. One member runs attestry network up ${path}, and gives the others its contract.json.`;
-  const { contract } = await readJson<{ contract: string }>(file);
   const { account } = await readJson<MemberCard>(pathsOf(path).card(member));
   const { chainId, blockPeriod } = settingsOf(plan);
   try {
@@ -58,7 +56,8 @@ export const testAnchorSender =
     if (url === null) return false;
     const { finality, blocks } = ruleOf(plan);
     const { chainId, blockPeriod } = settingsOf(plan);
-    const { contract } = await readJson<{ contract: string }>(evmPathsOf(path).contract);
+    const contract = await readContract(path);
+    if (contract === undefined) return false;
     const account = await openAccountFile(evmPathsOf(path).account(member));
     const isFinal = createTrialCall({ ...(await connect({ url, chainId, contract })), finality }, account);
     const ample = 1000 * (60 + 2 * blocks * blockPeriod);

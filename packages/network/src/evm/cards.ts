@@ -24,6 +24,8 @@ export interface NodeCard {
    * node.
    */
   readonly id: string;
+  /** The public key of its operator's tokens. Only the folder that made the card keeps it. */
+  readonly operator?: string;
 }
 
 export interface EvmNetwork extends NetworkFolder {
@@ -62,6 +64,20 @@ export async function openCards({ path, plan }: NetworkFolder): Promise<EvmNetwo
     }),
   );
   return { path, plan, cards, genesis: await readJson<object>(evmPathsOf(path).genesis) };
+}
+
+/** The anchors' contract in the genesis block, if that has one. */
+export function contractIn(genesis: object): string | undefined {
+  const { alloc = {} } = genesis as { alloc?: Record<string, object> };
+  return Object.keys(alloc).find((address) => "code" in (alloc[address] ?? {}));
+}
+
+/** The anchors' contract: the one in contract.json, or else in the genesis block. Undefined until one is deployed. */
+export async function readContract(folder: string): Promise<string | undefined> {
+  const { contract, genesis } = evmPathsOf(folder);
+  return existsSync(contract)
+    ? (await readJson<{ contract: string }>(contract)).contract
+    : contractIn(await readJson(genesis));
 }
 
 /** The nodes whose keys are here. */

@@ -1,4 +1,4 @@
-/** The anchor contract, one for the whole network: deployed at its first start, governed by all members. */
+/** The anchor contract, one for the whole network: in its first block or deployed at its first start, governed by all members. */
 import { existsSync } from "node:fs";
 import {
   type ConsortiumAction,
@@ -11,9 +11,9 @@ import {
   readConsortium,
   voteTogether,
 } from "@attestry/ledger/evm";
-import { readJson, writeJson } from "../folder.ts";
+import { writeJson } from "../folder.ts";
 import type { Ballot, VoteCount } from "../kind.ts";
-import { type EvmNetwork, evmPathsOf, type MemberCard } from "./cards.ts";
+import { type EvmNetwork, evmPathsOf, type MemberCard, readContract } from "./cards.ts";
 
 /**
  * The contract's address.
@@ -27,9 +27,11 @@ export async function findContract(
   waiting?: DeployOptions["waiting"],
 ): Promise<string> {
   const file = evmPathsOf(network.path).contract;
-  if (existsSync(file)) {
+  const known = await readContract(network.path);
+  if (known !== undefined) {
     await waiting?.start();
-    return (await readJson<{ contract: string }>(file)).contract;
+    if (!existsSync(file)) await writeJson(file, { contract: known }); // it shows that the network has started
+    return known;
   }
   const [account] = await ownAccounts(network);
   if (account === undefined) throw new Error("no member of this network has its keys here");

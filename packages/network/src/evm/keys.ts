@@ -10,6 +10,7 @@ import { createAccountFile } from "@attestry/ledger/evm";
 import { pathsOf, readJson, writeJson } from "../folder.ts";
 import type { Member } from "../plan.ts";
 import { evmPathsOf, type MemberCard, type NodeCard } from "./cards.ts";
+import { deriveOperatorKey } from "./operator-key.ts";
 
 /** @throws CONFLICT_EXISTS if the member has keys here already */
 export async function createMemberKeys(folder: string, { name, nodes }: Member): Promise<MemberCard> {
@@ -47,7 +48,8 @@ export async function replaceNodeKey(folder: string, member: string, name: strin
 
 async function createNodeKey(file: string, name: string): Promise<NodeCard> {
   const { address: validator } = await createAccountFile(file);
-  return { name, validator, id: publicIdOf(await readFile(file, "utf8")) };
+  const key = await readFile(file, "utf8");
+  return { name, validator, id: publicIdOf(key), operator: deriveOperatorKey(key).point };
 }
 
 function publicIdOf(key: string): string {

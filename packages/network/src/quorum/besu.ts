@@ -5,6 +5,7 @@
 import { isIP } from "node:net";
 import type { Layout } from "../deploy/deployment.ts";
 import { json } from "../deploy/machines.ts";
+import { nobodysKey, openMethods } from "./operator.ts";
 
 /** Earlier versions reject this genesis block, or leave transactions from unfunded accounts out of their blocks. */
 export const oldestBesu = "26.7.1";
@@ -24,6 +25,8 @@ export interface BesuNode {
   /** The file with the node's private key. */
   readonly key: string;
   readonly genesis: object;
+  /** The key of its operator's tokens, if that is known here: PEM. */
+  readonly operator: string | undefined;
   /** All nodes, including this one, as `enode` URLs. */
   readonly peers: readonly string[];
   /** Further `enode` URLs to allow: the nodes of `peers` at the other addresses that their connections come from. */
@@ -61,6 +64,10 @@ export function besuFiles(node: BesuNode, { config, data, listen, inContainer }:
     "rpc-http-host": listen,
     "rpc-http-port": ports.rpc,
     "rpc-http-api": ["ETH", "NET", "QBFT", "ADMIN", "PERM"],
+    "rpc-http-authentication-enabled": true,
+    "rpc-http-authentication-jwt-public-key-file": `${config}/operator.pem`,
+    "rpc-http-authentication-jwt-algorithm": "ES256",
+    "rpc-http-api-methods-no-auth": openMethods,
     "rpc-http-max-active-connections": 300,
     "rpc-max-logs-range": 0, // no limit: the default of 5,000 blocks covers only 83 minutes
     "host-allowlist": inContainer ? ["*"] : ["localhost", "127.0.0.1"],
@@ -73,6 +80,7 @@ export function besuFiles(node: BesuNode, { config, data, listen, inContainer }:
       .map(([name, value]) => `${name}=${JSON.stringify(value)}\n`)
       .join(""),
     "genesis.json": json(node.genesis),
+    "operator.pem": node.operator ?? nobodysKey,
     "static-nodes.json": json(peers),
     "allowed-nodes.toml": `nodes-allowlist=${JSON.stringify([...peers, ...alsoAdmitted])}\n`,
   };

@@ -5,16 +5,17 @@ import { isAtLeast } from "../checks.ts";
 import type { Alert, Deployment, NotaryAccess, PlacedNode, Program } from "../deploy/deployment.ts";
 import { json } from "../deploy/machines.ts";
 import { shellScript } from "../deploy/shell.ts";
-import { type EvmNetwork, settingsOf } from "../evm/cards.ts";
+import { contractIn, type EvmNetwork, settingsOf } from "../evm/cards.ts";
 import { besu, versions } from "../install/releases.ts";
 import { formatPlan, nodesOf, withNodes } from "../plan.ts";
-import { besuFiles, enode, oldestBesu, usualPorts as ports } from "./besu.ts";
+import { type BesuNode, besuFiles, enode, oldestBesu, usualPorts as ports } from "./besu.ts";
 
 type Chain = Omit<EvmNetwork, "path">;
 
 const height = "ethereum_blockchain_height";
 
-export function describeBesu(chain: Chain): Deployment {
+/** @param operators as `operatorKeys` gives them */
+export function describeBesu(chain: Chain, operators: ReadonlyMap<string, string> = new Map()): Deployment {
   const { plan, cards, genesis } = chain;
   const ids = new Map(cards.flatMap(({ nodes }) => nodes.map(({ name, id }) => [name, id])));
   const enodeOf = (name: string, host: string): string => {
@@ -25,7 +26,7 @@ export function describeBesu(chain: Chain): Deployment {
   return {
     id: String(settingsOf(plan).chainId),
     nodes: nodesOf(plan),
-    programsOf: (node, all) => [programOf(node, all, genesis, enodeOf)],
+    programsOf: (node, all) => [programOf(node, all, { genesis, operator: operators.get(node.name) }, enodeOf)],
     metrics: { height, knownHeight: "ethereum_best_known_block_number", alerts: [stopped] },
     portStep: 1,
     notaryOf: (member, near) => notaryOf(chain, member, near),
@@ -44,7 +45,7 @@ const stopped: Alert = {
 function programOf(
   node: PlacedNode,
   all: readonly PlacedNode[],
-  genesis: object,
+  fixed: Pick<BesuNode, "genesis" | "operator">,
   enodeOf: (name: string, host: string) => string,
 ): Program {
   const { name, member, host, version = versions.besu } = node;
@@ -69,7 +70,7 @@ function programOf(
     needs: { cpus: 1, memory: 6, mostMemory: 8, disk: 128 },
     keys: [{ name, from: `keys/${member}/${name}.key`, path: "node.key", isHex: true }],
     configure(layout) {
-      const files = besuFiles({ host, ports, key: `${layout.config}/node.key`, genesis, peers, alsoAdmitted }, layout);
+      const files = besuFiles({ host, ports, key: `${layout.config}/node.key`, ...fixed, peers, alsoAdmitted }, layout);
       const option = `--config-file=${layout.config}/besu.toml`;
       if (names.length === 0)
         return { files, command: layout.inContainer ? undefined : "/opt/besu/bin/besu", arguments: [option] };
@@ -107,7 +108,7 @@ function notaryOf(chain: Chain, member: string, near: readonly PlacedNode[]): No
     files: folderFiles({ ...chain, plan }, "network"),
     key: { from, path: `network/${from}`, isHex: true },
     port: ports.rpc,
-    contract: "network/contract.json",
+    ...(contractIn(chain.genesis) === undefined && { contract: "network/contract.json" }),
     arguments: (data) => ["--network", `${data}/network`, "--member", member],
   };
 }

@@ -2,10 +2,11 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
+import { gunzipSync } from "node:zlib";
 import { startBesu } from "../../test-kit/besu.ts";
 import { applyManifest } from "../../test-kit/cluster.ts";
 import { azureFiles } from "../deploy/azure/azure.ts";
@@ -17,6 +18,7 @@ import { formatPlan, type PlannedNode, withNodes } from "../plan.ts";
 import { makePlan, parsePlan } from "../read-plan.ts";
 import { describeBesu } from "./deployment.ts";
 import { makeGenesis } from "./genesis.ts";
+import { openMethods } from "./operator.ts";
 
 /** county-1 and county-3 are in Virginia, county-2 is in Texas; for court's nodes the regions are swapped. */
 const plan = makePlan({ kind: "quorum", members: ["county", "court"], nodes: 3, regions: ["usgovvirginia", "usgovtexas"] }); // biome-ignore format: one line
@@ -48,7 +50,11 @@ function* everyNode(): Generator<[what: string, read: (name: string) => string]>
   }
   const { variables } = JSON.parse(String(azureFiles(bare, plan, {}).files["county/mainTemplate.json"]));
   const written = (name: string) => new RegExp(`/${name} <<'END_OF_FILE'\\n(.*?)END_OF_FILE`, "s");
-  yield ["azure", (name) => written(name).exec(variables["county-1"])?.[1] ?? ""];
+  const packed = (name: string): string =>
+    gunzipSync(
+      Buffer.from(new RegExp(`^echo (\\S+) .*/${name}$`, "m").exec(variables["county-1"])?.[1] ?? "", "base64"),
+    ).toString();
+  yield ["azure", (name) => written(name).exec(variables["county-1"])?.[1] ?? packed(name)];
 }
 
 test("Besu starts with every target's files, dials all nodes, pauses when idle, and allows any log range", () => {
@@ -77,6 +83,26 @@ test("a member gets a manifest for each region, whose nodes admit their neighbou
   assert.ok(admits.map(virginia.podOf).includes("county-3"), "inside a cluster connections come from the pod");
   assert.ok(admits.includes("198.51.100.2"), "from another they come from its outbound address");
   assert.match(String(systemdFiles(numbered).files["court/court-1/firewall.nft"]), /198\.51\.100\.2 .* accept/);
+});
+
+test("every call of the driver is open without a token, and no vote is", () => {
+  const cwd = join(import.meta.dirname, "../../..");
+  const sources = globSync("{ledger,network}/src/evm/**/*.ts", { cwd, exclude: ["**/*.test.ts"] });
+  const used = sources.flatMap((file) => readFileSync(join(cwd, file), "utf8").match(/(?<=")(eth|net)_\w+/g) ?? []);
+  assert.ok(used.includes("eth_getProof"));
+  assert.deepEqual(
+    used.filter((method) => !openMethods.includes(method)),
+    [],
+  );
+  assert.deepEqual(
+    openMethods.filter((method) => !/^(eth|net)_/.test(method)),
+    [],
+  );
+});
+
+test("files for clusters warn of nodes whose outbound addresses are not known", () => {
+  assert.match(kubernetesFiles(named).note ?? "", /no "outbound" in network\.yaml: county-1, county-2/);
+  assert.deepEqual([kubernetesFiles(numbered).note, kubernetesFiles(bare).note], [undefined, undefined]);
 });
 
 test("a version of Besu that cannot run this chain is refused", () => {

@@ -1,6 +1,9 @@
-/** The genesis block of a QBFT chain, in Besu's format. It names the validators, and makes gas free. */
+/** The genesis block of a QBFT chain, in Besu's format. It names the validators, has the anchors' contract, and makes gas free. */
+import { contractInFirstBlock } from "@attestry/ledger/evm";
 import { toRlp } from "viem";
-import { type MemberCard, settingsOf } from "../evm/cards.ts";
+import { evmPathsOf, type MemberCard, settingsOf } from "../evm/cards.ts";
+import { createMemberKeys } from "../evm/keys.ts";
+import { type NetworkFolder, writeJson } from "../folder.ts";
 import type { Plan } from "../plan.ts";
 
 /** The mix hash of every QBFT block: the last 32 bytes of "practical byzantine fault tolerance". */
@@ -11,6 +14,18 @@ const mixHash = "0x63746963616c2062797a616e74696e65206661756c7420746f6c6572616e6
  * as well as any transaction whose proposer is down (Besu's QbftBlockHeightManager).
  */
 export const emptyBlockPeriod = 10;
+
+/**
+ * Besu 26.8.0 selects a block's transactions for up to five seconds (MiningConfiguration). So a round lasts at least twice
+ * as long, and a block has room for little more than three of the largest transactions (EIP-7825).
+ */
+const [shortestRound, gasLimit] = [10, 60_000_000];
+
+/** Makes the members' keys, and last the genesis block. */
+export async function createChain({ path, plan }: NetworkFolder): Promise<void> {
+  const cards = await Promise.all(plan.members.map((member) => createMemberKeys(path, member)));
+  await writeJson(evmPathsOf(path).genesis, makeGenesis(plan, cards));
+}
 
 export interface QbftGenesis {
   readonly config: { readonly chainId: number; readonly qbft: { readonly blockperiodseconds: number } };
@@ -24,6 +39,10 @@ export function makeGenesis(plan: Plan, cards: readonly MemberCard[]): QbftGenes
   const validators = cards.flatMap(({ nodes }) =>
     nodes.map(({ validator }) => validator.toLowerCase() as `0x${string}`),
   );
+  const { address, ...contract } = contractInFirstBlock(
+    chainId,
+    cards.map(({ account }) => account),
+  );
   const genesis = {
     config: {
       chainId,
@@ -35,17 +54,17 @@ export function makeGenesis(plan: Plan, cards: readonly MemberCard[]): QbftGenes
         blockperiodseconds: blockPeriod,
         ...(blockPeriod < emptyBlockPeriod && { emptyblockperiodseconds: emptyBlockPeriod }),
         epochlength: 30_000,
-        requesttimeoutseconds: 2 * blockPeriod,
+        requesttimeoutseconds: Math.max(shortestRound, 2 * blockPeriod),
       },
     },
     nonce: "0x0",
     timestamp: "0x0",
-    gasLimit: "0x1fffffffffffff",
+    gasLimit: `0x${gasLimit.toString(16)}`,
     difficulty: "0x1",
     baseFeePerGas: "0x0",
     mixHash,
     extraData: toRlp([`0x${"00".repeat(32)}`, validators.sort(), [], "0x", []]),
-    alloc: {},
+    alloc: { [address]: { balance: "0x0", nonce: "0x1", ...contract } },
   };
   return genesis;
 }

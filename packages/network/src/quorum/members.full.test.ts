@@ -4,9 +4,9 @@
  */
 import assert from "node:assert/strict";
 import { createECDH } from "node:crypto";
-import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, globSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { publicKey } from "@attestry/core";
 import { fundOnAnvil } from "@attestry/ledger";
@@ -19,6 +19,8 @@ import { createNetwork, openFolder, openMember, startNetwork } from "../network.
 import { formatPlan, type Plan } from "../plan.ts";
 import { makePlan } from "../read-plan.ts";
 import { readStatus } from "../status.ts";
+import { operatorKeys } from "./operator.ts";
+import { openVoter } from "./voter.ts";
 
 function withAddress(plan: Plan, member: string, rpc: string): Plan {
   const add = (one: Plan["members"][number]) => ({ ...one, nodes: one.nodes.map((node) => ({ ...node, rpc })) });
@@ -36,9 +38,17 @@ async function startConsortium(t: TestContext, program: Program, members = ["cou
   const whole = join(folder, "whole");
   const plan = makePlan({ kind: "quorum", members, settings: { chainId: 31337 } });
   await createNetwork(whole, plan);
-  const { cards } = await openCards(await openFolder(whole));
+  const made = await openCards(await openFolder(whole));
+  const { cards } = made;
   const validators = cards.map(({ nodes }) => nodes[0]?.validator.toLowerCase() ?? "");
-  chain = await startQbft(program, validators);
+  // Each member has installed the files of its own folder.
+  const operators = async (): Promise<string[]> =>
+    (
+      await Array.fromAsync(globSync("*/genesis.json", { cwd: folder }), async (file) =>
+        openCards(await openFolder(join(folder, dirname(file)))),
+      )
+    ).flatMap((one) => [...operatorKeys(one).values()]);
+  chain = await startQbft(program, made, operators);
   for (const [at, { name, account }] of cards.entries()) {
     await fundOnAnvil({ url: [...chain.urls.values()][0] ?? "" }, account);
     cpSync(whole, join(folder, name), { recursive: true });
@@ -48,8 +58,7 @@ async function startConsortium(t: TestContext, program: Program, members = ["cou
     const rpc = chain.urls.get(validators[at] ?? "") ?? "";
     await writeWhole(pathsOf(join(folder, name)).plan, formatPlan(withAddress(plan, name, rpc)));
   }
-  const { contract } = await startNetwork(join(folder, "county"));
-  for (const name of members) await writeWhole(join(folder, name, "contract.json"), JSON.stringify({ contract }));
+  await startNetwork(join(folder, "county"));
   return { folder, chain, at: (name: string) => join(folder, name) };
 }
 
@@ -163,6 +172,19 @@ test("a long chain within Besu's default limits", { timeout: 180_000 }, async (t
     await writeWhole(join(at("county"), "contract.json"), JSON.stringify({ contract: `0x${"11".repeat(20)}` }));
     assert.match((await problem()) ?? "", /takes no anchors\. There is no AttestryAnchors contract/);
     rmSync(join(at("county"), "contract.json"));
+    const genesis = join(at("county"), "genesis.json");
+    await writeWhole(genesis, JSON.stringify({ ...(await readJson<object>(genesis)), alloc: {} }));
     assert.match((await problem()) ?? "", /no contract for anchors/);
+  });
+
+  await t.test("a chain without the contract in its first block gets one at its start", async () => {
+    chain.leavesOut.clear();
+    await startNetwork(at("county"));
+    assert.equal(await problem(), null);
+  });
+
+  await t.test("whoever lacks a node's key cannot vote at it", async () => {
+    const [url = ""] = chain.urls.values();
+    await assert.rejects(openVoter(openRpc(url)), /Unauthorized.*the folder that has its key/);
   });
 });

@@ -13,6 +13,7 @@ import { curedBy } from "../install/install.ts";
 import type { Ballot, Fields, Observation, StartedNetwork } from "../kind.ts";
 import { type Member, nodesOf, type PlannedNode, runsElsewhere } from "../plan.ts";
 import { emptyBlockPeriod } from "./genesis.ts";
+import { openAsOperator } from "./operator.ts";
 import { startTrial, trialPeers } from "./trial.ts";
 import { openVoter } from "./voter.ts";
 import { remembering } from "./votes.ts";
@@ -89,10 +90,10 @@ export async function removeMember(folder: NetworkFolder, member: string): Promi
 }
 
 async function vote(network: EvmNetwork, access: EvmAccess, howToConnect: string): Promise<Voting> {
-  const nodes = await ownNodes(network);
+  const nodes = (await ownNodes(network)).map((node) => openAsOperator(network, node));
   // The allow list may have been rewritten. GoQuorum lacks this call, and rereads its file by itself.
-  await Promise.all(nodes.map(({ url }) => openRpc(url).ask("perm_reloadPermissionsFromFile", [])));
-  const voters = await Promise.all(nodes.map(async ({ url }) => remembering(network, await openVoter(url))));
+  await Promise.all(nodes.map((rpc) => rpc.ask("perm_reloadPermissionsFromFile", [])));
+  const voters = await Promise.all(nodes.map(async (rpc) => remembering(network, await openVoter(rpc))));
   const roundMs = 1000 * Math.min(emptyBlockPeriod * nodesOf(network.plan).length + 15, 120);
   return { access, voters, howToConnect, roundMs };
 }
@@ -108,7 +109,10 @@ export async function observe(folder: NetworkFolder, node: PlannedNode & { membe
   const validator = cards.find(({ name }) => name === node.name)?.validator ?? "";
   const [first] = nodes;
   if (first !== undefined) {
-    return observeOther(network.plan, validator, { url: first.url, openVoter: () => openVoter(first.url) });
+    return observeOther(network.plan, validator, {
+      url: first.url,
+      openVoter: () => openVoter(openAsOperator(network, first)),
+    });
   }
   return { url: null, failure: "It cannot be queried from here: the plan has no rpc for any of your nodes." };
 }

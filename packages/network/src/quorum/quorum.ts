@@ -2,25 +2,22 @@
 
 import { targetsOf } from "../deploy/targets.ts";
 import { findAnchoringProblem, testAnchorSender } from "../evm/anchoring.ts";
-import { checkFixed, evmPathsOf, openCards } from "../evm/cards.ts";
-import { createMemberKeys } from "../evm/keys.ts";
+import { checkFixed, openCards } from "../evm/cards.ts";
 import { join, replace, requests } from "../evm/membership.ts";
 import { evmSettings } from "../evm/settings.ts";
-import { pathsOf, writeJson } from "../folder.ts";
+import { pathsOf } from "../folder.ts";
 import type { NetworkKind } from "../kind.ts";
 import { stopProcess } from "../process.ts";
 import { checkBesuVersion, describeBesu } from "./deployment.ts";
-import { emptyBlockPeriod, makeGenesis, type QbftGenesis } from "./genesis.ts";
+import { createChain, emptyBlockPeriod, type QbftGenesis } from "./genesis.ts";
 import { acceptMember, invite, observe, openMember, removeMember, start } from "./members.ts";
+import { operatorKeys } from "./operator.ts";
 import { findLapsedVote } from "./votes.ts";
 
 export const quorum: NetworkKind = {
   settings: evmSettings,
   survival: { needed: (count) => Math.ceil((2 * count) / 3), fewest: 4 }, // Besu's BftHelpers
-  async create({ path, plan }) {
-    const cards = await Promise.all(plan.members.map((member) => createMemberKeys(path, member)));
-    await writeJson(evmPathsOf(path).genesis, makeGenesis(plan, cards));
-  },
+  create: createChain,
   async check(network) {
     const { config } = (await openCards(network)).genesis as QbftGenesis;
     checkFixed(network, { chainId: config.chainId, blockPeriod: config.qbft.blockperiodseconds });
@@ -29,7 +26,7 @@ export const quorum: NetworkKind = {
   start,
   observe,
   findAnchoringProblem: async (network, node, url) =>
-    (await findAnchoringProblem(network, node, url, emptyBlockPeriod)) ?? findLapsedVote(network, url),
+    (await findAnchoringProblem(network, node, url, emptyBlockPeriod)) ?? findLapsedVote(network, { ...node, url }),
   sendTestAnchor: testAnchorSender(() => ({ finality: 0, blocks: 1 })),
   openMember,
   invite,
@@ -41,5 +38,8 @@ export const quorum: NetworkKind = {
     return replace(network, node);
   },
   requests,
-  targets: targetsOf(async (network) => describeBesu(await openCards(network))),
+  targets: targetsOf(async (folder) => {
+    const network = await openCards(folder);
+    return describeBesu(network, operatorKeys(network));
+  }),
 };

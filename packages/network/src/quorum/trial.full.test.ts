@@ -22,6 +22,7 @@ import { makePlan } from "../read-plan.ts";
 import { readStatus } from "../status.ts";
 import { restartNodes, upgradeNext } from "../upgrade.ts";
 import { waitFor } from "../wait.ts";
+import { operatorKeys } from "./operator.ts";
 
 const variable = "ATTESTRY_BESU_HOME";
 
@@ -55,11 +56,9 @@ test("with the real Besu, a member joins, one leaves, and all nodes restart", {
 
 test("a stand-in for Besu", { timeout: 300_000 }, async (t) => {
   const { home, path } = await networkOf(t, ["county", "court"]);
-  const { cards } = await openCards(await openFolder(path));
-  const chain = await startQbft(
-    "besu",
-    cards.map(({ nodes }) => nodes[0]?.validator ?? ""),
-  );
+  const made = await openCards(await openFolder(path));
+  const { cards } = made;
+  const chain = await startQbft("besu", made, async () => [...operatorKeys(made).values()]);
   t.after(() => chain.close());
   const [url = "", other = ""] = chain.urls.values();
   await fundOnAnvil({ url }, cards[0]?.account ?? "");

@@ -9,6 +9,7 @@ import { runsElsewhere } from "../plan.ts";
 import { findPorts } from "../ports.ts";
 import { runningProcess, startAll, startProcess } from "../process.ts";
 import { type BesuPorts, besuFiles, enode, oldestBesu } from "./besu.ts";
+import { operatorKeys } from "./operator.ts";
 
 const host = "127.0.0.1";
 
@@ -61,7 +62,17 @@ export async function startTrial(network: EvmNetwork): Promise<void> {
     stopped.map(async ({ name, member, ports }) => {
       const folder = pathsOf(path).node(name);
       const layout = { config: folder, data: join(folder, "data"), listen: host, inContainer: false };
-      const files = besuFiles({ host, ports, key: evmPathsOf(path).nodeKey(member, name), genesis, peers }, layout);
+      const files = besuFiles(
+        {
+          host,
+          ports,
+          key: evmPathsOf(path).nodeKey(member, name),
+          genesis,
+          peers,
+          operator: operatorKeys(network).get(name),
+        },
+        layout,
+      );
       for (const [file, text] of Object.entries(files)) await writeWhole(join(folder, file), text);
       const environment = { ...besu.java, BESU_OPTS: process.env["BESU_OPTS"] ?? "-Xmx1g" };
       await startProcess({

@@ -1,6 +1,6 @@
 /** Casts validator votes over JSON-RPC at a Besu node (QBFT), or at a GoQuorum node, whose methods have other names. */
 import { AttestryError, isAttestryError } from "@attestry/core";
-import { openRpc, type Rpc } from "@attestry/ledger/rpc";
+import type { Rpc } from "@attestry/ledger/rpc";
 import { fromRlp, type Hex } from "viem";
 import { blockName, type Voter, votesInSnapshot } from "../evm/voter.ts";
 
@@ -9,14 +9,20 @@ export interface QbftVoter extends Voter {
   pending(): Promise<Map<string, boolean>>;
 }
 
+/** Besu's RpcErrorType.UNAUTHORIZED. */
+const unauthorized = -40100;
+
 /** @throws UNAVAILABLE_LEDGER, as do its methods */
-export async function openVoter(url: string): Promise<QbftVoter> {
-  const rpc = openRpc(url);
+export async function openVoter(rpc: Rpc): Promise<QbftVoter> {
   const besu = await rpc.ask("qbft_getValidatorsByBlockNumber", ["latest"]);
   if ("result" in besu) return blamingNode(rpc, besuVoter(rpc));
   const goQuorum = await rpc.ask("istanbul_getValidators", ["latest"]);
   if ("result" in goQuorum) return blamingNode(rpc, goQuorumVoter(rpc));
-  const message = `The node at ${rpc.node} does not accept votes (${besu.error.message}). Its setting rpc-http-api needs "QBFT", "ADMIN" and "PERM".`;
+  const cure =
+    besu.error.code === unauthorized
+      ? "Write its files from the folder that has its key (attestry network files), and install them."
+      : 'Its setting rpc-http-api needs "QBFT", "ADMIN" and "PERM".';
+  const message = `The node at ${rpc.node} does not accept votes (${besu.error.message}). ${cure}`;
   throw new AttestryError("UNAVAILABLE_LEDGER", message);
 }
 

@@ -6,8 +6,10 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { isAttestryError } from "@attestry/core";
 import { openCards } from "../evm/cards.ts";
+import type { NodeAddress } from "../evm/nodes.ts";
 import type { Voter } from "../evm/voter.ts";
 import { type NetworkFolder, readJson, writeJson } from "../folder.ts";
+import { openAsOperator } from "./operator.ts";
 import { openVoter } from "./voter.ts";
 
 /** Votes by the address of the validator that they are about. `made` is in milliseconds since 1970. */
@@ -34,8 +36,11 @@ export function remembering(folder: NetworkFolder, voter: Voter): Voter {
   };
 }
 
-/** Describes an undecided vote that the node at this address no longer casts, if there is one. */
-export async function findLapsedVote(folder: NetworkFolder, url: string): Promise<string | undefined> {
+/** Describes an undecided vote that this node no longer casts, if there is one. */
+export async function findLapsedVote(
+  folder: NetworkFolder,
+  at: Omit<NodeAddress, "mayRun">,
+): Promise<string | undefined> {
   const votes = await readVotes(folder);
   const { cards } = await openCards(folder);
   const known = cards.flatMap(({ name, nodes, replaced = [] }) => [
@@ -45,7 +50,7 @@ export async function findLapsedVote(folder: NetworkFolder, url: string): Promis
   const voted = known.flatMap((node) => (votes[node.validator] ? [{ ...node, ...votes[node.validator] }] : []));
   if (voted.length === 0) return undefined;
   try {
-    const voter = await openVoter(url);
+    const voter = await openVoter(openAsOperator(folder, at));
     const [validators, pending] = await Promise.all([voter.validators(), voter.pending()]);
     const lapsed = voted.find(
       ({ validator, isToJoin }) => validators.includes(validator) !== isToJoin && pending.get(validator) !== isToJoin,

@@ -3,11 +3,24 @@
  */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
 import { findBusyServer, noSchemas, openSchemas, type Resource, type Schema } from "../../../test-kit/arm.ts";
 import { describeBesu } from "../../quorum/deployment.ts";
 import { makePlan } from "../../read-plan.ts";
+import { notaryOnAzure } from "./alone.ts";
 import { azureFiles } from "./azure.ts";
+import { nodeImage } from "./notary-image.ts";
+import { portalLink } from "./portal-link.ts";
+
+const office = { publicUrl: "https://records.example.gov", settings: "timeZone: UTC\n", mail: { user: "notary" } };
+/** A notary alone, as if it were a member. */
+const alone: ReturnType<typeof makeFiles> = Object.fromEntries(
+  Object.entries(notaryOnAzure(office, "usgovtexas")).flatMap(([name, text]) =>
+    ["county", "court"].map((member) => [`${member}/${name}`, JSON.parse(text)]),
+  ),
+);
 
 function makeFiles(
   withNotary = false,
@@ -32,7 +45,7 @@ test("templates and forms agree with the published schemas, and a misspelt prope
 }, () => {
   const { checkForm, checkResource } = openSchemas();
   const files = makeFiles();
-  for (const made of [files, makeFiles(true)]) {
+  for (const made of [files, makeFiles(true), alone]) {
     for (const { resources } of Object.values(made)) {
       for (const resource of resources ?? []) assert.deepEqual(checkResource(resource), [], resource.type);
     }
@@ -44,7 +57,7 @@ test("templates and forms agree with the published schemas, and a misspelt prope
 });
 
 test("the form gives every parameter of its template, and no other", () => {
-  for (const files of [makeFiles(), makeFiles(true)]) {
+  for (const files of [makeFiles(), makeFiles(true), alone]) {
     for (const member of ["county", "court"]) {
       const { parameters } = files[`${member}/mainTemplate.json`] ?? {};
       const form = files[`${member}/createUiDefinition.json`];
@@ -65,9 +78,9 @@ function checkElements({ basics, steps, outputs }: Schema): void {
 }
 
 test("every reference in a template is to a resource, variable or parameter that it has", () => {
-  for (const files of [makeFiles(), makeFiles(true)]) {
+  for (const files of [makeFiles(), makeFiles(true), alone]) {
     const template = files["county/mainTemplate.json"] as Schema;
-    const text = JSON.stringify(template.resources);
+    const text = JSON.stringify(template.resources, (key, value) => (key === "template" ? undefined : value));
     for (const [kind, names] of [
       ["parameters", template.parameters],
       ["variables", template.variables],
@@ -122,8 +135,20 @@ test("the template's changes to the PostgreSQL server run one after another", ()
 });
 
 test("the deployment fills in every placeholder in the notary's script", () => {
-  const { source } = deployed.find(({ name }: Schema) => name === "notary/configure").properties;
-  for (const [mark] of variables.notaryScript.matchAll(/__[A-Z]+__/g)) assert.ok(source.script.includes(mark), mark);
+  for (const template of [{ variables, resources: deployed }, alone["county/mainTemplate.json"] as Schema]) {
+    const { source } = template.resources.find(({ name }: Schema) => name === "notary/configure").properties;
+    for (const [mark] of template.variables.notaryScript.matchAll(/__[A-Z]+__/g))
+      assert.ok(source.script.includes(mark), mark);
+  }
+});
+
+test("the portal's link is for the region's cloud, and names the files where they are published", () => {
+  assert.equal(portalLink("eastus"), "https://portal.azure.com/#create/Microsoft.Template");
+  const file = (name: string): string => `https%3A%2F%2Ffiles.example%2Fa%2F${name}.json%3Fsig%3D1`;
+  assert.equal(
+    portalLink("usgovtexas", "https://files.example/a?sig=1"),
+    `https://portal.azure.us/#create/Microsoft.Template/uri/${file("mainTemplate")}/createUIDefinitionUri/${file("createUiDefinition")}`,
+  );
 });
 
 /** Runs a part of the notary's script, with shell functions in place of its programs. */
@@ -156,4 +181,31 @@ test("the deployment fails, with the notary's log, unless the notary becomes rea
     return [status, stderr.includes("why")];
   };
   assert.deepEqual([wait(1200), wait(9000)], [[0, false], [1, true]]); // biome-ignore format: one line
+});
+
+test("without an image the machine builds one from the package, on the project's own Node", () => {
+  const build = (IMAGE: string, url: string): string => {
+    const functions = `PACKAGE_URL=${url}; curl() { echo "\${*: -1}"; }; docker() { [ "$1" != image ] && echo "$1 $3"; }`;
+    const { stdout, stderr } = runPart(/^image=.*?^fi$/ms, functions, { IMAGE });
+    return stdout + stderr;
+  };
+  assert.equal(build("localhost/attestry:1", "package"), "package\nbuild localhost/attestry:1\n");
+  assert.equal(build("localhost/attestry:1", "none"), "Give packageUrl or notaryImage.\n");
+  assert.equal(build("agency.azurecr.us/attestry:1", "none"), "");
+  const dockerfile = readFileSync(new URL("../../../../../Dockerfile", import.meta.url), "utf8");
+  assert.equal(nodeImage, `node:${/NODE_VERSION=(\S+)/.exec(dockerfile)?.[1]}-slim`);
+});
+
+test("the data disk is found on a machine with NVMe, and without it nothing starts", (t) => {
+  const attach = (disk: string): [number | null, string] => {
+    const root = temporaryFolder(t);
+    const part = /^attach\(\).*?exit 1\nfi$/ms.exec(variables.notaryScript)?.[0] ?? "";
+    const machine = `cd ${root}; mkdir -p srv etc dev/disk/azure/data/by-lun; touch etc/fstab dev/disk/azure/${disk}
+      blkid() { false; }; mkfs.ext4() { echo "$4"; }; mount() { touch mounted; }; mountpoint() { [ -e mounted ]; }`;
+    const script = `${machine}\n${part.replaceAll(/(?<=[ "])\/(dev\/disk|srv|etc)/g, "$1")}`;
+    const { status, stdout, stderr } = spawnSync("bash", ["--norc", "-euc", script], { encoding: "utf8" });
+    return [status, (stdout + stderr).split(/[.\n]/)[0] ?? ""];
+  };
+  assert.deepEqual(attach("data/by-lun/0"), [0, "dev/disk/azure/data/by-lun/0"]);
+  assert.deepEqual(attach("data/by-lun/1"), [1, "The data disk is not mounted at srv"]);
 });

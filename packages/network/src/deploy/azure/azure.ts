@@ -10,13 +10,19 @@ import { dashboardOf } from "../monitoring.ts";
 import { shellScript } from "../shell.ts";
 import { makeForm } from "./form.ts";
 import { nodeScript } from "./node-machine.ts";
+import { portalLink } from "./portal-link.ts";
+import { checkRegion, isGovernment } from "./resources.ts";
 import { makeTemplate } from "./template.ts";
 
 /**
  * Nodes with a `host` in the plan do not run on Azure, and get no machine. A member enters its keys when it deploys,
  * and they are stored in its key vault.
  */
-export function azureFiles(deployment: Deployment, plan: Plan, { withNotary = false }: FileOptions): MadeFiles {
+export function azureFiles(
+  deployment: Deployment,
+  plan: Plan,
+  { withNotary = false, filesUrl }: FileOptions,
+): MadeFiles {
   const { metrics } = deployment;
   const all = assignMachines(deployment, (node) => nameOnAzure(deployment, node));
   const onAzure = all.filter((_, at) => deployment.nodes[at]?.host === undefined);
@@ -43,18 +49,18 @@ export function azureFiles(deployment: Deployment, plan: Plan, { withNotary = fa
     });
     const named = own.flatMap(({ programs }) => programs.flatMap((program) => program.keys));
     const keys = [...new Map(named.map((key) => [key.name, key])).values()];
+    const beside = notary && { region: own[0]?.region ?? "", ledger: notary };
     const files = {
-      "mainTemplate.json": json(makeTemplate({ number, nodes, keys, notary })),
-      "createUiDefinition.json": json(
-        makeForm(nodes.length, keys, notary && { ...notary, region: own[0]?.region ?? "" }),
-      ),
+      "mainTemplate.json": json(makeTemplate({ number, nodes, keys, notary: beside })),
+      "createUiDefinition.json": json(makeForm(nodes.length, keys, beside)),
       "keys.sh": keysScript(keys, notary?.key),
       "backup.sh": backupScript(own, withNotary),
       "dashboard.json": dashboard,
     };
     return inFolder(name, publicFiles(files), deployment.extras?.("azure", own));
   });
-  return inFolder("", ...folders);
+  const note = `A member's template is deployed at ${portalLink(onAzure[0]?.region ?? "", filesUrl)}`;
+  return { ...inFolder("", ...folders), note };
 }
 
 /**
@@ -62,11 +68,8 @@ export function azureFiles(deployment: Deployment, plan: Plan, { withNotary = fa
  * @throws USAGE for an unknown region
  */
 function nameOnAzure({ id }: Pick<Deployment, "id">, { name, region }: PlannedNode): string {
-  if (!/^[a-z]+[0-9]?$/.test(region) || region === "local") {
-    const message = `"${region}" is not an Azure region. Write one like usgovvirginia for ${name} in network.yaml.`;
-    throw new AttestryError("USAGE", message);
-  }
-  const domain = /^us(gov|dod)/.test(region) ? "cloudapp.usgovcloudapi.net" : "cloudapp.azure.com";
+  checkRegion(region, `for ${name} in network.yaml`);
+  const domain = isGovernment(region) ? "cloudapp.usgovcloudapi.net" : "cloudapp.azure.com";
   return `ledger-${id}-${name}.${region}.${domain}`;
 }
 

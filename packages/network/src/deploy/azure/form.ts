@@ -1,23 +1,26 @@
-/** The form that the Azure portal shows for a member's template (createUiDefinition.json). */
-import type { Key, NotaryAccess } from "../deployment.ts";
+/** The form that the Azure portal shows for a template (createUiDefinition.json). */
+import type { Key } from "../deployment.ts";
+import type { NotaryOnAzure } from "./notary-machine.ts";
 import { redundancyIn } from "./notary-storage.ts";
 
-type FormNotary = Pick<NotaryAccess, "key" | "contract"> & { readonly region: string };
-
-export function makeForm(machines: number, keys: readonly Key[], notary: FormNotary | undefined): object {
+/** @param keys of the nodes; none for a notary alone */
+export function makeForm(machines: number, keys: readonly Key[], notary: NotaryOnAzure | undefined): object {
   const pairs = keys.map(({ name }, at) => `'"${name}":"', steps('keys').key${at + 1}, '"'`);
+  const hasNodes = keys.length > 0;
   return {
     $schema: "https://schema.management.azure.com/schemas/0.1.2-preview/CreateUIDefinition.MultiVm.json#",
     handler: "Microsoft.Azure.CreateUIDef",
     version: "0.1.2-preview",
     parameters: {
-      basics: [
-        textBox("vaultName", "Name of the new key vault", {
-          toolTip: "Stores your nodes' keys. The name must be unique across Azure.",
-          regex: "^[a-zA-Z](?!.*--)[a-zA-Z0-9-]{1,22}[a-zA-Z0-9]$",
-          message: "3 to 24 letters, digits and single hyphens, beginning with a letter.",
-        }),
-      ],
+      basics: !hasNodes
+        ? []
+        : [
+            textBox("vaultName", "Name of the new key vault", {
+              toolTip: "Stores your nodes' keys. The name must be unique across Azure.",
+              regex: "^[a-zA-Z](?!.*--)[a-zA-Z0-9-]{1,22}[a-zA-Z0-9]$",
+              message: "3 to 24 letters, digits and single hyphens, beginning with a letter.",
+            }),
+          ],
       steps: [
         {
           name: "machines",
@@ -26,8 +29,8 @@ export function makeForm(machines: number, keys: readonly Key[], notary: FormNot
             {
               name: "size",
               type: "Microsoft.Compute.SizeSelector",
-              label: "Size of each node",
-              toolTip: "A node needs 8 GiB of memory and an SSD.",
+              label: "Size of each machine",
+              toolTip: "It needs 8 GiB of memory and an SSD.",
               recommendedSizes: ["Standard_D4s_v5"],
               osPlatform: "Linux",
               count: machines,
@@ -48,26 +51,44 @@ export function makeForm(machines: number, keys: readonly Key[], notary: FormNot
               message: "Such as 203.0.113.7 or 203.0.113.0/24.",
               required: false,
             }),
+            textBox("mail", "Who is told when a machine is down", {
+              toolTip: "Azure Monitor sends a mail to this address.",
+              regex: "^[^@ ]{1,64}@[^@ ]{3,250}$",
+              message: "Such as duty@county.gov",
+            }),
+            secretBox(
+              "webhook",
+              "Webhook for alerts",
+              "The HTTPS address to which the machines post their own alerts.",
+              false,
+            ),
           ],
         },
-        {
-          name: "keys",
-          label: "Your nodes' keys",
-          elements: keys.map((key, at) => keyField(`key${at + 1}`, `Private key of ${key.name}`, key)),
-        },
+        ...(hasNodes
+          ? [
+              {
+                name: "keys",
+                label: "Your nodes' keys",
+                elements: keys.map((key, at) => keyField(`key${at + 1}`, `Private key of ${key.name}`, key)),
+              },
+            ]
+          : []),
         ...(notary ? [notaryStep(notary)] : []),
       ],
       outputs: {
-        location: "[location()]",
-        vaultName: "[basics('vaultName')]",
         vmSize: "[steps('machines').size]",
         adminUsername: "[steps('machines').user]",
         adminPublicKey: "[steps('machines').publicKey]",
         operatorAddress: "[coalesce(steps('machines').operator, '')]",
         earlierMachines: "[parse('[]')]",
-        nodeKeys: `[parse(concat('{', ${pairs.join(", ',', ")}, '}'))]`,
-        ...(notary && { ...notaryOutputs, storageRedundancy: redundancyIn(notary.region) }),
-        ...(notary?.contract !== undefined && { contract: "[coalesce(steps('notary').contract, '')]" }),
+        alertMail: "[steps('machines').mail]",
+        alertWebhook: "[coalesce(steps('machines').webhook, '')]",
+        ...(hasNodes && {
+          location: "[location()]",
+          vaultName: "[basics('vaultName')]",
+          nodeKeys: `[parse(concat('{', ${pairs.join(", ',', ")}, '}'))]`,
+        }),
+        ...(notary && notaryOutputs(notary)),
       },
     },
   };
@@ -78,7 +99,11 @@ const secretBox = (name: string, label: string, toolTip: string, required = true
   type: "Microsoft.Common.PasswordBox",
   label: { password: label, confirmPassword: "Confirm" },
   toolTip,
-  constraints: { required, regex: "^[^\\s].{11,}$", validationMessage: "12 characters or more." },
+  constraints: {
+    required,
+    regex: required ? "^[^\\s].{11,}$" : "^([^\\s].*)?$",
+    validationMessage: required ? "12 characters or more." : "No space at the start.",
+  },
   options: { hideConfirmation: true },
 });
 
@@ -91,7 +116,7 @@ const pem = (name: string, label: string, toolTip: string): object => ({
   options: { multiple: false, uploadMode: "file", openMode: "text", encoding: "UTF-8" },
 });
 
-const notaryStep = ({ key, contract }: FormNotary): object => ({
+const notaryStep = ({ ledger, office }: NotaryOnAzure): object => ({
   name: "notary",
   label: "Notary and portal",
   elements: [
@@ -101,22 +126,35 @@ const notaryStep = ({ key, contract }: FormNotary): object => ({
       regex: "^[a-z][a-z0-9]{2,19}$",
       message: "3 to 20 lower-case letters and digits, beginning with a letter.",
     }),
-    textBox("image", "Container image", {
+    {
+      name: "package",
+      type: "Microsoft.Common.FileUpload",
+      label: "Attestry's package",
+      toolTip: "The file attestry-VERSION.tgz. Leave it empty if you name an image.",
+      constraints: { required: false, accept: ".tgz" },
+      options: { multiple: false, uploadMode: "url" },
+    },
+    textBox("image", "Or a container image", {
       toolTip: "The notary's image, in a registry that the machine can reach.",
-      regex: "^[a-z0-9][a-zA-Z0-9./:@_-]{2,250}$",
-      message: "Such as agency.azurecr.us/attestry:0.1.0",
-    }),
-    textBox("registry", "Name of its Azure container registry", {
-      toolTip: "It must be in this resource group. Leave it empty for a public image.",
-      regex: "^([a-zA-Z0-9]{5,50})?$",
-      message: "Such as agency",
+      regex: "^([a-z0-9][a-zA-Z0-9./:@_-]{2,250})?$",
+      message: "Such as agency.azurecr.us/attestry:1",
       required: false,
     }),
-    textBox("url", "Address of the portal", {
-      toolTip: "The URL that users open. Point it to the machine's address afterwards.",
-      regex: "^https://[a-zA-Z0-9.-]{3,250}$",
-      message: "Such as https://notary.county.gov",
+    textBox("registry", "Resource id of its Azure container registry", {
+      toolTip: "From the registry's Properties. Leave it empty for a package or a public image.",
+      regex:
+        "^(/subscriptions/[^/]+/resource[gG]roups/[^/]+/providers/Microsoft.ContainerRegistry/registries/[a-zA-Z0-9]{5,50})?$",
+      message: "It begins with /subscriptions/",
+      required: false,
     }),
+    {
+      ...textBox("url", "Address of the portal", {
+        toolTip: "The URL that users open. Point it to the machine's address afterwards.",
+        regex: "^https://[a-zA-Z0-9.-]{3,250}$",
+        message: "Such as https://notary.county.gov",
+      }),
+      ...(office && { defaultValue: office.publicUrl }),
+    },
     pem("certificate", "Its certificate and private key", "One PEM file with the chain and the key."),
     {
       name: "database",
@@ -138,13 +176,17 @@ const notaryStep = ({ key, contract }: FormNotary): object => ({
     },
     secretBox("passphrase", "Passphrase of the notary's keys", "Keep a copy: without it the keys are lost."),
     textBox("application", "Application in Entra ID", {
-      toolTip: "The client id of the application through which users sign in to the portal.",
-      regex: "^[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}$",
+      toolTip: "The client id of the application through which users sign in. Leave it empty for passkeys.",
+      regex: "^([0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12})?$",
+      required: false,
       message: "A client id: 32 hexadecimal digits with hyphens.",
     }),
-    secretBox("applicationSecret", "Its client secret", "From the application's certificates and secrets."),
-    keyField("account", "The key that the notary anchors with", key),
-    ...(contract === undefined ? [] : [contractBox()]),
+    secretBox("applicationSecret", "Its client secret", "From the application's certificates and secrets.", false),
+    ...(office?.mail?.["user"]
+      ? [secretBox("mailPassword", "Password at the mail server", "Of the notary's user there.", false)]
+      : []),
+    ...(ledger ? [keyField("account", "The key that the notary anchors with", ledger.key)] : []),
+    ...(ledger?.contract === undefined ? [] : [contractBox()]),
   ],
 });
 
@@ -156,19 +198,25 @@ const contractBox = (): object =>
     required: false,
   });
 
-const notaryOutputs = {
+const orEmpty = (element: string): string => `[coalesce(steps('notary').${element}, '')]`;
+
+const notaryOutputs = ({ region, ledger, office }: NotaryOnAzure): object => ({
   notaryName: "[steps('notary').name]",
-  notaryImage: "[steps('notary').image]",
-  registry: "[coalesce(steps('notary').registry, '')]",
+  packageUrl: orEmpty("package"),
+  notaryImage: orEmpty("image"),
+  registry: orEmpty("registry"),
   publicUrl: "[steps('notary').url]",
   database: "[steps('notary').database]",
-  databasePassword: "[coalesce(steps('notary').databasePassword, '')]",
+  databasePassword: orEmpty("databasePassword"),
   passphrase: "[steps('notary').passphrase]",
   tlsCertificate: "[steps('notary').certificate]",
-  entraApplication: "[steps('notary').application]",
-  entraSecret: "[steps('notary').applicationSecret]",
-  accountKey: "[steps('notary').account]",
-};
+  entraApplication: orEmpty("application"),
+  entraSecret: orEmpty("applicationSecret"),
+  storageRedundancy: redundancyIn(region),
+  ...(office?.mail?.["user"] && { mailPassword: orEmpty("mailPassword") }),
+  ...(ledger && { accountKey: "[steps('notary').account]" }),
+  ...(ledger?.contract !== undefined && { contract: orEmpty("contract") }),
+});
 
 interface Rule {
   readonly toolTip: string;

@@ -8,7 +8,7 @@ import { gzipSync } from "node:zlib";
 import type { Content } from "../../kind.ts";
 import { yaml } from "../machines.ts";
 import { shellScript } from "../shell.ts";
-import { addressId, api, groupId, identityId, idOf, networkId, subnetId } from "./resources.ts";
+import { addressId, api, groupId, identityId, idOf, networkId, orNone, subnetId } from "./resources.ts";
 
 export interface VirtualMachine {
   readonly name: string;
@@ -22,13 +22,38 @@ export interface VirtualMachine {
   readonly identity: string;
   /** The size of the data disk, in GiB. */
   readonly disk: number;
-  /** The size in GiB of a second disk, which is attached at `backupDevice`. */
+  /** The size in GiB of a second disk, which is attached at LUN 1. */
   readonly backupDisk?: number;
   /** A template expression that yields the deployment script. */
   readonly script: string;
+  /** The script's secret variables, each with the parameter that it comes from. */
+  readonly hidden: Readonly<Record<string, string>>;
   /** The ids of the resources that the script depends on. */
   readonly after: readonly string[];
 }
+
+export const machineParameters: Readonly<Record<string, object>> = {
+  adminUsername: { type: "string", metadata: { description: "Who may sign in to the machines." } },
+  adminPublicKey: { type: "string", metadata: { description: "That person's public SSH key." } },
+  operatorAddress: {
+    type: "string",
+    defaultValue: "",
+    metadata: { description: "The public IP address or range from which that person may use SSH. Empty: none." },
+  },
+  vmSize: {
+    type: "string",
+    defaultValue: "Standard_D4s_v5",
+    metadata: { description: "Size of each machine. It needs 8 GiB of memory and an SSD." },
+  },
+  earlierMachines: {
+    type: "array",
+    defaultValue: [],
+    metadata: {
+      description:
+        "Names of machines whose customData Azure refuses to change. They are kept, with their disks, and get the new settings.",
+    },
+  },
+};
 
 export const scriptId = (machine: string): string =>
   idOf("Microsoft.Compute/virtualMachines/runCommands", machine, "configure");
@@ -80,6 +105,10 @@ export function machineResources(machine: VirtualMachine): object[] {
       dependsOn: [idOf("Microsoft.Compute/virtualMachines", name), ...machine.after].map((id) => `[${id}]`),
       properties: {
         source: { script: `[${machine.script}]` },
+        protectedParameters: Object.entries(machine.hidden).map(([variable, parameter]) => ({
+          name: variable,
+          value: orNone(parameter),
+        })),
         timeoutInSeconds: 3600,
         treatFailureAsDeploymentFailure: true,
       },
@@ -120,8 +149,8 @@ function profilesOf({ name, disk, backupDisk }: VirtualMachine): object {
   };
 }
 
+/** With NVMe there is no such path, and the deployment script mounts the disk. */
 const device = "/dev/disk/azure/scsi1/lun0";
-export const backupDevice = "/dev/disk/azure/scsi1/lun1";
 
 export const firstStart: string = `#cloud-config\n${yaml({
   package_update: true,
@@ -154,6 +183,7 @@ export function configureScript(
     writeText(`/etc/systemd/system/${name}.service`, unitOf(name)),
   ]);
   return shellScript("azure-configure.sh", {
+    ATTACH: shellScript("azure-attach.sh"),
     FOLDERS: [...new Set(Object.keys(files).map(dirname))].join(" "),
     WRITE_FILES: [...Object.entries(files).map(([path, content]) => writeFile(path, content)), ...units].join(""),
     SERVICES: Object.keys(services).join(" "),

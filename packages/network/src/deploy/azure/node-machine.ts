@@ -16,7 +16,7 @@ import {
 } from "../machines.ts";
 import { monitoringFiles, scrapedOf } from "../monitoring.ts";
 import { shellScript } from "../shell.ts";
-import { backupDevice, configureScript, secretsScript } from "./machine.ts";
+import { configureScript, secretsScript } from "./machine.ts";
 
 export interface NodeSetting {
   readonly metrics: Metrics;
@@ -36,6 +36,7 @@ export function nodeScript(machine: Machine, { metrics, aliases, offered, all }:
     metrics,
     scrapedOf(machine, (_, port) => `127.0.0.1:${port}`),
     watchTimer([machine.name]),
+    "127.0.0.1:9093",
   );
   const products = programs.map(({ product }) => product);
   const units = products.map((product) => `ledger-${product}`);
@@ -45,13 +46,14 @@ export function nodeScript(machine: Machine, { metrics, aliases, offered, all }:
     "/etc/default/prometheus":
       'ARGS="--config.file=/etc/ledger/monitoring/prometheus.yml --web.listen-address=127.0.0.1:9090"\n',
     "/etc/default/prometheus-node-exporter": 'ARGS="--web.listen-address=127.0.0.1:9100"\n',
+    "/etc/default/prometheus-alertmanager":
+      'ARGS="--config.file=/etc/ledger/monitoring/alertmanager.yml --web.listen-address=127.0.0.1:9093 --cluster.listen-address="\n',
     "/etc/ledger/hosts.sh": shellScript("azure-hosts.sh", { PRINT_HOSTS: printHosts(aliases) }),
     "/etc/cron.d/ledger": "* * * * * root sh /etc/ledger/hosts.sh\n",
   };
   const services = programs.map((program) => [`ledger-${program.product}`, startScript(program, offered)]);
   return shellScript("azure-configure-node.sh", {
     CONFIGURE: configureScript(files, Object.fromEntries(services)),
-    DEVICE: backupDevice,
     BACKUPS: backupFolder,
     AWAIT_PROGRAMS: programs.map((one) => `await_program ledger-${one.product} ${shellWord(portTest(one))}`).join("\n"),
   });

@@ -4,6 +4,23 @@ import { inFolder, json, publicFiles } from "../machines.ts";
 import { shellScript } from "../shell.ts";
 import { configureScript, identityMark, secretsScript, vaultMark } from "./machine.ts";
 import { fetchKey } from "./node-machine.ts";
+import { dockerfileOf } from "./notary-image.ts";
+
+/** What `attestry init` was told. */
+export interface Office {
+  readonly publicUrl: string;
+  /** The text of `settings.yaml`, without the notices. */
+  readonly settings: string;
+  /** The members of the notices' `mail`, without a password. */
+  readonly mail?: Readonly<Record<string, string>> | undefined;
+}
+
+export interface NotaryOnAzure {
+  readonly region: string;
+  /** Set if it runs beside a member's nodes. */
+  readonly ledger?: NotaryAccess;
+  readonly office?: Office;
+}
 
 /** Placeholders in the machine's files that are filled in when the template is deployed. */
 export const marks = {
@@ -14,6 +31,7 @@ export const marks = {
   vault: vaultMark as string,
   identity: identityMark as string,
   blobs: "__BLOBS__",
+  backups: "__BACKUPS__",
   publicUrl: "__URL__",
   login: "__LOGIN__",
   tenant: "__TENANT__",
@@ -23,11 +41,13 @@ export const marks = {
 export interface NotarySettings {
   /** File contents, by file name in the notary's data folder. */
   readonly files: Readonly<Record<string, string>>;
+  /** Likewise, those that it gets only if the deployment names what they need. */
+  readonly optional: Readonly<Record<"portal.json" | "notices.json", string>>;
   /** The arguments of `attestry`, given its data folder, the folder of its secrets, and whether it anchors. */
   arguments(folder: string, secrets: string, anchors: boolean): readonly string[];
 }
 
-export function notarySettings(access: NotaryAccess): NotarySettings {
+export function notarySettings({ ledger, office }: NotaryOnAzure): NotarySettings {
   const vault = {
     objects: { kind: "azure-blob", endpoint: marks.blobs, container: "records" },
     keys: { kind: "key-vault", vault: marks.vault, key: "records" },
@@ -47,41 +67,64 @@ export function notarySettings(access: NotaryAccess): NotarySettings {
       "Attestry.Admin": ["administrator"],
     },
   };
+  const mail = office?.mail && { ...office.mail, ...(office.mail["user"] && { passwordFile: "mail.secret" }) };
   return {
-    files: {
-      "vault.json": json(vault),
-      "portal.json": json({ providers: [provider] }),
-      ...access.files,
-    },
+    files: { "vault.json": json(vault), ...(office && { "settings.yaml": office.settings }), ...ledger?.files },
+    optional: { "portal.json": json({ providers: [provider] }), "notices.json": json({ mail }) },
     arguments: (folder, secrets, anchors) => [
       ...["up", "--data", folder, "--host", "0.0.0.0", "--public-url", marks.publicUrl],
       ...["--tls-cert", `${secrets}/tls.pem`, "--tls-key", `${secrets}/tls.pem`],
-      ...(anchors ? access.arguments(folder) : ["--no-ledger"]),
+      ...["--backup-to", marks.backups, "--backup-keep", "168"],
+      ...(ledger === undefined ? [] : anchors ? ledger.arguments(folder) : ["--no-ledger"]),
     ],
   };
 }
 
 /** The script waits until the notary is ready, so that a deployment cannot succeed without a running notary. */
-export function notaryScript(access: NotaryAccess): string {
-  const settings = notarySettings(access);
+export function notaryScript(notary: NotaryOnAzure): string {
+  const settings = notarySettings(notary);
+  // What people typed is given as bytes, so that no placeholder is found in it.
+  const typed = (text: string): Uint8Array => new TextEncoder().encode(text);
   const { files } = inFolder("/etc/notary", publicFiles(settings.files));
+  const all = {
+    ...files,
+    ...(notary.office && { "/etc/notary/settings.yaml": typed(notary.office.settings) }),
+    "/etc/notary-optional/portal.json": settings.optional["portal.json"],
+    "/etc/notary-optional/notices.json": typed(settings.optional["notices.json"]),
+    "/etc/notary-image/Dockerfile": dockerfileOf([
+      "azure",
+      "postgres",
+      ...(notary.ledger ? ["fabric --libraries-only"] : []),
+    ]),
+    "/usr/local/bin/attestry": shellScript("azure-attestry.sh", { URL: marks.publicUrl }),
+    "/usr/local/sbin/notary-renew": shellScript("azure-renew-notary.sh", { SECRETS: secretsScript() }),
+    "/etc/cron.d/notary": "17 * * * * root sh /usr/local/sbin/notary-renew\n",
+  };
   return shellScript("azure-configure-notary.sh", {
-    CONFIGURE: configureScript(files, { notary: startScript(settings, access) }),
+    CONFIGURE: configureScript(all, { notary: startScript(settings, notary) }),
+    IMAGE: marks.image,
     URL: marks.publicUrl,
   });
 }
 
 /** Secrets are held only in memory, except those that the notary reads from its data folder. */
-function startScript(settings: NotarySettings, { files, key, contract, hosts = {} }: NotaryAccess): string {
+function startScript(settings: NotarySettings, { ledger, office }: NotaryOnAzure): string {
+  const { contract, hosts = {} } = ledger ?? {};
+  const keys = [
+    ...(ledger ? [fetchKey({ ...ledger.key, name: "account" }, `$data/${ledger.key.path}`)] : []),
+    ...(office?.mail?.["user"] ? ['secret mail > "$data/mail.secret"\n'] : []),
+  ];
   const run = (anchors: boolean) => settings.arguments("/data", "/run/notary", anchors).join(" ");
   return shellScript("azure-start-notary.sh", {
     SECRETS: secretsScript(),
     IDENTITY: marks.identity,
     LOGIN: marks.login,
-    RENEW_FILES: Object.keys(files)
+    RENEW_FILES: Object.keys(settings.files)
+      .filter((file) => file !== "vault.json")
       .map((file) => `cp /etc/notary/${file} "$data/${file}"`)
       .join("\n"),
-    FETCH_KEY: fetchKey({ ...key, name: "account" }, `$data/${key.path}`),
+    FETCH_KEYS: keys.join(""),
+    URL: marks.publicUrl,
     ARGUMENTS: run(true),
     FETCH_CONTRACT:
       contract === undefined

@@ -1,9 +1,25 @@
-/** The notary's storage: its database (Azure SQL or PostgreSQL), and Blob Storage for records. */
-import { addressId, api, clientOf, identityId, idOf, networkId, roleResource, roles, subnetId } from "./resources.ts";
+/** The notary's storage: its database (Azure SQL or PostgreSQL), and Blob Storage for records and backups. */
+import {
+  addressId,
+  api,
+  clientOf,
+  identityId,
+  idOf,
+  isGovernment,
+  networkId,
+  roleResource,
+  roles,
+  subnetId,
+} from "./resources.ts";
 
 const name = "parameters('notaryName')";
 const sqlId = idOf("Microsoft.Sql/servers", name);
-export const storageId: string = idOf("Microsoft.Storage/storageAccounts", name);
+/** The endings of the storage accounts' names. */
+const accounts = { records: "", backups: "bak" } as const;
+const accountOf = (of: keyof typeof accounts): string =>
+  of === "records" ? name : `concat(${name}, '${accounts[of]}')`;
+export const storageId = (of: keyof typeof accounts): string =>
+  idOf("Microsoft.Storage/storageAccounts", accountOf(of));
 export const postgresId: string = idOf("Microsoft.DBforPostgreSQL/flexibleServers", name);
 const isSql = "[equals(parameters('database'), 'azure-sql')]";
 const isPostgres = "[equals(parameters('database'), 'postgresql')]";
@@ -22,21 +38,25 @@ const withoutZones = `australiacentral australiacentral2 australiasoutheast braz
  * is known to have zone-redundant storage.
  */
 export function redundancyIn(region: string): string {
-  const hasZones = /^us(gov|dod)/.test(region) ? region === "usgovvirginia" : !withoutZones.includes(region);
+  const hasZones = isGovernment(region) ? region === "usgovvirginia" : !withoutZones.includes(region);
   return hasZones ? "Standard_ZRS" : "Standard_GRS";
 }
 
-/** Blob Storage, reachable only from the notary's subnet. Blobs are not versioned, so that an erasure is final. */
-export function storageResources(region: string): object[] {
-  const child = { apiVersion: api.storage, dependsOn: [`[${storageId}]`] };
+/**
+ * Blob Storage, reachable only from the notary's subnet. Records are not versioned, so that an erasure is final.
+ * Backups have a copy in the paired region, and can be undeleted.
+ */
+export function storageResources(region: string, container: keyof typeof accounts): object[] {
+  const [account, id, isBackups] = [accountOf(container), storageId(container), container === "backups"];
+  const child = { apiVersion: api.storage, dependsOn: [`[${id}]`] };
   return [
     {
       type: "Microsoft.Storage/storageAccounts",
       apiVersion: api.storage,
-      name: `[${name}]`,
+      name: `[${account}]`,
       location: region,
       kind: "StorageV2",
-      sku: { name: "[parameters('storageRedundancy')]" },
+      sku: { name: isBackups ? "Standard_GRS" : "[parameters('storageRedundancy')]" },
       dependsOn: [`[${networkId(region)}]`],
       properties: {
         minimumTlsVersion: "TLS1_2",
@@ -52,18 +72,21 @@ export function storageResources(region: string): object[] {
     },
     {
       type: "Microsoft.Storage/storageAccounts/blobServices",
-      name: `[format('{0}/default', ${name})]`,
+      name: `[format('{0}/default', ${account})]`,
       ...child,
-      properties: { isVersioningEnabled: false, deleteRetentionPolicy: { enabled: false } },
+      properties: {
+        isVersioningEnabled: false,
+        deleteRetentionPolicy: isBackups ? { enabled: true, days: 14 } : { enabled: false },
+      },
     },
     {
       type: "Microsoft.Storage/storageAccounts/blobServices/containers",
-      name: `[format('{0}/default/records', ${name})]`,
+      name: `[format('{0}${accounts[container]}/default/${container}', ${name})]`,
       ...child,
-      dependsOn: [`[resourceId('Microsoft.Storage/storageAccounts/blobServices', ${name}, 'default')]`],
+      dependsOn: [`[resourceId('Microsoft.Storage/storageAccounts/blobServices', ${account}, 'default')]`],
       properties: { publicAccess: "None" },
     },
-    roleResource("notary", roles.blobs, storageId),
+    roleResource("notary", roles.blobs, id),
   ];
 }
 

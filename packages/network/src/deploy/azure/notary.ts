@@ -1,11 +1,11 @@
 /**
- * The Azure resources that run Attestry itself beside a member's nodes: a machine with notary and portal, its database
- * (Azure SQL or PostgreSQL), Blob Storage for records, and a Key Vault of its own with the records' key and the
+ * The Azure resources that run Attestry itself, alone or beside a member's nodes: a machine with notary and portal, its database
+ * (Azure SQL or PostgreSQL), Blob Storage for records and backups, and a Key Vault of its own with the records' key and the
  * notary's secrets. It works in every Azure cloud.
  */
-import type { NotaryAccess } from "../deployment.ts";
 import { machineResources } from "./machine.ts";
-import { marks } from "./notary-machine.ts";
+import { imageName, pullRole, registryHost } from "./notary-image.ts";
+import { marks, type NotaryOnAzure } from "./notary-machine.ts";
 import {
   databaseResources,
   databaseUrl,
@@ -15,13 +15,14 @@ import {
   storageResources,
 } from "./notary-storage.ts";
 import {
+  addressId,
   api,
   clientOf,
   filled,
   groupResource,
-  identityId,
   identityResource,
   operatorRule,
+  orNone,
   roleResource,
   roles,
   secretResource,
@@ -41,20 +42,27 @@ const secret = (description: string, more: object = {}): object => ({
   metadata: { description },
 });
 
-export function notaryParameters(region: string, { contract }: NotaryAccess): Record<string, object> {
+export function notaryParameters({ region, ledger, office }: NotaryOnAzure): Record<string, object> {
   return {
     ...everywhere,
+    publicUrl: text("The portal's address, such as https://notary.county.gov. Point it to the machine's address.", {
+      ...(office && { defaultValue: office.publicUrl }),
+    }),
+    ...(office?.mail?.["user"] && { mailPassword: secret("The password of the notary's user at the mail server.") }),
+    ...(ledger && { accountKey: secret("The key that the notary anchors with, as keys.sh prints it.") }),
     storageRedundancy: text("Of the records' storage. Standard_ZRS needs a region with availability zones.", {
       defaultValue: redundancyIn(region),
       allowedValues: ["Standard_ZRS", "Standard_GRS", "Standard_LRS"],
     }),
-    ...(contract !== undefined && {
+    ...(ledger?.contract !== undefined && {
       contract: text("The anchors' contract, from contract.json. Until there is one, the notary does not anchor.", {
         defaultValue: "",
       }),
     }),
   };
 }
+
+const optional = { defaultValue: "" };
 
 const everywhere = {
   notaryName: text(
@@ -64,14 +72,15 @@ const everywhere = {
       maxLength: 20,
     },
   ),
-  notaryImage: text("The notary's container image, with the drivers for Azure and PostgreSQL (docs/install.md)."),
-  registry: text(
-    "Name of the Azure container registry in this resource group that has the image. Empty: it is public.",
-    {
-      defaultValue: "",
-    },
+  packageUrl: secret(
+    "The HTTPS address of Attestry's packed package, from which the machine builds its image.",
+    optional,
   ),
-  publicUrl: text("The portal's address, such as https://notary.county.gov. Point it to the machine's address."),
+  notaryImage: text(
+    "In place of a package: an image with the drivers for Azure and PostgreSQL (docs/install.md).",
+    optional,
+  ),
+  registry: text("The resource id of the Azure container registry that has that image. Empty: it is public.", optional),
   database: text("The database for the log and the record catalogue.", {
     defaultValue: "azure-sql",
     allowedValues: ["azure-sql", "postgresql"],
@@ -81,36 +90,43 @@ const everywhere = {
   }),
   passphrase: secret("Encrypts the notary's keys. Keep a copy: without it they are lost.", { minLength: 12 }),
   tlsCertificate: secret("Certificate chain and private key for the portal's address, as PEM."),
-  entraApplication: text("Client id of the notary's application in Entra ID."),
-  entraSecret: secret("The client secret of that application."),
-  accountKey: secret("The key that the notary anchors with, as keys.sh prints it."),
+  entraApplication: text(
+    "Client id of the notary's application in Entra ID. Empty: staff sign in with passkeys.",
+    optional,
+  ),
+  entraSecret: secret("The client secret of that application.", optional),
 };
 
 const name = "parameters('notaryName')";
-const hasNoRegistry = "empty(parameters('registry'))";
+const blobsOf = (account: Parameters<typeof storageId>[0]): string =>
+  `reference(${storageId(account)}, '${api.storage}').primaryEndpoints.blob`;
 
-/**
- * Lets the notary pull images from an existing registry. Without a registry the name is a dummy, because Azure
- * evaluates it even if the condition is false.
- */
-function pullRole(): object {
-  const registry = `format('Microsoft.ContainerRegistry/registries/{0}', if(${hasNoRegistry}, 'none', parameters('registry')))`;
-  return {
-    ...roleResource("notary", roles.pull, registry, `guid(resourceGroup().id, ${registry}, 'notary')`),
-    condition: `[not(${hasNoRegistry})]`,
-    dependsOn: [`[${identityId("notary")}]`],
-  };
-}
+export const notarySubnet = (range: string): object => ({
+  name: "notary",
+  properties: { addressPrefix: range, serviceEndpoints: [{ service: "Microsoft.Storage" }] },
+});
 
-export function notaryResources(region: string, { contract }: NotaryAccess): object[] {
+export const notaryOutputs: Readonly<Record<string, object>> = {
+  address: { type: "string", value: "[parameters('publicUrl')]" },
+  pointItTo: { type: "string", value: `[reference(${addressId("notary")}, '${api.network}').ipAddress]` },
+  firstAdministrator: {
+    type: "string",
+    value:
+      'For their link, open the virtual machine "notary", then Run command, RunShellScript, and run: attestry staff invite "THEIR NAME" --role administrator',
+  },
+};
+
+export function notaryResources(notary: NotaryOnAzure): object[] {
+  const { region, ledger } = notary;
   const script = filled("notaryScript", {
-    [marks.image]: "parameters('notaryImage')",
-    [marks.registry]: `if(${hasNoRegistry}, '', concat(toLower(parameters('registry')), environment().suffixes.acrLoginServer))`,
+    [marks.image]: imageName,
+    [marks.registry]: registryHost,
     [marks.manager]: "environment().resourceManager",
-    ...(contract !== undefined && { [marks.contract]: "parameters('contract')" }),
+    ...(ledger?.contract !== undefined && { [marks.contract]: "parameters('contract')" }),
     [marks.vault]: vaultUri(name),
     [marks.identity]: clientOf("notary"),
-    [marks.blobs]: `reference(${storageId}, '${api.storage}').primaryEndpoints.blob`,
+    [marks.blobs]: blobsOf("records"),
+    [marks.backups]: `concat(${blobsOf("backups")}, 'backups')`,
     [marks.publicUrl]: "parameters('publicUrl')",
     [marks.login]: "environment().authentication.loginEndpoint",
     [marks.tenant]: "subscription().tenantId",
@@ -120,15 +136,23 @@ export function notaryResources(region: string, { contract }: NotaryAccess): obj
   return [
     identityResource("notary", region),
     pullRole(),
-    ...vaultResources(region),
-    ...storageResources(region),
+    ...vaultResources(notary),
+    ...storageResources(region, "records"),
+    ...storageResources(region, "backups"),
     ...databaseResources(region),
     groupResource("notary", region, [{ name: "portal", from: "Internet", port: 443 }, operatorRule]),
-    ...machineResources({ ...names, region, disk: 64, script, after: [vaultId(name), storageId] }),
+    ...machineResources({
+      ...names,
+      region,
+      disk: 64,
+      script,
+      hidden: { PACKAGE_URL: "packageUrl" },
+      after: [vaultId(name), storageId("records"), storageId("backups")],
+    }),
   ];
 }
 
-function vaultResources(region: string): object[] {
+function vaultResources({ region, ledger, office }: NotaryOnAzure): object[] {
   return [
     vaultResource(name, region),
     {
@@ -141,8 +165,10 @@ function vaultResources(region: string): object[] {
     secretResource(name, "database", databaseUrl, [postgresId]),
     secretResource(name, "passphrase", "[parameters('passphrase')]"),
     secretResource(name, "tls", "[parameters('tlsCertificate')]"),
-    secretResource(name, "entra", "[parameters('entraSecret')]"),
-    secretResource(name, "account", "[parameters('accountKey')]"),
+    secretResource(name, "entra", orNone("entraSecret")),
+    secretResource(name, "alerts", orNone("alertWebhook")),
+    ...(office?.mail?.["user"] ? [secretResource(name, "mail", "[parameters('mailPassword')]")] : []),
+    ...(ledger ? [secretResource(name, "account", "[parameters('accountKey')]")] : []),
     roleResource("notary", roles.secrets, vaultId(name)),
     roleResource("notary", roles.keys, vaultId(name)),
   ];

@@ -3,6 +3,8 @@
  * `[…]`.
  */
 
+import { AttestryError } from "@attestry/core";
+
 /** The oldest API versions that Microsoft's checks still accept, because Azure Government gets new versions late. */
 export const api = {
   network: "2025-01-01",
@@ -13,6 +15,9 @@ export const api = {
   storage: "2025-01-01",
   sql: "2025-01-01",
   postgres: "2025-08-01",
+  deployment: "2022-09-01",
+  receiver: "2023-01-01",
+  alert: "2018-03-01",
 } as const;
 
 /** Built-in roles: read secrets; wrap and unwrap with keys; read and write blobs; pull images. */
@@ -23,9 +28,22 @@ export const roles = {
   pull: "7f951dda-4ed3-4680-a7ca-43fe172d538d",
 } as const;
 
-/** @param names Literal names, or `parameters('…')`. */
+export const isGovernment = (region: string): boolean => /^us(gov|dod)/.test(region);
+
+/** @param where how the user names it @throws USAGE */
+export function checkRegion(region: string, where: string): void {
+  if (/^[a-z]+[0-9]?$/.test(region) && region !== "local") return;
+  throw new AttestryError("USAGE", `"${region}" is not an Azure region. Write one like usgovvirginia ${where}.`);
+}
+
+export function templateOf(parts: object): object {
+  const $schema = "https://schema.management.azure.com/schemas/2019-04-01/deploymentTemplate.json#";
+  return { $schema, contentVersion: "1.0.0.0", ...parts };
+}
+
+/** @param names Literal names, or expressions. */
 export const idOf = (type: string, ...names: readonly string[]): string =>
-  `resourceId('${type}', ${names.map((name) => (name.startsWith("parameters(") ? name : `'${name}'`)).join(", ")})`;
+  `resourceId('${type}', ${names.map((name) => (name.endsWith(")") ? name : `'${name}'`)).join(", ")})`;
 
 export const identityId = (name: string): string => idOf("Microsoft.ManagedIdentity/userAssignedIdentities", name);
 export const addressId = (name: string): string => idOf("Microsoft.Network/publicIPAddresses", name);
@@ -38,12 +56,32 @@ export const subnetId = (region: string, name: string): string =>
 export const clientOf = (identity: string): string => `reference(${identityId(identity)}, '${api.identity}').clientId`;
 export const vaultUri = (name: string): string => `reference(${vaultId(name)}, '${api.vault}').vaultUri`;
 
+/** A secret for a parameter that may be left empty. */
+export const orNone = (parameter: string): string =>
+  `[if(empty(parameters('${parameter}')), 'none', parameters('${parameter}'))]`;
+
 /** A template variable, with its placeholders replaced by expressions. */
 export function filled(variable: string, values: Readonly<Record<string, string>>): string {
   return Object.entries(values).reduce(
     (text, [mark, value]) => `replace(${text}, '${mark}', ${value})`,
     `variables('${variable}')`,
   );
+}
+
+export function networkResource(
+  region: string,
+  ranges: readonly string[],
+  subnets: readonly object[],
+  group?: string,
+): object {
+  return {
+    type: "Microsoft.Network/virtualNetworks",
+    apiVersion: api.network,
+    name: `ledger-${region}`,
+    location: region,
+    dependsOn: group === undefined ? [] : [`[${groupId(group)}]`],
+    properties: { addressSpace: { addressPrefixes: ranges }, subnets },
+  };
 }
 
 export function identityResource(name: string, location: string): object {

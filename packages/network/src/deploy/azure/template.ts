@@ -2,13 +2,13 @@
  * An Azure Resource Manager template for one member's nodes, in Azure Government or the public cloud. Each node gets a
  * virtual machine with its own disk and a fixed DNS name for the other members. Its key is in the member's Key Vault.
  */
-import type { Key, NotaryAccess } from "../deployment.ts";
+import type { Key } from "../deployment.ts";
 import { type Machine, openPorts } from "../machines.ts";
-import { firstStart, identityMark, machineResources, scriptId, vaultMark } from "./machine.ts";
-import { notaryParameters, notaryResources } from "./notary.ts";
-import { notaryScript } from "./notary-machine.ts";
+import { alertParameters, alertResources } from "./alerts.ts";
+import { firstStart, identityMark, machineParameters, machineResources, scriptId, vaultMark } from "./machine.ts";
+import { notaryOutputs, notaryParameters, notaryResources, notarySubnet } from "./notary.ts";
+import { type NotaryOnAzure, notaryScript } from "./notary-machine.ts";
 import {
-  api,
   clientOf,
   filled,
   groupId,
@@ -16,11 +16,13 @@ import {
   identityId,
   identityResource,
   idOf,
+  networkResource,
   operatorRule,
   type Rule,
   roleResource,
   roles,
   secretResource,
+  templateOf,
   vaultId,
   vaultResource,
   vaultUri,
@@ -32,7 +34,7 @@ export interface MemberOnAzure {
   readonly nodes: readonly (Machine & { readonly script: string; readonly privateAddress: string | undefined })[];
   readonly keys: readonly Key[];
   /** If set, a notary with its portal and storage is deployed too. It runs in the first node's region. */
-  readonly notary: NotaryAccess | undefined;
+  readonly notary: (NotaryOnAzure & Required<Pick<NotaryOnAzure, "ledger">>) | undefined;
 }
 
 const parameters = {
@@ -47,26 +49,8 @@ const parameters = {
     maxLength: 24,
     metadata: { description: "Name of a new key vault. Must be unique across Azure." },
   },
-  adminUsername: { type: "string", metadata: { description: "Who may sign in to the machines." } },
-  adminPublicKey: { type: "string", metadata: { description: "That person's public SSH key." } },
-  operatorAddress: {
-    type: "string",
-    defaultValue: "",
-    metadata: { description: "The public IP address or range from which that person may use SSH. Empty: none." },
-  },
-  vmSize: {
-    type: "string",
-    defaultValue: "Standard_D4s_v5",
-    metadata: { description: "Size of each machine. A node needs 8 GiB of memory and an SSD." },
-  },
-  earlierMachines: {
-    type: "array",
-    defaultValue: [],
-    metadata: {
-      description:
-        "Names of machines whose customData Azure refuses to change. They are kept, with their disks, and get the new settings.",
-    },
-  },
+  ...machineParameters,
+  ...alertParameters,
   nodeKeys: {
     type: "secureObject",
     metadata: { description: "The nodes' private keys, as keys.sh prints them. They go into the key vault." },
@@ -124,6 +108,7 @@ export function makeTemplate(member: MemberOnAzure): object {
       disk,
       backupDisk: 4 * disk,
       script: filled(node.name, { [vaultMark]: vaultUri(vault), [identityMark]: client }),
+      hidden: { ALERT_WEBHOOK: "alertWebhook" },
       after: [
         ...[identity, sharedIdentity].map(identityId),
         ...(before === undefined ? [vaultId(vault), ...secrets] : [scriptId(before.name)]),
@@ -131,10 +116,8 @@ export function makeTemplate(member: MemberOnAzure): object {
     });
     return [...accessOf(identity, node), ...machine];
   });
-  return {
-    $schema: "https://schema.management.azure.com/schemas/2019-04-01/deploymentTemplate.json#",
-    contentVersion: "1.0.0.0",
-    parameters: { ...parameters, ...(notary && notaryParameters(regions[0] ?? "", notary)) },
+  return templateOf({
+    parameters: { ...parameters, ...(notary && notaryParameters(notary)) },
     // The scripts are variables, since they can be longer than the 24,576 characters that an expression may have.
     variables: {
       firstStart,
@@ -147,10 +130,14 @@ export function makeTemplate(member: MemberOnAzure): object {
       ...sharedAccess(),
       ...regions.flatMap((region, at) => networkIn(region, at, member)),
       ...machines,
-      ...(notary === undefined ? [] : notaryResources(regions[0] ?? "", notary)),
+      ...(notary === undefined ? [] : notaryResources(notary)),
+      ...alertResources([...nodes.map(({ name }) => name), ...(notary ? ["notary"] : [])]),
     ],
-    outputs: { nodes: { type: "array", value: nodes.map(({ name, host }) => ({ name, host })) } },
-  };
+    outputs: {
+      nodes: { type: "array", value: nodes.map(({ name, host }) => ({ name, host })) },
+      ...(notary && notaryOutputs),
+    },
+  });
 }
 
 /**
@@ -166,23 +153,10 @@ function networkIn(region: string, at: number, { number, nodes, notary }: Member
     { name: "nodes", properties: { addressPrefix: ranges[0], networkSecurityGroup: { id: `[${groupId(name)}]` } } },
   ];
   if (at === 0 && notary !== undefined) {
-    const [from, { port }] = [`10.${number}.200.0/28`, notary];
+    const [from, { port }] = [`10.${number}.200.0/28`, notary.ledger];
     ranges.push(from);
-    subnets.push({
-      name: "notary",
-      properties: { addressPrefix: from, serviceEndpoints: [{ service: "Microsoft.Storage" }] },
-    });
+    subnets.push(notarySubnet(from));
     rules.push({ name: "notary", from, port }, { name: "others", from: "VirtualNetwork", port, access: "Deny" });
   }
-  return [
-    groupResource(name, region, [...rules, operatorRule]),
-    {
-      type: "Microsoft.Network/virtualNetworks",
-      apiVersion: api.network,
-      name,
-      location: region,
-      dependsOn: [`[${groupId(name)}]`],
-      properties: { addressSpace: { addressPrefixes: ranges }, subnets },
-    },
-  ];
+  return [groupResource(name, region, [...rules, operatorRule]), networkResource(region, ranges, subnets, name)];
 }

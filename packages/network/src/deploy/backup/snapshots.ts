@@ -1,5 +1,5 @@
 /** Backups in a cluster: a CronJob for each node takes snapshots of its disks while it runs (snapshot.storage.k8s.io/v1). */
-import { imageIn, type Machine } from "../machines.ts";
+import { imageIn, type Machine, podSecurity } from "../machines.ts";
 import { cronJobOf } from "./alerts.ts";
 import { backupTimeOf, retainedBackups } from "./slots.ts";
 
@@ -95,7 +95,7 @@ function cronJob({ name, programs }: Machine, all: readonly Machine[], shared: s
     serviceAccountName: shared,
     restartPolicy: "Never",
     activeDeadlineSeconds: 3300,
-    securityContext: { runAsUser: 1000, runAsGroup: 1000, runAsNonRoot: true },
+    securityContext: podSecurity(1000),
     containers: [container],
     volumes: [{ name: "script", configMap: { name: shared } }],
   };

@@ -2,6 +2,7 @@
 set -eu
 umask 022
 cloud-init status --wait >/dev/null || true
+@ATTACH@
 # The earlier template ran Besu as the unit "ledger", with the disk at /srv/ledger. The notary's unit and folder are
 # unchanged.
 if [ -f /etc/systemd/system/ledger.service ]; then

@@ -5,14 +5,20 @@ database=$(secret database)
 passphrase=$(secret passphrase)
 tls=$(secret tls)
 entra=$(secret entra)
+alerts=$(secret alerts)
 data=/srv/notary
 install -d -m 0700 /run/notary "$data"
 printf '%s\n' "ATTESTRY_DATABASE=$database" "ATTESTRY_PASSPHRASE=$passphrase" 'AZURE_CLIENT_ID=@IDENTITY@' 'AZURE_AUTHORITY_HOST=@LOGIN@' > /run/notary/environment
 printf '%s\n' "$tls" > /run/notary/tls.pem
 cp -rn /etc/notary/. "$data/"
-printf '%s\n' "$entra" > "$data/entra.secret"
+if [ "$entra" != none ]; then
+  [ -e "$data/portal.json" ] || cp /etc/notary-optional/portal.json "$data/"
+  printf '%s\n' "$entra" > "$data/entra.secret"
+fi
+notices=$(ALERTS=$alerts jq '. + ({ webhook: env.ALERTS } | select(.webhook != "none") // {})' /etc/notary-optional/notices.json)
+[ "$notices" = '{}' ] || printf '%s\n' "$notices" > "$data/notices.json"
 @RENEW_FILES@
-@FETCH_KEY@
+@FETCH_KEYS@
 set -- @ARGUMENTS@
 @FETCH_CONTRACT@
 registry='@REGISTRY@'
@@ -26,5 +32,6 @@ if [ -n "$registry" ] && ! docker image inspect '@IMAGE@' >/dev/null 2>&1; then
   rm -r /run/notary-registry
 fi
 chown -R 1000:1000 "$data" /run/notary
-exec docker run --name notary --no-healthcheck -p 443:8080 --env-file /run/notary/environment \
+host=$(echo '@URL@' | sed 's#^https://##; s#[:/].*##')
+exec docker run --name notary --no-healthcheck -p 443:8080 --add-host "$host:127.0.0.1" --env-file /run/notary/environment \
   @ADD_HOSTS@-v /run/notary:/run/notary:ro -v "$data":/data '@IMAGE@' "$@"

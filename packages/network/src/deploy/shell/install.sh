@@ -27,12 +27,12 @@ hand_over() {
   chown -R "$1" "$2"
 }
 @HAND_OVER@
-@WRITE_HOSTS@
 cp firewall.nft /etc/ledger-firewall.nft
-cp ./*.service /etc/systemd/system/
+cp names.sh /etc/ledger-names.sh
+cp ./*.service ledger-names.timer /etc/systemd/system/
 systemctl daemon-reload
-systemctl enable ledger-firewall @UNITS@
-systemctl restart ledger-firewall @UNITS@
+systemctl enable ledger-firewall ledger-names.timer @UNITS@
+systemctl restart ledger-firewall ledger-names ledger-names.timer @UNITS@
 sh schedule.sh
 await_program() {
   for _ in $(seq 120); do

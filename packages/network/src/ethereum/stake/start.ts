@@ -13,7 +13,7 @@ import type { StartedNetwork } from "../../kind.ts";
 import { findPorts } from "../../ports.ts";
 import { failedStart, runningProcess, startAll, stopProcess } from "../../process.ts";
 import { waitFor } from "../../wait.ts";
-import { findGeth, startNodes } from "../geth.ts";
+import { findGeth, startNodes, warningOf } from "../geth.ts";
 import { connectBeacons, isFollowing, readIdentity } from "./beacon.ts";
 import { type BeaconChain, type BeaconNode, findLodestar, loadBeacon, runBeacon } from "./lodestar.ts";
 
@@ -27,7 +27,7 @@ const leadSeconds = 8;
 
 export async function start(network: EvmNetwork): Promise<StartedNetwork> {
   const { path } = network;
-  const [geth, home] = [await findGeth(), await findLodestar()];
+  const [geth, home] = [await findGeth(true), await findLodestar()];
   const nodes = await describeBeacons(network);
   for (const { folder, executionFolder } of nodes) {
     // A stopped geth node will restart on another port, so its beacon node is stopped too.
@@ -39,13 +39,15 @@ export async function start(network: EvmNetwork): Promise<StartedNetwork> {
   if (!isChainAlive) await Promise.all(nodes.map(({ folder }) => stopProcess(folder)));
   const before = await Promise.all(nodes.map(({ folder }) => runningProcess(folder)));
   const running = await startAll(nodes.map(async (node, at) => before[at] ?? loadBeacon(home, node)));
-  let warning: string | undefined;
+  const warnings = [warningOf(geth)];
   if (!isChainAlive) {
     for (const { folder } of nodes) await rm(join(folder, "data"), { recursive: true, force: true });
     const { final, number, hash } = await findHead(urls);
     await writeJson(file, newChain(network, hash, (nodes.at(-1)?.validators[1] ?? 0) + 1));
     if (number > final) {
-      warning = `The beacon chain had ended, and a new one builds on block ${number}. Blocks after ${final} were not final: they and their anchors become final with the new chain.`;
+      warnings.push(
+        `The beacon chain had ended, and a new one builds on block ${number}. Blocks after ${final} were not final: they and their anchors become final with the new chain.`,
+      );
     }
   }
   const chain = await readJson<BeaconChain>(file);
@@ -60,7 +62,7 @@ export async function start(network: EvmNetwork): Promise<StartedNetwork> {
   }
   const contract = await findContract(network, urls[0] ?? "");
   const started = ownNodes(network).map(({ node }, at) => ({ name: node.name, url: urls[at] ?? "" }));
-  return { contract, nodes: started, warning };
+  return { contract, nodes: started, warning: warnings.filter(Boolean).join(" ") || undefined };
 }
 
 /** Gives every node the same number of validators, and enough in total for one per slot of an epoch. */

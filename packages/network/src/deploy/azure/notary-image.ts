@@ -1,0 +1,65 @@
+/** Where the notary's machine gets its image: from a registry, or by building it from the packed package. */
+import { api, identityId, roles, templateOf } from "./resources.ts";
+
+export const nodeImage = "node:26.10.0-slim";
+
+/** @param addOns the arguments of `attestry install`, for each driver */
+export function dockerfileOf(addOns: readonly string[]): string {
+  return `FROM ${nodeImage}
+WORKDIR /opt/attestry
+COPY attestry.tgz /tmp/
+ENV PATH=/opt/attestry/node_modules/.bin:$PATH ATTESTRY_DATA=/data XDG_CACHE_HOME=/tmp
+RUN npm install --omit=optional --ignore-scripts /tmp/attestry.tgz${addOns.map((one) => ` && attestry install ${one}`).join("")}
+USER 1000:1000
+ENTRYPOINT ["attestry"]
+`;
+}
+
+const given = "parameters('registry')";
+const isMissing = `empty(${given})`;
+/** A bare name is of a registry in this group. Without any the name is a dummy: Azure evaluates it even if a condition is false. */
+const registryId = `if(contains(${given}, '/'), ${given}, format('{0}/providers/Microsoft.ContainerRegistry/registries/{1}', resourceGroup().id, if(${isMissing}, 'none', ${given})))`;
+const partOfId = (at: number): string => `split(${registryId}, '/')[${at}]`;
+
+/** Each package gets an image of its own, under a name that no registry has. */
+export const imageName: string =
+  "if(empty(parameters('notaryImage')), concat('localhost/attestry:', uniqueString(parameters('packageUrl'))), parameters('notaryImage'))";
+export const registryHost: string = `if(${isMissing}, '', concat(toLower(${partOfId(8)}), environment().suffixes.acrLoginServer))`;
+
+/** Lets the notary pull images. A role is assigned by a deployment in the registry's own group. */
+export function pullRole(): object {
+  const registry = `format('Microsoft.ContainerRegistry/registries/{0}', ${partOfId(8)})`;
+  const values = {
+    name: `guid(resourceGroup().id, ${registry}, 'notary')`,
+    scope: registry,
+    principal: `reference(${identityId("notary")}, '${api.identity}').principalId`,
+  };
+  const each = (make: (value: string) => object): object =>
+    Object.fromEntries(Object.entries(values).map(([name, value]) => [name, make(value)]));
+  const role = {
+    type: "Microsoft.Authorization/roleAssignments",
+    apiVersion: api.role,
+    name: "[parameters('name')]",
+    scope: "[parameters('scope')]",
+    properties: {
+      principalId: "[parameters('principal')]",
+      principalType: "ServicePrincipal",
+      roleDefinitionId: `[subscriptionResourceId('Microsoft.Authorization/roleDefinitions', '${roles.pull}')]`,
+    },
+  };
+  return {
+    condition: `[not(${isMissing})]`,
+    type: "Microsoft.Resources/deployments",
+    apiVersion: api.deployment,
+    name: "[format('pull-{0}', parameters('notaryName'))]",
+    subscriptionId: `[${partOfId(2)}]`,
+    resourceGroup: `[${partOfId(4)}]`,
+    dependsOn: [`[${identityId("notary")}]`],
+    properties: {
+      mode: "Incremental",
+      expressionEvaluationOptions: { scope: "inner" },
+      parameters: each((value) => ({ value: `[${value}]` })),
+      template: templateOf({ parameters: each(() => ({ type: "string" })), resources: [role] }),
+    },
+  };
+}
