@@ -5,9 +5,10 @@ import { AttestryError } from "@attestry/core";
 import { checkNoDemo, checkNoWitness, dataFolder as pathsOf } from "@attestry/server/internal/set-up";
 import { settingGroups, settings, settingsName } from "@attestry/server/internal/settings";
 import type { SettingsFile } from "@attestry/server/internal/settings-file";
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
+import { type ElsewhereOptions, initElsewhere } from "../init/elsewhere.ts";
 import { finish, hasRunBefore, isUnfinished, startOnce, writeCaddyfile, writeFolder } from "../init/folder.ts";
 import { complete, consequencesOf, type Given, memberOptions, parseAnswer } from "../init/questions.ts";
 import { printSheet } from "../init/sheet.ts";
@@ -15,9 +16,9 @@ import { ownFilesOnly } from "../serve/serving.ts";
 import { addressOf, addSettings, openFolderSettings } from "../settings/folder.ts";
 import { dataFolder, forBrowsers } from "../settings/settings.ts";
 import { plain, quoted } from "../terminal/output.ts";
-import { canAsk, withQuestions } from "../terminal/questions.ts";
+import { type Ask, canAsk, withQuestions } from "../terminal/questions.ts";
 
-interface Options {
+interface Options extends Partial<ElsewhereOptions> {
   readonly data?: string;
   readonly yes?: boolean;
 }
@@ -36,6 +37,14 @@ export function configure(command: Command): void {
       "--yes",
       "ask nothing, and take the defaults: this machine's time zone, no registers, backups in DIR-backups",
     )
+    .addOption(
+      new Option("--for <place>", "make no keys here: write a template for Azure, or a chart for Kubernetes")
+        .choices(["azure", "kubernetes"])
+        .conflicts("data"),
+    )
+    .option("--out <dir>", "with --for: the folder for those files (default: attestry-PLACE)")
+    .option("--region <name>", "with --for azure (default: usgovvirginia)")
+    .option("--files-url <url>", "with --for azure: where you will put the files, so that the portal shows their form")
     .option("--name <text>", "the agency's name")
     .option("--mail-server <host:port>", "the server that sends notices of failures")
     .option("--mail-to <address>", "who gets them")
@@ -52,6 +61,7 @@ export function configure(command: Command): void {
           'attestry init --name "Kent County" --public-url records.example.gov --registers land --backup-to /mnt/backup --yes',
           "HTTPS through Caddy, whose configuration it writes",
         ],
+        ["attestry init --for azure", "a template for Azure Government, and the portal's link"],
       ),
     );
   const given = (): Given =>
@@ -64,6 +74,15 @@ export function configure(command: Command): void {
 }
 
 async function init({ output }: Context, options: Options, given: Given): Promise<ExitCode> {
+  if (options.for !== "azure" && (options.region ?? options.filesUrl) !== undefined)
+    throw new AttestryError("USAGE", "--region and --files-url require --for azure.");
+  if (options.for !== undefined) {
+    const write = (ask?: Ask): Promise<void> => initElsewhere(options as ElsewhereOptions, given, output, ask);
+    checkCanAsk(options.yes === true);
+    await (options.yes ? write() : withQuestions(write));
+    return 0;
+  }
+  if (options.out !== undefined) throw new AttestryError("USAGE", "--out requires --for. The data folder is --data.");
   const data = dataFolder(options.data);
   checkNoWitness(pathsOf(data));
   checkNoDemo(pathsOf(data));
@@ -90,9 +109,13 @@ async function init({ output }: Context, options: Options, given: Given): Promis
   return 0;
 }
 
-async function askAndWrite(data: string, given: Given, isYes: boolean): Promise<void> {
+function checkCanAsk(isYes: boolean): void {
   if (!isYes && !canAsk())
     throw new AttestryError("USAGE", "There is no terminal to ask on. Give the answers as options, and add --yes.");
+}
+
+async function askAndWrite(data: string, given: Given, isYes: boolean): Promise<void> {
+  checkCanAsk(isYes);
   for (const [name, place] of Object.entries(memberOptions)) {
     const path = join(data, `${place.split(".")[0]}.json`);
     if (given[name] !== undefined && existsSync(path))

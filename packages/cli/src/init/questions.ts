@@ -24,7 +24,7 @@ export const memberOptions: Readonly<Record<string, string>> = {
   mailPasswordFile: "notices.mail.passwordFile",
 };
 
-const flagOf = (name: string): string => `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+export const flagOf = (name: string): string => `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 
 /** Checks an option or an answer, and returns it as it is to be written. @throws USAGE, USAGE_FILE */
 export function parseAnswer(name: string, value: Value, data: string): Value {

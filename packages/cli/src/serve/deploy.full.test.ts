@@ -144,12 +144,11 @@ test("systemd has no complaint about the units", needs("systemd-analyze"), () =>
 
 const validators = join(root, ".nodes/validators/bin");
 
-test("the files for Compose and Kubernetes fit their schemas", {
-  skip: !existsSync(validators) && "needs check-jsonschema and kubernetes-validate: .ci/tools",
+test("the files for Compose fit their schema", {
+  skip: !existsSync(validators) && "needs check-jsonschema: .ci/tools",
 }, () => {
   const compose = ["--builtin-schema", "vendor.compose-spec", kit("compose.yaml"), kit("cluster/compose.yaml")];
   execFileSync(join(validators, "check-jsonschema"), compose);
-  execFileSync(join(validators, "kubernetes-validate"), ["--strict", kit("cluster/kubernetes.yaml")]);
 });
 
 test("a cluster's secrets are made once, for their owner alone, with a certificate for the balancer's name", (t) => {

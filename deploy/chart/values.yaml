@@ -1,0 +1,17 @@
+# values.schema.json describes each value. `attestry init --for kubernetes` writes host and settings.
+image: ""
+host: ""
+settings: ""
+secret: notary
+tlsSecret: notary-tls
+service:
+  type: LoadBalancer
+  annotations: {}
+data:
+  size: 50Gi
+backups:
+  size: 100Gi
+resources:
+  requests: { cpu: "1", memory: 1Gi }
+env: []
+imagePullSecrets: []

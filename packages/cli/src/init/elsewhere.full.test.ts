@@ -1,0 +1,78 @@
+/** A notary starts with what `init --for` writes. `npm run test:real -- kubernetes` gives the chart to a real API server. */
+import assert from "node:assert/strict";
+import { execFileSync, spawnSync } from "node:child_process";
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
+import { gunzipSync } from "node:zlib";
+import { run, runJson, startNotary, temporaryHome } from "../../test-kit/program.ts";
+
+const root = join(import.meta.dirname, "../../../..");
+const [helm, validate] = [join(root, ".nodes/helm/bin/helm"), join(root, ".nodes/validators/bin/kubernetes-validate")];
+const skip = !(existsSync(helm) && existsSync(validate)) && "needs Helm and kubernetes-validate: .ci/tools";
+const name = "O'Brien {{ County }} __URL__ $(id)";
+const office = ["--yes", "--name", name, "--public-url", "records.example.gov", "--registers", "land"];
+const mail = ["--mail-server", "mail.invalid", "--mail-to", "duty@example.gov", "--mail-user", "notary"];
+
+/** Starts a notary with these files, and checks that it is the office's, and invites its first administrator. */
+async function goLive(t: TestContext, home: string, files: Readonly<Record<string, string>>): Promise<void> {
+  const data = join(home, "data");
+  mkdirSync(data, { mode: 0o700 });
+  for (const [file, text] of Object.entries({ ...files, "mail.secret": "secret" }))
+    writeFileSync(join(data, file), text, { mode: 0o600 });
+  const options = ["--data", data, "--backup-to", join(home, "backups")];
+  const { url } = await startNotary(t, home, options, { ATTESTRY_PASSPHRASE: "a long passphrase" });
+  const invite = ["staff", "invite", "Ana", "--role", "administrator", "--server", url, "--data", data];
+  assert.match(
+    (await runJson(invite, { home })).values[0].link,
+    /^https:\/\/records\.example\.gov\/staff\/invitation#/,
+  );
+  assert.ok((await (await fetch(`${url}/.well-known/openid-credential-issuer`)).text()).includes(name));
+}
+
+test("Azure's template carries the answers to a notary that starts with them", async (t) => {
+  const home = temporaryHome(t);
+  const [made] = (await runJson(["init", "--for", "azure", ...office, ...mail], { home })).values;
+  assert.deepEqual(
+    [made.link, readdirSync(home)],
+    ["https://portal.azure.us/#create/Microsoft.Template", ["attestry-azure"]],
+  );
+  const { notaryScript } = JSON.parse(readFileSync(join(home, "attestry-azure/mainTemplate.json"), "utf8")).variables;
+  const packed = [...notaryScript.matchAll(/^echo (\S+) \| base64 -d \| gunzip > \S+\/(\S+)$/gm)];
+  const files = Object.fromEntries(
+    packed.map(([, text, file]) => [file, gunzipSync(Buffer.from(text, "base64")).toString()]),
+  );
+  assert.deepEqual(Object.keys(files), ["settings.yaml", "notices.json"]);
+  await goLive(t, home, files);
+});
+
+test("the charts fit Kubernetes' schemas, and carry the answers; wrong values are refused", { skip }, async (t) => {
+  const home = temporaryHome(t);
+  assert.equal((await run(["init", "--for", "kubernetes", "--out", "k", ...office, ...mail], { home })).code, 0);
+  const render = (...args: string[]) =>
+    spawnSync(helm, ["template", "notary", "--kube-version", "1.34.0", ...args], { cwd: home, encoding: "utf8" });
+  const one = render("k/chart", "--values", "k/values.yaml", "--set", "image=attestry").stdout;
+  const cluster = render(join(root, "deploy/cluster/chart"), "--set", "images.notary=a,images.services=b").stdout;
+  assert.equal([...`${one}${cluster}`.matchAll(/^kind: StatefulSet/gm)].length, 4);
+  writeFileSync(join(home, "all.yaml"), one + cluster);
+  execFileSync(validate, ["--strict", join(home, "all.yaml")]);
+  assert.match(render("k/chart", "--values", "k/values.yaml", "--set", "image=a,data.sise=1Gi").stderr, /sise/);
+  await goLive(t, home, { "settings.yaml": JSON.parse(/settings\.yaml: (".*")/.exec(one)?.[1] ?? "") });
+});
+
+test("what cannot work there is refused, and nothing is written or replaced", async (t) => {
+  const home = temporaryHome(t);
+  for (const [args, message] of [
+    [["--for", "azure", "--yes"], /requires --public-url/],
+    [["--for", "azure", ...office, "--tls-pfx", "a.pfx"], /--tls-pfx is about this machine/],
+    [["--for", "azure", ...office, "--region", "US Gov"], /not an Azure region/],
+    [["--for", "azure", ...office, "--files-url", "files"], /HTTPS address/],
+    [["--for", "kubernetes", ...office, "--backup-to", "/mnt"], /--backup-to is about this machine/],
+    [["--region", "eastus", "--data", "d", "--yes"], /require --for azure/],
+  ] as const) {
+    const { code, stderr } = await run(["init", ...args], { home });
+    assert.deepEqual([code, message.test(stderr), readdirSync(home)], [2, true, []], stderr);
+  }
+  writeFileSync(join(home, "values.yaml"), "mine");
+  assert.match((await run(["init", "--for", "kubernetes", "--out", ".", ...office], { home })).stderr, /not empty/);
+});

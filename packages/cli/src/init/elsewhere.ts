@@ -1,0 +1,139 @@
+/** `attestry init --for`: the files for a notary that runs elsewhere. Its keys are made there, at its first start. */
+import { cpSync, existsSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { AttestryError } from "@attestry/core";
+import { makeFolder } from "@attestry/files";
+import { writeSettings } from "@attestry/server/internal/set-up";
+import { settings } from "@attestry/server/internal/settings";
+import type { Value } from "@attestry/server/internal/settings-file";
+import { fileError } from "../errors.ts";
+import { writeFileWhole } from "../files/write-file.ts";
+import { type Output, plain, quoted } from "../terminal/output.ts";
+import type { Ask } from "../terminal/questions.ts";
+import { complete, consequencesOf, flagOf, type Given, memberOptions } from "./questions.ts";
+
+export interface ElsewhereOptions {
+  readonly for: "azure" | "kubernetes";
+  readonly out?: string;
+  readonly region?: string;
+  readonly filesUrl?: string;
+}
+
+type Answers = Readonly<Record<string, Value>>;
+
+interface Made {
+  readonly files: Readonly<Record<string, string>>;
+  readonly steps: readonly string[];
+  readonly link?: string;
+}
+
+const chart = new URL("../../../../deploy/chart/", import.meta.url);
+/** What the template or chart decides, or takes as a secret. */
+const decidedThere = ["host", "port", "passphrase", "database", "trustProxy", "mailPasswordFile"];
+
+export async function initElsewhere(options: ElsewhereOptions, given: Given, output: Output, ask?: Ask): Promise<void> {
+  const { for: target, out = `attestry-${target}` } = options;
+  if (existsSync(out) && readdirSync(out).length > 0)
+    throw new AttestryError(
+      "CONFLICT_EXISTS",
+      `${out} is not empty, and nothing was changed. Name another folder with --out.`,
+    );
+  for (const [name, value] of Object.entries(given)) {
+    const isRemote = target === "kubernetes" && /^backup(To|Keys)$/.test(name) && String(value).includes("://");
+    if (decidedThere.includes(name) || (settings.get(name)?.path !== undefined && !isRemote))
+      throw new AttestryError(
+        "USAGE",
+        `${flagOf(name)} is about this machine, so it does not go with --for. See docs/${pages[target]}.`,
+      );
+  }
+  const answers = await complete({ backupTo: "none", ...given, trustProxy: "none" }, out, true, ask);
+  const address = URL.parse(String(answers["publicUrl"]));
+  if (address?.protocol !== "https:" || address.port !== "")
+    throw new AttestryError(
+      "USAGE",
+      "--for requires --public-url, with HTTPS and no port, such as records.example.gov.",
+    );
+  const { trustProxy: _, ...consequences } = consequencesOf(answers, true);
+  const all = { ledger: false, ...consequences, ...answers };
+  const { files, steps, link } = await (target === "azure" ? forAzure(all, out, options) : forKubernetes(all, out));
+  try {
+    makeFolder(out, 0o755);
+    if (target === "kubernetes") cpSync(chart, join(out, "chart"), { recursive: true });
+  } catch (error) {
+    throw fileError(error, out, "written");
+  }
+  for (const [name, text] of Object.entries(files))
+    writeFileWhole(join(out, name), Buffer.from(text), { durable: true });
+  output.value({ folder: out, files: Object.keys(files), address: address.origin, link });
+  const lines = [
+    `✓ The files are in ${out}. They hold no secret.`,
+    "",
+    "Next:",
+    ...steps.map((step, at) => `  ${at + 1}. ${step}`),
+  ];
+  for (const line of [...lines, "", `More in docs/${pages[target]}.`].flatMap((one) => one.split("\n")))
+    output.line(plain(line));
+}
+
+const pages = { azure: "azure-notary.md", kubernetes: "kubernetes.md" } as const;
+
+function settingsOf(answers: Answers, members: readonly string[]): string {
+  return writeSettings({
+    values: Object.fromEntries(Object.entries(answers).filter(([name]) => settings.has(name))),
+    members: Object.fromEntries(members.map((name) => [memberOptions[name], answers[name]?.toString()])),
+  });
+}
+
+async function forAzure(
+  answers: Answers,
+  out: string,
+  { region = "usgovvirginia", filesUrl }: ElsewhereOptions,
+): Promise<Made> {
+  const { notaryOnAzure, portalLink } = await import("@attestry/network");
+  const mail = Object.entries(memberOptions).flatMap(([name, place]) =>
+    place.startsWith("notices.mail.") && answers[name] !== undefined
+      ? [[place.split(".")[2], String(answers[name])]]
+      : [],
+  );
+  const office = {
+    publicUrl: String(answers["publicUrl"]),
+    settings: settingsOf(answers, ["name"]),
+    mail: mail.length === 0 ? undefined : Object.fromEntries(mail),
+  };
+  const [files, link] = [notaryOnAzure(office, region), portalLink(region, filesUrl)];
+  const open =
+    filesUrl === undefined
+      ? [
+          `Open ${link}\n     Choose "Build your own template in the editor", and load ${join(out, "mainTemplate.json")}.`,
+        ]
+      : [`Put both files at ${filesUrl}`, `Open ${link}`];
+  const after =
+    "The deployment's outputs have the address to point your name to, and how to invite the first administrator.";
+  return {
+    files,
+    link,
+    steps: [...open, "Fill in the form. Keep the passphrase in a safe: without it the keys are lost.", after],
+  };
+}
+
+function forKubernetes(answers: Answers, out: string): Made {
+  const hasPassword = answers["mailUser"] !== undefined;
+  const all = {
+    backupTo: "/backups/notary",
+    backupKeep: "168",
+    ...answers,
+    ...(hasPassword && { mailPasswordFile: "mail.secret" }),
+  };
+  const values = [
+    "# The values of the chart; chart/values.schema.json describes all.",
+    `host: ${new URL(String(answers["publicUrl"])).hostname}`,
+    ...(answers["backupTo"] === undefined ? [] : ["backups: null"]),
+    `settings: |\n${settingsOf(all, Object.keys(memberOptions)).replaceAll(/^(?=.)/gm, "  ")}`,
+  ];
+  const steps = [
+    `Choose a passphrase, and keep it in a safe: without it the keys are lost.\n     kubectl create secret generic notary --from-file=passphrase=FILE${hasPassword ? " --from-file=mail.secret=PASSWORD_FILE" : ""}`,
+    "kubectl create secret tls notary-tls --cert=CHAIN_FILE --key=KEY_FILE",
+    `helm install notary ${quoted(join(out, "chart"))} --values ${quoted(join(out, "values.yaml"))} --set image=YOUR_IMAGE`,
+  ];
+  return { files: { "values.yaml": values.join("\n") }, steps };
+}
