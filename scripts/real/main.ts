@@ -1,12 +1,15 @@
-// `npm run test:real -- besu|fabric|sqlserver|geth|keycloak`: runs an end-to-end scenario (a "story") on the real programs, and
+// `npm run test:real -- NAME`: runs an end-to-end scenario (a "story") on the real programs, and
 // prints a report to send in (docs/test-real.md). Exit code 1: a step failed. 2: it could not begin.
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { writeAtomically } from "@attestry/files";
 import { type AddOnName, findAddOn } from "@attestry/server/add-ons";
 import { findGeth } from "../../packages/network/src/ethereum/geth.ts";
+import { azureStory, checkBicep } from "./azure.ts";
 import { checkDocker } from "./docker.ts";
+import { checkNftables, firewallStory } from "./firewall.ts";
 import { keycloakStory, prepareKeycloak } from "./keycloak.ts";
+import { checkKubernetes, kubernetesStory } from "./kubernetes.ts";
 import { besuStory, fabricStory, gethStory } from "./ledgers.ts";
 import { sqlServerStory } from "./sql-server.ts";
 import { type Play, runStory } from "./story.ts";
@@ -37,11 +40,14 @@ const subjects: Readonly<Record<string, Subject>> = {
     },
   },
   keycloak: { play: keycloakStory, prepare: prepareKeycloak },
+  kubernetes: { play: kubernetesStory, prepare: checkKubernetes },
+  firewall: { play: firewallStory, prepare: checkNftables },
+  azure: { play: azureStory, prepare: checkBicep },
   geth: {
     play: gethStory,
     async prepare() {
       // The story's commands run with another home folder, so they would not find geth in this user's cache.
-      process.env["ATTESTRY_GETH"] = await findGeth();
+      process.env["ATTESTRY_GETH"] = (await findGeth()).program;
       return [];
     },
   },

@@ -1,0 +1,39 @@
+/** Microsoft's Bicep reads each template, and checks its expressions, and the resources whose types it knows. Nothing is deployed. */
+import assert from "node:assert/strict";
+import { execFileSync, spawnSync } from "node:child_process";
+import { existsSync, globSync } from "node:fs";
+import { join } from "node:path";
+import type { Play } from "./story.ts";
+
+const prefix = join(import.meta.dirname, "../../.nodes/bicep");
+const bicep = join(prefix, "bin/bicep");
+const env = {
+  ...process.env,
+  CONDA_PREFIX: prefix,
+  DOTNET_ROOT: join(prefix, "lib/dotnet"),
+  DOTNET_ROLL_FORWARD: "Major",
+  DOTNET_SYSTEM_GLOBALIZATION_INVARIANT: "1",
+};
+
+export async function checkBicep(): Promise<string[]> {
+  if (!existsSync(bicep)) throw new Error("Install it: micromamba create -p .nodes/bicep -c conda-forge bicep");
+  return [execFileSync(bicep, ["--version"], { encoding: "utf8", env }).trim()];
+}
+
+/** BCP081: it does not know an API version. BCP036 of a scope: a template names it as text, and Bicep cannot. */
+const ofTranslation = /BCP081|BCP036: The property "scope"/;
+
+export const azureStory: Play = async ({ home, step, attestry }) => {
+  await attestry("init", "--for", "azure", "--out", "alone", "--yes", "--public-url", "records.example.gov");
+  await attestry("network", "new", "net", "--kind", "quorum", "--members", "county", "--regions", "usgovvirginia");
+  await attestry("network", "files", "net", "--for", "azure", "--with-notary", "--out", "member");
+  for (const file of globSync("**/mainTemplate.json", { cwd: home }))
+    await step(file, async () => {
+      const { stderr, stdout } = spawnSync(bicep, ["decompile", file], { cwd: home, encoding: "utf8", env });
+      assert.ok(existsSync(join(home, file.replace(/json$/, "bicep"))), stdout + stderr);
+      assert.deepEqual(
+        stderr.split("\n").filter((line) => /BCP\d+/.test(line) && !ofTranslation.test(line)),
+        [],
+      );
+    });
+};

@@ -1,0 +1,117 @@
+/** Loads a machine's generated rules with real nftables, in network namespaces of the story's own. It needs root. */
+import assert from "node:assert/strict";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Play } from "./story.ts";
+
+export async function checkNftables(): Promise<string[]> {
+  const { status, stdout } = spawnSync("unshare", ["--net", "--mount", "nft", "--version"], { encoding: "utf8" });
+  if (status !== 0) throw new Error("This needs Linux, root, and the packages nftables and iproute2.");
+  return [stdout.trim()];
+}
+
+const addresses = {
+  own: "192.0.2.1",
+  known: "192.0.2.2",
+  late: "192.0.2.3",
+  moved: "192.0.2.4",
+  stranger: "192.0.2.9",
+};
+const port = 7050;
+/** A refused packet is dropped, so only a time limit tells. */
+const probe = `const socket = require("node:net").connect({ host: process.argv[1], port: ${port}, localAddress: process.argv[2], timeout: 2000 });
+socket.on("connect", () => process.exit(0)).on("timeout", () => process.exit(7));`;
+
+export const firewallStory: Play = async ({ home, step, attestry, after }) => {
+  const folder = join(home, "files/county/county-1");
+  await step("Write the files of three members, two of them known by name", async () => {
+    await attestry(
+      "network",
+      "new",
+      "net",
+      "--kind",
+      "fabric",
+      "--members",
+      "county,court,state",
+      "--domain",
+      "ledger.test",
+    );
+    const plan = join(home, "net/network.yaml");
+    writeFileSync(plan, readFileSync(plan, "utf8").replace("court-1.ledger.test", addresses.known));
+    await attestry("network", "files", "net", "--for", "systemd", "--out", "files");
+  });
+
+  /** A machine with a network and an /etc of its own, whose only process listens on the port. */
+  async function startMachine(name: string) {
+    for (const part of ["etc", "work", "names"]) mkdirSync(join(home, name, part), { recursive: true });
+    writeFileSync(join(home, name, "etc/nsswitch.conf"), "hosts: files\n");
+    writeFileSync(join(home, name, "etc/hosts"), "127.0.0.1 localhost\n");
+    const setUp = `mount -t overlay -o lowerdir=/etc,upperdir=${name}/etc,workdir=${name}/work overlay /etc && ip link set lo up && exec "$@"`;
+    const listen = `require("node:net").createServer((one) => one.on("error", () => {})).listen(${port}, "0.0.0.0", () => console.log())`;
+    const child = spawn("unshare", ["--net", "--mount", "sh", "-c", setUp, "sh", process.execPath, "-e", listen], {
+      cwd: home,
+    });
+    after(() => void child.kill());
+    const [failure] = await Promise.race([once(child.stdout, "data").then(() => []), once(child.stderr, "data")]);
+    assert.equal(failure?.toString(), undefined);
+    const inside = ["--target", String(child.pid), "--net", "--mount"];
+    return {
+      pid: String(child.pid),
+      run: (script: string): string => execFileSync("nsenter", [...inside, "sh", "-ec", script], { encoding: "utf8" }),
+      connects(host: string, from: string): boolean {
+        const { status, stderr } = spawnSync("nsenter", [...inside, process.execPath, "-e", probe, host, from], {
+          encoding: "utf8",
+        });
+        assert.ok(status === 0 || status === 7, stderr);
+        return status === 0;
+      },
+    };
+  }
+
+  const [node, others] = [await startMachine("node"), await startMachine("others")];
+  const { own, ...sources } = addresses;
+  const admitted = (): string[] =>
+    Object.entries(sources).flatMap(([name, from]) => (others.connects(own, from) ? name : []));
+  const lookUp = (...found: string[]): string =>
+    node.run(`echo "${found.map((one) => `${one} state-1.ledger.test`).join("\n")}" > /etc/hosts
+      sh ${folder}/names.sh ${folder}/firewall.nft ${home}/node/names`);
+  const expect = (title: string, act: () => unknown, expected: string[]): Promise<void> =>
+    step(title, async () => {
+      act();
+      assert.deepEqual(admitted(), expected);
+    });
+
+  const connect = (): void => {
+    node.run(
+      `ip link add name own type veth peer name other netns ${others.pid}; ip address add ${own}/24 dev own; ip link set own up`,
+    );
+    others.run(
+      `${Object.values(sources)
+        .map((one) => `ip address add ${one}/24 dev other;`)
+        .join(" ")} ip link set other up`,
+    );
+  };
+  await expect("Without rules, everybody connects", connect, Object.keys(sources));
+  await expect(
+    "The rules load while a name is unknown; strangers stay out",
+    () => node.run(`nft -f ${folder}/firewall.nft`),
+    ["known"],
+  );
+  await expect("The timer's script does not mind the unknown name", lookUp, ["known"]);
+  await expect("The name resolves late, to two addresses", () => lookUp(sources.late, sources.moved), [
+    "known",
+    "late",
+    "moved",
+  ]);
+  await expect("The member moves", () => lookUp(sources.moved), ["known", "moved"]);
+  await expect("A failure of DNS locks nobody out", lookUp, ["known", "moved"]);
+  await expect("Rules that somebody flushed come back", () => node.run("nft flush ruleset") + lookUp(), [
+    "known",
+    "moved",
+  ]);
+  await step("The machine reaches its own orderer without its public address", async () => {
+    assert.ok(node.connects("county-1", "127.0.0.1"));
+  });
+};

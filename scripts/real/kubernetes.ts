@@ -1,0 +1,139 @@
+/**
+ * Applies every generated manifest and both charts to a real API server, in namespaces with Pod Security "restricted".
+ * Its controllers create the pods; without a kubelet none runs.
+ */
+import assert from "node:assert/strict";
+import { execFileSync, spawn } from "node:child_process";
+import { generateKeyPairSync, randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { existsSync, globSync, openSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Json } from "../../packages/cli/test-kit/program.ts";
+import { findPorts } from "../../packages/network/src/ports.ts";
+import type { Play, Story } from "./story.ts";
+
+const root = join(import.meta.dirname, "../..");
+const programOf = (name: string): string => join(root, ".nodes/kubernetes/bin", name);
+
+export async function checkKubernetes(): Promise<string[]> {
+  if (!["etcd", "kube-apiserver", "kubectl", "helm"].map(programOf).every(existsSync))
+    throw new Error(
+      "Install the programs: micromamba create -p .nodes/kubernetes -c conda-forge kubernetes-server kubernetes-client etcd kubernetes-helm",
+    );
+  return [execFileSync(programOf("kube-apiserver"), ["--version"], { encoding: "utf8" }).trim()];
+}
+
+type Run = (program: string, ...words: string[]) => string;
+
+async function startCluster({ home, after, onFailure, until }: Story): Promise<Run> {
+  const [ports] = await findPorts(["client", "peer", "api"], 1);
+  const [store, peer, token] = [`http://127.0.0.1:${ports?.client}`, `http://127.0.0.1:${ports?.peer}`, randomUUID()];
+  const start = (name: string, options: Readonly<Record<string, unknown>>): void => {
+    const [log, words] = [
+      openSync(join(home, name), "w"),
+      Object.entries(options).map(([key, value]) => `--${key}=${value}`),
+    ];
+    const child = spawn(programOf(name), words, { cwd: home, stdio: ["ignore", log, log] });
+    const ended = once(child, "exit");
+    after(async () => void (child.kill("SIGKILL") && (await ended)));
+    onFailure(name, async () => readFileSync(join(home, name), "utf8").slice(-1500));
+  };
+  writeFileSync(join(home, "tokens"), `${token},admin,admin,system:masters\n`);
+  const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
+  writeFileSync(join(home, "accounts.pem"), privateKey.export({ type: "sec1", format: "pem" }));
+  const config = {
+    "current-context": "own",
+    clusters: [
+      { name: "own", cluster: { server: `https://127.0.0.1:${ports?.api}`, "insecure-skip-tls-verify": true } },
+    ],
+    users: [{ name: "own", user: { token } }],
+    contexts: [{ name: "own", context: { cluster: "own", user: "own" } }],
+  };
+  const kubeconfig = join(home, "config");
+  writeFileSync(kubeconfig, JSON.stringify(config), { mode: 0o600 });
+  start("etcd", {
+    "listen-client-urls": store,
+    "advertise-client-urls": store,
+    "listen-peer-urls": peer,
+    "unsafe-no-fsync": true,
+  });
+  start("kube-apiserver", {
+    "etcd-servers": store,
+    "bind-address": "127.0.0.1",
+    "advertise-address": "192.0.2.1",
+    "secure-port": ports?.api,
+    "cert-dir": "certificates",
+    "token-auth-file": "tokens",
+    "service-account-issuer": "https://cluster.invalid",
+    "service-account-key-file": "accounts.pem",
+    "service-account-signing-key-file": "accounts.pem",
+    "service-cluster-ip-range": "10.96.0.0/16",
+  });
+  const env = { PATH: process.env["PATH"], HOME: home, KUBECONFIG: kubeconfig };
+  const run: Run = (program, ...words) =>
+    execFileSync(programOf(program), words, { cwd: home, env, encoding: "utf8", stdio: "pipe" });
+  await until(async () => run("kubectl", "get", "--raw", "/readyz"));
+  const controllers = "statefulset,deployment,replicaset,job,serviceaccount,disruption";
+  start("kube-controller-manager", { kubeconfig, controllers, "leader-elect": false, "secure-port": 0 });
+  return run;
+}
+
+export const kubernetesStory: Play = async (story) => {
+  const { home, step, attestry, until, note } = story;
+  const run = await step("Start an API server and its controllers", () => startCluster(story));
+  let count = 0;
+
+  async function admit(title: string, install: (namespace: string) => void): Promise<void> {
+    const namespace = `test-${++count}`;
+    const kubectl = (...words: string[]): string => run("kubectl", "--namespace", namespace, ...words);
+    const list = (kinds: string): Json[] => JSON.parse(kubectl("get", kinds, "--output", "json")).items;
+    await step(title, async () => {
+      kubectl("create", "namespace", namespace);
+      kubectl("label", "namespace", namespace, "pod-security.kubernetes.io/enforce=restricted");
+      install(namespace);
+      const jobs = list("cronjobs").map(({ metadata: { name } }) =>
+        kubectl("create", "job", name, `--from=cronjob/${name}`),
+      );
+      const wanted = list("statefulsets,deployments").reduce((sum, { spec }) => sum + spec.replicas, jobs.length);
+      const refusal = await until(async () => {
+        const refused = list("events").find(({ message }) => /PodSecurity|is invalid/.test(message));
+        assert.equal(refused ? wanted : list("pods").length, wanted);
+        return refused?.message;
+      });
+      assert.equal(refusal, undefined);
+      await until(async () => assert.ok(list("poddisruptionbudgets").every(({ status }) => status.expectedPods > 0)));
+      note(`${title}: ${wanted} pods admitted`);
+    });
+  }
+
+  for (const [kind, ...more] of ["quorum", "fabric", "corda"].flatMap((one) => [
+    [one],
+    [one, "--domain", "ledger.test"],
+  ])) {
+    const name = `${kind}${more.length > 0 ? "-apart" : "-trial"}`;
+    await attestry(
+      "network",
+      "new",
+      name,
+      "--kind",
+      kind as string,
+      "--members",
+      "county,court",
+      "--nodes",
+      "2",
+      ...more,
+    );
+    await attestry("network", "files", name, "--for", "kubernetes", "--out", `${name}-files`);
+    for (const file of globSync(`${name}-files/**/ledger.yaml`, { cwd: home }))
+      await admit(file, (namespace) =>
+        run("kubectl", "apply", "--namespace", namespace, "--validate=strict", "--filename", file),
+      );
+  }
+  await attestry("init", "--for", "kubernetes", "--out", "one", "--yes", "--public-url", "records.example.gov");
+  const charts = {
+    "the notary's chart": ["one/chart", "--values", "one/values.yaml", "--set", "image=attestry"],
+    "the cluster's chart": [join(root, "deploy/cluster/chart"), "--set", "images.notary=a,images.services=b"],
+  };
+  for (const [title, words] of Object.entries(charts))
+    await admit(title, (namespace) => run("helm", "install", "notary", ...words, "--namespace", namespace));
+};
