@@ -98,22 +98,22 @@ export async function answer(
   return { reason, approval: await who.sign(answerHash({ kind, about, reason })) };
 }
 
-export async function passOf(
-  { notary }: TestServer,
-  who: Person,
-  until: number = now() + passSeconds,
-): Promise<string> {
+export async function passOf({ notary }: Named, who: Person, until: number = now() + passSeconds): Promise<string> {
   return encodePass(until, [await who.sign(passHash(notary.origin, until))]);
 }
 
 /** A client without an account, recognized by that person's pass. */
-export function clientOf(server: TestServer, who: Person): RegisterClient {
+export function clientOf(server: Named & Pick<TestServer, "url">, who: Person): RegisterClient {
   return createRegisterClient({ url: server.url, pass: () => passOf(server, who) });
 }
 
 /** A new token with only these roles. */
 export async function tokenWith({ url, token }: TestServer, ...roles: Role[]): Promise<string> {
   return (await createAccessClient({ url, token }).addToken({ name: `as ${roles.join("-")}`, roles })).token as string;
+}
+
+interface Named {
+  readonly notary: { readonly origin: string };
 }
 
 export interface RegisterOptions extends Partial<ServerOptions> {

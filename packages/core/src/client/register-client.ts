@@ -147,6 +147,8 @@ export interface RegisterClient extends CaseworkClient {
    * signers and to staff.
    */
   certificate(register: string, number: string, language?: "en" | "es"): Promise<Uint8Array>;
+  /** An address that a wallet opens to fetch a credential, for whoever may get one of those two. It works once. */
+  walletOffer(register: string, number: string): Promise<{ readonly offer: string; readonly expiresAt: string }>;
 }
 
 export interface RegisterClientOptions extends HttpOptions {
@@ -183,6 +185,7 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
     ownRecords: (register) => getJson(send, at(register, "/own-records"), ["records"]),
     ownExtract: document("own-extract"),
     certificate: document("certificate"),
+    walletOffer: (register, number) => postJson(send, `${recordAt(register, number)}/wallet-offer`, {}),
     registers: async () =>
       (await getJson<{ registers: RegisterSummary[] }>(send, "/v1/registers", ["registers"])).registers,
     record: (register, number) => getJson(send, recordAt(register, number), ["number", "holders", "steps"]),

@@ -16,6 +16,8 @@ declare module "fastify" {
      * open, but still refuse an invalid bearer token.
      */
     permission?: Permission;
+    /** The route checks bearer tokens of another kind itself, and has no principal. */
+    hasOwnTokens?: boolean;
   }
   interface FastifyRequest {
     /** Who makes the request; undefined on open routes for anonymous requests. */
@@ -30,9 +32,9 @@ export function addAccessHook(app: FastifyInstance, identify: Identify): void {
   app.decorateRequest("principal", undefined);
   app.decorateRequest("unidentified", undefined);
   app.addHook("onRequest", (request, _reply, done) => {
-    const { permission } = request.routeOptions.config;
+    const { permission, hasOwnTokens } = request.routeOptions.config;
     // Most requests take this path, which stays synchronous.
-    if (permission === undefined && !showsSomething(request)) return done();
+    if (permission === undefined && (hasOwnTokens || !showsSomething(request))) return done();
     identify(request)
       .then((principal) => {
         request.principal = principal && inRegister(principal, (request.params as { register?: string }).register);

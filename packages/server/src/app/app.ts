@@ -44,6 +44,8 @@ import { objectRoutes } from "../vault/routes/objects.ts";
 import { uploadRoutes } from "../vault/routes/uploads.ts";
 import { vaultRoutes } from "../vault/routes/vault.ts";
 import type { Vault } from "../vault/vault.ts";
+import { walletRoutes } from "../wallets/routes.ts";
+import type { Wallets } from "../wallets/wallets.ts";
 import type { Agency } from "./agency.ts";
 import type { Alarms } from "./alarms/alarms.ts";
 import type { Auditing } from "./audit/schedule.ts";
@@ -71,6 +73,8 @@ export interface AppOptions extends HttpOptions {
   readonly vault?: Vault;
   /** Registers; without them their routes do not exist. */
   readonly registers?: Registers | undefined;
+  /** Issues the registers' credentials to wallets. */
+  readonly wallets?: Wallets | undefined;
   /** Why the notary has no registers. */
   readonly noRegisters?: string | undefined;
   /** Audits on request; without it their route does not exist. */
@@ -130,6 +134,7 @@ const groups = [
   labelRoutes,
   vaultRoutes,
   registerRoutes,
+  walletRoutes,
   auditRoutes,
   backupRoutes,
   noticeRoutes,
@@ -165,6 +170,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     vault: options.vault,
     registers: options.registers,
     noRegisters: options.noRegisters,
+    wallets: options.wallets,
     auditing: options.auditing,
     backups: options.backups,
     notices: options.notices,

@@ -35,6 +35,7 @@ import type { StrangerLimits } from "../registers/state/allowance.ts";
 import { isLoopback } from "../system/loopback.ts";
 import { openTimeStampAuthority } from "../tsa/open.ts";
 import { openVault } from "../vault/open.ts";
+import { createWallets } from "../wallets/wallets.ts";
 import { readAgency, sealProblem } from "./agency.ts";
 import { openAlarms } from "./alarms/alarms.ts";
 import { tellStalls } from "./alarms/stalls.ts";
@@ -70,6 +71,7 @@ export interface ServerOptions
       | "alarms"
       | "guards"
       | "programs"
+      | "wallets"
       | "notices"
       | "securityLog"
     > {
@@ -315,6 +317,16 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     alarms,
     guards,
     programs,
+    wallets:
+      registers &&
+      createWallets({
+        notary,
+        registers,
+        issuer: access.ownIssuer,
+        certificate: pdfCertificate,
+        name: agency?.name ?? origin,
+        now,
+      }),
     notices,
     logger,
     ...(rateLimits && { rateLimits }),

@@ -2,7 +2,7 @@
  * Secrets and keys that follow from a key file (HKDF, RFC 5869). Nothing more is stored, so a backup has them, and all
  * notaries of a database have the same ones.
  */
-import { createPrivateKey, hkdfSync } from "node:crypto";
+import { createECDH, createPrivateKey, hkdfSync } from "node:crypto";
 import { AttestryError, type Signer } from "@attestry/core/signing";
 import { createThreadSigner, threadKey } from "./file-signer.ts";
 
@@ -21,4 +21,15 @@ export function signerFromSeed(seed: Uint8Array): Signer {
   return createThreadSigner(
     createPrivateKey({ key: Buffer.concat([ed25519Prefix, seed]), format: "der", type: "pkcs8" }),
   );
+}
+
+/** An ES256 signer. All but one in four billion seeds are valid keys. */
+export function p256FromSeed(seed: Uint8Array): Signer {
+  const curve = createECDH("prime256v1");
+  curve.setPrivateKey(seed);
+  const point = curve.getPublicKey();
+  const [d = "", x = "", y = ""] = [Buffer.from(seed), point.subarray(1, 33), point.subarray(33)].map((part) =>
+    part.toString("base64url"),
+  );
+  return createThreadSigner(createPrivateKey({ key: { kty: "EC", crv: "P-256", d, x, y }, format: "jwk" }));
 }

@@ -79,6 +79,7 @@ export function createRegisters(
 
   return {
     ...createOwnRecords(context, notary),
+    names: () => book.registers,
     checkPass: (register, pass) =>
       checkPass(pass, { origin: notary.origin, now: Date.now() / 1000, page: book.current(register).rules.page }),
     findKnown: (register, parties) => findKnown(context, register, parties),

@@ -58,6 +58,8 @@ export interface Registers extends OwnRecords {
   /** Each register's rules in force, by its name. */
   allRules(): Map<string, Rules>;
   title(register: string): string;
+  /** The registers that the notary keeps. */
+  names(): readonly string[];
   /** Whether the register is public. False if it is unknown, or if its rules are damaged. */
   isPublic(register: string): boolean;
   /** The reason, if any, why the register's ledger may have steps that its lists and searches lack. Never throws. */

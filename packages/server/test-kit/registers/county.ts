@@ -51,7 +51,7 @@ export interface County {
   apply(request: Request, ...people: readonly [Person, ...Person[]]): Promise<ApplicationState>;
 }
 
-export function countyAt({ url, token }: TestServer): County {
+export function countyAt({ url, token }: Pick<TestServer, "url" | "token">): County {
   const [admin, anybody] = [createRegisterClient({ url, token }), createRegisterClient({ url })];
   return {
     admin,

@@ -8,6 +8,7 @@ import { type AttestryError, isAttestryError } from "../../errors.ts";
 import { type Binding, checkBinding, withoutBinding } from "../../register/credential/binding.ts";
 import {
   credentialContentType,
+  hasCertificates,
   readCredential,
   type ShownCredential,
   signedPart,
@@ -37,7 +38,9 @@ export async function judgeCredential(
   const answer = await judge({ digest: sha256(signed), proof, record }, { ...context, rehash });
   const statement = answer.report?.statement;
   if (statement === undefined || !isGenuine(answer)) return answer;
-  if (encodeHex(statement.keyThumbprint) !== shown.signer)
+  // The notary itself may register what it has signed with the key of the agency's certificate.
+  const isForAgency = hasCertificates(text) && answer.report?.issuedBy?.role === "notary";
+  if (encodeHex(statement.keyThumbprint) !== shown.signer && !isForAgency)
     return withCheck(answer, failed(byAnother, "VERIFY_SIGNATURE"), "invalid");
   // Only the register's keeper can use this subject; `verify` has checked that.
   if (

@@ -4,7 +4,7 @@
  * hashes. The log has the SHA-256 of the notary-signed part, which is the same for every disclosure.
  */
 import { SDJwtInstance } from "@sd-jwt/core";
-import { decodeBase64Url, encodeBase64Url, encodeHex, encodeUtf8 } from "../../bytes.ts";
+import { decodeBase64Url, encodeBase64, encodeBase64Url, encodeHex, encodeUtf8 } from "../../bytes.ts";
 import { keyThumbprint } from "../../cose/key.ts";
 import { type PublicKey, type Signer, sha256, verifySignature } from "../../crypto/index.ts";
 import { AttestryError, isAttestryError } from "../../errors.ts";
@@ -32,10 +32,16 @@ export interface CredentialContent {
   readonly claims: readonly CredentialClaim[];
   /** Binds it to a key of the holder's wallet (RFC 7800). */
   readonly holderKey?: PublicKey | undefined;
+  /** Its `vct`. Default: a URN with the register's name. */
+  readonly type?: string;
+  /** Its position in a Token Status List. */
+  readonly status?: { readonly uri: string; readonly index: number };
+  /** The signer's certificates, DER, for the header `x5c`. */
+  readonly chain?: readonly Uint8Array[];
 }
 
 /** A credential as its holder presents it, possibly with some claims hidden. */
-export interface ShownCredential extends Omit<CredentialContent, "holderKey"> {
+export interface ShownCredential extends Omit<CredentialContent, "holderKey" | "type" | "status" | "chain"> {
   /** The number of hidden claims. */
   readonly hidden: number;
   /** The thumbprint of the signing key (RFC 9679), in hexadecimal. */
@@ -58,18 +64,19 @@ const salt = (): string => encodeBase64Url(crypto.getRandomValues(new Uint8Array
  * @throws MALFORMED_CREDENTIAL for parts with the same name; MALFORMED_KEY
  */
 export async function issueCredential(content: CredentialContent, signer: Signer): Promise<string> {
-  const { register, record, version, issuer, issuedAt, claims, holderKey } = content;
+  const { register, record, version, issuer, issuedAt, claims, holderKey, status, chain } = content;
   const names = claims.map(({ name }) => name);
   const twice = names.find((name, at) => names.indexOf(name) !== at);
   if (twice !== undefined) throw malformed(`It would have two parts with the name "${twice}".`);
   const payload = {
     iss: issuer,
     iat: issuedAt,
-    vct: `urn:attestry:register:${register}`,
+    vct: content.type ?? `urn:attestry:register:${register}`,
     register,
     record,
     version,
     ...(holderKey && { cnf: { jwk: jwkOf(holderKey) } }),
+    ...(status && { status: { status_list: { idx: status.index, uri: status.uri } } }),
     claims: Object.fromEntries(claims.map(({ name, value }) => [name, value])),
   };
   const instance = new SDJwtInstance<Payload>({
@@ -78,13 +85,22 @@ export async function issueCredential(content: CredentialContent, signer: Signer
     signAlg: signer.publicKey.algorithm,
     signer: async (data) => encodeBase64Url(await signer.sign(encodeUtf8(data))),
   });
-  const header = { typ: type, jwk: jwkOf(signer.publicKey) };
+  const header = {
+    typ: type,
+    jwk: jwkOf(signer.publicKey),
+    ...(chain && { x5c: chain.map((der) => encodeBase64(der)) }),
+  };
   return instance.issue(payload, { claims: { _sd: names } } as never, { header });
 }
 
 /** Whether a file's text looks like a credential. */
 export function isCredential(text: string): boolean {
   return text.length < maxLength && /^eyJ[\w-]*\.[\w-]+\.[\w-]+~[\w~.-]*\s*$/.test(text);
+}
+
+/** Whether its header names the signer's certificates. @throws MALFORMED_CREDENTIAL */
+export function hasCertificates(text: string): boolean {
+  return Array.isArray(parseJson(text.split(".")[0] ?? "")["x5c"]);
 }
 
 /** Whether the text looks like a credential of a register, rather than like any other issuer's. */

@@ -10,6 +10,7 @@ import { useAction } from "../../use-action.ts";
 import { registersAs } from "./api.ts";
 import { currentPass, signPass } from "./pass.ts";
 import type { Terms } from "./terms.ts";
+import { AddToWallet } from "./wallet.tsx";
 
 export interface DocumentProps {
   readonly terms: Terms;
@@ -73,6 +74,7 @@ export function OwnDocument({
         )}
       </div>
       <p role="status">{busy ? words.busy : address !== undefined && words.done}</p>
+      <AddToWallet terms={terms} record={record} />
     </div>
   );
 }

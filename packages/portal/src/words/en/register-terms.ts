@@ -385,7 +385,15 @@ export const terms = {
     busy: "Issuing…",
     done: "It is in your downloads. The file contains its own proof, so pass it on unchanged.",
     again: "Save it again",
+    wallet: {
+      add: "Add to wallet",
+      again: "Show a new code",
+      scan: "Scan this code with your wallet app. It works once, for five minutes. Show it to nobody else.",
+      code: "QR code for your wallet",
+      open: "Open the wallet on this device",
+    },
     errors: {
+      UNAVAILABLE_KEYS: "The office has not set this up yet. Tell the office.",
       POLICY_FORBIDDEN: "This document is not issued to your passkey. Ask the office.",
       USAGE: "Your device did not use a passkey, or you declined.",
       UNAVAILABLE_FONT: "Nothing was issued: the notary has no font for a name. Tell the office.",

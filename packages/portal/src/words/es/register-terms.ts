@@ -384,7 +384,15 @@ export const terms: typeof en = {
     busy: "Expidiendo…",
     done: "Está en sus descargas. El archivo contiene su propia prueba; entréguelo sin cambios.",
     again: "Guardarlo de nuevo",
+    wallet: {
+      add: "Añadir a la cartera digital",
+      again: "Mostrar un código nuevo",
+      scan: "Escanee este código con su cartera digital. Sirve una vez, durante cinco minutos. No se lo muestre a nadie.",
+      code: "Código QR para su cartera digital",
+      open: "Abrir la cartera en este dispositivo",
+    },
     errors: {
+      UNAVAILABLE_KEYS: "La oficina todavía no lo ha configurado. Avise a la oficina.",
       POLICY_FORBIDDEN: "Este documento no se expide a su llave de acceso. Consulte a la oficina.",
       USAGE: "Su dispositivo no usó ninguna llave de acceso, o usted no quiso.",
       UNAVAILABLE_FONT:

@@ -6,6 +6,7 @@ import type { ProgramRouteContext } from "../../programs/routes/context.ts";
 import type { RegisterRouteContext } from "../../registers/routes/context.ts";
 import type { OpenedAuthority } from "../../tsa/open.ts";
 import type { VaultRouteContext } from "../../vault/routes/context.ts";
+import type { WalletRouteContext } from "../../wallets/routes.ts";
 import type { Auditing } from "../audit/schedule.ts";
 import type { Backups } from "../backup/schedule.ts";
 import type { Networks } from "../networks.ts";
@@ -16,6 +17,7 @@ export interface RouteContext
     StatusRouteContext,
     NoticeRouteContext,
     GuardRouteContext,
+    WalletRouteContext,
     ProgramRouteContext {
   /** The notary's own time stamp authority. */
   readonly authority: OpenedAuthority | undefined;

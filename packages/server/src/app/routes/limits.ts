@@ -31,6 +31,8 @@ const post = (...paths: readonly string[]): string[] => paths.map((path) => `POS
 type Group = "read" | "lookUp" | "search" | "certificate" | "signIn" | "health" | "pages" | "batch" | "statement";
 type PostGroup =
   | "verify"
+  | "wallet"
+  | "statusList"
   | "verifyPdf"
   | "stamp"
   | "compare"
@@ -53,6 +55,11 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
       ...get("/v1/entries", "/v1/entries/:index", "/v1/entries/:index/proof", "/v1/entry-states"),
       ...get("/v1/entries/:index/status", "/v1/record-status"),
       ...get("/entries/:index", "/.well-known/scitt-keys", "/.well-known/scitt-keys/:kid"),
+      ...get(
+        "/.well-known/openid-credential-issuer",
+        "/.well-known/oauth-authorization-server",
+        "/wallet/types/:register",
+      ),
       ...get("/log/checkpoint", "/log/tile/*", "/log/tile/:level/:index"),
       ...get("/v1/registers", "/v1/extracts/:sha256", `${register}/rules`, `${register}/rules/proposals`),
       ...get(`${register}/records/:number`, `${register}/orders/:number`, application),
@@ -143,6 +150,22 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
     bytes: rate(2 * MiB, 64 * MiB),
     underWay: 64 * MiB,
   },
+  wallet: {
+    what: "a wallet's requests for a token, a nonce or a credential",
+    routes: post("/wallet/token", "/wallet/nonce", "/wallet/credential"),
+    body: 16 * KiB,
+    requests: rate(2, 60),
+    bytes: rate(16 * KiB, 256 * KiB),
+    applies: "always",
+  },
+  // Each answer is signed anew.
+  statusList: {
+    what: "status lists and certificates of credentials",
+    routes: get("/wallet/status/:list", "/wallet/root", "/.well-known/jwt-vc-issuer"),
+    body: 0,
+    requests: rate(5, 100),
+    applies: "always",
+  },
   // A request has about a hundred bytes.
   stamp: {
     what: "time stamps",
@@ -220,8 +243,10 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
   },
   // Each document is rendered on the one thread that staff use too, and adds entries to the log.
   document: {
-    what: "one's own extracts and birth certificates",
-    routes: post(`${register}/records/:number/own-extract`, `${register}/records/:number/certificate`),
+    what: "one's own extracts, certificates and offers for wallets",
+    routes: post(
+      ...["own-extract", "certificate", "wallet-offer"].map((kind) => `${register}/records/:number/${kind}`),
+    ),
     body: KiB,
     requests: rate(0.02, 10),
     bytes: rate(KiB, 64 * KiB),

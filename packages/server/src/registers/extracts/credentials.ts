@@ -1,11 +1,12 @@
 /** Credentials for wallets. Like extracts, they are registered, and marked as outdated once the record changes. */
 import type { PublicKey } from "@attestry/core";
 import { claimsOf, credentialContentType, issueCredential, signedPart } from "@attestry/core/credential";
-import { recordSubject } from "@attestry/core/register";
+import { type RecordState, recordSubject } from "@attestry/core/register";
+import type { RegisteredEvent } from "../../access/notary-issuer.ts";
 import type { Notary } from "../../notary/notary.ts";
 import { describeWholeRecord } from "../records/describe.ts";
 import { checkCurrentOnLedger } from "../records/ledger-check.ts";
-import type { RegisterContext } from "../state/context.ts";
+import type { RegisterContext, Transaction } from "../state/context.ts";
 import { checkInForce } from "./extracts.ts";
 
 export interface IssueCredentialOptions {
@@ -36,9 +37,19 @@ export function issueRecordCredential(
     const { version } = record;
     const about = { register, record: number, version, issuer: base, issuedAt: tx.now(), holderKey };
     const credential = await issueCredential({ ...about, claims: claimsOf(record, before) }, tx.issuer.signer);
-    const kind = { contentType: credentialContentType, subject: recordSubject(register, number) };
-    const { index, leafHash } = await tx.issuer.register(signedPart(credential), kind);
-    await tx.addExtract({ entry: index, leafHash, register, record: number, version });
+    const { index } = await registerCredential(tx, record, credential);
     return { credential, proof: await notary.proofFile(index) };
   });
+}
+
+/** Registers the signed part, so that the record's next step supersedes it. */
+export async function registerCredential(
+  tx: Transaction,
+  { register, number, version }: Pick<RecordState, "register" | "number" | "version">,
+  credential: string,
+): Promise<RegisteredEvent> {
+  const kind = { contentType: credentialContentType, subject: recordSubject(register, number) };
+  const { index, leafHash } = await tx.issuer.register(signedPart(credential), kind);
+  await tx.addExtract({ entry: index, leafHash, register, record: number, version });
+  return { index, leafHash };
 }

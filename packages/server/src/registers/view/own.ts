@@ -1,12 +1,14 @@
-/** The services for a person without an account: the list of their own records, an extract, a birth certificate. */
+/** The services for a person without an account: the list of their own records, an extract, a certificate, a credential. */
 import { AttestryError } from "@attestry/core";
 import type { FoundRecord, RegisterRecord } from "@attestry/core/client";
 import { isPublicRegister, nameFieldOf, type Party, type RecordState } from "@attestry/core/register";
 import { isRecordParty, ownGrants, seesAllRecords } from "../audience/grants.ts";
 import type { Viewer } from "../audience/viewer.ts";
-import { findCertification, issueCertificate } from "../extracts/certificates.ts";
-import { type IssueExtractOptions, issueExtract } from "../extracts/extracts.ts";
-import { openNames } from "../records/describe.ts";
+import { certifiedFields, findCertification, issueCertificate } from "../extracts/certificates.ts";
+import { registerCredential } from "../extracts/credentials.ts";
+import { checkInForce, type IssueExtractOptions, issueExtract } from "../extracts/extracts.ts";
+import { describeRecord, openNames } from "../records/describe.ts";
+import { checkCurrentOnLedger } from "../records/ledger-check.ts";
 import { findOwnRecords } from "../records/own.ts";
 import { noRecord, type ReadContext, type RegisterContext } from "../state/context.ts";
 import { skipMismatch } from "../state/mismatch.ts";
@@ -30,6 +32,19 @@ export interface OwnRecords {
    * @throws POLICY_FORBIDDEN unless the record's last step is `certify`, and the viewer signed it or may see everything
    */
   certificate: Issue;
+  /**
+   * The record's version, and the viewer's key that may get a credential of it: one that may get its certificate, or else
+   * its extract. @throws POLICY_FORBIDDEN, also for a record that is not in force
+   */
+  checkOwnCredential(register: string, number: string, viewer: Viewer): Promise<{ version: number; party: Party }>;
+  /**
+   * Registers the credential that `make` writes from what that certificate or extract would show.
+   * @throws as `checkOwnCredential`; CONFLICT_EXISTS if the record has changed
+   */
+  ownCredential(
+    wanted: Pick<RecordState, "register" | "number" | "version"> & { readonly party: Party },
+    make: (record: RegisterRecord, isCertificate: boolean) => Promise<string>,
+  ): Promise<{ readonly credential: string; readonly leafHash: Uint8Array }>;
 }
 
 export function createOwnRecords(context: RegisterContext, notary: IssueExtractOptions["notary"]): OwnRecords {
@@ -38,6 +53,29 @@ export function createOwnRecords(context: RegisterContext, notary: IssueExtractO
     const record = await view.readRecord(number);
     if (record === undefined || (await view.found(record)) === undefined) throw noRecord(register, number);
     return { view, record };
+  }
+
+  /** What the viewer's own extract shows. */
+  async function describeOwn(register: string, number: string, viewer: Viewer): Promise<RegisterRecord> {
+    const { view, record } = await open(register, number, viewer);
+    if (!isPublicRegister(view.rules))
+      throw new AttestryError("POLICY_FORBIDDEN", "This register is not public. Ask its office for an extract.");
+    const described = isRecordParty(viewer, [record]) ? await view.record(record) : undefined;
+    // The extract's proof contains every step, so the viewer must be allowed to see them all.
+    if (described !== undefined && coversRecord([...view.grants, ...ownGrants(view.rules, viewer, [record])]))
+      return withOwnNames(context, viewer, record, described);
+    throw noRight(number);
+  }
+
+  async function describeForWallet(register: string, number: string, party: Party) {
+    const viewer: Viewer = { roles: [], parties: [party] };
+    const { view, record } = await open(register, number, viewer);
+    const isCertificate = (await findCertification(context, record))?.signers.includes(party) === true;
+    const shown = await (isCertificate
+      ? describeRecord(context, record, ["state", ...certifiedFields])
+      : describeOwn(register, number, viewer));
+    checkInForce(view.rules, record);
+    return { shown, isCertificate };
   }
 
   return {
@@ -56,22 +94,31 @@ export function createOwnRecords(context: RegisterContext, notary: IssueExtractO
 
     async ownExtract(register, number, options, viewer) {
       const { view } = await open(register, number, viewer);
-      if (!isPublicRegister(view.rules))
-        throw new AttestryError("POLICY_FORBIDDEN", "This register is not public. Ask its office for an extract.");
-      const describe = async (): Promise<RegisterRecord> => {
-        const { record } = await open(register, number, viewer);
-        const described = isRecordParty(viewer, [record]) ? await view.record(record) : undefined;
-        // The extract's proof contains every step, so the viewer must be allowed to see them all.
-        if (described !== undefined && coversRecord([...view.grants, ...ownGrants(view.rules, viewer, [record])]))
-          return withOwnNames(context, viewer, record, described);
-        throw new AttestryError(
-          "POLICY_FORBIDDEN",
-          `Your key has no right in ${number}. Ask the office for an extract.`,
-        );
-      };
+      const describe = (): Promise<RegisterRecord> => describeOwn(register, number, viewer);
       const issue = async (): Promise<Uint8Array> =>
         (await issueExtract(context, register, number, { ...options, notary, describe })).pdf;
       return view.ownDocument(issue);
+    },
+
+    async checkOwnCredential(register, number, viewer) {
+      const { record } = await open(register, number, viewer);
+      const signers = (await findCertification(context, record))?.signers ?? [];
+      const isParty = (party: Party): boolean => isRecordParty({ parties: [party] }, [record]);
+      const party = viewer.parties.find((one) => signers.includes(one)) ?? viewer.parties.find(isParty);
+      if (party === undefined) throw noRight(number);
+      return { version: (await describeForWallet(register, number, party)).shown.version, party };
+    },
+
+    async ownCredential({ register, number, version, party }, make) {
+      const { shown, isCertificate } = await describeForWallet(register, number, party);
+      const credential = await make(shown, isCertificate);
+      return context.transact(async (tx) => {
+        const stored = await tx.reader.readRecord(register, number);
+        if (stored?.version !== version || shown.version !== version)
+          throw new AttestryError("CONFLICT_EXISTS", `${number} has changed.`);
+        await checkCurrentOnLedger(tx, stored);
+        return { credential, leafHash: (await registerCredential(tx, stored, credential)).leafHash };
+      });
     },
 
     async certificate(register, number, options, viewer) {
@@ -86,6 +133,10 @@ export function createOwnRecords(context: RegisterContext, notary: IssueExtractO
       throw new AttestryError("POLICY_FORBIDDEN", message);
     },
   };
+}
+
+function noRight(number: string): AttestryError {
+  return new AttestryError("POLICY_FORBIDDEN", `Your key has no right in ${number}. Ask the office for an extract.`);
 }
 
 /** Adds the viewer's own name, which an extract needs even if the rule file shows parties no names. */

@@ -1,0 +1,51 @@
+/** "Add to wallet": a QR code with which a person's wallet fetches a credential of their own record. */
+import type { VNode } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { Failure } from "../../parts/failure.tsx";
+import { fetchSession } from "../../session.ts";
+import { useAction } from "../../use-action.ts";
+import { registersAs } from "./api.ts";
+import { Qr } from "./hand-over.tsx";
+import { currentPass, signPass } from "./pass.ts";
+import type { Terms } from "./terms.ts";
+
+interface Props {
+  readonly terms: Terms;
+  readonly record: { readonly register: string; readonly number: string };
+}
+
+/** A little less than the notary allows, by this device's own clock. */
+const shownFor = 280_000;
+
+export function AddToWallet({ terms: { documents: words }, record: { register, number } }: Props): VNode {
+  const { busy, error, run } = useAction();
+  const [offer, setOffer] = useState<string>();
+  useEffect(() => {
+    const timer = setTimeout(() => setOffer(undefined), shownFor);
+    return () => clearTimeout(timer);
+  }, [offer]);
+  const ask = (): Promise<boolean> =>
+    run(async () => {
+      if (currentPass() === undefined) await signPass();
+      setOffer((await registersAs(await fetchSession()).walletOffer(register, number)).offer);
+    });
+  return (
+    <div class="own-document">
+      {error && <Failure words={words} error={error} />}
+      <div class="buttons">
+        <button type="button" class="usa-button usa-button--outline" disabled={busy} onClick={ask}>
+          {offer === undefined ? words.wallet.add : words.wallet.again}
+        </button>
+      </div>
+      <p role="status">{offer !== undefined && words.wallet.scan}</p>
+      {offer !== undefined && (
+        <>
+          <Qr text={offer} label={words.wallet.code} />
+          <p>
+            <a href={offer}>{words.wallet.open}</a>
+          </p>
+        </>
+      )}
+    </div>
+  );
+}

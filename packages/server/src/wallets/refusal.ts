@@ -1,0 +1,17 @@
+/** Errors in the form that wallets read (RFC 6749 §5.2, OpenID4VCI 1.0 §8.3.1). */
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { toProblem } from "../http/problem.ts";
+
+/** @param error the protocol's code */
+export function refusal(error: string, message: string): AttestryError {
+  const code = error === "invalid_token" ? "POLICY_UNAUTHORISED" : "MALFORMED_REQUEST";
+  return new AttestryError(code, message, { data: { oauth: error } });
+}
+
+export function toOauthError(thrown: unknown): { status: number; retryAfter: number | undefined; body: object } {
+  const { status, retryAfter, detail } = toProblem(thrown);
+  const named = isAttestryError(thrown) ? thrown.data["oauth"] : undefined;
+  const other =
+    retryAfter !== undefined ? "temporarily_unavailable" : status >= 500 ? "server_error" : "invalid_request";
+  return { status, retryAfter, body: { error: named ?? other, error_description: detail } };
+}

@@ -1,0 +1,126 @@
+/** The routes of wallets and of those who verify their credentials, and the one by which a person gets an offer. */
+import { AttestryError } from "@attestry/core";
+import { jwkOf } from "@attestry/core/credential";
+import type { FastifyInstance, FastifyRequest, FastifySchema } from "fastify";
+import { Type } from "typebox";
+import { forbidCaching } from "../http/no-store.ts";
+import { failures, time, uint } from "../http/schemas.ts";
+import { addressOf } from "../notary/routes/certificates.ts";
+import { viewerOf } from "../registers/routes/access.ts";
+import type { RegisterRouteContext } from "../registers/routes/context.ts";
+import { type RecordParams, recordParams } from "../registers/routes/values.ts";
+import { authorizationMetadata, issuerMetadata, typeMetadata } from "./metadata.ts";
+import { toOauthError } from "./refusal.ts";
+import type { Wallets } from "./wallets.ts";
+
+export interface WalletRouteContext extends RegisterRouteContext {
+  readonly wallets: Wallets | undefined;
+}
+
+const form = "application/x-www-form-urlencoded";
+
+/** The specifications describe these bodies, so the OpenAPI document names only their media types. */
+function described(summary: string, answer = "application/json", body?: string): FastifySchema {
+  return { tags: ["wallets"], summary, produces: [answer], ...(body && { consumes: [body] }) };
+}
+
+export async function walletRoutes(app: FastifyInstance, context: WalletRouteContext): Promise<void> {
+  const { wallets, registers, publicUrl } = context;
+  if (wallets === undefined || registers === undefined) return;
+  const baseOf = (request: FastifyRequest): string => publicUrl ?? addressOf(request);
+  forbidCaching(app);
+
+  app.post<{ Params: RecordParams }>("/v1/registers/:register/records/:number/wallet-offer", {
+    schema: {
+      tags: ["wallets"],
+      summary: "Offer a credential of one's own record to a wallet",
+      description: "For the key in the header `x-attestry-pass`, if it may get an extract or a certificate.",
+      params: recordParams,
+      body: Type.Object({}),
+      response: { 200: Type.Object({ offer: Type.String(), expiresAt: time }), ...failures },
+    },
+    async handler(request) {
+      const base = baseOf(request);
+      // The client chooses the Host header, and the notary must not sign for somebody else's site.
+      if (publicUrl === undefined && !/^(localhost|127\.0\.0\.1)$/.test(new URL(base).hostname))
+        throw new AttestryError(
+          "UNAVAILABLE_KEYS",
+          "Wallets need the notary's public address. Its operator sets --public-url.",
+        );
+      return wallets.offer(base, request.params.register, request.params.number, await viewerOf(registers, request));
+    },
+  });
+
+  app.get("/.well-known/openid-credential-issuer", {
+    schema: described("The metadata of the issuer of credentials"),
+    handler: async (request) => issuerMetadata(baseOf(request), wallets.name, await wallets.offered()),
+  });
+  app.get("/.well-known/oauth-authorization-server", {
+    schema: described("Where wallets exchange their codes"),
+    handler: async (request) => authorizationMetadata(baseOf(request)),
+  });
+  app.get("/.well-known/jwt-vc-issuer", {
+    schema: described("The key that signs credentials for wallets"),
+    async handler(request) {
+      const { signer } = await wallets.certified(baseOf(request));
+      return { issuer: baseOf(request), jwks: { keys: [jwkOf(signer.publicKey)] } };
+    },
+  });
+  app.get("/wallet/root", {
+    schema: described("The root certificate that verifiers of credentials trust", "application/pem-certificate-chain"),
+    handler: async (request, reply) =>
+      reply.type("application/pem-certificate-chain").send((await wallets.certified(baseOf(request))).root),
+  });
+  app.get<{ Params: { readonly register: string } }>("/wallet/types/:register", {
+    schema: described("The metadata of a register's credentials"),
+    async handler(request) {
+      const { register } = request.params;
+      return typeMetadata(baseOf(request), wallets.name, { register, title: registers.title(register) });
+    },
+  });
+  app.get<{ Params: { readonly list: number } }>("/wallet/status/:list", {
+    schema: { ...described("A Token Status List", "application/statuslist+jwt"), params: Type.Object({ list: uint }) },
+    async handler(request, reply) {
+      const token = await wallets.statusList(baseOf(request), request.params.list);
+      return reply
+        .type("application/statuslist+jwt")
+        .header("access-control-allow-origin", "*")
+        .send(Buffer.from(token));
+    },
+  });
+
+  await app.register(async (scope) => addExchanges(scope, wallets, baseOf));
+}
+
+function addExchanges(app: FastifyInstance, wallets: Wallets, baseOf: (request: FastifyRequest) => string): void {
+  const config = { hasOwnTokens: true };
+  app.addContentTypeParser<string>(form, { parseAs: "string" }, (_request, text, done) =>
+    done(null, Object.fromEntries(new URLSearchParams(text))),
+  );
+  app.setErrorHandler((err, request, reply) => {
+    const { status, retryAfter, body } = toOauthError(err);
+    if (status === 500) request.log.error({ err }, "request failed");
+    if (retryAfter !== undefined) reply.header("retry-after", String(retryAfter));
+    if (status === 401) reply.header("www-authenticate", 'Bearer error="invalid_token"'); // RFC 6750 §3
+    return reply.code(status).header("cache-control", "no-store").send(body);
+  });
+
+  app.post<{ Body: Record<string, string> }>("/wallet/token", {
+    config,
+    schema: described("Exchange a pre-authorized code for an access token", "application/json", form),
+    handler: (request) => wallets.exchange(baseOf(request), request.body),
+  });
+  app.post("/wallet/nonce", {
+    config,
+    schema: described("A nonce for the proof of the wallet's key"),
+    handler: async () => ({ c_nonce: wallets.nonce() }),
+  });
+  app.post("/wallet/credential", {
+    config,
+    schema: described("Exchange an access token for the credential", "application/json", "application/json"),
+    async handler(request) {
+      const token = /^Bearer (\S+)$/i.exec(request.headers.authorization ?? "")?.[1] ?? "";
+      return { credentials: [{ credential: await wallets.issue(baseOf(request), token, request.body) }] };
+    },
+  });
+}

@@ -1,0 +1,150 @@
+/**
+ * Issues credentials to wallets, by OpenID4VCI 1.0 with pre-authorized codes. A person gets an offer for one of their own
+ * records; the wallet exchanges its code for a token, and that for a credential. The log records each exchange, so each
+ * works once, on whichever notary, and whatever happens to the database.
+ */
+import { AttestryError, encodeBase64, encodeBase64Url, encodeUtf8, isAttestryError, sha256 } from "@attestry/core";
+import { claimsOf, issueCredential } from "@attestry/core/credential";
+import type { NotaryIssuer } from "../access/notary-issuer.ts";
+import { newSecret } from "../access/secrets.ts";
+import type { Notary } from "../notary/notary.ts";
+import type { Viewer } from "../registers/audience/viewer.ts";
+import type { Registers } from "../registers/registers.ts";
+import { isoTime } from "../system/iso-time.ts";
+import { type Certified, type CertifiedParts, certify } from "./certificates.ts";
+import { issuerMetadata, type Offered, preAuthorizedGrant, typeOf } from "./metadata.ts";
+import { refusal } from "./refusal.ts";
+import { createStatusLists } from "./status.ts";
+import { createTickets, type Offer, ticketSeconds } from "./tickets.ts";
+
+/** `base` is the notary's public address. The methods for wallets throw as `refusal`. */
+export interface Wallets {
+  readonly name: string;
+  offered(): Promise<Offered[]>;
+  /** @throws NOT_FOUND; POLICY_FORBIDDEN unless the viewer may get an extract or a certificate of the record */
+  offer(base: string, register: string, number: string, viewer: Viewer): Promise<{ offer: string; expiresAt: string }>;
+  exchange(base: string, form: Record<string, string>): Promise<object>;
+  nonce(): string;
+  issue(base: string, token: string, request: unknown): Promise<string>;
+  /** The signed list. @throws NOT_FOUND; UNAVAILABLE_LOG from a notary that may lack a revocation */
+  statusList(base: string, list: number): Promise<string>;
+  certified(base: string): Promise<Certified>;
+}
+
+export interface WalletsParts extends CertifiedParts {
+  readonly issuer: NotaryIssuer;
+  readonly notary: Pick<Notary, "checkBehind">;
+  readonly registers: Registers;
+}
+
+const usedType = "application/vnd.attestry.wallet-exchange";
+/** Seconds for which a verifier may keep a status list, and after which it must not use it. */
+const [listCached, listValid] = [60, 3600];
+const again = 'Choose "Add to wallet" again.';
+
+export function createWallets(parts: WalletsParts): Wallets {
+  const { issuer, notary, registers, name, now } = parts;
+  const tickets = createTickets(issuer.derive("wallet tickets"), now);
+  const lists = createStatusLists(issuer);
+  const certified = (base: string): Promise<Certified> => certify(parts, new URL(base).hostname);
+  const listAt = (base: string, list: number): string => `${base}/wallet/status/${list}`;
+  const offered = async (): Promise<Offered[]> =>
+    registers.names().map((register) => ({ register, title: registers.title(register) }));
+
+  /** Records that the code or token was used. Resolves to false if it had been before. */
+  async function use(kind: "code" | "token", { id }: Offer): Promise<boolean> {
+    const facts = issuer.state.facts(new Uint8Array());
+    await issuer.state.log.refresh();
+    const [fact] = await facts.read([`wallet ${kind} ${id}`]);
+    if (fact?.version !== 0) return false;
+    const event = encodeUtf8(newSecret());
+    const stated = [facts.next(fact, sha256(event))];
+    await issuer.register(event, { contentType: usedType, subject: "wallet:*", facts: stated });
+    return (await issuer.state.hasStated(stated)) === "all";
+  }
+
+  return {
+    name,
+    offered,
+    certified,
+    nonce: () => tickets.make("nonce", {}),
+
+    async offer(base, register, number, viewer) {
+      const { version, party } = await registers.checkOwnCredential(register, number, viewer);
+      await certified(base);
+      const code = tickets.make("code", { id: newSecret().slice(0, 22), register, number, version, party });
+      const grants = { [preAuthorizedGrant]: { "pre-authorized_code": code } };
+      const offer = JSON.stringify({ credential_issuer: base, credential_configuration_ids: [register], grants });
+      const expiresAt = isoTime(now() + ticketSeconds);
+      return { offer: `openid-credential-offer://?credential_offer=${encodeURIComponent(offer)}`, expiresAt };
+    },
+
+    async exchange(base, form) {
+      const { parseTokenRequest } = await import("./protocol.ts");
+      const offer = tickets.read("code", await parseTokenRequest(form, `${base}/wallet/token`));
+      if (offer === "unknown") throw refusal("invalid_grant", `This code is not known here. ${again}`);
+      if (offer === "expired") throw refusal("invalid_grant", `This code has expired. ${again}`);
+      if (!(await use("code", offer))) throw refusal("invalid_grant", `This code has been used. ${again}`);
+      return { access_token: tickets.make("token", offer), token_type: "Bearer", expires_in: ticketSeconds };
+    },
+
+    async issue(base, token, request) {
+      const offer = tickets.read("token", token);
+      if (typeof offer === "string") throw refusal("invalid_token", `This access token is ${offer}. ${again}`);
+      const { parseCredentialRequest } = await import("./protocol.ts");
+      const { register, key, nonce } = await parseCredentialRequest(
+        request,
+        issuerMetadata(base, name, await offered()),
+      );
+      if (register !== offer.register)
+        throw refusal("unknown_credential_configuration", `The offer is for ${offer.register}.`);
+      if (typeof tickets.read("nonce", nonce) === "string")
+        throw refusal("invalid_nonce", "The proof needs a fresh nonce from the nonce endpoint.");
+      const [{ signer, chain }, position] = [await certified(base), await lists.choose()];
+      if (!(await use("token", offer))) throw refusal("invalid_token", `This access token has been used. ${again}`);
+      const status = { uri: listAt(base, position.list), index: position.index };
+      const about = {
+        register,
+        record: offer.number,
+        issuer: base,
+        type: typeOf(base, register),
+        holderKey: key,
+        status,
+        chain,
+      };
+      try {
+        const { credential, leafHash } = await registers.ownCredential(offer, (record, isCertificate) => {
+          const claims = claimsOf(record, isCertificate ? comingOfAge(now()) : []);
+          return issueCredential({ ...about, version: record.version, issuedAt: now(), claims }, signer);
+        });
+        await lists.assign(position, leafHash);
+        return credential;
+      } catch (error) {
+        if (!isAttestryError(error) || !/^(POLICY_FORBIDDEN|NOT_FOUND|CONFLICT_EXISTS)$/.test(error.code)) throw error;
+        throw refusal("credential_request_denied", `${error.message} ${again}`);
+      }
+    },
+
+    async statusList(base, list) {
+      const behind = await notary.checkBehind();
+      if (behind !== undefined) throw new AttestryError("UNAVAILABLE_LOG", behind);
+      const [bits, { signer, chain }] = [await lists.read(list), await certified(base)];
+      const header = { typ: "statuslist+jwt", alg: "ES256", x5c: chain.map((der) => encodeBase64(der)) };
+      const times = { iat: now(), exp: now() + listValid, ttl: listCached };
+      const payload = {
+        iss: base,
+        sub: listAt(base, list),
+        ...times,
+        status_list: { bits: 1, lst: encodeBase64Url(bits) },
+      };
+      const content = [header, payload].map((part) => encodeBase64Url(encodeUtf8(JSON.stringify(part)))).join(".");
+      return `${content}.${encodeBase64Url(await signer.sign(encodeUtf8(content)))}`;
+    },
+  };
+}
+
+/** The days before which somebody was born who is 18, or 21, today. */
+function comingOfAge(time: number): string[] {
+  const today = isoTime(time).slice(0, 10);
+  return [18, 21].map((years) => `${Number(today.slice(0, 4)) - years}${today.slice(4)}`);
+}

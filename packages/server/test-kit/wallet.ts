@@ -1,0 +1,64 @@
+/** A wallet, built from the libraries of the OpenWallet Foundation. */
+import { createHash, generateKeyPairSync, type KeyObject, randomBytes, sign } from "node:crypto";
+import { clientAuthenticationAnonymous, type Jwk, setGlobalConfig } from "@openid4vc/oauth2";
+import { Openid4vciClient } from "@openid4vc/openid4vci";
+
+setGlobalConfig({ allowInsecureUrls: true });
+
+export interface Wallet {
+  readonly privateKey: KeyObject;
+  readonly jwk: Jwk;
+  /** Exchanges the offer's code, and returns the request for the credential. */
+  accept(offer: string): Promise<(options?: Dishonest) => Promise<string>>;
+}
+
+interface Dishonest {
+  /** Names this key in the proof, though it signs with its own. */
+  readonly jwk?: Jwk;
+  readonly nonce?: string;
+}
+
+export function createWallet(): Wallet {
+  const { privateKey, publicKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
+  const jwk = publicKey.export({ format: "jwk" }) as Jwk;
+  const client = new Openid4vciClient({
+    callbacks: {
+      clientAuthentication: clientAuthenticationAnonymous(),
+      decryptJwe: () => ({ decrypted: false }),
+      generateRandom: (length) => randomBytes(length),
+      hash: (data, name) => createHash(name.replace("-", "")).update(data).digest(),
+      signJwt(_signer, { header, payload }) {
+        const content = [header, payload]
+          .map((part) => Buffer.from(JSON.stringify(part)).toString("base64url"))
+          .join(".");
+        const signature = sign("sha256", Buffer.from(content), { key: privateKey, dsaEncoding: "ieee-p1363" });
+        return { jwt: `${content}.${signature.toString("base64url")}`, signerJwk: jwk };
+      },
+    },
+  });
+  return {
+    privateKey,
+    jwk,
+    async accept(offer) {
+      const credentialOffer = await client.resolveCredentialOffer(offer);
+      const issuerMetadata = await client.resolveIssuerMetadata(credentialOffer.credential_issuer);
+      const granted = await client.retrievePreAuthorizedCodeAccessTokenFromOffer({ credentialOffer, issuerMetadata });
+      const wanted = {
+        issuerMetadata,
+        credentialConfigurationId: credentialOffer.credential_configuration_ids[0] ?? "",
+      };
+      return async (options = {}) => {
+        const nonce = options.nonce ?? (await client.requestNonce({ issuerMetadata })).c_nonce;
+        const signer = { method: "jwk", alg: "ES256", publicJwk: options.jwk ?? jwk } as const;
+        const { jwt } = await client.createCredentialRequestJwtProof({ ...wanted, signer, nonce });
+        const accessToken = granted.accessTokenResponse.access_token;
+        const { credentialResponse } = await client.retrieveCredentials({
+          ...wanted,
+          accessToken,
+          proofs: { jwt: [jwt] },
+        });
+        return (credentialResponse.credentials as [{ credential: string }])[0].credential;
+      };
+    },
+  };
+}
