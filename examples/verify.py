@@ -1254,10 +1254,17 @@ def read_pdf_object(data: bytes, at: int, depth: int = 0) -> tuple[int, list[tup
     return skip(SIMPLE, data, at), []
 
 
-def write_seal(original: bytes, proof: bytes) -> bytes:
+def find_header(content: bytes) -> int:
+    """sealed-pdf.md: where a PDF's header is, or -1."""
+    return -1 if content.startswith(b"PK\x03\x04") else content[:1024].find(b"%PDF-")
+
+
+def write_seal(file: bytes, proof: bytes) -> bytes:
     """sealed-pdf.md: the one seal that follows from an original and its proof."""
-    end = re.search(rb"startxref%s+(\d+)%s+%%%%EOF%s*\Z" % (SPACE, SPACE, SPACE), original[-1024:])
-    if end is None or int(end[1]) >= len(original):
+    original = file[max(0, find_header(file)) :]
+    tail = original[-(2**20) :]
+    end = re.compile(rb"startxref%s+(\d+)%s+%%%%EOF(.*)" % (SPACE, SPACE), re.DOTALL).match(tail, tail.rfind(b"startxref"))
+    if end is None or re.search(rb"obj|xref|trailer", end[2]) or int(end[1]) >= len(original):
         raise ValueError("the original does not end as a PDF does")
     section = re.compile(rb"%s*(?:(xref)[\0\t\n\f\r 0-9fn]*trailer|\d+%s+\d+%s+obj)" % (SPACE, SPACE, SPACE))
     found = section.match(original, int(end[1]))
@@ -1280,7 +1287,7 @@ def write_seal(original: bytes, proof: bytes) -> bytes:
         seal += b"/Index [%d 1]\n/W [1 4 2]\n/Length 7\n>>\n" % size
         seal += b"stream\n" + struct.pack(">BIH", 1, start, 0) + b"\nendstream\nendobj\n"
     seal += comments(proof)
-    return seal + b"%%Attestry-Seal 1 %d %d\nstartxref\n%d\n%%%%EOF\n" % (start - 1, len(proof), start)
+    return seal + b"%%Attestry-Seal 1 %d %d\nstartxref\n%d\n%%%%EOF\n" % (len(file), len(proof), start)
 
 
 def comments(proof: bytes) -> bytes:
@@ -1291,7 +1298,9 @@ class Seal:
     def __init__(self, pdf: bytes, end: re.Match[bytes]) -> None:
         self.length, count = int(end[1]), int(end[2])
         self.ends_file, self.fits = end.end() == len(pdf), False
-        self.follows_original = re.match(rb"\n(xref|\d+ 0 obj)\n", pdf[self.length : self.length + 32]) is not None
+        follows = re.compile(rb"\n(xref|\d+ 0 obj)\n").match
+        starts = [at for at in (0, max(0, find_header(pdf))) if follows(pdf, at + self.length)]
+        self.original = pdf[starts[0] : starts[0] + self.length] if starts else None
         lines = pdf[max(0, end.start() - 2 * count - 2 * math.ceil(count / 100)) : end.start()]
         self.proof = b""  # which is malformed, and stays if the lines are damaged
         try:
@@ -1324,7 +1333,7 @@ def judge_pdf(pdf: bytes, given: bytes | None, trust: Trust, now: int) -> Report
     if report.verdict in VERDICTS[:3]:  # altered or worse
         return report
 
-    others = [(s, judge_proof(s.proof, sha256(pdf[: s.length]), trust, now)) for s in seals if s.follows_original]
+    others = [(s, judge_proof(s.proof, sha256(s.original), trust, now)) for s in seals if s.original is not None]
     sound = [r.proof for r in [report, *(other for _, other in others)] if r.proof and r.verdict not in VERDICTS[:3]]
     proved = [leaf for proof in sound for leaf in proof.leaves]
     for seal, other in others:
@@ -1386,7 +1395,7 @@ def is_row(text: str) -> bool:
 
 def judge(name: str, content: bytes, proof: bytes | None, trust: Trust, now: int) -> Report:
     """See "The kind of content"."""
-    if content.startswith(b"%PDF-"):
+    if find_header(content) >= 0:
         return judge_pdf(content, proof, trust, now)
     text = content.decode(json.detect_encoding(content), "replace").lstrip()
     if re.match(r"[\w-]+\.[\w-]+\.[\w-]*~", text):
@@ -1395,7 +1404,7 @@ def judge(name: str, content: bytes, proof: bytes | None, trust: Trust, now: int
     if is_row(text):
         reports = [judge_row(content, trust, now), *([beside] if beside else [])]
         return min(reports, key=lambda report: VERDICTS.index(report.verdict))
-    if beside is None and name.lower().endswith((".eml", ".zip")):
+    if beside is None and name.lower().endswith((".eml", ".msg", ".zip", ".asice", ".sce")):
         raise CannotTell("the documents in a mail or ZIP archive")
     if beside and beside.proof and beside.proof.content_type == "text/vnd.attestry.manifest":
         raise CannotTell("a folder's manifest")

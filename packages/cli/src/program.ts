@@ -7,12 +7,12 @@ import { AttestryError } from "@attestry/core/errors";
 import { Command, CommanderError, Help } from "commander";
 import packageJson from "../package.json" with { type: "json" };
 import type { CommandModule } from "./command.ts";
-import { program as running } from "./terminal/program.ts";
 import { asAttestryError } from "./errors.ts";
 import { tour } from "./help.ts";
 import { interrupt } from "./interrupt.ts";
 import { useProxyFromEnvironment } from "./settings/proxy.ts";
 import { createOutput, plain, printError, writeOut } from "./terminal/output.ts";
+import { program as running } from "./terminal/program.ts";
 import { refuseSingleQuotes } from "./terminal/single-quotes.ts";
 
 interface Entry {
@@ -46,6 +46,11 @@ export const commands: readonly Entry[] = [
     load: () => import("./commands/notarize.ts"),
   },
   { name: "seal", summary: "notarize PDFs, and put each proof inside", load: () => import("./commands/seal.ts") },
+  {
+    name: "container",
+    summary: "pack files and their proofs into a signed ASiC-E container",
+    load: () => import("./commands/container.ts"),
+  },
   { name: "verify", summary: "verify files against their proofs", load: () => import("./commands/verify.ts") },
   { name: "inspect", summary: "show what a proof file says", load: () => import("./commands/inspect.ts") },
   { name: "find", summary: "search the notary's entries", load: () => import("./commands/find.ts") },

@@ -98,7 +98,7 @@ export {
   type SealRefusal,
   sealPdf,
 } from "./document/seal.ts";
-export { beginsLikePdf } from "./document/search.ts";
+export { beginsLikePdf, headerRoom } from "./document/search.ts";
 export * from "./errors.ts";
 export {
   type EvidenceBundle,

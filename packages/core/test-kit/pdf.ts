@@ -8,16 +8,19 @@ export interface TestPdfOptions {
   readonly trailer?: string;
   /** A further object. */
   readonly object?: string;
+  /** Further entries of the page. */
+  readonly page?: string;
 }
 
 /** @param text ASCII, without parentheses */
-export function testPdf(text: string, { isStream, trailer = "", object = "null" }: TestPdfOptions = {}): Uint8Array {
+export function testPdf(text: string, options: TestPdfOptions = {}): Uint8Array {
+  const { isStream, trailer = "", object = "null", page = "" } = options;
   const content = `BT /F1 24 Tf 72 700 Td (${text}) Tj ET`;
   const font = "<</Font<</F1<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>";
   const objects = [
     "<</Type/Catalog/Pages 2 0 R>>",
     "<</Type/Pages/Kids[3 0 R]/Count 1>>",
-    `<</Type/Page/Parent 2 0 R/MediaBox[0 0 612 792]/Contents 4 0 R/Resources${font}>>`,
+    `<</Type/Page/Parent 2 0 R/MediaBox[0 0 612 792]/Contents 4 0 R/Resources${font}${page}>>`,
     `<</Length ${content.length}>>\nstream\n${content}\nendstream`,
     object,
   ];

@@ -15,6 +15,7 @@ import { checkTlogProof } from "./tlog-proof.ts";
 import { goTools, javaTools, opensslTool, pythonTools, typescriptTools } from "./tools.ts";
 import { checkVault } from "./vault.ts";
 import { checkVendors } from "./vendors.ts";
+import { checkWallets } from "./wallets.ts";
 import { checkOurWitness, checkTheirWitness } from "./witnesses.ts";
 
 const work = mkdtempSync(join(tmpdir(), "attestry-interop-"));
@@ -49,7 +50,9 @@ try {
   await checkEvidence(report, python, work);
   await checkCredentials(report, python, work);
   await checkOurWitness(report, go, work);
-  await checkClients(report, await typescriptTools(work), python, scene);
+  const typescript = await typescriptTools(work);
+  await checkWallets(report, typescript, work);
+  await checkClients(report, typescript, python, scene);
   await checkVendors(report, python, scene);
   await scene.notary.stop();
   process.exitCode = report.finish() ? 0 : 1;

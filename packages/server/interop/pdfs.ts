@@ -1,6 +1,8 @@
 /** PDFs of several producers, each sealed once without a signature and once with one. */
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { parseZip } from "../../core/src/document/zip.ts";
+import { testZip } from "../../core/test-kit/containers.ts";
 import { filledForm } from "../../core/test-kit/pdf.ts";
 import { createExtract } from "../src/documents/extract.ts";
 import { findAddOn } from "../src/system/add-ons.ts";
@@ -21,6 +23,8 @@ export interface SealedPdfs {
   readonly signed: string;
   /** A copy of a signed PDF in which a byte of the original was changed. */
   readonly changed: string;
+  /** An ASiC-E container, and a copy in which a file was changed. */
+  readonly containers: readonly [whole: string, changed: string];
   /** PEM files with the root certificates of the agency, the time stamp authority, and a judge who signed some PDFs. */
   readonly roots: readonly string[];
 }
@@ -57,14 +61,25 @@ export async function sealPdfs(python: CommandOf, work: string): Promise<SealedP
   async function seal(refused: string, ...words: string[]): Promise<void> {
     const { stderr } = await command("seal", ...words, "--subject", subject);
     const others = stderr.replaceAll(
-      new RegExp(`^attestry: \\S+(${refused})\\.pdf was not sealed\\. [^.]*\\1.*\\n`, "gm"),
+      new RegExp(
+        `^attestry: \\S+(${refused})\\.pdf was not sealed\\. (?:[^.]*\\1|It is signed, and its links).*\\n`,
+        "gm",
+      ),
       "",
     );
     if (others !== "" || !stderr.includes("certified")) throw new Error(stderr || "a certified PDF was sealed");
   }
 
   await seal("certified", originals, "--out", sealed);
-  await seal("certified|encrypted", originals, "--out", signed, ...rsa.options, "--print-address", portal);
+  await seal(
+    "certified|encrypted|signed-direct",
+    originals,
+    "--out",
+    signed,
+    ...rsa.options,
+    "--print-address",
+    portal,
+  );
   printed(await command("seal", join(originals, "scan.pdf"), "--out", join(signed, "own-p384.pdf"), ...p384.options));
   writeFileSync(at("land.csv"), "number,holder,share,parcel,area\n4711,Nguyễn Thị Hồng,1,P1,660\n");
   printed(await command("register", "import", "land", at("land.csv")));
@@ -80,10 +95,21 @@ export async function sealPdfs(python: CommandOf, work: string): Promise<SealedP
   const scan = readFileSync(join(signed, "scan.pdf"));
   const inPicture = scan.indexOf("endstream") - 100;
   writeFileSync(at("changed.pdf"), scan.with(inPicture, (scan[inPicture] ?? 0) ^ 1));
+  writeFileSync(at("Peña 2.tiff"), "II* plat of 12 acres");
+  printed(await command("notarize", at("Peña 2.tiff")));
+  const containers = [at("plat.asice"), at("changed.asice")] as const;
+  printed(
+    await command("container", at("Peña 2.tiff"), join(sealed, "scan.pdf"), "--out", containers[0], ...rsa.options),
+  );
+  const edited = await Array.fromAsync(
+    parseZip(readFileSync(containers[0])),
+    async ({ name, read }) => [name, name.endsWith(".tiff") ? "II* plat of 13 acres" : await read()] as const,
+  );
+  writeFileSync(containers[1], testZip(edited));
   const stamping = await (await fetch(`${notary.url}/tsa/certificates`)).text();
   writeFileSync(at("tsa-root.pem"), stamping.slice(stamping.lastIndexOf("-----BEGIN")));
   const roots = [at("judge.pem"), ca.rootFile, at("tsa-root.pem")];
-  return { originals, sealed, signed, changed: at("changed.pdf"), roots };
+  return { originals, sealed, signed, changed: at("changed.pdf"), containers, roots };
 }
 
 export function filesIn(folder: string, names: RegExp = /\.pdf$/): string[] {

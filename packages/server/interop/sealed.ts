@@ -40,6 +40,7 @@ export async function checkSealedPdfs(
     java,
     askDss,
   );
+  await check(`EU DSS ${pinnedByMaven("dss-asic-cades")}`, "accepts our ASiC-E container", java, askDssOfContainers);
   await check(`veraPDF ${pinnedByMaven("validation-model")}`, "PDF/A and PDF/UA are kept", java, askVeraPdf);
   await check("pdfsig", "all signatures are valid", await installed("pdfsig"), askPdfsig);
   await check("qpdf", "sealed PDFs are well formed", await installed("qpdf"), async ({ sealed, signed }) => {
@@ -93,6 +94,15 @@ const askDss: Look = async (pdfs, commandOf) => {
   const expected = expectedOf(pdfs, { ours: "LTA PASSED PASSED", judges: "valid" });
   await ask([...commandOf("ValidateSignatures"), pdfs.roots.join(",")], [...expected, [pdfs.changed, "TOTAL_FAILED…"]]);
   return `${expected.length} files, without a warning; one with a changed byte is refused`;
+};
+
+const askDssOfContainers: Look = async ({ containers: [whole, changed], roots }, commandOf) => {
+  const expected = [
+    [whole, "CAdES_BASELINE_LT PASSED"],
+    [changed, "TOTAL_FAILED…"],
+  ] as const;
+  await ask([...commandOf("ValidateSignatures"), roots.join(",")], expected);
+  return "CAdES B-LT, without a warning; one with a changed file is refused";
 };
 
 const askVeraPdf: Look = async ({ originals, sealed, signed }, commandOf) => {

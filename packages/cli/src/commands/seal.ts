@@ -141,10 +141,14 @@ async function openConnection(options: Options, output: Output): Promise<Connect
   return { notary, identity, ...(after && { after }) };
 }
 
-function show(file: string, { status, out, digest, index, hasAddress }: Sealed, output: Output): void {
+function show(file: string, { status, out, digest, index, hasAddress, obstacle }: Sealed, output: Output): void {
   output.value({ file, status, out, hash: encodeHex(digest), index, hasAddress });
   if (status === "sealed") output.line(`${output.style("green", "✓")} ${plain(`${file} → ${out}`)} (entry ${index})`);
   else output.line(plain(`  ${file} is sealed already${out === file ? "" : `, as ${out}`}`));
-  if (hasAddress === false)
-    output.line("  The address was not printed: a changed page would break its earlier signature.");
+  if (obstacle !== undefined) output.line(`  The address was not printed: a changed page would ${breaks[obstacle]}.`);
 }
+
+const breaks: Readonly<Record<NonNullable<Sealed["obstacle"]>, string>> = {
+  signature: "break its earlier signature",
+  usage_rights: "end the usage rights that Adobe's readers give this form",
+};

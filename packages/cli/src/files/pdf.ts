@@ -1,6 +1,6 @@
 /** Reads PDFs from disk, and the proofs inside sealed ones. */
 import { closeSync, fstatSync, openSync, readFileSync, readSync, realpathSync, statSync } from "node:fs";
-import { beginsLikePdf, encodeSeal, maxSealedPdfLength, openSealedPdf } from "@attestry/core";
+import { beginsLikePdf, encodeSeal, headerRoom, maxSealedPdfLength, openSealedPdf } from "@attestry/core";
 import { fileError } from "../errors.ts";
 import { writeFileWhole } from "./write-file.ts";
 
@@ -10,7 +10,7 @@ export function readPdf(path: string): Uint8Array | undefined {
   try {
     if (!statSync(path).isFile()) return undefined; // opening a pipe would wait for its writer
     descriptor = openSync(path, "r");
-    const start = new Uint8Array(8);
+    const start = new Uint8Array(headerRoom);
     readSync(descriptor, start, 0, start.length, 0);
     if (!beginsLikePdf(start) || fstatSync(descriptor).size > maxSealedPdfLength) return undefined;
     return readFileSync(descriptor);

@@ -1,6 +1,6 @@
 /** The additions that `seal` makes to a PDF before it is registered: the agency's signature, and a printed address. */
 import { AttestryError, encodeHex, sha256 } from "@attestry/core";
-import type { PdfCertificate } from "@attestry/server/pades";
+import type { AddressObstacle, PdfCertificate } from "@attestry/server/pades";
 import { serverUrl } from "../settings/settings.ts";
 
 export interface Additions {
@@ -19,6 +19,7 @@ interface Added {
   readonly subject: string | undefined;
   /** Undefined when no address was asked for. */
   readonly hasAddress: boolean | undefined;
+  readonly obstacle?: AddressObstacle | undefined;
 }
 
 /** The most characters of a printed address. A longer one would be printed too small to read. */

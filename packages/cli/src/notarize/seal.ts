@@ -13,6 +13,7 @@ import {
   sha256,
   verify,
 } from "@attestry/core";
+import type { AddressObstacle } from "@attestry/server/pades";
 import { fileError } from "../errors.ts";
 import { readSealedPdf } from "../files/pdf.ts";
 import { readProofBytes } from "../files/proof.ts";
@@ -47,6 +48,8 @@ export interface Sealed {
   readonly index: number | undefined;
   /** Whether the address was printed; undefined when none was asked for, or nothing was written. */
   readonly hasAddress?: boolean | undefined;
+  /** Why it was not printed. */
+  readonly obstacle?: AddressObstacle | undefined;
 }
 
 /** The default path of the copy. */
@@ -60,7 +63,10 @@ export async function sealFile(path: string, out: string, options: SealOptions):
   const { additions } = options;
   const own = openSealedPdf(pdf);
   if (own !== undefined) return passOnSealed({ path, pdf, mode }, own, out, options);
-  await refusing(path, () => checkSealable(pdf));
+  await refusing(path, async () => {
+    checkSealable(pdf);
+    (await import("@attestry/core/internal/pdf")).checkOpens(pdf);
+  });
   checkWritable(out);
   if (fileIdentity(out) === fileIdentity(path)) throw replacesInput(path, out);
   if (!options.force && existsSync(out)) return describe("already", out, await earlierProof(out, pdf, options));
@@ -106,14 +112,14 @@ async function sealWithAdditions(
   // The notary is also the time stamp authority. Connecting first gives a clearer error than a failed time stamp
   // request would.
   await options.connect();
-  const { pdf, subject, hasAddress } = await refusing(original.path, async () => {
+  const { pdf, subject, hasAddress, obstacle } = await refusing(original.path, async () => {
     const added = await additions.addTo(original.pdf, options.subject);
     checkSealable(added.pdf);
     return added;
   });
   const proof = await register(sha256(pdf), { ...options, subject });
   writeFileWhole(out, [pdf, encodeSeal(pdf, proof)], { durable: true, mode: original.mode });
-  return { ...describe("sealed", out, proof), hasAddress };
+  return { ...describe("sealed", out, proof), hasAddress, obstacle };
 }
 
 /**

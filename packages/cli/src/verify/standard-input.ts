@@ -1,5 +1,5 @@
 /** Reads standard input for the judge, which needs more than the hash of a PDF, a credential or a row's proof. */
-import { maxSealedPdfLength } from "@attestry/core";
+import { headerRoom, maxSealedPdfLength } from "@attestry/core";
 import { contentOf, type Exhibit, mayCarryMore } from "@attestry/core/client/judge";
 import { hashStandardInput } from "../files/hash-file.ts";
 
@@ -11,7 +11,9 @@ export async function readStandardInput(): Promise<Pick<Exhibit, "content"> & { 
     if (!isKept) return;
     kept.push(piece);
     size += piece.length;
-    isKept = size < 8 || (size <= maxSealedPdfLength && mayCarryMore(Buffer.concat(kept.slice(0, 8), 8)));
+    isKept =
+      size < headerRoom ||
+      (size <= maxSealedPdfLength && mayCarryMore(Buffer.concat(kept.slice(0, headerRoom), headerRoom)));
   });
   return { digest, content: isKept ? contentOf(new Uint8Array(Buffer.concat(kept))) : undefined };
 }

@@ -1,9 +1,11 @@
-/** `@attestry/core/container`: the documents in a mail (RFC 5322, RFC 2045) or a ZIP archive, each with its proof file. */
+/** `@attestry/core/container`: the documents in a mail or a ZIP archive, each with its proof file. */
 import { encodeHex } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import { whyLitter } from "../litter.ts";
+import { withoutAsicParts } from "./asic.ts";
 import { isCompanion } from "./companion.ts";
-import { isContainerName, maxContainerLength } from "./container-name.ts";
+import { isArchiveName, isContainerName, maxContainerLength } from "./container-name.ts";
+import { parseMail } from "./mail.ts";
 import type { ListedFile } from "./manifest.ts";
 import { belowManifest, isManifestPath } from "./manifest-name.ts";
 import { pairWithProofs } from "./pair.ts";
@@ -33,8 +35,8 @@ const maxDepth = 3;
 
 /**
  * Lists the documents in a mail or archive. A mail or archive inside it is opened too, unless it has a proof file or a
- * manifest covers it: then it is a document itself. A mail's text, the pictures in that text, and an archive's system
- * files are left out.
+ * manifest covers it: then it is a document itself. The container's own parts, and an archive's system files,
+ * are left out.
  * @param name the file's name, which shows whether it is a mail or an archive
  * @throws USAGE_FILE with a `ContainerRefusal`
  */
@@ -50,8 +52,8 @@ async function open(
   left: { files: number; bytes: number },
 ): Promise<Contained[]> {
   if (depth > maxDepth || bytes.length > maxContainerLength) throw containerRefusal("limit");
-  const isZip = /\.zip$/i.test(name);
-  const all = isZip ? parseZip(bytes) : await parseMail(bytes);
+  const isZip = isArchiveName(name);
+  const all = isZip ? await withoutAsicParts(parseZip(bytes)) : await parseMail(bytes);
   const entries = all.filter((one) => !(isZip && isLitter(one.name)));
   left.files -= entries.length;
   left.bytes -= entries.reduce((sum, { length }) => sum + length, 0);
@@ -92,21 +94,4 @@ async function hashHidden(entries: readonly ZipEntry[]): Promise<ListedFile[]> {
 
 function isLitter(path: string): boolean {
   return path.split("/").some((part, at, all) => whyLitter(part, at < all.length - 1) !== undefined);
-}
-
-async function parseMail(bytes: Uint8Array): Promise<ZipEntry[]> {
-  const { default: PostalMime } = await import("postal-mime");
-  const { attachments } = await PostalMime.parse(bytes, { forceRfc822Attachments: true }).catch((cause: unknown) => {
-    throw containerRefusal("damaged", cause);
-  });
-  const isInText = ({ related, mimeType }: (typeof attachments)[number]): boolean =>
-    related === true && mimeType.startsWith("image/");
-  return attachments
-    .filter((one) => !isInText(one))
-    .map(({ filename, mimeType, content }, at) => {
-      const data = new Uint8Array(content as ArrayBuffer); // never a string with the default `attachmentEncoding`
-      const name = filename || `attachment ${at + 1}`;
-      const isUnnamedMail = mimeType === "message/rfc822" && !/\.eml$/i.test(name);
-      return { name: isUnnamedMail ? `${name}.eml` : name, length: data.length, read: async () => data };
-    });
 }

@@ -105,9 +105,9 @@ test("a file that cannot be sealed safely is refused with the reason", () => {
   for (const [reason, file] of [
     ["too_large", huge],
     ["not_pdf", new Uint8Array()],
-    ["not_pdf", concatBytes(encodeUtf8("\n"), pdf)],
+    ["not_pdf", concatBytes(new Uint8Array(1024), pdf)],
     ["damaged", pdf.subarray(0, -20)],
-    ["damaged", append(pdf, "more")],
+    ["damaged", append(pdf, "7 0 obj")],
     ["damaged", edited(/startxref\n\d+/, "startxref\n9")],
     ["damaged", edited(/startxref\n\d+/, "startxref\n99999")],
     ["damaged", edited(/\/Root 1 0 R/, "")],
@@ -119,4 +119,22 @@ test("a file that cannot be sealed safely is refused with the reason", () => {
   ] as const)
     assert.throws(() => checkSealable(file), { code: "USAGE_FILE", data: { reason } });
   for (const file of [signed(""), append(pdf, "\0\0\r\n"), testPdf("/DocMDP")]) checkSealable(file);
+});
+
+test("bytes before the header or after the end are kept, and are covered by the seal", async () => {
+  for (const pdf of kinds) {
+    const zeros = new Uint8Array(5000);
+    for (const original of [
+      concatBytes(encodeUtf8("\ufeffHTTP\r\n"), pdf),
+      concatBytes(pdf, zeros, encodeUtf8("note")),
+    ]) {
+      const sealed = sealPdf(original, await proofOf(original));
+      assert.equal((await judgeOffline(sealed)).outcome, "verified");
+      const header = textAt(sealed, 0, 99).indexOf("%PDF-");
+      assert.equal((parseTrailer(sealed)?.offset ?? 0) + header, original.length + 1, "offsets count from the header");
+      assert.equal((await judgeOffline(sealed.with(header ? 4 : pdf.length + 9, 88))).outcome, "altered");
+    }
+    const shifted = concatBytes(encodeUtf8("\n"), sealPdf(pdf, await proofOf(pdf)));
+    assert.notEqual((await judgeOffline(shifted)).outcome, "verified");
+  }
 });

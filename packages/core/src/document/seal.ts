@@ -3,7 +3,7 @@ import { concatBytes, equalBytes } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
 import { parseProofFile } from "../statement/proof-file.ts";
-import { beginsLikePdf, findBackwards, textAt } from "./search.ts";
+import { beginsLikePdf, findBackwards, findHeader, textAt } from "./search.ts";
 import { parseTrailer, type Trailer } from "./trailer.ts";
 import { encodeUpdate, isOwnUpdate, type ParsedUpdate, parseUpdate, sealKeyword } from "./update.ts";
 
@@ -115,18 +115,26 @@ export function findSeal(pdf: Uint8Array): FoundSeal | undefined {
   return undefined;
 }
 
+export interface ListedSeal extends ParsedUpdate {
+  /** Where its original begins. */
+  readonly from: number;
+}
+
 /** The most seals that a PDF may have. */
 export const maxSeals = 16;
 
 /**
- * All seals of a PDF, the last first; undefined if it has more than `maxSeals`. Those of attached PDFs are left out:
- * they name a length at which no update of this file begins.
+ * The seals of a PDF, the last first; undefined if it has more than `maxSeals`.
+ * @param which `own` leaves out those of attached PDFs: they name a length at which no update of this file begins
  */
-export function listSeals(pdf: Uint8Array): ParsedUpdate[] | undefined {
-  const seals: ParsedUpdate[] = [];
+export function listSeals(pdf: Uint8Array, which: "own" | "any" = "own"): ListedSeal[] | undefined {
+  const seals: ListedSeal[] = [];
+  // The bytes before the header may have been put there after it was sealed.
+  const starts = [0, findHeader(pdf) ?? 0];
   for (const at of findBackwards(pdf, sealKeyword)) {
-    const update = isOwnUpdate(pdf, at) ? parseUpdate(pdf, at) : undefined;
-    if (update !== undefined && seals.push(update) > maxSeals) return undefined;
+    const from = starts.find((start) => isOwnUpdate(pdf.subarray(start), at - start));
+    const update = from !== undefined || which === "any" ? parseUpdate(pdf, at) : undefined;
+    if (update !== undefined && seals.push({ ...update, from: from ?? 0 }) > maxSeals) return undefined;
   }
   return seals;
 }

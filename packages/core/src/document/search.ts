@@ -15,7 +15,17 @@ export function* findBackwards(bytes: Uint8Array, keyword: string): Generator<nu
   }
 }
 
-/** Whether the bytes begin as a PDF does (ISO 32000-1 §7.5.2). Five bytes are enough. */
+/** How many bytes of a file readers search for the header. */
+export const headerRoom = 1024;
+
+/** Where the header is: some producers write other bytes before it (ISO 32000-2 §7.5.2). Never in a ZIP archive. */
+export function findHeader(bytes: Uint8Array): number | undefined {
+  const start = textAt(bytes, 0, headerRoom);
+  const at = start.indexOf("%PDF-");
+  return at < 0 || start.startsWith("PK\x03\x04") ? undefined : at;
+}
+
+/** Whether the bytes begin as a PDF does. Give it the first `headerRoom` bytes; for most PDFs, five are enough. */
 export function beginsLikePdf(bytes: Uint8Array): boolean {
-  return textAt(bytes, 0, 5) === "%PDF-";
+  return findHeader(bytes) !== undefined;
 }

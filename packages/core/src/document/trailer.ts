@@ -1,7 +1,9 @@
 /** Reads the last trailer of a PDF (ISO 32000-1 §7.5.5, §7.5.8): all that an incremental update needs to know. */
-import { textAt } from "./search.ts";
+import { findBackwards, findHeader, textAt } from "./search.ts";
 
 export interface Trailer {
+  /** Where the header is. All offsets count from there. */
+  readonly start: number;
   /** Where the last cross-reference section starts. */
   readonly offset: number;
   /** Whether that section is a stream, and not a table. */
@@ -13,15 +15,20 @@ export interface Trailer {
 }
 
 const space = "[\\0\\t\\n\\f\\r ]"; // §7.2.2
-const ending = new RegExp(`startxref${space}+(\\d{1,10})${space}+%%EOF${space}*$`);
+const ending = new RegExp(`^startxref${space}+(\\d{1,10})${space}+%%EOF`);
+/** Bytes after the end are padding, or a system's own notes. If they look like a PDF's, an update was cut short. */
+const ofUpdate = /obj|xref|trailer/;
+const maxEnding = 1024 * 1024;
 const section = new RegExp(`^${space}*(?:(xref)|\\d+${space}+\\d+${space}+obj)`);
 const gap = new RegExp(`(?:${space}|%[^\\r\\n]*)*`, "y");
 const token = /<<|>>|<[^<>]*>|[[\]]|\/[^\0\t\n\f\r ()<>[\]{}/%]*|[^\0\t\n\f\r ()<>[\]{}/%]+/y;
 const maxDictionary = 65_536;
 
 /** Undefined when the file does not end with a trailer that names its catalog. */
-export function parseTrailer(pdf: Uint8Array): Trailer | undefined {
-  const offset = Number(ending.exec(textAt(pdf, pdf.length - 1024, pdf.length))?.[1] ?? pdf.length);
+export function parseTrailer(file: Uint8Array): Trailer | undefined {
+  const header = findHeader(file) ?? 0;
+  const pdf = file.subarray(header);
+  const offset = lastOffset(pdf.subarray(-maxEnding)) ?? pdf.length;
   const found = section.exec(textAt(pdf, offset, offset + 64));
   if (found === null) return undefined;
   const isStream = found[1] === undefined;
@@ -37,7 +44,14 @@ export function parseTrailer(pdf: Uint8Array): Trailer | undefined {
   if (isStream && value("/Type") !== "/XRef") return undefined;
   if (spans.some(({ key }) => key.includes("#"))) return undefined; // §7.3.5: an escaped name could duplicate a key that the update sets
   const entries = spans.map(({ key, from, to }) => ({ key, bytes: pdf.subarray(start + from, start + to) }));
-  return { offset, isStream, size: Number(value("/Size")), entries };
+  return { start: header, offset, isStream, size: Number(value("/Size")), entries };
+}
+
+function lastOffset(end: Uint8Array): number | undefined {
+  const [at = end.length] = findBackwards(end, "startxref");
+  const text = textAt(end, at, end.length);
+  const found = ending.exec(text);
+  return found === null || ofUpdate.test(text.slice(found[0].length)) ? undefined : Number(found[1]);
 }
 
 /**

@@ -19,7 +19,7 @@ const ofSection = new Set(
 /** @param length of the original, less than 4 GiB */
 export function encodeUpdate(length: number, trailer: Trailer, proof: Uint8Array): Uint8Array {
   const { offset, isStream, size, entries } = trailer;
-  const start = length + 1;
+  const start = length + 1 - trailer.start;
   const kept = entries.filter(({ key }) => !ofSection.has(key)).flatMap(({ bytes }) => [bytes, "\n"]);
   // Some readers refuse a table that follows a stream, so the new section is of the same kind as the last.
   const section = isStream

@@ -1,4 +1,4 @@
-"""make CERTIFICATE: writes a scan, and PDFs that a judge signed or certified. check ROOT,ROOT... FILE...: pyHanko's verdicts."""
+"""make CERTIFICATE: writes a scan, unusual and signed forms of it. check ROOT,ROOT... FILE...: pyHanko's verdicts."""
 import io
 import sys
 from datetime import UTC, datetime, timedelta
@@ -9,6 +9,8 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import rsa
 from PIL import Image, ImageDraw
 from pyhanko.keys import load_cert_from_pemder
+from pyhanko.pdf_utils import generic
+from pyhanko.pdf_utils.generic import pdf_name
 from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
 from pyhanko.pdf_utils.reader import PdfFileReader
 from pyhanko.pdf_utils.writer import copy_into_new_writer
@@ -44,6 +46,40 @@ def make(certificate):
         about = signers.PdfSignatureMetadata("Judge", certify=name == "certified", subfilter=fields.SigSeedSubFilter.PADES)
         signed = signers.sign_pdf(IncrementalPdfFileWriter(io.BytesIO(pdf)), about, judge)
         Path(f"{name}.pdf").write_bytes(signed.getvalue())
+    make_unusual(table, judge)
+
+
+def make_unusual(scan, judge):
+    def numbers(*values):
+        return generic.ArrayObject(map(generic.NumberObject, values))
+
+    def write(name, change):
+        writer = copy_into_new_writer(PdfFileReader(io.BytesIO(scan)), {"stream_xrefs": False})
+        change(writer)
+        with Path(f"{name}.pdf").open("wb") as file:
+            writer.write(file)
+        return Path(f"{name}.pdf").read_bytes()
+
+    def on_page(key, value):
+        def change(writer):
+            writer.find_page_for_modification(0)[0].get_object()[key] = value
+
+        return change
+
+    def sign(pdf):
+        about = signers.PdfSignatureMetadata("Judge", subfilter=fields.SigSeedSubFilter.PADES)
+        return signers.sign_pdf(IncrementalPdfFileWriter(io.BytesIO(pdf)), about, judge).getvalue()
+
+    def add_store(writer):
+        certificates = generic.ArrayObject([writer.add_object(generic.StreamObject(stream_data=judge.signing_cert.dump()))])
+        store = generic.DictionaryObject({pdf_name("/Certs"): writer.add_object(certificates)})
+        writer.root["/DSS"] = writer.add_object(store)
+
+    write("cropped", on_page("/CropBox", numbers(6, 100, 610, 780)))
+    write("user-unit", on_page("/UserUnit", generic.NumberObject(2)))
+    link = generic.DictionaryObject({pdf_name("/Subtype"): pdf_name("/Link"), pdf_name("/Rect"): numbers(0, 0, 9, 9)})
+    Path("signed-direct.pdf").write_bytes(sign(write("direct", on_page("/Annots", generic.ArrayObject([link])))))
+    Path("signed-indirect.pdf").write_bytes(sign(write("signed-indirect", add_store)))
 
 
 def verdict(signature, trust):

@@ -1,14 +1,14 @@
 /**
- * Prints an address and its QR code on a strip that is added below the first page, so that it covers nothing. Letters
+ * Prints an address and its QR code on a strip that is added to the first page, so that it covers nothing. Letters
  * are drawn as outlines and marked as an artifact: the file needs no further font, and stays PDF/A and PDF/UA.
  */
+
 import { deflateSync } from "node:zlib";
+import { AttestryError } from "@attestry/core";
+import { addressKey, damaged, dictionaryOf, firstPage, type Page, type Value } from "@attestry/core/internal/pdf";
 import { encode } from "uqr";
 import { outlineOf } from "./lettering.ts";
 import type { PdfEditor } from "./pdf/editor.ts";
-import { firstPage, type Page } from "./pdf/pages.ts";
-import { damaged } from "./pdf/refusal.ts";
-import { dictionaryOf } from "./pdf/syntax.ts";
 
 type Box = readonly [left: number, bottom: number, right: number, top: number];
 
@@ -28,9 +28,11 @@ export function printAddress(pdf: PdfEditor, address: string): void {
   const qr = encode(address, { ecc: "M", border: 0 }).data;
   const width = rightAngles % 2 === 0 ? right - left : top - bottom;
   // The page of a scan is often huge (one point for each pixel) and is shrunk in print, so the strip grows with it.
-  const scale = Math.max(1, Math.min(right - left, top - bottom) / 612);
+  const unit = Number(pdf.resolve(page.entries.get("/UserUnit")) ?? 1); // points in one of the page's units
+  if (!(unit > 0)) throw damaged("its first page has no size");
+  const scale = Math.max(1 / unit, Math.min(right - left, top - bottom) / 612);
   const height = (qr.length * moduleSide + 2 * margin) * scale;
-  const { box, matrix } = addStrip(shown, rightAngles, height);
+  const { box, matrix } = placeStrip(shown, rightAngles, height, annotatedAreas(pdf, page, unit));
   const content = [
     `/Artifact BMC q ${numbers(matrix)} cm 1 g ${numbers([0, 0, width, height])} re f`,
     `${numbers([scale, 0, 0, scale, 0, 0])} cm 0 g`,
@@ -38,10 +40,7 @@ export function printAddress(pdf: PdfEditor, address: string): void {
     // Clips the page's own content, which is drawn next, to its original box, so that it cannot spill into the strip.
     `Q EMC ${numbers([left, bottom, right - left, top - bottom])} re W n\n`,
   ];
-  const entries = dictionaryOf({
-    Filter: "/FlateDecode",
-    AttestryAddress: `<${Buffer.from(address).toString("hex")}>`,
-  });
+  const entries = dictionaryOf({ Filter: "/FlateDecode" }).set(addressKey, `<${Buffer.from(address).toString("hex")}>`);
   const own = page.entries.get("/Contents");
   const resolved = pdf.resolve(own);
   const streams = Array.isArray(resolved) ? resolved : own === undefined || resolved === undefined ? [] : [own];
@@ -51,18 +50,59 @@ export function printAddress(pdf: PdfEditor, address: string): void {
   pdf.save();
 }
 
-/** The page with the strip at the edge that readers show at the bottom, and the matrix that places the strip there. */
-function addStrip(
-  [left, bottom, right, top]: Box,
+/**
+ * The page with its strip, and the matrix that places the strip. That is at the edge which readers show at the bottom,
+ * or else at the top. Annotations cannot be clipped: one in the strip would be uncovered, and cover the address.
+ * @throws USAGE_FILE with the reason `no_room`
+ */
+function placeStrip(
+  shown: Box,
   rightAngles: number,
   height: number,
+  taken: readonly Box[],
 ): { box: Box; matrix: number[] } {
-  if (rightAngles === 1)
-    return { box: [left, bottom, right + height, top], matrix: [0, 1, -1, 0, right + height, bottom] };
-  if (rightAngles === 2)
-    return { box: [left, bottom, right, top + height], matrix: [-1, 0, 0, -1, right, top + height] };
-  if (rightAngles === 3) return { box: [left - height, bottom, right, top], matrix: [0, -1, 1, 0, left - height, top] };
-  return { box: [left, bottom - height, right, top], matrix: [1, 0, 0, 1, left, bottom - height] };
+  const [left, bottom, right, top] = shown;
+  /** By how far the page is turned, the strip that is shown below it. */
+  const strips: readonly Box[] = [
+    [left, bottom - height, right, bottom],
+    [right, bottom, right + height, top],
+    [left, top, right, top + height],
+    [left - height, bottom, left, top],
+  ];
+  const edges = [rightAngles, (rightAngles + 2) % 4].map((edge) => strips[edge] as Box);
+  const strip = edges.find((one) => !taken.some((area) => intersects(one, area)));
+  if (strip === undefined) {
+    const message =
+      "Its first page has comments or links beyond both its upper and lower edge, which the printed address would uncover. Remove them, or seal it without the address.";
+    throw new AttestryError("USAGE_FILE", message, { data: { reason: "no_room" } });
+  }
+  const [x1, y1, x2, y2] = strip;
+  const matrices = [
+    [1, 0, 0, 1, x1, y1],
+    [0, 1, -1, 0, x2, y1],
+    [-1, 0, 0, -1, x2, y2],
+    [0, -1, 1, 0, x1, y2],
+  ];
+  return { box: union(shown, strip), matrix: matrices[rightAngles] ?? [] };
+}
+
+/** Where the page's annotations may be drawn (ISO 32000-1 §12.5.3). */
+function annotatedAreas(pdf: PdfEditor, page: Page, unit: number): Box[] {
+  const annotations = pdf.resolve(page.entries.get("/Annots"));
+  return (Array.isArray(annotations) ? annotations : []).flatMap((one): Box[] => {
+    const entries = pdf.resolve(one);
+    const area = entries instanceof Map ? cornersOf(pdf, pdf.resolve(entries.get("/Rect"))) : undefined;
+    if (!(entries instanceof Map) || area === undefined) return [];
+    const isFixed = entries.get("/Subtype") === "/Text" || (Number(pdf.resolve(entries.get("/F"))) & 0b11000) !== 0;
+    if (!isFixed) return [area];
+    // It keeps its size or its direction on the screen, so it may reach any way from its upper left corner.
+    const reach = Math.max(area[2] - area[0], area[3] - area[1], 32 / unit);
+    return [[area[0] - reach, area[3] - reach, area[0] + reach, area[3] + reach]];
+  });
+}
+
+function intersects(a: Box, b: Box): boolean {
+  return Math.max(a[0], b[0]) < Math.min(a[2], b[2]) && Math.max(a[1], b[1]) < Math.min(a[3], b[3]);
 }
 
 function drawStrip(qr: readonly (readonly boolean[])[], address: string, width: number): string {
@@ -85,11 +125,15 @@ function drawStrip(qr: readonly (readonly boolean[])[], address: string, width: 
 }
 
 function boxOf(pdf: PdfEditor, page: Page, key: string): Box {
-  const value = page.inherited(key);
+  const box = cornersOf(pdf, page.inherited(key));
+  if (box === undefined || !box.every((one) => Math.abs(one) < 1e6)) throw damaged("its first page has no size");
+  return box;
+}
+
+function cornersOf(pdf: PdfEditor, value: Value | undefined): Box | undefined {
   const corners = Array.isArray(value) ? value.map((one) => Number(pdf.resolve(one))) : [];
   const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] = corners;
-  if (corners.length !== 4 || !corners.every((one) => Math.abs(one) < 1e6)) throw damaged("its first page has no size");
-  return [Math.min(x1, x2), Math.min(y1, y2), Math.max(x1, x2), Math.max(y1, y2)];
+  return corners.length === 4 ? [Math.min(x1, x2), Math.min(y1, y2), Math.max(x1, x2), Math.max(y1, y2)] : undefined;
 }
 
 function overlap(a: Box, b: Box): Box {

@@ -1,11 +1,14 @@
 /** `@attestry/server/pades`: the additions to a PDF before it is registered and sealed (docs/format/sealed-pdf.md). */
 import { encodeHex } from "@attestry/core";
 import { openEditor } from "./pdf/editor.ts";
-import { isSigned } from "./signature-field.ts";
+import { hasOnlyUsageRights, isSigned } from "./signature-field.ts";
 import type { PdfSigner } from "./signer.ts";
 
 export { createPdfSigner, type PdfCertificate, type PdfSigner } from "./signer.ts";
 export { stamperInProcess, stamperOfNotary } from "./stamper.ts";
+
+/** What a changed page would break. */
+export type AddressObstacle = "signature" | "usage_rights";
 
 export interface Additions {
   readonly signer?: PdfSigner | undefined;
@@ -34,15 +37,20 @@ export function hasAdditions(pdf: Uint8Array, { signer, address }: Additions, fr
 /**
  * Returns the PDF, byte for byte, followed by the additions. Call `checkSealable` first: a PDF with a certification
  * signature must not be signed again.
- * @throws USAGE_FILE with the reason `damaged` or `encrypted`; as `PdfSigner.sign`
+ * @throws USAGE_FILE with the reason `damaged`, `encrypted`, `no_room` or `breaks_signature`; as `PdfSigner.sign`
  */
 export async function addToPdf(
   pdf: Uint8Array,
   { signer, address }: Additions,
-): Promise<{ readonly pdf: Uint8Array; readonly hasAddress: boolean }> {
+): Promise<{ readonly pdf: Uint8Array; readonly hasAddress: boolean; readonly obstacle?: AddressObstacle }> {
   const editor = openEditor(pdf);
   const hasAddress = address !== undefined && !isSigned(editor);
+  const obstacle = hasOnlyUsageRights(editor) ? "usage_rights" : "signature";
   if (hasAddress) (await import("./address.ts")).printAddress(editor, address);
   await signer?.sign(editor);
-  return { pdf: editor.parts.length === 1 ? pdf : Buffer.concat(editor.parts), hasAddress };
+  return {
+    pdf: editor.parts.length === 1 ? pdf : Buffer.concat(editor.parts),
+    hasAddress,
+    ...(address !== undefined && !hasAddress && { obstacle }),
+  };
 }

@@ -9,6 +9,9 @@ import { attachSignature, encodeCertificateContent, encodePem } from "@attestry/
 import { checkRevocationList, parseRevocationList } from "@attestry/core/revocation";
 import { checkTimeStamp, derContext, derElement, derSequence, parseCertificate } from "@attestry/core/timestamp";
 import { pino } from "pino";
+import { firstPage } from "../../../core/src/document/pdf/pages.ts";
+import { decodeStream } from "../../../core/src/document/pdf/stream.ts";
+import { dictionaryOf, encodeValue, parseValue } from "../../../core/src/document/pdf/syntax.ts";
 import { extension, issue, revocationList } from "../../../core/test-kit/certificates.ts";
 import { noOpenssl } from "../../../core/test-kit/openssl.ts";
 import { filledForm, testPdf } from "../../../core/test-kit/pdf.ts";
@@ -31,9 +34,6 @@ import {
 } from "./index.ts";
 import { checkStatusResponse } from "./ocsp.ts";
 import { openEditor } from "./pdf/editor.ts";
-import { firstPage } from "./pdf/pages.ts";
-import { decodeStream } from "./pdf/stream.ts";
-import { dictionaryOf, encodeValue, parseValue } from "./pdf/syntax.ts";
 
 const folder = temporaryFolder({ after });
 const ca = await startCertificateAuthority({ after }, folder);
@@ -188,7 +188,7 @@ test("the address is printed on a strip added below the page, unless the PDF is 
   const signed = (await addToPdf(original, { signer })).pdf;
   assert.deepEqual(
     [printed.hasAddress, await addToPdf(signed, { address })],
-    [true, { pdf: signed, hasAddress: false }],
+    [true, { pdf: signed, hasAddress: false, obstacle: "signature" }],
   );
   const has = (pdf: Uint8Array): boolean[] =>
     [{ address }, { signer }, { address, signer }].map((one) => hasAdditions(pdf, one));
@@ -197,6 +197,32 @@ test("the address is printed on a strip added below the page, unless the PDF is 
     [true, false, false],
     [true, true, false],
   ]);
+});
+
+test("the strip is as large in any unit, and lies where it uncovers no annotation", async () => {
+  const boxOf = async (page: string): Promise<string> => {
+    const editor = openEditor((await addToPdf(testPdf("Deed", { page }), { address })).pdf);
+    return encodeValue(firstPage(editor).entries.get("/CropBox") ?? "");
+  };
+  const note = (y: number): string => `<</Subtype/FreeText/Rect[50 ${y} 300 ${y + 20}]/Contents(hidden)>>`;
+  const cropped = "/CropBox[0 200 612 600]";
+  assert.equal(await boxOf(cropped), "[0 119.2 612 600]");
+  assert.equal(await boxOf(`${cropped}/UserUnit 0.5`), "[0 38.4 612 600]");
+  assert.equal(await boxOf(`${cropped}/Annots[${note(150)}]`), "[0 200 612 680.8]");
+  await assert.rejects(boxOf(`${cropped}/Annots[${note(150)}${note(620)}]`), { data: { reason: "no_room" } });
+});
+
+test("annotations inside a page's list become objects before the first signature; after it they forbid another", async () => {
+  const signer = await signerOf(await ca.certify("Deeds"));
+  const page = "/Annots[<</Subtype/Link/Rect[0 0 9 9]>>]";
+  const editor = openEditor((await addToPdf(testPdf("Deed", { page }), { signer })).pdf);
+  const annotations = [firstPage(editor).entries.get("/Annots") ?? []].flat();
+  assert.deepEqual(
+    annotations.map((one) => editor.open(one).entries.get("/Subtype")),
+    ["/Link", "/Widget", "/Widget"],
+  );
+  const signed = testPdf("Deed", { page, object: "<</Type/Sig/ByteRange[0 1 2 3]>>" });
+  await assert.rejects(addToPdf(signed, { signer }), { data: { reason: "breaks_signature" } });
 });
 
 test("whichever byte of a PDF is damaged, it is appended to or refused with the reason", async () => {

@@ -1,9 +1,8 @@
 /** Adds an invisible signature field to a PDF, and fills it (ISO 32000-1 §12.7.4.5, §12.8.1). */
 import { createHash } from "node:crypto";
 import { AttestryError } from "@attestry/core";
+import { dictionaryOf, firstPage, isReference, pagesOf, type Reference, type Value } from "@attestry/core/internal/pdf";
 import type { PdfEditor } from "./pdf/editor.ts";
-import { firstPage } from "./pdf/pages.ts";
-import { dictionaryOf, type Reference, type Value } from "./pdf/syntax.ts";
 
 export interface Signature {
   /** The field's name for people: ASCII, without parentheses. */
@@ -25,6 +24,35 @@ const nothing = ["0", "0", "0", "0"];
 /** Whether somebody has signed the PDF. A signature's dictionary is never compressed, so it can be searched for. */
 export function isSigned({ parts }: PdfEditor): boolean {
   return parts.some((part) => part.includes("/ByteRange"));
+}
+
+/** Whether its only signature is the one with which Adobe grants usage rights (§12.8.2.3). */
+export function hasOnlyUsageRights({ parts: [original], catalog, resolve }: PdfEditor): boolean {
+  const permissions = resolve(catalog.entries.get("/Perms"));
+  const hasRights = permissions instanceof Map && (permissions.has("/UR3") || permissions.has("/UR"));
+  return hasRights && original?.indexOf("/ByteRange") === original?.lastIndexOf("/ByteRange");
+}
+
+/**
+ * Makes an object of each annotation that is written into its page's list. Validators cannot compare such lists, and so
+ * reject a signature once another field follows it.
+ * @throws USAGE_FILE with the reason `breaks_signature` if the PDF is signed
+ */
+export function separateAnnotations(pdf: PdfEditor): void {
+  for (const page of pagesOf(pdf)) {
+    const annotations = pdf.resolve(page.entries.get("/Annots"));
+    if (!Array.isArray(annotations) || annotations.every(isReference)) continue;
+    if (isSigned(pdf) && !hasOnlyUsageRights(pdf)) {
+      const message =
+        "It is signed, and its links or comments are written in a way that makes validators reject that signature if another follows. Seal it without the certificate.";
+      throw new AttestryError("USAGE_FILE", message, { data: { reason: "breaks_signature" } });
+    }
+    pdf.set(
+      page,
+      "/Annots",
+      annotations.map((one) => (isReference(one) ? one : pdf.add(one))),
+    );
+  }
 }
 
 /**

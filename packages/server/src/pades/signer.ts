@@ -3,12 +3,20 @@
  * stamp, the certificates and revocation data of both, and a time stamp of the whole document.
  */
 import { AttestryError, equalBytes, type Signer, sha256, verifySignature } from "@attestry/core";
-import { type Certificate, parseCertificate, parseTimeStampToken } from "@attestry/core/timestamp";
+import {
+  type Certificate,
+  derCertificateTime,
+  derContext,
+  derOid,
+  digestOf,
+  parseCertificate,
+  parseTimeStampToken,
+} from "@attestry/core/timestamp";
 import { checkChain, orderChain } from "@attestry/core/x509";
 import { encodeAttribute, encodeSignedData, hashOf } from "../tsa/signed-data.ts";
 import type { PdfEditor } from "./pdf/editor.ts";
 import { createRevocationCache, type ListSource, type RevocationData } from "./revocation.ts";
-import { addAppearance, addSignature } from "./signature-field.ts";
+import { addAppearance, addSignature, separateAnnotations } from "./signature-field.ts";
 import { type Stamper, stamperAt } from "./stamper.ts";
 
 /** An agency's certificate for PDF signatures. */
@@ -30,9 +38,12 @@ export interface PdfSigner {
   check(): Promise<void>;
   /** @throws as `check`; USAGE_FILE for a damaged file; the errors of the key and of the time stamp authority */
   sign(pdf: PdfEditor): Promise<void>;
+  /** A CAdES signature at the level B-LT (ETSI EN 319 122-1), which does not enclose the bytes. @throws as `sign` */
+  signDetached(bytes: Uint8Array): Promise<Uint8Array>;
 }
 
 const signatureTimeStamp = "1.2.840.113549.1.9.16.2.14";
+const signingTime = "1.2.840.113549.1.9.5";
 const timeStamping = "1.3.6.1.5.5.7.3.8";
 /** Bytes for the signed attributes, the issuer's name and a signature of up to 8,192 bits. */
 const signerRoom = 2048;
@@ -63,17 +74,38 @@ export function createPdfSigner(
     return revocationDataOf(chain, lists);
   }
 
+  /** A time stamp of a signature's value, as an unsigned attribute, and its authority's certificates. */
+  async function stampSignature(signature: Uint8Array): Promise<{ attribute: Uint8Array; chain: Certificate[] }> {
+    const { token, roots } = await stamper.stamp({ algorithm: "SHA-256", digest: sha256(signature) });
+    return { attribute: encodeAttribute(signatureTimeStamp, token), chain: chainOfStamp(token, roots) };
+  }
+
   return {
     certificate,
     check: async () => void (await checkOwn()),
+    async signDetached(bytes) {
+      const own = await checkOwn();
+      let stampChain: Certificate[] = [];
+      const unsigned = async (signature: Uint8Array): Promise<Uint8Array> => {
+        const stamped = await stampSignature(signature);
+        stampChain = stamped.chain;
+        return stamped.attribute;
+      };
+      const revocations = async (): Promise<Uint8Array[]> =>
+        [...own, ...(await revocationDataOf(stampChain, [...stamper.lists, ...lists]))].map(encodeRevocationChoice);
+      const signed = [encodeAttribute(signingTime, derCertificateTime(now()))];
+      const options = { signer: checked(key), certificate, chain: ders, signed, unsigned, revocations };
+      return encodeSignedData({ digest: digestOf(hash, bytes) }, options);
+    },
     async sign(pdf) {
+      separateAnnotations(pdf);
       const own = await checkOwn();
       const appearance = addAppearance(pdf);
       let stampChain: Certificate[] = [];
       const unsigned = async (signature: Uint8Array): Promise<Uint8Array> => {
-        const { token, roots } = await stamper.stamp({ algorithm: "SHA-256", digest: sha256(signature) });
-        stampChain = chainOfStamp(token, roots);
-        return encodeAttribute(signatureTimeStamp, token);
+        const stamped = await stampSignature(signature);
+        stampChain = stamped.chain;
+        return stamped.attribute;
       };
       await addSignature(pdf, {
         label: "Signature",
@@ -159,9 +191,16 @@ function addValidationData(
   for (const { kind, der } of [...certificates.map(({ der }) => ({ kind: "/Certs", der })), ...data]) {
     if (added.some((other) => equalBytes(other, der))) continue;
     added.push(der);
-    pdf.append(store, kind, [pdf.addStream(der)]);
+    // Validators take a change to an earlier array for tampering, so the store gets a new one.
+    const earlier = pdf.resolve(store.entries.get(kind));
+    pdf.set(store, kind, [...(Array.isArray(earlier) ? earlier : []), pdf.addStream(der)]);
   }
   pdf.save();
+}
+
+// RFC 5652 §10.2.1, RFC 5940 §3
+function encodeRevocationChoice({ kind, der }: RevocationData): Uint8Array {
+  return kind === "/CRLs" ? der : derContext(1, derOid("1.3.6.1.5.5.7.16.2"), der);
 }
 
 // ISO 32000-1 §7.9.4

@@ -75,7 +75,8 @@ export function createRevocationList({ commonName = "" }: Certificate, root: Sig
   return signed(encodeRevocationContent({ issuer, serials: [], number: now, ...times }), root);
 }
 
-async function signed(content: Uint8Array, root: Signer): Promise<Uint8Array> {
+/** A certificate or list with the signature of a P-256 key. */
+export async function signed(content: Uint8Array, root: Signer): Promise<Uint8Array> {
   return attachSignature(content, encodeEcdsaSignature(await root.sign(content)));
 }
 
@@ -84,7 +85,8 @@ function encodeDistributionPoint(address: string): Uint8Array {
   return derSequence(derSequence(derContext(0, derContext(0, derElement(0x86, encodeUtf8(address))))));
 }
 
-function partyOf(commonName: string, { bytes }: PublicKey): Party {
+/** The issuer or subject with that name and P-256 key. */
+export function partyOf(commonName: string, { bytes }: PublicKey): Party {
   // RFC 5480 §2: id-ecPublicKey on secp256r1
   const algorithm = derSequence(derOid("1.2.840.10045.2.1"), derOid("1.2.840.10045.3.1.7"));
   return { name: { CN: commonName }, spki: derSequence(algorithm, derBits(bytes)) };

@@ -26,6 +26,10 @@ export interface SignedDataOptions {
   readonly certificate: Certificate;
   /** The certificates to include, DER. */
   readonly chain: readonly Uint8Array[];
+  /** Further signed attributes. */
+  readonly signed?: readonly Uint8Array[];
+  /** The revocation data to include. It is called after `unsigned`. */
+  readonly revocations?: () => Promise<readonly Uint8Array[]>;
   /** Makes an unsigned attribute from the signature's value. */
   readonly unsigned?: (signature: Uint8Array) => Promise<Uint8Array>;
 }
@@ -57,7 +61,7 @@ export function hashOf(signer: Signer): "SHA-256" | "SHA-384" {
 
 /** ContentInfo, DER. @throws as `hashOf`, and the signer's errors */
 export async function encodeSignedData(content: Content, options: SignedDataOptions): Promise<Uint8Array> {
-  const { signer, certificate, chain, unsigned } = options;
+  const { signer, certificate, chain, signed = [], unsigned } = options;
   const { hash, identifier } = schemeOf(signer);
   const isEnclosed = "bytes" in content;
   const type = derOid(isEnclosed ? content.type : dataType);
@@ -66,6 +70,7 @@ export async function encodeSignedData(content: Content, options: SignedDataOpti
     encodeAttribute("1.2.840.113549.1.9.3", type),
     encodeAttribute("1.2.840.113549.1.9.4", derOctets(isEnclosed ? digestOf(hash, content.bytes) : content.digest)),
     encodeAttribute("1.2.840.113549.1.9.16.2.47", derSequence(derSequence(certificateId))),
+    ...signed,
   );
   const raw = await signer.sign(attributes);
   const signature = signer.publicKey.algorithm === "RS256" ? raw : encodeEcdsaSignature(raw);
@@ -79,12 +84,15 @@ export async function encodeSignedData(content: Content, options: SignedDataOpti
     derOctets(signature),
     unsigned === undefined ? absent : derContext(1, await unsigned(signature)),
   );
+  const revocations = (await options.revocations?.()) ?? [];
+  const hasOtherFormat = revocations.some(([tag]) => tag === 0xa1);
   // SignedData (RFC 5652 §5.1).
   const signedData = derSequence(
-    derInteger(isEnclosed ? 3 : 1),
+    derInteger(hasOtherFormat ? 5 : isEnclosed ? 3 : 1),
     derSet(encodeDigestAlgorithm(hash)),
     derSequence(type, isEnclosed ? derContext(0, derOctets(content.bytes)) : absent),
     chain.length === 0 ? absent : derContext(0, ...chain.toSorted(compareElements)), // a SET OF, sorted as DER requires
+    revocations.length === 0 ? absent : derContext(1, ...revocations.toSorted(compareElements)),
     derSet(signerInfo),
   );
   return derSequence(derOid("1.2.840.113549.1.7.2"), derContext(0, signedData));

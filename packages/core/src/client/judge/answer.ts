@@ -44,6 +44,8 @@ export interface Exhibit extends Omit<Question, "segments">, Challenge {
   readonly start?: Uint8Array | undefined;
   /** The file's name. It tells a mail or ZIP archive, and nothing else. */
   readonly name?: string | undefined;
+  /** Set for an attachment of a PDF, whose own attachments are not opened. */
+  readonly isAttached?: boolean | undefined;
   /** In place of content: the facts on a printed extract. */
   readonly paper?: PaperAddress | undefined;
 }
@@ -138,6 +140,27 @@ export interface Answer {
    * its own, since nothing shows who sent them, or that they are all.
    */
   readonly contents?: readonly JudgedDocument[] | Refused | undefined;
+  /** For a PDF: the files that are attached to it, or why they were not opened. They do not bear on its verdict. */
+  readonly attachments?: readonly JudgedAttachment[] | Refused | undefined;
+  /** For a PDF without a proof: the records that it says it was made from. Anybody can make a file say so. */
+  readonly copyOf?: readonly CopiedRecord[] | undefined;
+}
+
+export interface JudgedAttachment {
+  /** The sender chose it, so it is not safe as a file name. */
+  readonly name: string;
+  readonly answer: Answer;
+}
+
+export interface CopiedRecord {
+  readonly subject: string;
+  /** The address that is printed on the copy. Its sender may have chosen it. */
+  readonly address?: string;
+  /** The record's proven entries, newest first. Empty if no trusted notary told of any. */
+  readonly entries: readonly {
+    readonly status: "in_force" | "revoked" | "superseded" | "issuer_revoked" | "unknown";
+    readonly report: Report;
+  }[];
 }
 
 export interface InnerSeal {

@@ -4,12 +4,13 @@
  * kind is met.
  */
 import { isContainerName } from "../../document/container-name.ts";
-import { beginsLikePdf } from "../../document/search.ts";
 import type { Answer, Exhibit, JudgeContext } from "./answer.ts";
+import { judgeAttachments } from "./attachments.ts";
+import { findCopied } from "./copies.ts";
 import { judgePdf } from "./pdf.ts";
 import { withCheck } from "./precedence.ts";
 import { judge, tryParse } from "./proof.ts";
-import { pdfReader, readStart, readText, rehasher } from "./read.ts";
+import { isPdf, pdfReader, readStart, readText, rehasher } from "./read.ts";
 
 /**
  * Judges any content: a file, a sealed PDF, an extract, a credential, a row, a recording or clip, a mail or ZIP archive,
@@ -54,7 +55,17 @@ async function judgeFile(exhibit: Exhibit & { readonly start: Uint8Array }, give
       ? await (await import("../../frames/compare-content.ts")).compareContent(parsed, digest, content)
       : undefined;
   const question = { digest, segments, proof, record };
-  const isPdf = content !== undefined && beginsLikePdf(start);
-  const answer = await (isPdf ? judgePdf(question, context, pdfReader(content)) : judge(question, context));
-  return segments === undefined ? answer : { ...answer, segments };
+  const read = content !== undefined && (await isPdf(content, start, isRecording)) && pdfReader(content);
+  const answer = await (read ? judgePdf(question, context, read) : judge(question, context));
+  if (!read) return segments === undefined ? answer : { ...answer, segments };
+  const apart = { ...context, rehash: undefined };
+  const copyOf = answer.report === undefined ? await findCopied(read, apart) : [];
+  const judgeAttached = (inner: Exhibit): Promise<Answer> => judgeContent({ ...inner, isAttached: true }, apart);
+  const attachments = exhibit.isAttached ? undefined : await judgeAttachments(read, judgeAttached);
+  return {
+    ...answer,
+    ...(segments && { segments }),
+    ...(copyOf.length > 0 && { copyOf }),
+    ...(attachments && { attachments }),
+  };
 }

@@ -21,6 +21,8 @@ export type ReadPdf = <T>(use: (pdf: Uint8Array) => T) => Promise<T | undefined>
 type JudgeHash = (question: Question, rehash?: VerifyOptions["rehash"]) => Promise<Answer>;
 
 interface Beginning {
+  /** Default 0. */
+  readonly from?: number;
   readonly length: number;
   readonly digest: Uint8Array;
 }
@@ -141,11 +143,12 @@ function hashSeals(
   if (seals === undefined) return "too_many";
   return seals
     .filter(({ end }) => !isLastJudged || end < pdf.length)
-    .map(({ length, proof, end }) => ({
+    .map(({ from, length, proof, end }) => ({
+      from,
       length,
       proof,
       isLast: end === pdf.length,
-      digest: sha256(pdf.subarray(0, length)),
+      digest: sha256(pdf.subarray(from, from + length)),
     }));
 }
 
@@ -157,11 +160,11 @@ function hashRevisions(pdf: Uint8Array): Beginning[] {
  * Hashes only the original part of a sealed PDF, which is what a renewal covers. If the file changed since it was read,
  * gives an empty hash, which matches no renewal.
  */
-function rehashOriginal(read: ReadPdf, { length, digest }: Beginning): VerifyOptions["rehash"] {
+function rehashOriginal(read: ReadPdf, { from = 0, length, digest }: Beginning): VerifyOptions["rehash"] {
   return async (hash) => {
     const { hashFunctions } = await import("../../renewal/index.ts");
     const rehashed = await read((pdf) => {
-      const original = pdf.subarray(0, length);
+      const original = pdf.subarray(from, from + length);
       return equalBytes(sha256(original), digest) ? hashFunctions[hash](original) : undefined;
     });
     return rehashed ?? new Uint8Array();

@@ -1,7 +1,7 @@
 /** Reads as much of the content as its kind needs. */
 import { createLock } from "../../async/lock.ts";
 import { maxSealedPdfLength } from "../../document/seal.ts";
-import { beginsLikePdf } from "../../document/search.ts";
+import { beginsLikePdf, headerRoom } from "../../document/search.ts";
 import type { Content } from "../../recording/content.ts";
 import { decodeSavedText } from "../../saved-text.ts";
 import type { VerifyOptions } from "../../verify/options.ts";
@@ -16,6 +16,16 @@ export function readStart({ size, read }: Content): Promise<Uint8Array> {
   return read(0, Math.min(8, size));
 }
 
+/**
+ * Reads more than `start` only if the header may come later.
+ * @param start empty for content that must not be read
+ */
+export async function isPdf({ size, read }: Content, start: Uint8Array, isRecording: boolean): Promise<boolean> {
+  if (beginsLikePdf(start)) return true;
+  const mayFollow = start.length > 0 && start.length < size && size <= maxSealedPdfLength && !isRecording;
+  return mayFollow && beginsLikePdf(await read(0, Math.min(headerRoom, size)));
+}
+
 /** Many files may be judged at once, and only one of them is in memory. */
 const memory = createLock();
 
@@ -26,9 +36,9 @@ export function pdfReader({ size, read }: Content): ReadPdf {
 /** The size limit of a row's proof, which is larger than that of a credential. */
 export const maxTextLength: number = 32 * 1024 * 1024;
 
-/** Whether content with these first eight bytes may carry a proof or claims, so that its hash alone does not do. */
+/** Whether content with these first `headerRoom` bytes may carry a proof or claims, so that its hash alone does not do. */
 export function mayCarryMore(start: Uint8Array): boolean {
-  return beginsLikePdf(start) || beginsLikeClaims(start);
+  return beginsLikePdf(start) || beginsLikeClaims(start.subarray(0, 8));
 }
 
 function beginsLikeClaims(start: Uint8Array): boolean {

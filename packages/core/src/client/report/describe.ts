@@ -10,6 +10,7 @@ import { maxLookedUp } from "../look-up.ts";
 import { describeClaims } from "./claims.ts";
 import type { FileReport } from "./file-report.ts";
 import { describeMirror } from "./mirror-age.ts";
+import { describeAttachments, describeCopied } from "./related.ts";
 import { describeExtent, describeRedacted, describeSegments } from "./segments.ts";
 
 export interface Where {
@@ -25,7 +26,7 @@ export interface Where {
 
 export function describeAnswer(answer: Answer, where: Where): FileReport {
   const { reached } = where;
-  const report = withUnsignedSearch(describeFindings(answer, where), answer);
+  const report = withRelated(withUnsignedSearch(describeFindings(answer, where), answer), answer, where);
   const mirrorAsOf = reached !== undefined && "status" in reached ? reached.mirror?.asOf : undefined;
   if (mirrorAsOf === undefined) return report;
   return {
@@ -33,6 +34,21 @@ export function describeAnswer(answer: Answer, where: Where): FileReport {
     mirrorAsOf,
     summary: `${report.summary.replace(/[^.!?]$/, "$&.")} ${describeMirror(mirrorAsOf)}`,
   };
+}
+
+/** Beside a PDF that is known itself, attachments that nobody knows are not worth a word. */
+function withRelated(report: FileReport, { copyOf, attachments: all = [] }: Answer, { reached }: Where): FileReport {
+  const summary = [report.summary, ...(copyOf ?? []).map(describeCopied)].join(" ");
+  const told = { ...report, summary, ...(copyOf && { copyOf }) };
+  if ("refusal" in all)
+    return { ...told, warnings: [...told.warnings, `Its attachments were not looked into. ${all.why}`] };
+  const known = all.filter(({ answer }) => report.statement === undefined || (answer.report ?? answer.copyOf));
+  const attachments = known.map(({ name, answer }) => ({
+    name,
+    ...describeAnswer(answer, { reached, source: answer.proofFrom === "file" ? `${name}.proof` : undefined }),
+  }));
+  if (attachments.length === 0) return told;
+  return { ...told, attachments, warnings: [...told.warnings, ...describeAttachments({ attachments })] };
 }
 
 function withUnsignedSearch(report: FileReport, { isSearchUnsigned }: Answer): FileReport {

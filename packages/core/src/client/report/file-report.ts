@@ -6,7 +6,7 @@ import type { Binding } from "../../register/credential/binding.ts";
 import type { ShownCredential } from "../../register/credential/credential.ts";
 import type { ReadRowProof } from "../../row/proof.ts";
 import type { Check, Report } from "../../verify/report.ts";
-import type { InnerSeal } from "../judge/answer.ts";
+import type { CopiedRecord, InnerSeal } from "../judge/answer.ts";
 import type { Withdrawal } from "../record-status.ts";
 
 /** One of the checks in core's report, or the check "proof", which says whether a proof exists. */
@@ -39,6 +39,10 @@ export interface FileReport extends Omit<Report, "checks"> {
   readonly manifest?: ManifestReport | undefined;
   /** For a mail or ZIP archive without a proof: the documents in it. */
   readonly contents?: readonly (FileReport & { readonly path: string })[] | undefined;
+  /** For a PDF: the files that are attached to it. They do not bear on its verdict. */
+  readonly attachments?: readonly (FileReport & { readonly name: string })[] | undefined;
+  /** For a PDF without a proof: the records that it says it was made from. */
+  readonly copyOf?: readonly CopiedRecord[] | undefined;
   /** The camera's own signature in a video. */
   readonly camera?: CameraSignature | undefined;
   /** Path of the file's own proof, if the proof at the expected path belongs to another file. */

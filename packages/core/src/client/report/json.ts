@@ -28,6 +28,11 @@ export function reportJson(file: string | undefined, report: FileReport): object
       verdict,
       decides,
     })),
+    copyOf: report.copyOf?.map(({ entries, ...record }) => ({
+      ...record,
+      entries: entries.map(({ status, report: { entry, issuedBy } }) => ({ index: entry?.index, status, issuedBy })),
+    })),
+    attachments: report.attachments?.map((one) => reportJson(one.name, one)),
     segments,
     ...(source && { source: sourceJson(source) }),
     manifest: report.manifest,

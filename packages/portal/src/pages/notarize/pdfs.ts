@@ -37,7 +37,9 @@ export async function sealedCopy(item: Registered): Promise<Blob | Unsealed> {
   const bytes = await file?.arrayBuffer().catch(() => undefined); // harmless: reported
   if (bytes === undefined) return "unreadable";
   try {
-    return new Blob([sealPdf(new Uint8Array(bytes), item.proof) as BlobPart], { type: "application/pdf" });
+    const sealed = sealPdf(new Uint8Array(bytes), item.proof);
+    (await import("@attestry/core/internal/pdf")).checkOpens(new Uint8Array(bytes));
+    return new Blob([sealed as BlobPart], { type: "application/pdf" });
   } catch (error) {
     if (!isAttestryError(error)) throw error;
     return (error.data["reason"] as SealRefusal | undefined) ?? "unreadable";

@@ -19,6 +19,7 @@ import type { Answer } from "../../verify/question.ts";
 import type { VerifyWords } from "./context.ts";
 import { headlineOf } from "./headline.ts";
 import { FileRecording, Namesakes } from "./recording.tsx";
+import { Attachments, Copied } from "./related.tsx";
 import type { Subject } from "./use-verification.ts";
 
 export interface ResultProps {
@@ -54,6 +55,10 @@ export function Result({ words, subject, answer, heading }: ResultProps): VNode 
         )}
       </Verdict>
       <Warnings words={words} answer={answer} />
+      {answer.copyOf?.map((copied) => (
+        <Copied key={copied.subject} words={words} copied={copied} />
+      ))}
+      {answer.attachments && <Attachments words={words} attachments={answer.attachments} />}
       {answer.row && <Row words={words.row} row={answer.row} />}
       <Summary
         words={verdictWords}

@@ -125,6 +125,23 @@ export const words = {
       limit: "The documents in it were not checked: it has too many, or is too large. Unpack it first.",
     },
   },
+  copy: {
+    heading: (record: string): string => `It seems to be a copy of the record ${record}, or to contain one`,
+    statuses: {
+      in_force: "The original is in force.",
+      revoked: "The original was revoked.",
+      superseded: "The original was replaced.",
+      issuer_revoked: "The original’s signer is no longer accepted.",
+      unknown: "The original may have been revoked since.",
+    },
+    entry: (index: number): string => `Entry ${index}`,
+    unknown: "Nothing is known here about that record. The file names this address for it:",
+    next: "Nothing shows that this copy is true. Ask its sender or the agency for the sealed file, as it was issued.",
+  },
+  attachments: {
+    heading: "Files attached to this PDF",
+    text: "Each was checked by itself. Their results say nothing of the PDF that carries them.",
+  },
   proofInside: "inside the file",
   seals: {
     decides: "This PDF contains a sealed document, and this verdict is about that document.",

@@ -123,6 +123,23 @@ export const words: typeof en = {
       limit: "No se comprobaron sus documentos: contiene demasiados o es demasiado grande. Descomprímalo primero.",
     },
   },
+  copy: {
+    heading: (record) => `Parece ser una copia del registro ${record}, o contener una`,
+    statuses: {
+      in_force: "El original está vigente.",
+      revoked: "El original fue revocado.",
+      superseded: "El original fue sustituido.",
+      issuer_revoked: "El firmante del original ya no se acepta.",
+      unknown: "El original puede haber sido revocado desde entonces.",
+    },
+    entry: (index) => `Asiento ${index}`,
+    unknown: "Aquí no se sabe nada de ese registro. El archivo indica esta dirección:",
+    next: "Nada muestra que esta copia sea fiel. Pida a quien la envió o a la agencia el archivo sellado, tal como se expidió.",
+  },
+  attachments: {
+    heading: "Archivos adjuntos a este PDF",
+    text: "Cada uno se comprobó por separado. Sus resultados no dicen nada del PDF que los lleva.",
+  },
   proofInside: "dentro del archivo",
   seals: {
     decides: "Este PDF contiene un documento sellado, y este resultado se refiere a ese documento.",

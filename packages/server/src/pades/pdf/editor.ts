@@ -1,24 +1,20 @@
 /** Adds revisions to a PDF. It can only append: the original's bytes are never written again. */
-import { openReader } from "./reader.ts";
-import { damaged } from "./refusal.ts";
-import { type Dictionary, isReference, type Reference, type Value } from "./syntax.ts";
+import {
+  type Dictionary,
+  damaged,
+  isReference,
+  type Node,
+  openReader,
+  type PdfObjects,
+  type Reference,
+  type Value,
+} from "@attestry/core/internal/pdf";
 import { encodeUpdate, type Revision, type Written } from "./update.ts";
 
-/** A dictionary that may be changed, and the indirect object that it is, or is a part of. */
-export interface Node {
-  readonly entries: Dictionary;
-  readonly owner: Reference;
-}
-
 /** Every method that reads throws USAGE_FILE when the file is damaged. */
-export interface PdfEditor {
+export interface PdfEditor extends PdfObjects {
   /** The original, and each revision that was added. */
   readonly parts: readonly Buffer[];
-  readonly catalog: Node;
-  /** Follows a reference. Undefined for null. */
-  resolve(value: Value | undefined): Value | undefined;
-  /** The dictionary that a reference points to. */
-  open(reference: Value | undefined): Node;
   /** The dictionary under that key, which is added if it is missing. */
   child(parent: Node, key: string): Node;
   set(node: Node, key: string, value: Value): void;
@@ -36,32 +32,14 @@ const mostObjects = 8_388_607;
 /** @throws USAGE_FILE when the file is damaged or encrypted */
 export function openEditor(pdf: Uint8Array): PdfEditor {
   const original = Buffer.from(pdf.buffer, pdf.byteOffset, pdf.length);
-  const { read, ...last } = openReader(original);
+  const { known, catalog, resolve, open, start, ...last } = openReader(original);
   if (last.size > mostObjects) throw damaged("it claims more objects than a PDF may have");
-  let revision: Revision = { ...last, length: pdf.length };
+  let revision: Revision = { ...last, length: pdf.length - start };
   const parts: Buffer[] = [original];
-  const known = new Map<number, Value>();
   const changed = new Map<number, Written>();
 
-  function load(reference: Reference): Value {
-    const value = known.get(reference.number) ?? read(reference);
-    known.set(reference.number, value);
-    return value;
-  }
-
-  function resolve(given: Value | undefined): Value | undefined {
-    const value = isReference(given) ? load(given) : given;
-    return value === "null" ? undefined : value;
-  }
-
-  function open(owner: Value | undefined): Node {
-    const entries = resolve(owner);
-    if (isReference(owner) && entries instanceof Map) return { entries, owner };
-    throw damaged("its catalog, form or a page is missing");
-  }
-
   function touch(reference: Reference): void {
-    changed.set(reference.number, { reference, value: load(reference) });
+    changed.set(reference.number, { reference, value: resolve(reference) ?? "null" });
   }
 
   function set({ entries, owner }: Node, key: string, value: Value): void {
@@ -79,7 +57,7 @@ export function openEditor(pdf: Uint8Array): PdfEditor {
 
   return {
     parts,
-    catalog: open(last.trailer.get("/Root")),
+    catalog,
     resolve,
     open,
     set,

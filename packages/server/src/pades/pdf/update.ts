@@ -1,5 +1,5 @@
 /** Writes an incremental update (ISO 32000-1 §7.5.6): objects, their cross-reference section, and the trailer. */
-import { type Dictionary, dictionaryOf, encodeValue, type Reference, type Value } from "./syntax.ts";
+import { type Dictionary, dictionaryOf, encodeValue, type Reference, type Value } from "@attestry/core/internal/pdf";
 
 export interface Written {
   readonly reference: Reference;

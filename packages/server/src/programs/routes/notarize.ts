@@ -102,7 +102,7 @@ export async function notarizeRoutes(app: FastifyInstance, context: ProgramRoute
     schema: schemaOf("seal", "Notarize a PDF, and put its proof inside", sealBody, sealed),
     async handler(request) {
       const [asked, pdf] = [await asking(request), parsePdf(request.body.pdf)];
-      checkPdf(pdf);
+      await checkPdf(pdf);
       const file = { digest: sha256(pdf), subject: request.body.subject, contentType: "application/pdf" };
       const made = await signing.notarize(asked, file);
       return { ...toJson(made), pdf: toBase64(sealPdf(pdf, made.proof)) };
@@ -128,7 +128,7 @@ function toRefused(error: unknown): object {
 }
 
 /** @throws CONFLICT_EXISTS, MALFORMED_REQUEST */
-function checkPdf(pdf: Uint8Array): void {
+async function checkPdf(pdf: Uint8Array): Promise<void> {
   const own = openSealedPdf(pdf);
   if (own !== undefined) {
     const index = parseProofFile(own.proof).receipts[0]?.index;
@@ -136,6 +136,7 @@ function checkPdf(pdf: Uint8Array): void {
   }
   try {
     checkSealable(pdf);
+    (await import("@attestry/core/internal/pdf")).checkOpens(pdf);
   } catch (cause) {
     if (!isAttestryError(cause)) throw cause;
     const message = `The file was not sealed. ${cause.message} Notarize its hash, and keep the proof beside it.`;

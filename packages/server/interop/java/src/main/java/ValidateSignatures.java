@@ -1,16 +1,16 @@
 import eu.europa.esig.dss.enumerations.Indication;
 import eu.europa.esig.dss.enumerations.SignatureLevel;
 import eu.europa.esig.dss.model.FileDocument;
-import eu.europa.esig.dss.pades.validation.PDFDocumentValidator;
 import eu.europa.esig.dss.simplereport.SimpleReport;
 import eu.europa.esig.dss.spi.DSSUtils;
 import eu.europa.esig.dss.spi.validation.CommonCertificateVerifier;
 import eu.europa.esig.dss.spi.x509.CommonTrustedCertificateSource;
+import eu.europa.esig.dss.validation.SignedDocumentValidator;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Arguments: trusted certificates, separated by commas, then PDFs. Prints EU DSS's verdicts on each file in one line. */
+/** Arguments: trusted certificates, separated by commas, then files. Prints EU DSS's verdicts on each file in one line. */
 public final class ValidateSignatures {
   public static void main(String[] arguments) {
     CommonTrustedCertificateSource trusted = new CommonTrustedCertificateSource();
@@ -18,7 +18,7 @@ public final class ValidateSignatures {
     for (int at = 1; at < arguments.length; at++) {
       CommonCertificateVerifier verifier = new CommonCertificateVerifier(true); // it fetches nothing
       verifier.setTrustedCertSources(trusted);
-      PDFDocumentValidator validator = new PDFDocumentValidator(new FileDocument(arguments[at]));
+      SignedDocumentValidator validator = SignedDocumentValidator.fromDocument(new FileDocument(arguments[at]));
       validator.setCertificateVerifier(verifier);
       validator.setEnableEtsiValidationReport(false);
       SimpleReport report = validator.validateDocument().getSimpleReport();

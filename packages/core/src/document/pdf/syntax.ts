@@ -1,4 +1,5 @@
 /** Reads and writes the objects of a PDF (ISO 32000-1 §7.3). Tokens are Latin-1 strings. */
+import { decodeHex, encodeUtf8 } from "../../bytes.ts";
 import { damaged } from "./refusal.ts";
 
 /** An indirect reference (§7.3.10). */
@@ -14,15 +15,38 @@ export type Dictionary = Map<string, Value>;
 export type Value = string | Reference | Value[] | Dictionary;
 
 export interface Cursor {
-  readonly bytes: Buffer;
+  readonly bytes: Uint8Array;
   at: number;
 }
 
-const spaces = new Set(Buffer.from("\0\t\n\f\r ")); // §7.2.2
-const delimiters = new Set(Buffer.from("()<>[]{}/%"));
+const spaces = new Set(encodeUtf8("\0\t\n\f\r ")); // §7.2.2
+const delimiters = new Set(encodeUtf8("()<>[]{}/%"));
 const deepest = 64;
 /** The size limit of an object, so that a crafted one cannot fill the memory. Real ones are far smaller. */
 const longestObject = 16 * 1024 * 1024;
+
+/** One character for each byte. `TextDecoder` would take Windows-1252 for Latin-1, which cannot be written back. */
+export function latin1(bytes: Uint8Array, from: number, to: number): string {
+  let text = "";
+  for (let at = from; at < to; at += 4096) text += String.fromCharCode(...bytes.subarray(at, Math.min(to, at + 4096)));
+  return text;
+}
+
+const escapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t", b: "\b", f: "\f", "\n": "" };
+
+/** The text of a string (§7.3.4, §7.9.2.2); empty for any other value. */
+export function decodeText(value: Value | undefined): string {
+  if (typeof value !== "string" || !/^[(<]/.test(value)) return "";
+  const inner = value.slice(1, -1);
+  const digits = inner.replaceAll(/[^0-9a-f]/gi, "").toLowerCase();
+  const unescaped = inner.replaceAll(/\\(?:([0-7]{1,3})|\r?(.))/gs, (_, octal?: string, other: string = "") =>
+    octal === undefined ? (escapes[other] ?? other) : String.fromCharCode(Number.parseInt(octal, 8)),
+  );
+  const bytes = value.startsWith("<")
+    ? decodeHex(digits.length % 2 === 0 ? digits : `${digits}0`)
+    : Uint8Array.from(unescaped, (character) => character.charCodeAt(0));
+  return new TextDecoder(bytes[0] === 0xfe ? "utf-16be" : bytes[0] === 0xef ? "utf-8" : "latin1").decode(bytes);
+}
 
 export function isReference(value: Value | undefined): value is Reference {
   return typeof value === "object" && "generation" in value;
@@ -76,11 +100,11 @@ export function wholeNumber(value: Value | undefined): number {
 export function readToken(cursor: Cursor): string {
   skipSpace(cursor);
   const { bytes, at: from } = cursor;
-  const first = bytes.toString("latin1", from, from + 1);
+  const first = latin1(bytes, from, from + 1);
   const end = endOfToken(bytes, from, first);
   if (end <= from || end - from > longestObject) throw damaged("an object is cut short");
   cursor.at = end;
-  const token = bytes.toString("latin1", from, end);
+  const token = latin1(bytes, from, end);
   // §7.3.5: /Ann#6fts is /Annots. Only letters, digits and `_` are decoded, so that the name can be written back.
   return first === "/" ? token.replaceAll(/#([0-9a-f]{2})/gi, unescapeLetter) : token;
 }
@@ -99,11 +123,11 @@ export function skipSpace(cursor: Cursor): void {
 }
 
 /** The offset at which the token ends; no greater than `from` when no whole token begins there. */
-function endOfToken(bytes: Buffer, from: number, first: string): number {
+function endOfToken(bytes: Uint8Array, from: number, first: string): number {
   if (first === "") return from;
   if (first === "(") return endOfString(bytes, from);
   if ((first === "<" || first === ">") && bytes[from + 1] === bytes[from]) return from + 2;
-  if (first === "<") return bytes.indexOf(">", from) + 1;
+  if (first === "<") return bytes.indexOf(0x3e, from) + 1;
   if (first !== "/" && delimiters.has(first.charCodeAt(0))) return from + 1;
   let end = from + 1;
   while (!spaces.has(bytes[end] ?? 0) && !delimiters.has(bytes[end] ?? 0)) end++;
@@ -111,7 +135,7 @@ function endOfToken(bytes: Buffer, from: number, first: string): number {
 }
 
 // §7.3.4.2: parentheses nest, and a backslash escapes.
-function endOfString(bytes: Buffer, from: number): number {
+function endOfString(bytes: Uint8Array, from: number): number {
   for (let at = from, depth = 0; at < bytes.length; at++) {
     if (bytes[at] === 0x5c) at++;
     else if (bytes[at] === 0x28) depth++;

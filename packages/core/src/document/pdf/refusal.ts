@@ -1,5 +1,5 @@
-/** The errors for a PDF that cannot be appended to. */
-import { AttestryError } from "@attestry/core";
+/** The errors for a PDF whose objects cannot be read. */
+import { AttestryError } from "../../errors.ts";
 
 /** USAGE_FILE with the reason `damaged`. @param what a clause, such as "it has no pages" */
 export function damaged(what: string): AttestryError {

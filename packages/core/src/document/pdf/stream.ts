@@ -1,7 +1,10 @@
-/** Decodes the streams that hold a PDF's structure (ISO 32000-1 §7.3.8, §7.4.4). Page content is never decoded. */
-import { inflateSync } from "node:zlib";
+/** Decodes the streams that hold a PDF's structure and its attachments (ISO 32000-1 §7.3.8, §7.4.4). Page content is never decoded. */
+import { Unzlib } from "fflate";
+import { concatBytes } from "../../bytes.ts";
 import { damaged } from "./refusal.ts";
 import { type Cursor, type Dictionary, readToken, type Value, wholeNumber } from "./syntax.ts";
+
+const pieceLength = 16 * 1024;
 
 /** How many decoded bytes may still be produced for one file. */
 export interface Allowance {
@@ -13,13 +16,13 @@ export interface Allowance {
  * @param dictionary with direct values
  * @throws USAGE_FILE
  */
-export function decodeStream(cursor: Cursor, dictionary: Dictionary, allowance: Allowance): Buffer {
+export function decodeStream(cursor: Cursor, dictionary: Dictionary, allowance: Allowance): Uint8Array {
   if (readToken(cursor) !== "stream") throw damaged("a stream is missing");
   const { bytes, at } = cursor;
   const start = at + (bytes[at] === 0x0d && bytes[at + 1] === 0x0a ? 2 : 1);
   const raw = bytes.subarray(start, start + wholeNumber(dictionary.get("/Length")));
   const [filter, further] = listOf(dictionary.get("/Filter"));
-  if (filter === undefined) return raw;
+  if (filter === undefined) return spend(raw, allowance);
   if (filter !== "/FlateDecode" || further !== undefined) throw damaged("its structure has an unusual compression");
   const data = inflate(raw, allowance);
   const [parameters] = listOf(dictionary.get("/DecodeParms"));
@@ -32,19 +35,28 @@ function listOf(value: Value | undefined): Value[] {
   return value === undefined ? [] : Array.isArray(value) ? value : [value];
 }
 
-function inflate(raw: Buffer, allowance: Allowance): Buffer {
+function spend(data: Uint8Array, allowance: Allowance): Uint8Array {
+  allowance.left -= data.length;
+  if (allowance.left < 0) throw damaged("its structure or its attachments are too large");
+  return data;
+}
+
+/** It works in pieces, each of which gives at most a thousand times its length, so that it can stop in time. */
+function inflate(raw: Uint8Array, allowance: Allowance): Uint8Array {
+  const pieces: Uint8Array[] = [];
+  const stream = new Unzlib((piece) => void pieces.push(spend(piece, allowance)));
   try {
-    const data = inflateSync(raw, { maxOutputLength: allowance.left });
-    allowance.left -= data.length;
-    return data;
+    for (let at = 0; at < raw.length; at += pieceLength)
+      stream.push(raw.subarray(at, at + pieceLength), at + pieceLength >= raw.length);
   } catch {
     throw damaged("its structure cannot be decompressed, or is too large");
   }
+  return concatBytes(...pieces);
 }
 
 /** PNG's filters (RFC 2083 §6), with one byte for each pixel. */
-function undoPrediction(data: Buffer, columns: number): Buffer {
-  const rows = Buffer.alloc(Math.floor(data.length / (columns + 1)) * columns);
+function undoPrediction(data: Uint8Array, columns: number): Uint8Array {
+  const rows = new Uint8Array(Math.floor(data.length / (columns + 1)) * columns);
   for (let at = 0; at < rows.length; at++) {
     const [row, column] = [Math.floor(at / columns), at % columns];
     const left = column === 0 ? 0 : (rows[at - 1] ?? 0);

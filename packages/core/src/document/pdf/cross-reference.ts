@@ -2,9 +2,19 @@
  * Finds where a PDF's objects are (ISO 32000-1 §7.5.4, §7.5.8). Rows are read when they are asked for, and nothing is
  * repaired: an update must not depend on a guess that another reader could make differently.
  */
+import { findBackwards } from "../search.ts";
 import { damaged } from "./refusal.ts";
 import { type Allowance, decodeStream } from "./stream.ts";
-import { type Cursor, type Dictionary, parseValue, readToken, skipSpace, type Value, wholeNumber } from "./syntax.ts";
+import {
+  type Cursor,
+  type Dictionary,
+  latin1,
+  parseValue,
+  readToken,
+  skipSpace,
+  type Value,
+  wholeNumber,
+} from "./syntax.ts";
 
 export type Place =
   | { readonly kind: "free" }
@@ -39,9 +49,9 @@ const mostRuns = 500_000;
 const free: Place = { kind: "free" };
 
 /** @throws USAGE_FILE, and so does `find` */
-export function parseCrossReference(bytes: Buffer, allowance: Allowance): CrossReference {
-  const keyword = bytes.lastIndexOf("startxref");
-  if (keyword < 0) throw damaged("it has no cross-reference section");
+export function parseCrossReference(bytes: Uint8Array, allowance: Allowance): CrossReference {
+  const [keyword] = findBackwards(bytes, "startxref");
+  if (keyword === undefined) throw damaged("it has no cross-reference section");
   const offset = wholeNumber(readToken({ bytes, at: keyword + "startxref".length }));
   const seen = new Set<number>();
   let runCount = 0;
@@ -98,7 +108,7 @@ function parseTable(cursor: Cursor): Run[] {
     skipSpace(cursor);
     const { bytes, at: start } = cursor;
     const rowAt = (at: number): RegExpExecArray => {
-      const found = /^(\d{10}) \d{5} ([nf])[ \r\n]{1,3}/.exec(bytes.toString("latin1", at, at + 21));
+      const found = /^(\d{10}) \d{5} ([nf])[ \r\n]{1,3}/.exec(latin1(bytes, at, at + 21));
       if (found === null) throw damaged("a row of its cross-reference table cannot be read");
       return found;
     };
@@ -114,7 +124,7 @@ function parseTable(cursor: Cursor): Run[] {
   return runs;
 }
 
-function streamRuns(dictionary: Dictionary, rows: Buffer): Run[] {
+function streamRuns(dictionary: Dictionary, rows: Uint8Array): Run[] {
   const [type = 0, place = 0, rest = 0] = wholeNumbers(dictionary.get("/W"));
   const width = type + place + rest;
   if (place === 0 || width > 24) throw damaged("a cross-reference stream cannot be read");

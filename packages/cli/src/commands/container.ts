@@ -1,0 +1,86 @@
+/** `attestry container`: packs files with their proofs into one signed ASiC-E container. */
+import { existsSync, statSync } from "node:fs";
+import { AttestryError, openSealedPdf, sha256 } from "@attestry/core";
+import { checkFitsContainer, encodeAsic, type PackedFile } from "@attestry/core/internal/asic";
+import { settingGroups } from "@attestry/server/internal/settings";
+import type { Command } from "commander";
+import { action, type Context, type ExitCode } from "../command.ts";
+import { readProofBytes } from "../files/proof.ts";
+import { usualProof } from "../files/proof-location.ts";
+import { type FoundFile, walkFiles } from "../files/walk.ts";
+import { checkWritable } from "../files/writable.ts";
+import { writeFileWhole } from "../files/write-file.ts";
+import { examples } from "../help.ts";
+import { proofStatus } from "../notarize/proof-status.ts";
+import { addSettings } from "../settings/folder.ts";
+import { openPdfCertificate, type PdfCertificateOptions } from "../settings/pdf-certificate.ts";
+import { readBytes, serverUrl } from "../settings/settings.ts";
+import { plain, quoted } from "../terminal/output.ts";
+
+interface Options extends PdfCertificateOptions {
+  readonly out: string;
+  readonly server?: string;
+}
+
+export function configure(command: Command): void {
+  command
+    .description(
+      "Packs notarized files of any kind, with their proofs, into one ASiC-E container that is signed with the agency's " +
+        "certificate. Signature validators accept it, any ZIP program opens it, and attestry verify checks each file in it.",
+    )
+    .argument("<path...>", "files, folders, or quoted globs")
+    .requiredOption("--out <file>", "the container; its name ends in .asice")
+    .option("--server <url>", "the notary, for the time stamp (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
+    .option("--data <dir>", "data folder whose settings name the certificate (default: $ATTESTRY_DATA or ~/.attestry)")
+    .option("--json", "print one JSON object");
+  addSettings(command, [settingGroups.pdf]).addHelpText(
+    "after",
+    examples([
+      "attestry container plat.tiff --out plat.asice --pdf-certificate agency.pem --pdf-key agency.key",
+      "one file to send",
+    ]),
+  );
+  action<Options>(command, (context, options, paths) => pack(context, options, paths as readonly string[]));
+}
+
+async function pack({ output }: Context, options: Options, paths: readonly string[]): Promise<ExitCode> {
+  const { out } = options;
+  if (!/\.asice$/i.test(out)) throw new AttestryError("USAGE", "--out takes a name that ends in .asice.");
+  if (existsSync(out)) throw new AttestryError("CONFLICT_EXISTS", `${out} exists. Name another file with --out.`);
+  checkWritable(out);
+  const certificate = await openPdfCertificate(options);
+  if (certificate === undefined)
+    throw new AttestryError(
+      "USAGE",
+      "A container is signed. Name the agency's certificate: --pdf-certificate, --pdf-key.",
+    );
+  const onProblem = (_path: string, error: AttestryError): never => {
+    throw error;
+  };
+  const found = await Array.fromAsync(walkFiles(paths, { onProblem, onSkipped() {} }));
+  if (found.length === 0) throw new AttestryError("USAGE", "There is no file to pack.");
+  checkFitsContainer(
+    found.length,
+    found.reduce((sum, { path }) => sum + statSync(path).size, 0),
+  );
+  const { createPdfSigner, stamperOfNotary } = await import("@attestry/server/pades");
+  const signer = createPdfSigner(certificate, stamperOfNotary(serverUrl(options.server)));
+  writeFileWhole(out, await encodeAsic(found.flatMap(withProof), signer.signDetached), { durable: true });
+  output.value({ out, files: found.map(({ relative }) => relative) });
+  const count = found.length === 1 ? "1 file and its proof" : `${found.length} files and their proofs`;
+  output.line(`${output.style("green", "✓")} ${plain(out)} has ${count}.`);
+  return 0;
+}
+
+/** @throws VERIFY_DIGEST unless the file has its proof beside or inside it */
+function withProof(file: FoundFile): PackedFile[] {
+  const [name, bytes, path] = [file.relative.replaceAll("\\", "/"), readBytes(file.path), usualProof(file)];
+  if (proofStatus(path, sha256(bytes), {}) === "proven")
+    return [
+      { name, bytes },
+      { name: `${name}.proof`, bytes: readProofBytes(path) },
+    ];
+  if (!existsSync(path) && openSealedPdf(bytes) !== undefined) return [{ name, bytes }];
+  const message = `${file.path} has no proof of its present content, so nothing was packed. Notarize it first: attestry notarize ${quoted(file.path)}`;
+  throw new AttestryError("VERIFY_DIGEST", message);
+}

@@ -1,0 +1,88 @@
+/** Documents after they have left the office: saved again, attached, and packed into a container. */
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { after, test } from "node:test";
+import { parseZip } from "../../../core/src/document/zip.ts";
+import { noOpenssl } from "../../../core/test-kit/openssl.ts";
+import { testPdf } from "../../../core/test-kit/pdf.ts";
+import { temporaryFolder } from "../../../files/test-kit/folder.ts";
+import { startCertificateAuthority } from "../../../server/test-kit/certificate-authority.ts";
+import { type Json, run, runJson, startSuite } from "../../test-kit/program.ts";
+
+const ca = await startCertificateAuthority({ after }, temporaryFolder({ after }));
+const agency = await ca.certify("Deeds");
+const { home, notaryArgs } = await startSuite(["--no-ledger"]);
+const at = (name: string): string => join(home, name);
+const online = (...args: string[]) => runJson([...args, ...notaryArgs], { home });
+const verify = async (file: string): Promise<Json> => (await online("verify", file)).values[0];
+const noQpdf = spawnSync("qpdf", ["--version"]).status === 0 ? false : "qpdf is not installed";
+
+function qpdf(...args: string[]): void {
+  const { status, stderr } = spawnSync("qpdf", args, { cwd: home, encoding: "utf8" });
+  assert.equal(status, 0, stderr);
+}
+
+async function sealDeed(name: string): Promise<void> {
+  writeFileSync(at(`${name}.pdf`), testPdf(name));
+  const printing = ["--print-address", "https://deeds.example.gov"];
+  assert.equal((await online("seal", `${name}.pdf`, "--subject", `2026-${name}`, ...printing)).code, 0);
+}
+
+test("a copy is never verified, and tells the status of the record that it shows", { skip: noQpdf }, async () => {
+  await sealDeed("1");
+  writeFileSync(at("cover.pdf"), testPdf("Exhibit A"));
+  qpdf("--object-streams=generate", "1.sealed.pdf", "saved.pdf");
+  qpdf("--empty", "--pages", "cover.pdf", "1.sealed.pdf", "--", "bundle.pdf");
+  const told = async (file: string): Promise<unknown[]> => {
+    const { verdict, copyOf } = await verify(file);
+    return [verdict, ...copyOf.map((one: Json) => `${one.subject} ${one.entries[0]?.status}`)];
+  };
+  for (const file of ["saved.pdf", "bundle.pdf"]) assert.deepEqual(await told(file), ["not_found", "2026-1 in_force"]);
+  await online("revoke", "1.sealed.pdf", "--reason", "issued in error");
+  assert.deepEqual(await told("bundle.pdf"), ["not_found", "2026-1 revoked"]);
+  const { code, stdout } = await run(["verify", "saved.pdf", ...notaryArgs], { home });
+  assert.notEqual(code, 0);
+  assert.match(
+    stdout.replaceAll(/\s+/g, " "),
+    /copy of the record "2026-1".* REVOKED: issued in error\..* ask its sender/,
+  );
+  assert.equal((await verify("cover.pdf")).copyOf, undefined);
+});
+
+test("an attachment is judged by itself, and lends nothing to the PDF that carries it", { skip: noQpdf }, async () => {
+  await sealDeed("2");
+  writeFileSync(at("motion.pdf"), testPdf("Motion"));
+  const changed = Buffer.from(readFileSync(at("2.sealed.pdf"), "latin1").replace("(2)", "(3)"), "latin1");
+  writeFileSync(at("changed.pdf"), changed);
+  qpdf("motion.pdf", "--add-attachment", "2.sealed.pdf", "--", "--add-attachment", "changed.pdf", "--", "filed.pdf");
+  const { verdict, attachments } = await verify("filed.pdf");
+  assert.deepEqual(
+    [verdict, ...attachments.map((one: Json) => `${one.file} ${one.verdict}`)],
+    ["not_found", "2.sealed.pdf verified", "changed.pdf altered"],
+  );
+});
+
+test("any file travels with its proof in a signed container", { skip: noOpenssl }, async () => {
+  mkdirSync(at("plats"));
+  for (const name of ["17.docx", "Peña 2.tiff"]) writeFileSync(at(`plats/${name}`), `plat ${name}`);
+  const pack = (...more: string[]) => online("container", "plats", "--out", "plats.asice", ...more);
+  assert.equal((await pack(...agency.options)).values[0].error.code, "VERIFY_DIGEST");
+  await online("notarize", "plats");
+  assert.equal((await pack()).values[0].error.code, "USAGE");
+  assert.ok(!existsSync(at("plats.asice")));
+  assert.equal((await pack(...agency.options)).code, 0);
+  assert.equal((await pack(...agency.options)).values[0].error.code, "CONFLICT_EXISTS");
+
+  const bytes = readFileSync(at("plats.asice"));
+  assert.equal(bytes.toString("latin1", 30, 69), "mimetypeapplication/vnd.etsi.asic-e+zip");
+  for (const { name, read } of parseZip(bytes))
+    if (name.startsWith("META-INF/")) writeFileSync(at(name.slice(-3)), await read());
+  const cms = ["cms", "-verify", "-binary", "-inform", "DER", "-in", "p7s", "-content", "xml", "-purpose", "any"];
+  const { status, stderr } = spawnSync("openssl", [...cms, "-CAfile", ca.rootFile], { cwd: home, encoding: "utf8" });
+  assert.equal(status, 0, stderr);
+  assert.equal((await online("verify", "plats.asice")).code, 0);
+  await online("revoke", "plats/17.docx", "--reason", "redrawn");
+  assert.notEqual((await online("verify", "plats.asice")).code, 0);
+});

@@ -1,0 +1,42 @@
+/** Judges the files that are attached to a PDF. Their verdicts never become the PDF's own. */
+import { sha256 } from "../../crypto/index.ts";
+import { pairWithProofs } from "../../document/pair.ts";
+import { findBackwards } from "../../document/search.ts";
+import { containerRefusal } from "../../document/zip.ts";
+import { isAttestryError } from "../../errors.ts";
+import { decodeSavedProof } from "../../saved-proof.ts";
+import type { Answer, Exhibit, JudgedAttachment } from "./answer.ts";
+import type { ReadPdf } from "./pdf.ts";
+import { contentOf } from "./read.ts";
+
+const mostAttachments = 64;
+
+/** Undefined if it has none. */
+export async function judgeAttachments(
+  read: ReadPdf,
+  judge: (exhibit: Exhibit) => Promise<Answer>,
+): Promise<Answer["attachments"]> {
+  // An attachment is a stream, whose dictionary is never compressed. So most PDFs need not be parsed.
+  if (!(await read((pdf) => !findBackwards(pdf, "/EmbeddedFile").next().done))) return undefined;
+  const { listAttachments } = await import("../../document/pdf/attachments.ts");
+  const files = await read((pdf) => {
+    try {
+      const all = listAttachments(pdf);
+      if (all.length > mostAttachments)
+        return { refusal: "limit", why: `It has more than ${mostAttachments}.` } as const;
+      return all.map(({ name, read: unpack }) => ({ name, bytes: unpack() }));
+    } catch (error) {
+      if (!isAttestryError(error)) throw error;
+      if (error.data["reason"] !== "encrypted") return { refusal: "damaged", why: error.message } as const;
+      return { refusal: "unsupported", why: containerRefusal("unsupported").message } as const;
+    }
+  });
+  if (files === undefined || "refusal" in files) return files;
+  const judged: JudgedAttachment[] = [];
+  for (const { name, file, proof } of pairWithProofs(files)) {
+    if (file === undefined) continue;
+    const exhibit = { digest: sha256(file.bytes), content: contentOf(file.bytes) };
+    judged.push({ name, answer: await judge({ ...exhibit, proof: proof && decodeSavedProof(proof.bytes) }) });
+  }
+  return judged.length === 0 ? undefined : judged;
+}

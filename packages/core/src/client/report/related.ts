@@ -1,0 +1,31 @@
+/** Words for the records that a PDF seems to be a copy of, and for its attachments. */
+import { describeIssuer } from "../../verify/issued-by.ts";
+import type { CopiedRecord } from "../judge/answer.ts";
+import type { FileReport } from "./file-report.ts";
+
+const statuses: Readonly<Record<CopiedRecord["entries"][number]["status"], string>> = {
+  in_force: "is in force",
+  revoked: "was REVOKED",
+  superseded: "was REPLACED",
+  issuer_revoked: "is by a signer who is no longer accepted",
+  unknown: "may have been revoked since",
+};
+
+export function describeCopied({ subject, address, entries }: CopiedRecord): string {
+  const told = entries.map(({ status, report: { entry, issuedBy, later } }) => {
+    const by = issuedBy === undefined ? "" : ` (${describeIssuer(issuedBy)})`;
+    return ` Its entry ${entry?.index}${by} ${statuses[status]}${later[0] === undefined ? "" : `: ${later[0].reason}`}.`;
+  });
+  const status = told.join("") || ` Its status is not known here; the file names ${address} for it.`;
+  return `It seems to be a copy of the record ${JSON.stringify(subject)}, or to contain one.${status} Nothing shows that the copy is true: ask its sender or the agency for the sealed file, as it was issued.`;
+}
+
+export function describeAttachments({ attachments }: Pick<FileReport, "attachments">): string[] {
+  return (attachments ?? []).map(({ name, verdict, summary }) => {
+    const said =
+      verdict === "verified"
+        ? `is verified, which says nothing of the PDF itself`
+        : `is ${verdict.toUpperCase().replace("_", " ")}`;
+    return `Its attachment ${JSON.stringify(name)} ${said}. ${verdict === "not_found" ? "" : summary}`.trimEnd();
+  });
+}

@@ -1,0 +1,99 @@
+/**
+ * The layout of an ASiC-E container with CAdES (ETSI EN 319 162-1 §4.4, annex A.4): a ZIP archive of any files, a
+ * manifest of their hashes, and a signature over that manifest.
+ */
+import { encodeBase64, encodeUtf8 } from "../bytes.ts";
+import { sha256 } from "../crypto/index.ts";
+import { AttestryError } from "../errors.ts";
+import { maxContainerLength } from "./container-name.ts";
+import { textAt } from "./search.ts";
+import type { ZipEntry } from "./zip.ts";
+
+const mediaType = "application/vnd.etsi.asic-e+zip";
+const [manifestName, signatureName] = ["META-INF/ASiCManifest001.xml", "META-INF/signature001.p7s"];
+/** Leaves room for the container's own parts, within what a verifier unpacks. */
+const [mostFiles, mostBytes] = [990, maxContainerLength - 16 * 1024 * 1024];
+
+export interface PackedFile {
+  /** A relative path, with "/" between its parts. */
+  readonly name: string;
+  readonly bytes: Uint8Array;
+}
+
+/** @throws POLICY_TOO_LARGE for more than a verifier unpacks */
+export function checkFitsContainer(files: number, bytes: number): void {
+  if (files <= mostFiles && bytes <= mostBytes) return;
+  const message = `A container holds at most ${mostFiles} files and 240 MiB, proofs included. Make several.`;
+  throw new AttestryError("POLICY_TOO_LARGE", message);
+}
+
+/**
+ * @param sign gives a detached CAdES signature over the bytes
+ * @throws USAGE for a name that is taken, or has only digits; as `checkFitsContainer` and `sign`
+ */
+export async function encodeAsic(
+  files: readonly PackedFile[],
+  sign: (manifest: Uint8Array) => Promise<Uint8Array>,
+): Promise<Uint8Array> {
+  checkFitsContainer(
+    files.length,
+    files.reduce((sum, { bytes }) => sum + bytes.length, 0),
+  );
+  const taken = new Set(["mimetype"]);
+  for (const { name } of files) {
+    const folded = name.normalize("NFC").toLowerCase(); // as Windows and macOS compare them
+    // The library would put a name of digits alone before the media type.
+    if (taken.has(folded) || /^(meta-inf\/|\d+$|__proto__$)/.test(folded))
+      throw new AttestryError(
+        "USAGE",
+        `The name ${name} cannot be used in a container. Rename that file and its proof.`,
+      );
+    taken.add(folded);
+  }
+  const manifest = encodeManifest(files);
+  const own = [
+    { name: manifestName, bytes: manifest },
+    { name: signatureName, bytes: await sign(manifest) },
+  ];
+  // Annex A.1: the media type comes first, so that it is at a fixed place. Nothing is compressed.
+  const { zipSync } = await import("fflate");
+  const all = [{ name: "mimetype", bytes: encodeUtf8(mediaType) }, ...files, ...own];
+  return zipSync(Object.fromEntries(all.map(({ name, bytes }) => [name, bytes])), { level: 0 });
+}
+
+function encodeManifest(files: readonly PackedFile[]): Uint8Array {
+  const references = files.flatMap(({ name, bytes }) => [
+    `  <asic:DataObjectReference URI="${name.split("/").map(encodeURIComponent).join("/")}">`,
+    '    <ds:DigestMethod Algorithm="http://www.w3.org/2001/04/xmlenc#sha256"/>',
+    `    <ds:DigestValue>${encodeBase64(sha256(bytes))}</ds:DigestValue>`,
+    "  </asic:DataObjectReference>",
+  ]);
+  const lines = [
+    '<?xml version="1.0" encoding="UTF-8"?>',
+    '<asic:ASiCManifest xmlns:asic="http://uri.etsi.org/02918/v1.2.1#" xmlns:ds="http://www.w3.org/2000/09/xmldsig#">',
+    `  <asic:SigReference URI="${signatureName}" MimeType="application/pkcs7-signature"/>`,
+    ...references,
+    "</asic:ASiCManifest>\n",
+  ];
+  return encodeUtf8(lines.join("\n"));
+}
+
+/** The names of a container's own parts, each with the beginning that its content must have (§4.4.3.2). */
+const ownParts: readonly (readonly [name: RegExp, start: RegExp])[] = [
+  [/^mimetype$/, /^application\/vnd\.etsi\.asic-[es]\+zip$/],
+  [/^META-INF\/[^/]*(manifest|signatures)[^/]*\.xml$/i, /^(ï»¿)?\s*</],
+  [/^META-INF\/[^/]*(signature[^/]*\.p7s|timestamp[^/]*\.tst)$/i, /^0/],
+];
+
+/** Leaves out the parts of an ASiC container itself, if the archive is one. Its signature is not checked. */
+export async function withoutAsicParts(entries: readonly ZipEntry[]): Promise<readonly ZipEntry[]> {
+  if (!entries.some(({ name }) => name === "mimetype")) return entries;
+  const isOwn = async ({ name, length, read }: ZipEntry): Promise<boolean> => {
+    const [, start] = ownParts.find(([form]) => form.test(name)) ?? [];
+    return start !== undefined && length <= 16 * 1024 * 1024 && start.test(textAt(await read(), 0, 64));
+  };
+  const documents: ZipEntry[] = [];
+  for (const [at, entry] of entries.entries())
+    if (at - documents.length > 16 || !(await isOwn(entry))) documents.push(entry);
+  return documents;
+}

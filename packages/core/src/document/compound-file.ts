@@ -1,0 +1,95 @@
+/**
+ * Reads Microsoft's compound files ([MS-CFB]), in which Outlook saves mails. Each sector and each entry may be used
+ * once, so a crafted file can neither loop nor unpack to more than its own size.
+ */
+import { concatBytes } from "../bytes.ts";
+import { containerRefusal } from "./zip.ts";
+
+/** A storage's streams and storages, by name. A stream is read when it is called. */
+export type Storage = ReadonlyMap<string, Storage | (() => Uint8Array)>;
+
+const [endOfChain, none] = [0xfffffffe, 0xffffffff];
+const [entryLength, miniSector, miniCutoff, deepest] = [128, 64, 4096, 16];
+
+const numberAt = (bytes: Uint8Array, at: number): number => {
+  if (at + 4 > bytes.length) throw containerRefusal("damaged");
+  return new DataView(bytes.buffer, bytes.byteOffset).getUint32(at, true);
+};
+
+/** Sectors of one size, with the table that links them (§2.3, §2.4). */
+function chainsIn(area: Uint8Array, size: number, table: Uint8Array): (first: number) => Uint8Array {
+  const used = new Set<number>();
+  return (first) => {
+    const parts: Uint8Array[] = [];
+    for (let sector = first; sector !== endOfChain; sector = numberAt(table, 4 * sector)) {
+      if (used.has(sector) || sector * size >= area.length) throw containerRefusal("damaged");
+      used.add(sector);
+      parts.push(area.subarray(sector * size, (sector + 1) * size));
+    }
+    return join(parts);
+  };
+}
+
+/** A long chain has more parts than a call may have arguments. */
+function join(parts: readonly Uint8Array[]): Uint8Array {
+  const groups = Array.from({ length: Math.ceil(parts.length / 4096) }, (_, at) =>
+    parts.slice(4096 * at, 4096 * (at + 1)),
+  );
+  return concatBytes(...groups.map((group) => concatBytes(...group)));
+}
+
+/** The table of sectors, whose own sectors the header lists, and then a chain of further lists (§2.5). */
+function readTable(file: Uint8Array, area: Uint8Array, size: number): Uint8Array {
+  const count = numberAt(file, 44);
+  if (count * size > area.length) throw containerRefusal("damaged");
+  const sectorAt = (sector: number): Uint8Array => area.subarray(sector * size, (sector + 1) * size);
+  const parts: Uint8Array[] = [];
+  let [list, next] = [file.subarray(76, 512), numberAt(file, 68)];
+  for (let at = 0; parts.length < count; at += 4) {
+    if (at === list.length)
+      [list, next, at] = [sectorAt(next).subarray(0, size - 4), numberAt(sectorAt(next), size - 4), 0];
+    parts.push(sectorAt(numberAt(list, at)));
+  }
+  return join(parts);
+}
+
+/** The root storage. @throws USAGE_FILE with a `ContainerRefusal`, and so do its streams */
+export function parseCompoundFile(file: Uint8Array): Storage {
+  const shift = numberAt(file, 28) >>> 16;
+  if (numberAt(file, 0) !== 0xe011cfd0 || (shift !== 9 && shift !== 12)) throw containerRefusal("damaged"); // §2.2
+  const size = 2 ** shift;
+  const area = file.subarray(size);
+  const chain = chainsIn(area, size, readTable(file, area, size));
+  const directory = chain(numberAt(file, 48));
+  const miniChain = chainsIn(chain(numberAt(directory, 116)), miniSector, chain(numberAt(file, 60)));
+  const seen = new Set([0]);
+
+  function streamAt(entry: Uint8Array): () => Uint8Array {
+    const length = numberAt(entry, 120);
+    let bytes: Uint8Array | undefined;
+    return () => {
+      bytes ??= length === 0 ? new Uint8Array() : (length < miniCutoff ? miniChain : chain)(numberAt(entry, 116));
+      if (bytes.length < length) throw containerRefusal("damaged");
+      return bytes.subarray(0, length);
+    };
+  }
+
+  /** A storage's entries form a binary tree (§2.6.4). */
+  function storageAt(parent: Uint8Array, depth: number): Storage {
+    if (depth > deepest) throw containerRefusal("limit");
+    const members = new Map<string, Storage | (() => Uint8Array)>();
+    const waiting = [numberAt(parent, 76)];
+    for (const id of waiting) {
+      if (id === none) continue;
+      const entry = directory.subarray(id * entryLength, (id + 1) * entryLength);
+      const name = new TextDecoder("utf-16le").decode(entry.subarray(0, Math.min(64, (entry[64] ?? 2) - 2)));
+      if (seen.has(id) || members.has(name)) throw containerRefusal("damaged");
+      seen.add(id);
+      waiting.push(numberAt(entry, 68), numberAt(entry, 72));
+      members.set(name, entry[66] === 1 ? storageAt(entry, depth + 1) : streamAt(entry));
+    }
+    return members;
+  }
+
+  return storageAt(directory, 0);
+}

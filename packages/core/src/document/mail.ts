@@ -1,0 +1,120 @@
+/**
+ * The attachments of a mail: in MIME (RFC 5322, RFC 2045), signed (RFC 8551, RFC 3156), or as Outlook saves it
+ * ([MS-OXMSG]). The mail's own parts are left out: its text, the pictures in that text, and its signature, which is
+ * not checked.
+ */
+import { isAttestryError } from "../errors.ts";
+import { toDer } from "../x509/ber.ts";
+import { DerReader, tag } from "../x509/der.ts";
+import { parseCompoundFile, type Storage } from "./compound-file.ts";
+import { textAt } from "./search.ts";
+import { containerRefusal, type ZipEntry } from "./zip.ts";
+
+interface Part {
+  readonly name: string | undefined;
+  readonly type: string;
+  readonly bytes: Uint8Array;
+  /** Whether the mail's text shows it. */
+  readonly isInText: boolean;
+}
+
+/** How often a mail may be wrapped in signatures. */
+const mostWrappings = 3;
+
+/** @throws USAGE_FILE with a `ContainerRefusal` */
+export async function parseMail(bytes: Uint8Array): Promise<ZipEntry[]> {
+  const parts = bytes[0] === 0xd0 ? outlookParts(parseCompoundFile(bytes)) : await mimeParts(bytes);
+  return (await documentsAmong(parts, 0)).map(({ name, type, bytes: data }, at) => {
+    const own = name || `attachment ${at + 1}`;
+    const isUnnamedMail = type === "message/rfc822" && !/\.eml$/i.test(own);
+    return { name: isUnnamedMail ? `${own}.eml` : own, length: data.length, read: async () => data };
+  });
+}
+
+async function documentsAmong(parts: readonly Part[], wrappings: number): Promise<Part[]> {
+  const documents: Part[] = [];
+  for (const part of parts) {
+    const { type, bytes, isInText } = part;
+    const inside = type === "multipart/signed" ? bytes : /^application\/(x-)?pkcs7-mime$/.test(type) && unwrap(bytes);
+    if (inside && wrappings === mostWrappings) throw containerRefusal("limit");
+    if (inside) documents.push(...(await documentsAmong(await mimeParts(inside), wrappings + 1)));
+    else if (!isSignature(part) && !(isInText && isPicture(bytes))) documents.push(part);
+  }
+  return documents;
+}
+
+/** The content decides too, since a document could be sent under any type. */
+function isSignature({ type, bytes }: Part): boolean {
+  if (type === "application/pgp-signature") return /^\s*-----BEGIN PGP SIGNATURE-----/.test(textAt(bytes, 0, 64));
+  return /^application\/(x-)?pkcs7-signature$/.test(type) && bytes[0] === tag.sequence && (bytes[1] ?? 0) >= 0x80;
+}
+
+function isPicture(bytes: Uint8Array): boolean {
+  return /^(.PNG|GIF8|\u00ff\u00d8\u00ff|BM|RIFF....WEBP|\s*<(\?xml|svg))/s.test(textAt(bytes, 0, 16));
+}
+
+/** The mail inside a CMS SignedData (RFC 5652 §5.1); undefined if that holds something else, such as a signed PDF. */
+function unwrap(bytes: Uint8Array): Uint8Array | undefined {
+  try {
+    const info = new DerReader(toDer(bytes)).inside();
+    if (info.oid() !== "1.2.840.113549.1.7.2") throw containerRefusal("unsupported"); // encrypted
+    const signed = info.inside(0xa0).inside();
+    for (const skipped of [tag.integer, tag.set]) signed.element(skipped);
+    const content = signed.inside();
+    content.oid();
+    const { value } = content.inside(0xa0).element(tag.octetString);
+    return /^[\w-]+:/.test(textAt(value, 0, 80)) ? value : undefined;
+  } catch (cause) {
+    throw isAttestryError(cause) && cause.code === "MALFORMED_CERTIFICATE" ? containerRefusal("damaged", cause) : cause;
+  }
+}
+
+async function mimeParts(bytes: Uint8Array): Promise<Part[]> {
+  const { default: PostalMime } = await import("postal-mime");
+  const { attachments, html = "" } = await PostalMime.parse(bytes, { forceRfc822Attachments: true }).catch(
+    (cause: unknown) => {
+      throw containerRefusal("damaged", cause);
+    },
+  );
+  const shown = new Set(html.match(/(?<=cid:)[^"'\s>)]+/gi));
+  return attachments.map(({ filename, mimeType, content, related, contentId = "" }) => ({
+    name: filename ?? undefined,
+    type: mimeType,
+    bytes: new Uint8Array(content as ArrayBuffer), // never a string with the default `attachmentEncoding`
+    isInText: related === true || shown.has(contentId.replace(/^<|>$/g, "")),
+  }));
+}
+
+/** Those of an attached mail are among them, below its name. The properties' numbers are in [MS-OXPROPS]. */
+function outlookParts(message: Storage): Part[] {
+  const sorted = [...message].toSorted(([one], [other]) => (one < other ? -1 : 1));
+  return sorted.flatMap(([key, attachment]): Part[] => {
+    if (!key.startsWith("__attach_version1.0_#") || typeof attachment === "function") return [];
+    const stream = (name: string): Uint8Array | undefined => {
+      const member = attachment.get(name);
+      return typeof member === "function" ? member() : undefined;
+    };
+    const text = (id: string): string => {
+      const wide = stream(`__substg1.0_${id}001F`);
+      const decoded = new TextDecoder(wide ? "utf-16le" : "latin1").decode(wide ?? stream(`__substg1.0_${id}001E`));
+      return decoded.replace(/\0.*/s, "");
+    };
+    const name = text("3707") || text("3704") || text("3001");
+    const inner = attachment.get("__substg1.0_3701000D");
+    if (inner !== undefined && typeof inner !== "function")
+      return outlookParts(inner).map((part) => ({ ...part, name: part.name && `${name || "mail"}/${part.name}` }));
+    const bytes = stream("__substg1.0_37010102");
+    const isInText = isInBody(stream("__properties_version1.0") ?? new Uint8Array());
+    return bytes === undefined ? [] : [{ name, type: text("370E").toLowerCase(), bytes, isInText }];
+  });
+}
+
+/** Whether PidTagAttachFlags says that the body shows it, or PidTagAttachmentHidden is set (§2.4.2.1). */
+function isInBody(properties: Uint8Array): boolean {
+  const view = new DataView(properties.buffer, properties.byteOffset);
+  for (let at = 8; at + 16 <= properties.length; at += 16) {
+    const [id, value] = [view.getUint32(at, true), view.getUint8(at + 8)];
+    if ((id === 0x37140003 && value & 4) || (id === 0x7ffe000b && value !== 0)) return true;
+  }
+  return false;
+}

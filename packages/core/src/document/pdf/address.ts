@@ -1,0 +1,25 @@
+/** Finds the address that was printed on a sealed PDF, also in a copy that another program has written anew. */
+import { isAttestryError } from "../../errors.ts";
+import { findBackwards } from "../search.ts";
+import { decodeText, readToken } from "./syntax.ts";
+
+/** A key in the dictionary of the strip's stream. Such a dictionary is never compressed, so it can be searched for. */
+export const addressKey = "/AttestryAddress";
+
+/** Addresses of the form `https://…/search?subject=…`, from the last to the first. Anybody can write one. */
+export function* findAddresses(pdf: Uint8Array): Generator<{ readonly address: string; readonly subject: string }> {
+  for (const at of findBackwards(pdf, addressKey)) {
+    const url = URL.parse(textOf(pdf.subarray(at + addressKey.length, at + 1024)));
+    const subject = url?.searchParams.get("subject");
+    if (url !== null && subject && /^https?:$/.test(url.protocol)) yield { address: url.href, subject };
+  }
+}
+
+function textOf(bytes: Uint8Array): string {
+  try {
+    return decodeText(readToken({ bytes, at: 0 }));
+  } catch (error) {
+    if (isAttestryError(error)) return ""; // the word is not a key there
+    throw error;
+  }
+}
