@@ -19,9 +19,19 @@ export interface WalletRouteContext extends RegisterRouteContext {
 
 const form = "application/x-www-form-urlencoded";
 
-/** The specifications describe these bodies, so the OpenAPI document names only their media types. */
+const tokenRequest = Type.Object(
+  { grant_type: Type.String(), "pre-authorized_code": Type.Optional(Type.String()) },
+  { additionalProperties: true },
+);
+
+/** The specifications describe these bodies, so the OpenAPI document says little about them. */
 function described(summary: string, answer = "application/json", body?: string): FastifySchema {
-  return { tags: ["wallets"], summary, produces: [answer], ...(body && { consumes: [body] }) };
+  return {
+    tags: ["wallets"],
+    summary,
+    produces: [answer],
+    ...(body && { consumes: [body], body: body === form ? tokenRequest : Type.Unknown() }),
+  };
 }
 
 export async function walletRoutes(app: FastifyInstance, context: WalletRouteContext): Promise<void> {
@@ -112,7 +122,7 @@ function addExchanges(app: FastifyInstance, wallets: Wallets, baseOf: (request: 
   });
   app.post("/wallet/nonce", {
     config,
-    schema: described("A nonce for the proof of the wallet's key"),
+    schema: described("A nonce for the proof of the wallet's key", "application/json", "application/json"),
     handler: async () => ({ c_nonce: wallets.nonce() }),
   });
   app.post("/wallet/credential", {
