@@ -40,7 +40,7 @@ const meanings: Readonly<Record<string, string>> = {
   "definition-added": "this definition is new",
   "definition-changed": "this definition was changed",
   "definition-removed": "this definition was removed",
-  "source-restored": "the database was restored or moved, so its tables were recognised by their names",
+  "source-restored": "the database was restored or moved, so its tables were recognized by their names",
   "source-stale": "the source is older than the time between scans, so newer changes were not seen",
   "gap-table": `gap in the stream: the table was altered, or could not be followed, ${unseen}`,
   "gap-partition": `gap in the stream: the partition was attached, detached, emptied or rewritten, ${unseen}`,

@@ -108,7 +108,7 @@ export const words = {
     "definition-added": "The database has a new definition.",
     "definition-changed": "A definition in the database was changed.",
     "definition-removed": "A definition in the database was removed.",
-    "source-restored": "The database was restored or moved, so its tables were recognised by their names.",
+    "source-restored": "The database was restored or moved, so its tables were recognized by their names.",
     "source-stale": "The export or replica is older than the time between scans, so newer changes were not seen.",
     "gap-table": `A table was altered, or the stream could not follow it, ${unseen}`,
     "gap-partition": `A partition was attached, detached, emptied or rewritten, ${unseen}`,
