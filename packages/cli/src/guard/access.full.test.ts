@@ -1,15 +1,17 @@
 /** A guard on Access files, which Jackcess writes. */
 import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { openSnapshot } from "../../../guard/src/sources/open.ts";
 import type { Choose, Snapshot, Table } from "../../../guard/src/sources/source.ts";
 import { snapshotContract } from "../../../guard/test-kit/snapshot-contract.ts";
+import { guardOf } from "../../test-kit/guard.ts";
 import { startSuite } from "../../test-kit/program.ts";
 import { accessWriter, cell } from "../../test-kit/sources/access-writer.ts";
 import { drivers } from "./drivers.ts";
 
-const { home } = await startSuite(["--no-ledger"]);
+const { home, notaryArgs } = await startSuite(["--no-ledger"]);
 const { skip, write } = accessWriter();
 const needs = { skip: skip ?? false };
 const insert = (table: string, ...texts: (string | null)[]): Promise<void> =>
@@ -87,4 +89,21 @@ test("a row that has moved is read once, and not at all after its removal", need
     [...rows.keys()],
   );
   for (const row of read) assert.deepEqual(row, rows.get(Number(row[0])));
+});
+
+test("--all names a forgery beside a new column; a link, and a file of another kind, are refused", needs, async () => {
+  await create("county.accdb", "V2010");
+  await write("table", "deeds", "id", "id", "LONG", "owner", "TEXT");
+  await write("link", "parcels");
+  for (const id of ["1", "2"]) await insert("deeds", id, "Ada");
+  const guard = guardOf("county", home, notaryArgs);
+  await guard.fails(2, /parcels is a link/, "add", "--source", "access:county.accdb", "--table", "parcels");
+  writeFileSync(join(home, "cut.accdb"), readFileSync(join(home, "county.accdb")).subarray(0, 20_000));
+  await guard.fails(3, /Compact and Repair/, "add", "--source", "access:cut.accdb", "--all");
+  writeFileSync(join(home, "other.accdb"), "id,owner");
+  await guard.fails(2, /not an Access database/, "add", "--source", "access:other.accdb", "--all");
+  await guard.begin("--source", "access:county.accdb", "--all", "--rule", "deeds:append-only");
+  await write("column", "deeds", "price", "MONEY");
+  await write("update", "deeds", "2", "owner", cell("a thief"));
+  assert.deepEqual((await guard.scan()).said, ["append-only deeds 2 owner"]);
 });

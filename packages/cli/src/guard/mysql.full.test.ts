@@ -1,17 +1,18 @@
 /** A guard on real servers of MariaDB and MySQL. */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { openSnapshot } from "../../../guard/src/sources/open.ts";
 import type { Snapshot, Table } from "../../../guard/src/sources/source.ts";
 import { snapshotContract } from "../../../guard/test-kit/snapshot-contract.ts";
+import { guardOf } from "../../test-kit/guard.ts";
 import { startSuite } from "../../test-kit/program.ts";
 import { mysqlForTests } from "../../test-kit/sources/mysql-server.ts";
 import { drivers } from "./drivers.ts";
 
-const { home } = await startSuite(["--no-ledger"]);
+const { home, notaryArgs } = await startSuite(["--no-ledger"]);
 const passwordFile = join(home, "password");
 writeFileSync(passwordFile, "pass wörd%");
 const request =
@@ -111,5 +112,33 @@ for (const kind of ["MariaDB", "MySQL"] as const) {
     await (await open(trusting)).close();
     await assert.rejects(open(`${source}?sslmode=verify-full`), { message: /self-signed/ });
     await assert.rejects(open(trusting.replace("127.0.0.1", "localhost")), { message: /does not match/ });
+  });
+
+  test(`${kind}: --all names a forgery beside a changed view, and says what the login lacks`, needs, async () => {
+    const { sql, source, grantOnly } = await createDatabase();
+    await sql(
+      "CREATE TABLE deeds (id int PRIMARY KEY, owner text, is_closed boolean)",
+      "INSERT INTO deeds VALUES (1, 'Ada', true), (2, 'Ben', false)",
+      "CREATE TABLE notes (line text) ENGINE = MyISAM",
+      "INSERT INTO notes VALUES ('a'), ('a')",
+      "CREATE VIEW shown AS SELECT * FROM deeds",
+    );
+    const guard = guardOf(kind.toLowerCase(), home, notaryArgs);
+    await guard.fails(2, /refuses the login/, "add", "--source", source, "--all");
+    const all = ["--source", source, "--password-file", "password", "--all"];
+    await guard.begin(...all, "--rule", "deeds:closed:is_closed=true", "--rule", "notes:append-only");
+    await guard.call("prove", "deeds", "1", "--out", "row.json");
+    assert.equal(JSON.parse(readFileSync(join(home, "row.json"), "utf8")).values.owner, "Ada");
+    await sql("OPTIMIZE TABLE deeds, notes", "CREATE INDEX closed ON deeds (is_closed)");
+    assert.deepEqual((await guard.scan()).said, []);
+    await sql("UPDATE deeds SET owner = UPPER(owner)", "DELETE FROM notes LIMIT 1");
+    await sql("ALTER VIEW shown AS SELECT * FROM deeds WHERE id > 1");
+    assert.match(
+      (await guard.scan()).said.join("\n"),
+      /^append-only notes .*\nclosed deeds 1 owner\ndefinition-changed$/,
+    );
+    await grantOnly("deeds", ["id", "is_closed"]);
+    const { value } = await guardOf(`${kind.toLowerCase()}-less`, home, notaryArgs).call("add", ...all);
+    assert.match(JSON.stringify(value), /columns without a grant/);
   });
 }

@@ -25,7 +25,7 @@ export interface ExportReader {
   listSheets(path: string): Promise<readonly string[]>;
 }
 
-type ExportSettings = Pick<Settings, "tables" | "encoding"> & { readonly all?: unknown };
+type ExportSettings = Pick<Settings, "tables" | "encoding" | "all">;
 
 /** The file of each table, by the table's name. */
 async function listTables(

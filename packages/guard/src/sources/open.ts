@@ -22,7 +22,7 @@ export interface Drivers extends ExportReader {
   access(): Promise<new (file: Buffer) => AccessReader>;
 }
 
-type SourceSettings = Pick<Settings, "source" | "passwordFile" | "encoding" | "tables">;
+type SourceSettings = Pick<Settings, "source" | "passwordFile" | "encoding" | "tables" | "all">;
 
 const file = /^(sqlite|access|csv|xlsx):(.+)$/s;
 const mysql = /^(mysql|mariadb):\/\//;

@@ -59,7 +59,7 @@ export async function openSqlServer(connect: () => Promise<SqlServerSession>, ch
       async match(table, name, value) {
         const column = table.columns.find((one) => one.name === name) as Column;
         const text = `${asText(column)} COLLATE Latin1_General_BIN2`;
-        const where = `WHERE ${bracket(name)} = ${fromText(column, "@1")} GROUP BY ${text}, DATALENGTH(${bracket(name)})`;
+        const where = `WHERE ${equalsParameter(column)} GROUP BY ${text}, DATALENGTH(${bracket(name)})`;
         const found = await query(`SELECT ${text}, CONVERT(nvarchar(20), COUNT_BIG(*)) ${from(table)} ${where}`, value);
         return found.map(([one, rows]) => ({ text: one as string, rows: Number(rows) }));
       },
@@ -93,6 +93,14 @@ function asText({ name, type }: Column): string {
 /** The SQL for a text parameter. The server converts it to the column's type implicitly, unless that is binary. */
 function fromText({ type }: Column, parameter: string): string {
   return bytes.test(type) ? `CONVERT(varbinary(900), ${parameter}, 1)` : parameter;
+}
+
+/** The SQL for `column = @1`. A value that the type does not have matches nothing: an error would end the snapshot. */
+function equalsParameter(column: Column): string {
+  const [, type = "", digits] = /^(\w*)\(-?\d+,(\d+,\d+)\)$/.exec(column.type) ?? [];
+  if (type.endsWith("char")) return `${bracket(column.name)} = @1`;
+  if (bytes.test(column.type) || /^(n?text|xml|sql_variant|)$/.test(type)) return `${asText(column)} = @1`;
+  return `${bracket(column.name)} = TRY_CONVERT(${type}${/^(decimal|numeric)$/.test(type) ? `(${digits})` : ""}, @1)`;
 }
 
 function fail(cause: unknown): never {

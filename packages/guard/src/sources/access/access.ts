@@ -2,7 +2,6 @@
 import { readFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError } from "@attestry/core";
-import { usage } from "../../settings.ts";
 import { batchesOf, countMatches } from "../rows.ts";
 import {
   type Choose,
@@ -92,7 +91,7 @@ export async function openAccess(path: string, load: () => Promise<Reader>, choo
     async match(table, column, value) {
       const type = types.get(table.name)?.get(column) as AccessType;
       const wanted = comparable(type, value);
-      if (wanted === undefined) throw usage(`"${value}" is no value of ${table.name}.${column}, a ${type.name}.`);
+      if (wanted === undefined) throw tableFault(`"${value}" is no value of ${table.name}.${column}, a ${type.name}.`);
       return countMatches(
         rowsOf(table, [column]).filter(([text]) => text != null && comparable(type, text) === wanted),
       );

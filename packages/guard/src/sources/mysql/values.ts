@@ -1,6 +1,5 @@
 /** The text of a value of MySQL or MariaDB. It loses nothing, and depends on no setting of the server. */
-import { usage } from "../../settings.ts";
-import { textOfBytes } from "../source.ts";
+import { tableFault, textOfBytes } from "../source.ts";
 
 export interface MysqlColumn {
   readonly name: string;
@@ -17,7 +16,7 @@ export function backtick(name: string): string {
 }
 
 /** A text in SQL. It is hexadecimal, so no mode of the server changes how it is read. */
-export function literal(text: string): string {
+function literal(text: string): string {
   return `_utf8mb4 x'${Buffer.from(text).toString("hex")}'`;
 }
 
@@ -58,5 +57,5 @@ export function equals({ name, dataType }: MysqlColumn, value: string): string {
   if (!/^(\w*int|decimal|float|double|bit|year)$/.test(dataType) || dataType.endsWith("point"))
     return `${backtick(name)} = ${literal(value)}`;
   if (/^(true|false|-?\d+(\.\d+)?(e[+-]?\d+)?)$/i.test(value)) return `${backtick(name)} = ${value}`;
-  throw usage(`"${value}" is no value of the column ${name}, which has numbers.`);
+  throw tableFault(`"${value}" is no value of the column ${name}, which has numbers.`);
 }
