@@ -105,7 +105,7 @@ export function Header(): VNode {
         </nav>
         {session?.signedIn === true && <Person session={session} />}
         {session?.signedIn === false && (
-          <div class="site-header__person">
+          <div class="site-header__staff">
             <a href="/staff">{words.forStaff}</a>
           </div>
         )}
