@@ -5,16 +5,16 @@ import { test } from "node:test";
 import { run, runEach, temporaryHome } from "../test-kit/program.ts";
 import { commands } from "./program.ts";
 
-/** Whether a command's help, or that of one below it, shows how it is used. */
+/** Whether a command's help, or that of each command below it, shows how it is used. */
 async function hasExamples(command: string[], help: string, home: string): Promise<boolean> {
-  if (new RegExp(`\\nExamples:\\n  .*attestry ${command.join(" ")}\\b`).test(help)) return true;
-  const below = [...(/\nCommands:\n((?: .*\n)+)/.exec(help)?.[1] ?? "").matchAll(/^ {2}(\w+)/gm)].map(
+  const below = [...(/\nCommands:\n((?: .*\n)+)/.exec(help)?.[1] ?? "").matchAll(/^ {2}(\w[\w-]*)/gm)].map(
     ([, name]) => name ?? "",
   );
-  for (const name of below) {
-    if ((await run([...command, name, "--help"], { home })).stdout.includes("\nExamples:\n")) return true;
+  for (const name of below.filter((one) => one !== "help")) {
+    const words = [...command, name];
+    assert.ok(await hasExamples(words, (await run([...words, "--help"], { home })).stdout, home), words.join(" "));
   }
-  return false;
+  return below.length > 0 || new RegExp(`\\nExamples:\\n  .*attestry ${command.join(" ")}\\b`).test(help);
 }
 
 test("the overview names every command, and every command's help has examples", async (t) => {

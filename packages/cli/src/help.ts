@@ -1,7 +1,27 @@
 /** The help of `attestry` and `attestry --help`: first steps, then every command. */
 
+/** The commands by task. One that is not named here is listed under the last. */
+const tasks: Readonly<Record<string, string>> = {
+  "Set up": "demo init up service install",
+  "Notarize and check files": "notarize seal container watch verify inspect find revoke proof renew",
+  "Keep records": "register vault custody guard",
+  "Sign recordings": "record devices clip",
+  "Give access": "staff token issuer key",
+  "Let others vouch for the log": "trust witness monitor mirror anchors ledger network",
+  "Look after a notary": "",
+};
+
 export function tour(commands: readonly { name: string; summary: string }[]): string {
-  const list = commands.map(({ name, summary }) => `  ${name.padEnd(10)} ${summary}`);
+  const titles = Object.keys(tasks);
+  const byTask = Map.groupBy(
+    commands,
+    ({ name }) => titles.find((one) => tasks[one]?.split(" ").includes(name)) ?? titles.at(-1),
+  );
+  const list = titles.map((title) =>
+    [`${title}:`, ...(byTask.get(title) ?? []).map(({ name, summary }) => `  ${name.padEnd(10)} ${summary}`)].join(
+      "\n",
+    ),
+  );
   return `Attestry proves who made a file, that it has not changed, and when it existed.
 
 Start here:
@@ -16,8 +36,7 @@ Start here:
 Without --store the file itself never leaves this machine: only its hash, signed with your key, is registered.
 Whoever has the file and its proof can verify it, without an account and, if need be, without the notary.
 
-Commands:
-${list.join("\n")}
+${list.join("\n\n")}
 
 Each has examples: attestry COMMAND --help. Most take --json, for scripts.
 Exit codes: 0 done or verified · 1 a negative verdict · 2 wrong usage · 3 unknown: try again later

@@ -8,6 +8,7 @@ import { Command, CommanderError, Help } from "commander";
 import packageJson from "../package.json" with { type: "json" };
 import type { CommandModule } from "./command.ts";
 import { asAttestryError } from "./errors.ts";
+import { addExamples } from "./examples.ts";
 import { tour } from "./help.ts";
 import { interrupt } from "./interrupt.ts";
 import { useProxyFromEnvironment } from "./settings/proxy.ts";
@@ -194,6 +195,7 @@ async function addCommand(program: Command, entry: Entry): Promise<void> {
   if (entry.alias !== undefined) command.alias(entry.alias);
   command.showHelpAfterError(`(attestry ${entry.name} --help shows how it is used)`);
   (await entry.load()).configure(command);
+  addExamples(command, entry.name);
   for (const one of command.commands)
     one.showHelpAfterError(`(attestry ${entry.name} ${one.name()} --help shows how it is used)`);
 }

@@ -87,5 +87,7 @@ test("a changed document appears in the manual and its search; markup and script
   assert.deepEqual(searchManual(pages, "mortg fee"), [
     { href: "/manual/fees#deeds--liens", title: "Fees › Deeds & liens", excerpt: "what fee a mortgage 30" },
   ]);
-  assert.deepEqual(searchManual(pages, "mortgage pay"), []);
+  for (const query of ["What do I pay for mortgages?", "morgage"])
+    assert.equal(searchManual(pages, query).length, 1, query);
+  assert.deepEqual(searchManual(pages, "what is a parcel"), []);
 });

@@ -1,6 +1,7 @@
 /** Searches the manual's sections, in the browser. */
 import MiniSearch from "minisearch";
 import { type ManualPage, pageHref, sectionsOf } from "./content.ts";
+import { termOf, termsOfQuery } from "./terms.ts";
 
 export interface Found {
   readonly href: string;
@@ -9,17 +10,27 @@ export interface Found {
   readonly excerpt: string;
 }
 
+/** Pages that few questions are about, and that have nearly every word. */
+const forExperts =
+  /^\/manual\/(commands|errors|format|decisions|project|library-reference|corda|fabric|network|evidence|interop)/;
+
 const mostResults = 30;
 /** Characters of an excerpt before and after the start of the first word found. */
 const [before, after] = [60, 180];
 
 const indexes = new WeakMap<readonly ManualPage[], MiniSearch>();
 
-/** The sections that have every word of the query, or a word that begins with it; the best first. */
+/** The sections that have words of the query, also misspelled or begun; the best first. */
 export function searchManual(pages: readonly ManualPage[], query: string): Found[] {
   const index = indexes.get(pages) ?? indexOf(pages);
   indexes.set(pages, index);
-  const results = index.search(query, { combineWith: "AND", prefix: true, boost: { heading: 3, page: 2 } });
+  const results = index.search(query, {
+    processTerm: termsOfQuery,
+    prefix: (term, at, all) => term.length > 2 && at === all.length - 1,
+    fuzzy: (term) => term.length > 4 && 0.2,
+    boost: { heading: 3, page: 2 },
+    boostDocument: (href) => (forExperts.test(href) ? 0.3 : 1),
+  });
   return results.slice(0, mostResults).map(({ id, page, heading, text, terms }) => ({
     href: id,
     title: page === heading ? page : `${page} › ${heading}`,
@@ -32,6 +43,7 @@ function indexOf(pages: readonly ManualPage[]): MiniSearch {
   const index = new MiniSearch({
     fields,
     storeFields: fields,
+    processTerm: termOf,
     tokenize: (text) => text.match(/[\p{L}\p{N}]+/gu) ?? [],
   });
   for (const page of pages)
