@@ -7,7 +7,8 @@ import { hash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
-import { AttestryError } from "@attestry/core";
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { fallbackIf } from "@attestry/core/internal/fallback";
 import { makeFolder, syncFolder } from "@attestry/files";
 import { take } from "../db/sql/dialect.ts";
 import type { DataFolder } from "../folder/data-folder.ts";
@@ -80,7 +81,7 @@ export async function openOtherStore(
     else if (notedMarker(folder) !== name) await replacePrivateFile(folder.volumeNote, `${name}\n`);
     return isConfirmed;
   }
-  await confirm();
+  await confirm().catch(fallbackIf(isAttestryError, false)); // damage must not keep the notary from starting
   return refusingUnless(confirm, name);
 }
 

@@ -3,7 +3,8 @@
  * the events, which are checked against the statements' hashes. Each event is read once.
  */
 
-import { encodeHex, isAttestryError, sha256 } from "@attestry/core";
+import { encodeHex, sha256 } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { HeadRun } from "../../log/head-run.ts";
 import type { OwnState, Proved } from "../../log/map/own-state.ts";
 import { addWrites, type Written } from "../../log/state/derived.ts";
@@ -88,7 +89,7 @@ export async function readHistory(
   }
 
   for (const entryIndex of indexes) {
-    const { digest, facts } = (await own.log.entry(entryIndex).catch(unlessDamaged))?.statement ?? {};
+    const { digest, facts } = (await own.log.entry(entryIndex).catch(fallbackIf(hasCode("FATAL_CORRUPT"), undefined)))?.statement ?? {};
     const row = digest && rows.get(encodeHex(digest));
     if (row !== undefined) add({ ...row, entryIndex });
     if (row !== undefined) continue;
@@ -109,11 +110,6 @@ export async function readHistory(
 export function wasStoredWith(actions: readonly RecordedAction[], marked: HeadRun | undefined, entry: number): boolean {
   const covers = (run: HeadRun | undefined): boolean => run !== undefined && run.from <= entry && entry < run.size;
   return covers(marked) || actions.some(({ kept }) => covers(kept?.heads));
-}
-
-function unlessDamaged(error: unknown): undefined {
-  if (isAttestryError(error) && error.code === "FATAL_CORRUPT") return undefined;
-  throw error;
 }
 
 /** The rows, by the SHA-256 of their events in hexadecimal. */
