@@ -179,10 +179,15 @@ test("a notary stores objects in Blob Storage and Cosmos DB, with each way to na
   const accountKey = /AccountKey=([^;]+)/.exec(connectionString)?.[1] ?? "";
   const { endpoint, key, database } = cosmosFixture(cosmos.port);
   const blobEndpoint = `http://127.0.0.1:${blobs.port}/devstoreaccount1`;
-  const openBlobs = () => openBlobStore({ connectionString, container });
+  const openBlobs = (name: string) => () => openBlobStore({ connectionString, container: name });
+  const second = `${container}-2`; // a notary refuses a container with another's records
   for (const [objects, secret, openDirectly] of [
-    [{ kind: "azure-blob", connectionStringFile: "secret", container }, connectionString, openBlobs],
-    [{ kind: "azure-blob", endpoint: blobEndpoint, keyFile: "secret", container }, accountKey, openBlobs],
+    [{ kind: "azure-blob", connectionStringFile: "secret", container }, connectionString, openBlobs(container)],
+    [
+      { kind: "azure-blob", endpoint: blobEndpoint, keyFile: "secret", container: second },
+      accountKey,
+      openBlobs(second),
+    ],
     [
       { kind: "cosmos", endpoint, database, container, keyFile: "secret" },
       key,

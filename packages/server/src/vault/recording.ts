@@ -111,10 +111,12 @@ export function createRecorder({ catalogue, reader, objects, issuer, now, logger
     await catalogue.settleEvent(objectId, sequence, index, facts);
   }
 
-  /** Completes the object's pending event, if that is among its first `count`. */
+  /** Completes the object's pending event, if that is among its first `count`. One that was put back is left to the audit. */
   async function resume(objectId: string, count: number): Promise<void> {
     const [row] = await catalogue.listPending(1, objectId);
-    if (row !== undefined && row.sequence < count) await journal.resume(toPending(row));
+    if (row === undefined || row.sequence >= count) return;
+    const event = parseIfEvent(row.event);
+    if (event === undefined || (await reader.isUnderWay(event))) await journal.resume(toPending(row));
   }
 
   /** Records the event. If another event already has its place, completes that one instead and returns undefined. */

@@ -13,6 +13,7 @@ import {
   encodeBase64Url,
   encodeCoseKey,
   encodeHex,
+  parseCustodyEvent,
   parseVerifierKey,
   sha256,
   signStatement,
@@ -117,6 +118,9 @@ export async function makeScene(t: TestContext, database: Place["database"]): Pr
   await stopWithAnchors(server, anchors, time);
   rmSync(join(data, "reserve"), { force: true }); // not worth copying
   const earlier = new Map([...versions].map(([name, rows]) => [name, [...rows.values()]]));
+  // A pending erasure is what a crash leaves until the content is gone, and the notary completes it.
+  const isErasure = ({ event }: Row): boolean => parseCustodyEvent(event as Uint8Array).action === "erased";
+  earlier.set("vault_custody", earlier.get("vault_custody")?.filter((row) => !isErasure(row)) ?? []);
   const trust = { ...trustIn(notary), issuerRoots: [root] };
   return { data, database, options, witnessKeys, trust, earlier, registers, vault, access, files };
 }

@@ -89,7 +89,8 @@ export async function readHistory(
   }
 
   for (const entryIndex of indexes) {
-    const { digest, facts } = (await own.log.entry(entryIndex).catch(fallbackIf(hasCode("FATAL_CORRUPT"), undefined)))?.statement ?? {};
+    const { digest, facts } =
+      (await own.log.entry(entryIndex).catch(fallbackIf(hasCode("FATAL_CORRUPT"), undefined)))?.statement ?? {};
     const row = digest && rows.get(encodeHex(digest));
     if (row !== undefined) add({ ...row, entryIndex });
     if (row !== undefined) continue;

@@ -47,10 +47,7 @@ export const events: Collection<CustodyTable, VaultSources> = {
     const row = { object_id: objectId, sequence, event, statement: fromBytes(new Uint8Array()), entry_index: entry };
     const at = { subject: (await own.log.entry(entry)).statement.subject, entry };
     const finding = stored === undefined ? undefined : replacement(stored);
-    // The object's row changes in the same transaction that settles the event, but before it for an erasure.
-    const object = derived.catalogue.tables.db.selectFrom("vault_object").select("events").where("id", "=", objectId);
-    const isTolerated =
-      isPending && (pending.action === "erased" || ((await object.executeTakeFirst())?.events ?? 0) <= sequence);
+    const isTolerated = isPending && (await derived.isUnderWay(pending));
     return { is: "present", row, at, isTolerated, finding };
   },
 };

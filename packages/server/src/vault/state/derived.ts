@@ -42,6 +42,11 @@ export interface Derived {
   factsAt(history: ObjectHistory, count: number): Promise<ObjectFacts | undefined>;
   /** Whether the object's newest event is in the log, but has not reached its row yet. */
   isPending(history: ObjectHistory): Promise<boolean>;
+  /**
+   * Whether a crash can have left this event pending. The object's row changes in the transaction that settles the event;
+   * only an erasure stays pending for longer.
+   */
+  isUnderWay(event: CustodyEvent): Promise<boolean>;
   /** The ids that have a row or an event. */
   ids(): AsyncIterable<string>;
 }
@@ -129,6 +134,10 @@ export const derive: (sources: VaultSources) => Promise<Derived> = once(async (s
     async isPending({ facts: { id, events } }) {
       const newest = rowsOf(id).where("sequence", "=", events - 1);
       return (await newest.select("entry_index").executeTakeFirst())?.entry_index === null;
+    },
+    async isUnderWay({ objectId, sequence, action }) {
+      const row = catalogue.tables.db.selectFrom("vault_object").select("events").where("id", "=", objectId);
+      return action === "erased" || ((await row.executeTakeFirst())?.events ?? 0) <= sequence;
     },
     async *ids() {
       for (let ids = await catalogue.listIds(undefined, 500); ids.length > 0; ) {

@@ -134,6 +134,17 @@ test("an event that reached the log before a crash counts at once, and is not a 
   assert.deepEqual([await vault.catalogue.listPending(9), vault.notary.state.mismatches.list()], [[], []]);
 });
 
+test("a settled event that is put back as pending is left for the audit to name", async (t) => {
+  const { vault, other, db } = await setScene(t);
+  db.exec(`CREATE TABLE kept AS SELECT * FROM vault_custody WHERE 0;
+    CREATE TRIGGER keep AFTER INSERT ON vault_custody BEGIN INSERT INTO kept SELECT * FROM vault_custody WHERE entry_index IS NULL; END`);
+  await vault.hold(other.id, "case 9", access);
+  db.exec("DROP TRIGGER keep; INSERT OR REPLACE INTO vault_custody SELECT * FROM kept");
+  await vault.finishLogged();
+  assert.deepEqual((await vault.hold(other.id, "case 10", access)).holds, ["case 10", "case 9"]);
+  assert.equal((await vault.catalogue.listPending(9)).length, 1);
+});
+
 test("an upload is stored exactly as it was sent, or not at all", async (t) => {
   const { vault, db } = await setScene(t);
   const [content, claimed] = [sampleContent(100, 3), sampleContent(100, 4)];

@@ -114,10 +114,12 @@ async function fill(history: ObjectHistory, holders: readonly Holder[], sources:
 async function findKey(
   id: string,
   holders: readonly Holder[],
-  { keys }: VaultSources,
+  { keys, running }: VaultSources,
 ): Promise<Pick<Holder, "wrapped_key" | "wrapper_id"> | "wrong" | "out of reach"> {
   let failure: "wrong" | "out of reach" = "wrong";
-  for (const { wrapped_key } of holders) {
+  for (const { wrapped_key, wrapper_id: named } of holders) {
+    // A running notary finds out when it unwraps the key. An object without its key can still be held and erased.
+    if (running) return { wrapped_key, wrapper_id: named };
     try {
       const wrapper_id = wrapperIdOf(wrapped_key);
       (await keys?.unwrap(wrapped_key, id))?.fill(0);

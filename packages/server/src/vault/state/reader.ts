@@ -10,7 +10,7 @@ import { openStore } from "../../log/state/store.ts";
 import type { Catalogue, ObjectQuery, StoredObject } from "../catalogue/catalogue.ts";
 import { fromObject, toObject } from "../catalogue/rows.ts";
 import type { CustodyRecord } from "../custody-record.ts";
-import type { VaultSources } from "./derived.ts";
+import { type Derived, derive, type VaultSources } from "./derived.ts";
 import { createHistories, findEventIn, type Histories } from "./history.ts";
 import { objects as objectRows } from "./object-rows.ts";
 import { findStated } from "./stated.ts";
@@ -32,7 +32,7 @@ export interface FoundPage {
   readonly next: number | undefined;
 }
 
-export interface Reader {
+export interface Reader extends Pick<Derived, "isUnderWay"> {
   readonly histories: Histories;
   /** Undefined when there is none. An event counts once it is in the log, also if it is not in the row yet. */
   object(id: string): Promise<ProvedObject | undefined>;
@@ -75,6 +75,7 @@ export function createReader({ catalogue, issuer }: ReaderParts): Reader {
     histories,
     object,
     mismatch,
+    isUnderWay: async (event) => (await derive(sources)).isUnderWay(event),
 
     async find(query) {
       const rows = await catalogue.findObjects(query);
