@@ -9,7 +9,10 @@ import { suite, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { build } from "rolldown";
 import { followPages, tutorialData } from "../../packages/cli/test-kit/follow-page.ts";
+import { openBrowser } from "../../packages/portal/test-kit/launch.ts";
+import { goLive } from "./go-live.ts";
 import { emptyProject, npm, outsideNpm, pack, root, whyOffline } from "./installing.ts";
+import { thisMachine } from "./machine.ts";
 
 const offline = whyOffline();
 
@@ -30,6 +33,12 @@ suite("attestry, installed in an empty folder", { skip: offline ?? false }, () =
     asksForAddOns(folder);
     await t.test("the examples run after the tutorial, and obey the proxy variables", () => runExamples(folder));
     await t.test("a bundle for browsers has none of the commands' code", () => checkBrowserBundle(folder));
+    const hasCaddy = spawnSync("caddy", ["version"]).status === 0;
+    await t.test("an office goes live, through Caddy", { skip: !hasCaddy && "needs caddy: .ci/tools" }, async (t) => {
+      const [browser, home] = [await openBrowser(t), emptyProject(t)];
+      if (browser)
+        await goLive(browser, thisMachine(join(folder, "node_modules/.bin/attestry"), home, environment(home)));
+    });
     const node24 = join(root, ".nodes/older/node_modules/node-24.15/bin");
     const skip = !existsSync(node24) && "Node 24 is not here: .ci/tools gets it";
     await t.test("on Node 24, without the pinned runtime", { skip }, async (t) => {

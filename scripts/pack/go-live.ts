@@ -1,0 +1,105 @@
+/**
+ * The story of docs/go-live.md, with an installed command and a real browser. No file is edited, and three commands come
+ * before the browser: `init`, the notary's start, and Caddy. It needs no test runner.
+ */
+import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Browser, Page } from "playwright-core";
+import { findPort } from "../../packages/network/src/ports.ts";
+import { deedPdf } from "../../packages/portal/test-kit/documents.ts";
+import {
+  createPasskey,
+  goTo,
+  invite,
+  markAsLeft,
+  signInWithPasskey,
+} from "../../packages/portal/test-kit/staff-pages.ts";
+import { startCaddy } from "./caddy.ts";
+
+/** The machine of the office. */
+export interface Machine {
+  /** An empty folder, as this process sees it. Commands run in it. */
+  readonly folder: string;
+  /** Runs the command, and returns what it printed. @throws unless it ends with exit code 0 */
+  attestry(...args: string[]): Promise<string>;
+  /** Starts the notary of a data folder in `folder`, with no other option. Resolves when it listens. */
+  start(data: string): Promise<AsyncDisposable>;
+  /** Further options of `init`. */
+  readonly options?: readonly string[];
+}
+
+export async function goLive(browser: Browser, { folder, attestry, start, options = [] }: Machine): Promise<void> {
+  await using held = new AsyncDisposableStack();
+  const address = `https://localhost:${await findPort()}`;
+  const sheet = await attestry(
+    ...["init", "--data", "data", "--name", "Kent County", "--public-url", address, "--port", String(await findPort())],
+    ...["--time-zone", "America/Los_Angeles", "--registers", "land", "--backup-to", "backups", "--yes", ...options],
+  );
+  const printed = (pattern: RegExp): string => pattern.exec(sheet)?.[1] ?? assert.fail(sheet);
+  await using first = new AsyncDisposableStack();
+  first.use(await start("data"));
+  held.use(await startCaddy(join(folder, "data", "Caddyfile"), address));
+
+  async function onNewDevice(url: string): Promise<Page> {
+    // The browser does not know Caddy's authority; `startCaddy` has checked the certificate.
+    const device = await browser.newContext({
+      ignoreHTTPSErrors: true,
+      serviceWorkers: "block",
+      reducedMotion: "reduce",
+    });
+    held.defer(() => device.close());
+    device.setDefaultTimeout(120_000);
+    const page = await device.newPage();
+    await page.goto(url);
+    return page;
+  }
+  const administrator = await onNewDevice(printed(/^ +(https:\S+#\S+)/m));
+  await createPasskey(administrator, "Ana Ito");
+  const olga = await onNewDevice(await invite(administrator, "Olga Reyes", ["Registrar"]));
+  await createPasskey(olga);
+  const ben = await onNewDevice(await invite(administrator, "Ben Okafor", ["Creator", "Administrator"]));
+  await createPasskey(ben);
+
+  const sealed = await sealDeed(ben);
+  await verify(await onNewDevice(address), sealed);
+  await markAsLeft(administrator, "Ben Okafor");
+  await checkHasLeft(ben);
+  await attestry("backup", "--data", "data");
+  await attestry("restore", "--trial", "--data", "data");
+
+  // The machine is lost. What is left are the backup and the sheet.
+  await first.disposeAsync();
+  writeFileSync(join(folder, "typed"), printed(/^ +passphrase +(\S+)/m));
+  await attestry("restore", "--from", "backups", "--data", "restored", "--passphrase-file", "typed");
+  held.use(await start("restored"));
+  await verify(await onNewDevice(address), sealed);
+  await checkHasLeft(ben);
+  await olga.context().clearCookies();
+  await signInWithPasskey(olga);
+  await olga.getByRole("heading", { name: "Welcome, Olga Reyes" }).waitFor();
+}
+
+async function sealDeed(clerk: Page): Promise<Buffer> {
+  await goTo(clerk, "/notarize");
+  await clerk.getByRole("button", { name: "Enroll this key" }).click();
+  const input = clerk.locator(".file-drop input");
+  await input.setInputFiles({ name: "deed.pdf", mimeType: "application/pdf", buffer: await deedPdf("2026-4711") });
+  const saving = clerk.waitForEvent("download");
+  await clerk.getByRole("button", { name: "Sealed PDF" }).click();
+  return readFileSync(await (await saving).path());
+}
+
+async function verify(citizen: Page, buffer: Buffer): Promise<void> {
+  await citizen
+    .locator(".file-drop input")
+    .first()
+    .setInputFiles({ name: "deed.pdf", mimeType: "application/pdf", buffer });
+  assert.equal(await citizen.locator(".verdict[data-outcome]").getAttribute("data-outcome"), "verified");
+}
+
+/** Neither their session nor their passkey lets them in. */
+async function checkHasLeft(person: Page): Promise<void> {
+  await signInWithPasskey(person);
+  await person.getByText("not of anybody on the staff").waitFor();
+}

@@ -1,0 +1,20 @@
+/** This machine as that of an office, with the installed command. */
+import { execFile, spawn } from "node:child_process";
+import { once } from "node:events";
+import { promisify } from "node:util";
+import type { Machine } from "./go-live.ts";
+
+/** @param folder an empty one */
+export function thisMachine(binary: string, folder: string, env: NodeJS.ProcessEnv): Machine {
+  return {
+    folder,
+    attestry: async (...args) => (await promisify(execFile)(binary, args, { cwd: folder, env })).stdout,
+    async start(data) {
+      const notary = spawn(binary, ["up", "--data", data], { cwd: folder, env, stdio: ["ignore", "pipe", "inherit"] });
+      const ended = once(notary, "exit");
+      await Promise.race([once(notary.stdout, "data"), ended]);
+      if (notary.exitCode !== null) throw new Error(`The notary of ${data} does not start.`);
+      return { [Symbol.asyncDispose]: async () => void (notary.kill("SIGINT") && (await ended)) };
+    },
+  };
+}
