@@ -14,6 +14,7 @@ test("a join file copies a notary's keys and settings to a new folder", async (t
   assert.equal((await run(added, { home })).code, 0);
   await first.stop();
   writeFileSync(join(first.data, "agency.json"), JSON.stringify({ name: "Lake County" }));
+  writeFileSync(join(first.data, "settings.yaml"), "endPendingApplications: true\n");
   const write = () => run(["join", "--export", file, "--data", first.data], options);
 
   await t.test("a notary without a shared database writes no join file", async () => {
@@ -34,6 +35,14 @@ test("a join file copies a notary's keys and settings to a new folder", async (t
     assert.match(other.stderr, /is not a join file/);
     assert.match((await run(["join", "mistyped.join", "--data", data], options)).stderr, /no such file/);
     assert.ok(!existsSync(data));
+  });
+
+  await t.test("a notary that joins as it starts has the settings at that start", async () => {
+    const { stderr } = await run(
+      ["up", "--join", file, "--data", join(newHome, "third"), "--database", "none"],
+      options,
+    );
+    assert.match(stderr, /third.settings\.yaml, line 1: "endPendingApplications" confirms every start/);
   });
 
   await t.test("the new folder runs the same log, and cannot join twice", async (t) => {

@@ -17,11 +17,11 @@ export function configure(command: Command): void {
   command
     .description(
       "The notary tells the people on duty when stored data differs from its log, or an audit fails. " +
-        "notices.json in its data folder says how (docs/notices.md).",
+        "The section notices in its settings says how (docs/notices.md).",
     )
     .addHelpText("after", example);
   const test = addAdministratorOptions(command.command("test"))
-    .description("Makes the notary read notices.json again, and send a test notice.")
+    .description("Makes the notary read those settings again, and send a test notice.")
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--json", "print one JSON object with ok and results")
     .addHelpText("after", `${example}\nExit codes: 0 every receiver accepted it · 1 one did not\n`);
@@ -32,7 +32,10 @@ async function sendTest({ output }: Context, options: Options): Promise<ExitCode
   const access = createAccessClient({ url: serverUrl(options.server), token: administratorToken(options) });
   const results = await access.sendTestNotice();
   if (results.length === 0)
-    throw new AttestryError("USAGE", "Nobody is told: write notices.json in the notary's folder (docs/notices.md).");
+    throw new AttestryError(
+      "USAGE",
+      "Nobody is told: fill in notices in the notary's settings.yaml (docs/notices.md).",
+    );
   const ok = results.every(({ problem }) => problem === undefined);
   output.value({ ok, results });
   for (const { channel, problem } of results)

@@ -7,6 +7,7 @@ import { fileURLToPath } from "node:url";
 import { AttestryError } from "@attestry/core";
 import type { LedgerConfig, RunningServer, ServerOptions } from "@attestry/server";
 import { ipRange, settingGroups } from "@attestry/server/internal/settings";
+import type { SettingsFile } from "@attestry/server/internal/settings-file";
 import type { Command } from "commander";
 import { type BackupSettings, backupPlan } from "../backup/location.ts";
 import { action, type Context, type ExitCode } from "../command.ts";
@@ -88,13 +89,24 @@ export function configure(command: Command): void {
   );
   action<Options>(
     command,
-    async (context, { data }) => {
-      const { warnings, locate } = applySettings(command, await openFolderSettings(dataFolder(data)));
+    async (context, given) => {
+      const { warnings, locate } = applySettings(command, await settingsOf(given));
       for (const warning of warnings) context.output.note(plain(warning));
       return up(context, command.opts<Options>()).catch(locate);
     },
     false,
   );
+}
+
+/** The folder's settings file. A folder without one may get it from the join file. */
+async function settingsOf(options: Options): Promise<SettingsFile | undefined> {
+  const data = dataFolder(options.data);
+  const file = await openFolderSettings(data);
+  const isEmpty = file === undefined && !existsSync(join(data, "keys", "log-es256.pem"));
+  if (!isEmpty || !(options.join ?? process.env["ATTESTRY_JOIN"])) return file;
+  process.umask(ownFilesOnly);
+  await joined(await servingSettings(options), { data, database: databaseUrl(options.database), file: options.join });
+  return openFolderSettings(data);
 }
 
 async function up(context: Context, options: Options): Promise<ExitCode> {

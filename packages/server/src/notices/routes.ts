@@ -22,7 +22,8 @@ export async function noticeRoutes(app: FastifyInstance, { notices }: NoticeRout
     schema: {
       tags: ["status"],
       summary: "Send a test notice to the people on duty",
-      description: "Reads `notices.json` again, and uses it from then on. Without a channel the list is empty.",
+      description:
+        "Reads the settings for notices again, and uses them from then on. Without a channel the list is empty.",
       security: [{ administrator: [] }],
       response: { 200: Type.Object({ results: Type.Array(result) }), ...failures },
     },
