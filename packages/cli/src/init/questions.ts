@@ -64,8 +64,9 @@ export function parseAnswer(name: string, value: Value, data: string): Value {
 }
 
 /** Checks a folder, or the one in which it would be created. */
-function checkWritable(path: string): void {
-  if (!existsSync(path) && dirname(path) !== path) return checkWritable(dirname(path));
+function checkWritable(folder: string): void {
+  let path = folder;
+  while (!existsSync(path) && dirname(path) !== path) path = dirname(path);
   try {
     accessSync(`${path}${sep}`, constants.W_OK);
   } catch (error) {
