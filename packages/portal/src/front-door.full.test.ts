@@ -49,6 +49,16 @@ test("the start page leads to each task, help is on every page, and empty pages 
   await page.getByRole("button", { name: "Copy for the administrator" }).waitFor();
   assert.doesNotMatch(await page.locator("main").innerText(), /[\w-]{40}/, "no key is in view");
   await look(page, "notarize-waiting");
+  const [code] = /[0-9a-f]{4} [0-9a-f]{4}/.exec(await page.getByText("Their page must show").innerText()) ?? [];
+  const link = (await page.locator(".hand-over__link").textContent()) ?? "";
+  const administrator = await openPage(t, link, { signInLink: server.makePortalLink(), width: "phone" });
+  assert.ok(administrator);
+  await administrator.locator(".ask", { hasText: "R. Diaz" }).getByText(`shows ${code}.`).waitFor();
+  await look(administrator, "admin-enroll-by-link-phone");
+  await administrator.getByRole("button", { name: "Enroll", exact: true }).click();
+  await administrator.getByText("Done, and in the").waitFor();
+  await page.getByRole("button", { name: "Look again" }).click();
+  await page.getByRole("heading", { name: "Have your key enrolled" }).waitFor({ state: "detached" });
 
   await page.setViewportSize(widths.phone);
   assert.ok(((await page.locator("header").boundingBox())?.height ?? 999) <= 64, "the header is one row");

@@ -54,7 +54,9 @@ test("the search lists documents in words, by the agency's days, and its bookkee
   const county = countyAt(server);
   await populate(county, createPeople());
   await county.admin.extract("land", "1");
-  const page = await openPage(t, `${server.url}/search?from=2025-12-28&to=2025-12-28`, { timezoneId: "Asia/Tokyo" });
+  const page = await openPage(t, `${server.url}/search?issuer=kent&from=2025-12-28&to=2025-12-28`, {
+    timezoneId: "Asia/Tokyo",
+  });
   assert.ok(page);
   await page.getByText("2 registrations on this page").waitFor(); // the extract, without and with its proof
   assert.match(

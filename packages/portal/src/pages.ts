@@ -70,6 +70,13 @@ const pages: readonly PageEntry[] = [
   page("registers", /^\/registers$/, () => import("./pages/registers/index.tsx"), registerWords),
   page("registers", recordPath, () => import("./pages/registers/record/index.tsx"), registerWords),
   page("registers", /^\/registers\/passkey$/, () => import("./pages/registers/passkey/index.tsx"), applicationWords),
+  page("registers", /^\/registers\/card$/, () => import("./pages/registers/naming/card-page.tsx"), applicationWords),
+  page(
+    "registers",
+    /^\/registers\/invitation$/,
+    () => import("./pages/registers/naming/invitation-page.tsx"),
+    applicationWords,
+  ),
   page("registers", /^\/registers\/alerts$/, () => import("./pages/registers/alerts/index.tsx"), registerWords),
   page("registers", /^\/registers\/mine$/, () => import("./pages/registers/mine/index.tsx"), applicationWords),
   page("registers", /^\/registers\/(?<register>[^/]+)\/?$/, () => import("./pages/registers/index.tsx"), registerWords),

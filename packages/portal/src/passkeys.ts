@@ -15,7 +15,7 @@ import {
 
 export interface OwnPasskey {
   readonly party: Party;
-  /** The person's own name for the passkey; it never leaves the device. */
+  /** The person's own name for the passkey; it leaves the device only on their card. */
   readonly name: string;
 }
 

@@ -58,6 +58,6 @@ export function openOwnPhone(
 export async function makePasskey(page: Page, name: string): Promise<string> {
   await page.getByLabel("What should it be called?").fill(name);
   await page.getByRole("button", { name: "Create a passkey" }).click();
-  const code = await page.locator(".own-passkey__code").innerText();
-  return code.replaceAll(/\s/g, "");
+  const code = await page.locator(".own-passkey__code").textContent();
+  return code ?? "";
 }

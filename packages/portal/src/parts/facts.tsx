@@ -42,7 +42,7 @@ function Who({ words, report, record }: FactsProps): VNode | null {
   const { statement, checks } = report;
   if (statement === undefined) return null;
   const hardware = checks.find(({ name }) => name === "evidence")?.facts;
-  const isKey = isKeyName(statement.issuer);
+  const isKey = isKeyName(statement.issuer) && signerText(words, report) === words.namedByKey;
   return (
     <div class="facts__group">
       <dt>{words.who}</dt>

@@ -20,24 +20,34 @@ export interface ChoiceFieldProps {
   readonly id: string;
   readonly label: string;
   readonly options: readonly (readonly [value: string, label: string])[];
+  readonly hint?: string | undefined;
+  readonly error?: string | undefined;
   readonly value: string;
   onChange(value: string): void;
 }
 
 /** A choice from a few values. */
-export function ChoiceField({ id, label, options, value, onChange }: ChoiceFieldProps): VNode {
+export function ChoiceField({ id, label, options, hint, error, value, onChange }: ChoiceFieldProps): VNode {
   return (
     <div class="field">
       <label class="field__label" for={id}>
         {label}
       </label>
-      <select class="usa-select" id={id} value={value} onChange={(event) => onChange(event.currentTarget.value)}>
+      <select
+        class="usa-select"
+        id={id}
+        value={value}
+        aria-describedby={`${id}-hint ${id}-error`}
+        aria-invalid={error !== undefined ? "true" : undefined}
+        onChange={(event) => onChange(event.currentTarget.value)}
+      >
         {options.map(([option, text]) => (
           <option key={option} value={option}>
             {text}
           </option>
         ))}
       </select>
+      <Notes id={id} hint={hint} error={error} />
     </div>
   );
 }
@@ -63,12 +73,20 @@ export function TextField({ id, label, hint, error, value, isDay, isTime, onInpu
         aria-invalid={error !== undefined ? "true" : undefined}
         onInput={(event) => onInput(event.currentTarget.value)}
       />
+      <Notes id={id} hint={hint} error={error} />
+    </div>
+  );
+}
+
+function Notes({ id, hint, error }: Pick<ChoiceFieldProps, "id" | "hint" | "error">): VNode {
+  return (
+    <>
       <p class="field__hint" id={`${id}-hint`}>
         {hint}
       </p>
       <p class="field__error" id={`${id}-error`} role="alert">
         {error}
       </p>
-    </div>
+    </>
   );
 }

@@ -88,6 +88,7 @@ export async function verify({ phone, isThorough }: Day, files: readonly TestFil
 /** Types into a field, or selects an option in it. */
 export async function fill(page: Page, id: string, value: string): Promise<void> {
   const field = page.locator(`[id="${id}"]`);
+  await field.evaluate((input) => input.closest("details")?.setAttribute("open", ""));
   await ((await field.evaluate(({ tagName }) => tagName)) === "SELECT" ? field.selectOption(value) : field.fill(value));
 }
 

@@ -198,7 +198,7 @@ export async function inherit(day: Day): Promise<void> {
   const [first, second] = [people.heir, people.mother];
   async function apply({ page }: Day["phone"]): Promise<void> {
     await fill(page, "share-of", "1/3");
-    await (page === phone.page ? press(page, "Use my own code") : fill(page, "to-code", first.party));
+    await (page === phone.page ? fill(page, "to-person", first.party) : fill(page, "to-code", first.party));
     await press(page, "Another recipient");
     await fill(page, "also-0-code", second.party);
     await fill(page, "also-0-share", "2/3");

@@ -56,6 +56,7 @@ import { auditRoutes } from "./routes/audits.ts";
 import { backupRoutes } from "./routes/backups.ts";
 import type { RouteContext } from "./routes/context.ts";
 import { docsRoutes, homeRoutes } from "./routes/docs.ts";
+import { introductionRoutes } from "./routes/introductions.ts";
 import { addRouteLimits, routeLimits } from "./routes/limits.ts";
 import { networkRoutes } from "./routes/networks.ts";
 import { openApi } from "./routes/openapi.ts";
@@ -135,6 +136,7 @@ const groups = [
   vaultRoutes,
   registerRoutes,
   walletRoutes,
+  introductionRoutes,
   auditRoutes,
   backupRoutes,
   noticeRoutes,

@@ -11,6 +11,8 @@ export interface LooseQuery extends EntryQuery {
   readonly custody: boolean;
   /** Whether the other events that Attestry records for itself are listed too. Default: true. */
   readonly housekeeping?: boolean | undefined;
+  /** A second name under which `issuer` finds an issuer, by that issuer's own name. */
+  readonly aliases?: ReadonlyMap<string, string> | undefined;
 }
 
 export interface Searched {
@@ -61,24 +63,30 @@ export async function findLoosely(log: Searched, query: LooseQuery): Promise<Fou
  * Splits the query into branches. Each uses at most one index key. An empty branch (`{}`) narrows by neither subject
  * nor issuer, and relies on the filter.
  */
-async function branchesOf(log: Searched, { digest, subject, issuer }: LooseQuery): Promise<Branch[]> {
+async function branchesOf(log: Searched, { digest, subject, issuer, aliases }: LooseQuery): Promise<Branch[]> {
   if (digest !== undefined) return [{}];
   if (subject !== undefined) return likeNumbers(subject).map((number) => ({ subject: number }));
   if (issuer === undefined) return [{}];
   const enrolled = log.issuers.list().map((one) => one.issuer);
-  const names = new Set(enrolled.filter((name) => name !== undefined && hasPart(name, issuer)));
+  const names = new Set(enrolled.filter((name) => name !== undefined && hasPart(name, issuer, aliases)));
   const isWholeName = (await log.find({ issuer, limit: 1 })).entries.length > 0;
   if (isWholeName) names.add(issuer);
   if (names.size > maxIssuers || (enrolled.includes(undefined) && !isWholeName)) return [{}];
   return [...names].map((name) => ({ issuer: name }));
 }
 
-function filterOf({ subject, issuer, custody, housekeeping = true }: LooseQuery): (entry: FoundEntry) => boolean {
+function filterOf({
+  subject,
+  issuer,
+  custody,
+  housekeeping = true,
+  aliases,
+}: LooseQuery): (entry: FoundEntry) => boolean {
   const numbers = subject === undefined ? undefined : new Set(likeNumbers(subject));
   return ({ statement }) =>
     (statement.contentType === custodyContentType ? custody : housekeeping || !isEvent(statement)) &&
     (numbers === undefined || numbers.has(statement.subject)) &&
-    (issuer === undefined || hasPart(statement.issuer, issuer));
+    (issuer === undefined || hasPart(statement.issuer, issuer, aliases));
 }
 
 /** Whether the entry is one of Attestry's own events, such as an action or a register's step, and not a document. */
@@ -87,10 +95,10 @@ function isEvent({ contentType = "", subject }: Statement): boolean {
   return isHandOver || /^application\/vnd\.attestry[.-]/.test(contentType);
 }
 
-/** Whether the name has every typed word, whatever its case and accents. */
-function hasPart(name: string, typed: string): boolean {
+/** Whether the name, with its alias, has every typed word, whatever its case and accents. */
+function hasPart(name: string, typed: string, aliases: LooseQuery["aliases"]): boolean {
   const fold = (text: string): string => tidyText(text).normalize("NFD").replaceAll(/\p{M}/gu, "").toLowerCase();
-  const folded = fold(name);
+  const folded = fold(`${name} ${aliases?.get(name) ?? ""}`);
   return fold(typed)
     .split(" ")
     .every((word) => folded.includes(word));

@@ -1,10 +1,11 @@
 /** The issuers: enrolled keys and root certificates. */
 
-import { decodeBase64Url, encodePemCertificates, parseCertificateFile, parseCoseKey } from "@attestry/core";
+import { decodeBase64Url, encodePemCertificates, keyThumbprint, parseCertificateFile, parseCoseKey } from "@attestry/core";
 import type { EnrolledIssuer } from "@attestry/core/client";
 import { ifValid } from "@attestry/core/internal/fallback";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { comparedCode, type EnrollmentRequest, parseEnrollmentHref } from "../../enrollment-link.ts";
 import { Failure } from "../../parts/failure.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { FileDrop } from "../../parts/file-drop.tsx";
@@ -22,6 +23,7 @@ export function Issuers({ context }: { readonly context: AdminContext }): VNode 
     setReloads(reloads + 1);
     again();
   };
+  const request = context.may("issuer:manage") ? parseEnrollmentHref(location.hash) : undefined;
   const active = issuers?.filter(({ revokedAt }) => revokedAt === undefined) ?? [];
   const ended = issuers?.filter(({ revokedAt }) => revokedAt !== undefined) ?? [];
   return (
@@ -29,7 +31,8 @@ export function Issuers({ context }: { readonly context: AdminContext }): VNode 
       <p>{words.intro}</p>
       {problem && <Failure words={context.words} error={problem} />}
       <Done context={context} reloads={reloads} />
-      {context.may("issuer:manage") && (
+      {request && <Requested key={request.key} context={context} request={request} onDone={changed} />}
+      {context.may("issuer:manage") && !request && (
         <Maker key={reloads} title={words.add}>
           <Enrol context={context} onDone={changed} />
         </Maker>
@@ -100,6 +103,41 @@ function List({ context, issuers, onChange }: ListProps): VNode {
   );
 }
 
+interface RequestedProps {
+  readonly context: AdminContext;
+  readonly request: EnrollmentRequest;
+  onDone(): void;
+}
+
+/** What a clerk's link asks for. */
+function Requested({ context, request, onDone }: RequestedProps): VNode {
+  const words = context.words.issuers;
+  const [name, setName] = useState("");
+  const { busy, error, run } = useAction();
+  const enrolled = parseEnrolled(request.key);
+  if (enrolled === undefined || !("key" in enrolled)) return <p role="alert">{words.request.broken}</p>;
+  const submit = async (event: Event): Promise<void> => {
+    event.preventDefault();
+    const named = name.trim() === "" ? {} : { issuer: name.trim() };
+    if (!(await run(() => context.notary.addIssuer({ ...enrolled, ...named })))) return;
+    history.replaceState(null, "", location.pathname + location.search);
+    onDone();
+  };
+  return (
+    <form class="ask" onSubmit={submit}>
+      <p class="ask__title">
+        {words.request.heading} <Name text={request.from} />
+      </p>
+      <p>{words.request.compare(comparedCode(keyThumbprint(enrolled.key)))}</p>
+      <TextField id="issuer-name" label={words.name} hint={words.nameHint} value={name} onInput={setName} />
+      {error && <Failure words={context.words} error={error} />}
+      <button type="submit" class="usa-button" disabled={busy}>
+        {words.submit}
+      </button>
+    </form>
+  );
+}
+
 function Enrol({ context, onDone }: { readonly context: AdminContext; onDone(): void }): VNode {
   const words = context.words.issuers;
   const [what, setWhat] = useState("");
@@ -162,11 +200,11 @@ async function readRoot(file: File): Promise<string | undefined> {
   }
 }
 
-/** A COSE_Key as shown on the page `notarize`, or a certificate; undefined when it is neither. */
+/** A COSE_Key, the link of the page `notarize` with one, or a certificate; undefined when it is neither. */
 function parseEnrolled(
   text: string,
 ): { readonly key: ReturnType<typeof parseCoseKey> } | { readonly certificateRoot: string } | undefined {
-  const trimmed = text.trim();
+  const trimmed = (parseEnrollmentHref(text)?.key ?? text).trim();
   if (trimmed.startsWith("-----BEGIN CERTIFICATE-----")) return { certificateRoot: trimmed };
   return ifValid(() => ({ key: parseCoseKey(decodeBase64Url(trimmed.replaceAll(/\s/g, ""))) }));
 }

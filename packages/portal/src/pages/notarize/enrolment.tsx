@@ -1,9 +1,11 @@
-/** Enrollment of a new key: shows the public key to send to an administrator, or a form if the user is one. */
+/** Enrollment of a new key: shows a link for an administrator, or a form if the user is one. */
 import { encodeBase64Url, encodeCoseKey, thumbprintUri } from "@attestry/core";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { comparedCode, enrollmentHref } from "../../enrollment-link.ts";
 import { Panel } from "../../parts/panel.tsx";
 import { Key, Rows } from "../../parts/rows.tsx";
+import { ShareLink } from "../../parts/share-link.tsx";
 import { change, type Session } from "../../session.ts";
 import type { NotarizeWords } from "./context.ts";
 import type { OwnKey } from "./own-key.ts";
@@ -26,13 +28,12 @@ export function Enrolment({ words, session, ownKey, onChange }: EnrolmentProps):
       {mayEnrol ? (
         <EnrolForm words={words} session={session} text={text} onDone={onChange} />
       ) : (
-        <Request words={words} text={text} onChange={onChange} />
+        <Request words={words} session={session} ownKey={ownKey} text={text} onChange={onChange} />
       )}
       <Panel title={words.details} name="own-key">
         <Rows
           rows={[
             { label: words.key, value: <Key text={thumbprintUri(ownKey.thumbprint)} /> },
-            { label: words.request, value: <Key text={text} />, note: words.requestNote },
             { label: words.command, value: <Key text={`attestry issuer add --key ${text}`} /> },
           ]}
         />
@@ -41,36 +42,22 @@ export function Enrolment({ words, session, ownKey, onChange }: EnrolmentProps):
   );
 }
 
-interface RequestProps extends Pick<EnrolmentProps, "words" | "onChange"> {
-  /** COSE_Key, base64url. */
-  readonly text: string;
-}
-
 /** For clerks who cannot enroll the key themselves. */
-function Request({ words, text, onChange }: RequestProps): VNode {
-  const [copying, setCopying] = useState<"copied" | "notCopied">();
-  const copy = async (): Promise<void> => {
-    try {
-      await navigator.clipboard.writeText(text);
-      setCopying("copied");
-    } catch {
-      setCopying("notCopied"); // harmless: reported
-    }
-  };
+function Request({ words, session, ownKey, text, onChange }: EnrolmentProps & { readonly text: string }): VNode {
   return (
     <>
       <p>
-        {words.waiting} {words.send}
+        {words.waiting} {words.send(comparedCode(ownKey.thumbprint))}
       </p>
-      <div class="buttons">
-        <button type="button" class="usa-button" onClick={copy}>
-          {words.copy}
-        </button>
-        <button type="button" class="usa-button usa-button--outline" onClick={onChange}>
-          {words.again}
-        </button>
-      </div>
-      <p role="status">{copying && words[copying]}</p>
+      <ShareLink
+        words={words.share}
+        href={enrollmentHref({ key: text, from: session.name ?? "" })}
+        copy={words.copy}
+        isLong
+      />
+      <button type="button" class="usa-button" onClick={onChange}>
+        {words.again}
+      </button>
     </>
   );
 }

@@ -1,10 +1,12 @@
 // Casework in the browser: a bank is identified once, and a clerk sells for an owner who has no device.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRegisterClient, type OldRecord } from "@attestry/core/client";
 import type { Page } from "playwright-core";
 import { hashOf, tokenWith } from "../../../../server/test-kit/register.ts";
 import { look, openBrowser, startPortal } from "../../../test-kit/browser.ts";
+import { fill } from "../../../test-kit/office/day.ts";
 import { openOwnPhone, passkeyHolder } from "../../../test-kit/passkeys.ts";
 import { testFile } from "../../../test-kit/records.ts";
 import { sessionOf } from "../../../test-kit/staff.ts";
@@ -50,11 +52,11 @@ test("an office identifies a bank once, acts on a signed paper, reads the deed a
   await look(desk, "casework-search");
   await desk.getByRole("link", { name: "1", exact: true }).click();
   await desk.getByRole("link", { name: "Identify Old Bank once" }).click();
-  await desk.getByLabel("Their code").fill(bank.party);
+  await fill(desk, "their-code", bank.party);
   await desk.locator("input[type=file]").setInputFiles(file("charter.txt", "The bank's charter"));
   await look(desk, "casework-identify");
   await press(desk, "Apply and approve with your passkey");
-  await desk.getByText(`a code that begins with ${bank.party.slice(0, 4)}`).waitFor();
+  await desk.getByText(`must show ${bank.party.slice(0, 4)}`).waitFor();
   const pending = (await registrar.applications("land", { state: "waiting" })).applications;
   assert.deepEqual(
     pending.map(({ record }) => record),

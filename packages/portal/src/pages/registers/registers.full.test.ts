@@ -1,4 +1,5 @@
 // The pages of registers, for everybody and for registrars.
+
 import assert from "node:assert/strict";
 import { generateKeyPairSync } from "node:crypto";
 import { type TestContext, test } from "node:test";
@@ -17,6 +18,7 @@ import {
   startPortal,
   tabTo,
 } from "../../../test-kit/browser.ts";
+import { fill } from "../../../test-kit/office/day.ts";
 import { openPhone } from "../../../test-kit/passkeys.ts";
 import { testFile } from "../../../test-kit/records.ts";
 import { sessionOf } from "../../../test-kit/staff.ts";
@@ -111,7 +113,7 @@ test("an objection gives a reason and blocks the application, and a registrar en
   const site = server.url.replace("127.0.0.1", "localhost");
   const phone = await openPhone(t, `${site}/registers/passkey`, { passkey: privateKey });
   await phone.getByRole("button", { name: "Use an existing passkey" }).click();
-  assert.equal((await phone.locator(".own-passkey__code").innerText()).replaceAll(/\s/g, ""), owner.party);
+  assert.equal(await phone.locator(".own-passkey__code").textContent(), owner.party);
   await phone.goto(`${site}/registers/land/applications/${application}`);
   await phone.getByText("No holder or officer has signed this application").waitFor();
   await phone.getByText("I object").waitFor();
@@ -164,13 +166,13 @@ test("when the record changes under an open form, the form keeps what was typed 
   const site = server.url.replace("127.0.0.1", "localhost");
   const phone = await openPhone(t, `${site}/registers/passkey`, { passkey: privateKey });
   await phone.getByRole("button", { name: "Use an existing passkey" }).click();
-  await phone.locator(".own-passkey__code").waitFor();
+  await phone.locator(".own-passkey").waitFor();
   await phone.goto(`${site}/registers/land/apply?record=KT1&step=transfer`);
   await phone.locator("#share-of").fill("1/4");
-  await phone.locator("#to-code").fill(buyer.party);
+  await fill(phone, "to-code", buyer.party);
   await phone.locator("#to-name").fill("Cleo Okafor");
   await phone.locator("#kind").selectOption("mortgage");
-  await phone.locator("#whose-code").fill(other.party);
+  await fill(phone, "whose-code", other.party);
   await phone.locator("#whose-name").fill("Kent Bank");
   await phone.locator("#amount").fill("€250,000");
   await phone.locator("input[type=file]").setInputFiles(deed);

@@ -1,4 +1,5 @@
 // Land is split and merged on the owner's phone, and the page of an old record links to its successors.
+
 import assert from "node:assert/strict";
 import { generateKeyPairSync } from "node:crypto";
 import { test } from "node:test";
@@ -15,6 +16,7 @@ import {
   openPage,
   screenshot,
 } from "../../../test-kit/browser.ts";
+import { fill } from "../../../test-kit/office/day.ts";
 import { openOwnPhone, openPhone, passkeyHolder } from "../../../test-kit/passkeys.ts";
 import { testFile } from "../../../test-kit/records.ts";
 import { sessionOf } from "../../../test-kit/staff.ts";
@@ -64,7 +66,7 @@ test("an owner splits a title and merges it with another, and each record links 
   const site = server.url.replace("127.0.0.1", "localhost");
   const phone = await openPhone(t, `${site}/registers/passkey`, { passkey: privateKey });
   await phone.getByRole("button", { name: "Use an existing passkey" }).click();
-  await phone.locator(".own-passkey__code").waitFor();
+  await phone.locator(".own-passkey").waitFor();
 
   /** The owner approves the application whose page is open, and then each of `others` approves it. */
   const sign = async (...others: Person[]): Promise<void> => {
@@ -87,7 +89,7 @@ test("an owner splits a title and merges it with another, and each record links 
   await phone.locator("#part-1-area-0").fill("260 m²");
   await phone.getByText("660 of 660 m² are in the new records").waitFor();
   await phone.locator("#part-1-held").selectOption("others");
-  await phone.locator("#part-1-holder-0-code").fill(buyer.party);
+  await fill(phone, "part-1-holder-0-code", buyer.party);
   await phone.locator("#part-1-holder-0-name").fill("Ben Diaz");
   await phone.locator("input[type=file]").first().setInputFiles(survey);
   await phone.getByText("The file has the outlines of 2 of 2 parcels.").waitFor();
@@ -162,7 +164,7 @@ test("an owner splits a title and merges it with another, and each record links 
   // The first application is pending at once. The second is past the limit for strangers, and stays unlisted.
   for (const progress of ["Approvals can be given until", "It counts once an official or a holder approves it too."]) {
     const outsider = await openOwnPhone(t, `${site}/registers/land/apply?record=KT3&step=inherit`, passkeyHolder());
-    await outsider.locator("#to-code").fill(buyer.party);
+    await fill(outsider, "to-code", buyer.party);
     await outsider.locator("input[type=file]").last().setInputFiles(deed);
     await outsider.getByRole("button", { name: "Apply" }).click();
     await outsider.getByRole("button", { name: "Approve with your passkey" }).click();

@@ -5,7 +5,7 @@ import { Failure } from "../../parts/failure.tsx";
 import { fetchSession } from "../../session.ts";
 import { useAction } from "../../use-action.ts";
 import { registersAs } from "./api.ts";
-import { Qr } from "./hand-over.tsx";
+import { Qr } from "../../parts/share-link.tsx";
 import { currentPass, signPass } from "./pass.ts";
 import type { Terms } from "./terms.ts";
 

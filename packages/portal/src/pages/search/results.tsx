@@ -51,7 +51,7 @@ interface ResultProps extends Pick<ResultsProps, "words" | "operator"> {
 }
 
 function Result({ words, entry, operator }: ResultProps): VNode {
-  const { index, registeredAt, relation } = entry;
+  const { index, registeredAt, relation, status } = entry;
   const { title, kind, signer } = describeEntry(words, entry, operator);
   return (
     <li class="results__one">
@@ -64,6 +64,12 @@ function Result({ words, entry, operator }: ResultProps): VNode {
           <>
             {" · "}
             <strong>{words.relation[relation.kind]}</strong>
+          </>
+        )}
+        {(status === "superseded" || status === "revoked" || status === "issuer_revoked") && (
+          <>
+            {" · "}
+            <strong>{words.status[status]}</strong>
           </>
         )}
       </p>

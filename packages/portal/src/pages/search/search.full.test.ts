@@ -83,7 +83,7 @@ test("a search by file hashes the file in the browser, and finds the entries wit
   );
   await page.getByRole("button", { name: "Search" }).click();
   await page.getByText("2 registrations on this page").waitFor();
-  await page.getByText("Registration 10 · Text document").waitFor();
+  await page.getByText("Registration 10 · Text document · Revoked since").waitFor();
   await page.getByRole("link", { name: "Deed 2026-1010" }).last().click();
   await page.waitForURL("**/entry/10");
 });

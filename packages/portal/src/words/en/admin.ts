@@ -90,7 +90,14 @@ export const words = {
     ended: (count: number): string => `Withdrawn (${count})`,
     add: "Enroll an issuer",
     what: "Key or certificate",
-    whatHint: "The text that the Notarize page shows to a clerk, or one root certificate (PEM).",
+    whatHint:
+      "A program’s public key, or one root certificate (PEM). For a clerk, just open the link from their Notarize page.",
+    request: {
+      heading: "A request to sign for this agency, from",
+      compare: (code: string): string =>
+        `Anybody can make such a link. Enroll it only if that person tells you that their Notarize page shows ${code}.`,
+      broken: "This link is incomplete. Ask for it again.",
+    },
     drop: "Have the root certificate as a file (.cer, .crt, .pem, .p7b)? Drop it here, or",
     choose: "choose it",
     whatWrong: "This is neither a key from the Notarize page nor a certificate in PEM.",

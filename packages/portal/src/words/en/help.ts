@@ -147,6 +147,7 @@ export const words: HelpWords = {
             "A copy of these pages, so that they work offline.",
             "That your passkey has asked for alerts by email, but not the address.",
             "Which passkeys you used here. Their secret part stays on your device.",
+            "Other people’s cards, if you chose to keep them.",
             "For staff: cookies for signing in, a signing key, and the list of files being notarized.",
           ],
           text: "To remove all this, clear this site’s data in your browser. Staff then need to have a new key enrolled.",

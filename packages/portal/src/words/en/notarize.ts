@@ -1,4 +1,5 @@
 /** English words of the page `notarize`. */
+import { words as share } from "./share.ts";
 export const words = {
   title: "Notarize files",
   intro:
@@ -10,14 +11,12 @@ export const words = {
   enrolment: {
     heading: "Have your key enrolled",
     text: "This browser has created a signing key for you. It cannot be copied out of this browser. The notary accepts your signatures once an administrator has enrolled it.",
-    send: "Copy your key’s public part, and send it to an administrator.",
+    send: (code: string): string =>
+      `Let an administrator scan this, or send them the address. Their page must show ${code}.`,
+    share: share as typeof share,
     copy: "Copy for the administrator",
-    copied: "Copied. Paste it into a message.",
-    notCopied: "The browser does not allow the page to copy. The text is in the key’s details, below.",
     details: "Details of the key",
     key: "Your key",
-    request: "For the administrator",
-    requestNote: "Send this text, or let the administrator run the command below.",
     command: "Command",
     name: "Name in your statements",
     nameHint: "An address of your office, such as https://deeds.example.gov. If empty, the key itself is the name.",

@@ -1,4 +1,5 @@
 /** English words of the pages on which a change is applied for and approved. */
+import { words as naming } from "./register-naming.ts";
 import { terms } from "./register-terms.ts";
 
 export const words = {
@@ -215,10 +216,7 @@ export const words = {
         `Nobody has been appointed to give this approval: ${offices}. Ask the office before you fill in the form.`,
     },
     toYou: "It goes to you, with your passkey.",
-    code: "Code",
-    codeHint: "They find it on this site under “Your passkey”, and send it to you.",
-    ownCode: "Use my own code",
-    codeWrong: "A code has 64 digits and letters from a to f. Copy all of it.",
+    naming: naming as typeof naming,
     name: "Name",
     nameHint: "As it should appear in the register. It is not published.",
     entry: "What is entered",
@@ -352,8 +350,6 @@ export const words = {
   own: {
     title: "Your passkey",
     intro: "Use it to approve changes that affect you. It stays on your device, and there is no password.",
-    code: "This is your code. Whoever sells to you, buys from you or enters you in a register needs it; it is not secret.",
-    copy: "Copy your code",
     first: "Create one",
     another: "Another passkey",
     awaits: "What awaits you",

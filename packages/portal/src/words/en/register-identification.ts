@@ -1,4 +1,5 @@
 /** English words of the page on which a person or bank is identified. */
+import { words as naming } from "./register-naming.ts";
 import { terms } from "./register-terms.ts";
 
 export const words = {
@@ -24,9 +25,8 @@ export const words = {
   holder: "Owner",
   pending: (application: number): string => `application ${application} is decided first`,
   partial: "The ledger takes one of them in each record at a time. Come back for the others once these are registered.",
-  code: "Their code",
-  codeHint: "They find it on their own device, under “Your passkey”.",
-  codeWrong: "A code has 64 digits and letters from a to f. Copy all of it.",
+  passkey: "Their passkey",
+  naming: naming as typeof naming,
   drop: "Drop the proof of identity here or",
   pick: "choose it",
   dropHint: "It is stored in the vault, with the first application.",

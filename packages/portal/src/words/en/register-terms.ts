@@ -1,6 +1,7 @@
 /**
  * English for the names in rule files: states, steps, entries, offices. A name that is missing here is shown unchanged.
  */
+import { words as share } from "./share.ts";
 export const terms = {
   people: {
     you: "you",
@@ -25,15 +26,8 @@ export const terms = {
   grounds: { "signed paper": "a signed paper", "power of attorney": "a power of attorney" },
   choices: { female: "Female", male: "Male", other: "Other", unknown: "Not recorded" },
   askWhich: "A registrar can see which record that is.",
-  compareCode: (code: string): string =>
-    `“Your passkey” on their own device must show a code that begins with ${code}.`,
-  handOver: {
-    label: "QR code with this address",
-    copy: "Copy the address",
-    send: "Send it",
-    copied: "Copied.",
-    copyByHand: "Your browser does not let pages copy. Select the address and copy it.",
-  },
+  compareCode: (code: string): string => `“Your passkey” on their own device must show ${code}.`,
+  handOver: share as typeof share,
   change: {
     before: "Today",
     after: "Afterwards",
@@ -85,7 +79,7 @@ export const terms = {
   passkey: {
     what: "A passkey is a key in your phone or computer. You use it with your finger, face or PIN.",
     name: "What should it be called?",
-    nameHint: "Your name, so that you find it again. It stays on your device.",
+    nameHint: "Your name, so that you find it again. It stays on your device until you pass it on.",
     unnamed: "Registers",
     make: "Create a passkey",
     find: "Use an existing passkey",

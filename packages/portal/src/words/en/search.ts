@@ -57,6 +57,7 @@ export const words = {
   by: "by",
   registered: "Registered",
   relation: { supersedes: "Replaces an earlier registration", revokes: "Revokes an earlier registration" },
+  status: { superseded: "Replaced since", revoked: "Revoked since", issuer_revoked: "Its signer’s key was withdrawn" },
   pages: "Pages",
   newest: "Newest",
   older: "Older registrations",

@@ -95,7 +95,14 @@ export const words: typeof en = {
     ended: (count) => `Retirados (${count})`,
     add: "Inscribir un emisor",
     what: "Clave o certificado",
-    whatHint: "El texto que la página Certificar muestra al funcionario, o un certificado raíz (PEM).",
+    whatHint:
+      "La clave pública de un programa, o un certificado raíz (PEM). Para un funcionario, basta abrir el enlace de su página Certificar.",
+    request: {
+      heading: "Una petición para firmar por esta oficina, de",
+      compare: (code) =>
+        `Cualquiera puede crear un enlace así. Inscríbalo solo si esa persona le dice que su página Certificar muestra ${code}.`,
+      broken: "Este enlace está incompleto. Pídalo otra vez.",
+    },
     drop: "¿Tiene el certificado raíz en un archivo (.cer, .crt, .pem, .p7b)? Suéltelo aquí, o",
     choose: "elíjalo",
     whatWrong: "No es una clave como la muestra la página Certificar ni un certificado en PEM.",

@@ -124,6 +124,7 @@ export const words: typeof en = {
             "Una copia de estas páginas, para que funcionen sin conexión.",
             "Que su llave de acceso ha pedido avisos por correo, pero no la dirección.",
             "Qué llaves de acceso usó aquí. Su parte secreta queda en su dispositivo.",
+            "Las tarjetas de otras personas, si decidió guardarlas.",
             "Para el personal: cookies de inicio de sesión, una clave de firma y la lista de archivos que se están certificando.",
           ],
           text: "Para quitar todo esto, borre los datos de este sitio en su navegador. El personal tendrá que hacer inscribir una clave nueva.",

@@ -1,5 +1,7 @@
 /** Spanish words of the page `notarize`. */
+
 import type { words as en } from "../en/notarize.ts";
+import { words as share } from "./share.ts";
 
 export const words: typeof en = {
   title: "Certificar archivos",
@@ -12,14 +14,11 @@ export const words: typeof en = {
   enrolment: {
     heading: "Haga inscribir su clave",
     text: "Este navegador ha creado una clave de firma para usted. No se puede copiar fuera de este navegador. El servicio acepta sus firmas cuando un administrador la haya inscrito.",
-    send: "Copie la parte pública de su clave y envíesela a un administrador.",
+    send: (code) => `Pida a un administrador que lo escanee, o envíele la dirección. Su página debe mostrar ${code}.`,
+    share,
     copy: "Copiar para el administrador",
-    copied: "Copiada. Péguela en un mensaje.",
-    notCopied: "El navegador no permite copiar. El texto está abajo, en los detalles de la clave.",
     details: "Detalles de la clave",
     key: "Su clave",
-    request: "Para el administrador",
-    requestNote: "Envíe este texto, o que el administrador ejecute la orden de abajo.",
     command: "Orden",
     name: "Nombre que llevarán sus declaraciones",
     nameHint:

@@ -1,5 +1,6 @@
 /** Spanish words of the pages on which a change is applied for and approved. */
 import type { words as en } from "../en/register-application.ts";
+import { words as naming } from "./register-naming.ts";
 import { terms } from "./register-terms.ts";
 
 export const words: typeof en = {
@@ -221,10 +222,7 @@ export const words: typeof en = {
         `No se ha nombrado a nadie para dar esta aprobación: ${offices}. Consulte a la oficina antes de llenar el formulario.`,
     },
     toYou: "Pasa a usted, con su llave de acceso.",
-    code: "Código",
-    codeHint: "Lo encuentra en este sitio en «Su llave de acceso», y se lo envía a usted.",
-    ownCode: "Usar mi propio código",
-    codeWrong: "Un código tiene 64 dígitos y letras de la a a la f. Cópielo entero.",
+    naming,
     name: "Nombre",
     nameHint: "Como debe constar en el registro. No se publica.",
     entry: "Qué se inscribe",
@@ -360,8 +358,6 @@ export const words: typeof en = {
   own: {
     title: "Su llave de acceso",
     intro: "Con ella aprueba lo que le concierne. No sale de su dispositivo, y no hay contraseña.",
-    code: "Este es su código. Lo necesita quien le vende, le compra o le inscribe en un registro; no es ningún secreto.",
-    copy: "Copiar su código",
     first: "Crear una",
     another: "Otra llave de acceso",
     awaits: "Lo que le espera",

@@ -1,5 +1,6 @@
 /** Spanish words of the page on which a person or bank is identified. */
 import type { words as en } from "../en/register-identification.ts";
+import { words as naming } from "./register-naming.ts";
 import { terms } from "./register-terms.ts";
 
 export const words: typeof en = {
@@ -26,9 +27,8 @@ export const words: typeof en = {
   pending: (application) => `antes se decide la solicitud ${application}`,
   partial:
     "La cadena de bloques acepta uno por inscripción cada vez. Vuelva por los demás cuando estos estén inscritos.",
-  code: "Su código",
-  codeHint: "Lo encuentra en su propio dispositivo, en «Su llave de acceso».",
-  codeWrong: "Un código tiene 64 dígitos y letras de la a a la f. Cópielo entero.",
+  passkey: "Su llave de acceso",
+  naming,
   drop: "Suelte aquí el documento de identidad o",
   pick: "elija el archivo",
   dropHint: "Se guarda en la bóveda, con la primera solicitud.",

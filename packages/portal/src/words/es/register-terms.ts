@@ -1,5 +1,7 @@
 /** Spanish for the names in rule files: states, steps, entries, offices. */
+
 import type { terms as en } from "../en/register-terms.ts";
+import { words as share } from "./share.ts";
 
 export const terms: typeof en = {
   people: {
@@ -23,15 +25,8 @@ export const terms: typeof en = {
   grounds: { "signed paper": "un documento firmado", "power of attorney": "un poder" },
   choices: { female: "Femenino", male: "Masculino", other: "Otro", unknown: "No consta" },
   askWhich: "Un registrador puede ver de qué inscripción se trata.",
-  compareCode: (code) =>
-    `En su propio dispositivo, «Su llave de acceso» debe mostrar un código que empieza por ${code}.`,
-  handOver: {
-    label: "Código QR con esta dirección",
-    copy: "Copiar la dirección",
-    send: "Enviar",
-    copied: "Copiado.",
-    copyByHand: "Su navegador no deja copiar a las páginas. Selecciónelo y cópielo.",
-  },
+  compareCode: (code) => `En su propio dispositivo, «Su llave de acceso» debe mostrar ${code}.`,
+  handOver: share,
   change: {
     before: "Hoy",
     after: "Después",
@@ -83,7 +78,7 @@ export const terms: typeof en = {
   passkey: {
     what: "Una llave de acceso es una clave en su teléfono u ordenador. Se usa con el dedo, la cara o el PIN.",
     name: "¿Cómo se va a llamar?",
-    nameHint: "Su nombre, para que la vuelva a encontrar. No sale de su dispositivo.",
+    nameHint: "Su nombre, para que la vuelva a encontrar. No sale de su dispositivo hasta que usted lo comparta.",
     unnamed: "Registros",
     make: "Crear una llave de acceso",
     find: "Ya tengo una",

@@ -62,6 +62,7 @@ export const words: typeof en = {
   by: "de",
   registered: "Registrado",
   relation: { supersedes: "Reemplaza un asiento anterior", revokes: "Revoca un asiento anterior" },
+  status: { superseded: "Ya reemplazado", revoked: "Ya revocado", issuer_revoked: "Se retiró la clave de su firmante" },
   pages: "Páginas",
   newest: "Más recientes",
   older: "Asientos anteriores",

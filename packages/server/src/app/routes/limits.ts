@@ -42,6 +42,7 @@ type PostGroup =
   | "apply"
   | "sign"
   | "object"
+  | "introduce"
   | "follow"
   | "document"
   | "attach";
@@ -53,7 +54,7 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
       ...get("/v1/status", "/v1/history", "/v1/anchors", "/v1/issuers", "/v1/session"),
       ...get("/tsa/certificates", "/tsa/crl"),
       ...get("/v1/entries", "/v1/entries/:index", "/v1/entries/:index/proof", "/v1/entry-states"),
-      ...get("/v1/entries/:index/status", "/v1/record-status"),
+      ...get("/v1/entries/:index/status", "/v1/record-status", "/v1/introductions/:id"),
       ...get("/entries/:index", "/.well-known/scitt-keys", "/.well-known/scitt-keys/:kid"),
       ...get(
         "/.well-known/openid-credential-issuer",
@@ -259,6 +260,15 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
     requests: rate(1, 100),
     bytes: rate(256 * KiB, 64 * MiB),
     underWay: 128 * MiB,
+    applies: "strangers",
+  },
+  // Each answer stays in memory for a while, so one network can take only a small part of the room.
+  introduce: {
+    what: "answers to invitations to be named in a form",
+    routes: post("/v1/introductions/:id"),
+    body: 4 * KiB,
+    requests: rate(0.2, 50),
+    bytes: rate(KiB, 128 * KiB),
     applies: "strangers",
   },
   // Each request makes the notary call an address that the client chose.

@@ -1,5 +1,5 @@
 /** The forgiving search behind the portal's page. Programs use the exact one, `GET /v1/entries`. */
-import { decodeHex } from "@attestry/core";
+import { checkOperator, decodeHex, thumbprintUri } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { type TObject, Type } from "typebox";
 import { failures } from "../../http/schemas.ts";
@@ -11,7 +11,10 @@ import { type EntryQueryParams, entryPage, entryQuery } from "./entry-schemas.ts
 const { relatesTo: _, ...terms } = (entryQuery as TObject).properties;
 const custody = Type.Optional(Type.Boolean({ description: "Also list the vault's custody events" }));
 const housekeeping = Type.Optional(
-  Type.Boolean({ description: "False lists only documents, without Attestry's own events. Default: true" }),
+  Type.Boolean({
+    description:
+      "False lists only documents, without Attestry's own events. Default: true. If it is given, `issuer` also finds the notary's own entries by the agency's name",
+  }),
 );
 
 type SearchParams = EntryQueryParams & { readonly custody?: boolean; readonly housekeeping?: boolean };
@@ -33,6 +36,7 @@ export async function searchRoutes(app: FastifyInstance, { notary }: NotaryRoute
         issuer: query.issuer,
         custody: query.custody === true,
         housekeeping: query.housekeeping,
+        aliases: query.issuer && query.housekeeping !== undefined ? await agencyNames(notary.operator) : undefined,
         digest: query.hash === undefined ? undefined : decodeHex(query.hash),
         from: parseTime(query.from),
         to: parseTime(query.to),
@@ -42,4 +46,10 @@ export async function searchRoutes(app: FastifyInstance, { notary }: NotaryRoute
       return { entries: await summarize(notary, entries), next: next?.toString() };
     },
   });
+}
+
+/** The agency's name, by the issuer names of the notary's own keys. */
+async function agencyNames(operator: Uint8Array): Promise<Map<string, string>> {
+  const { name = "", keys } = await checkOperator(operator);
+  return new Map(keys.map((key) => [thumbprintUri(key), name]));
 }

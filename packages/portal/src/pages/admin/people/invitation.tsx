@@ -4,10 +4,9 @@ import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Failure } from "../../../parts/failure.tsx";
 import { TextField } from "../../../parts/field.tsx";
+import { ShareLink } from "../../../parts/share-link.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { useAction } from "../../../use-action.ts";
-import { Qr } from "../../registers/hand-over.tsx";
-import { Sending } from "../../registers/sending.tsx";
 import { Name } from "../parts.tsx";
 import type { PeopleContext } from "./context.ts";
 import { RoleChoices } from "./roles.tsx";
@@ -55,9 +54,7 @@ export function Link({ context: { words }, invitation: { link, expiresAt, person
       <p>
         {words.link.text} <Time at={expiresAt} />.
       </p>
-      <Qr text={link} label={words.link.label} />
-      <p class="hand-over__link">{link}</p>
-      <Sending words={words.work.terms.handOver} copy={words.work.terms.handOver.copy} text={link} />
+      <ShareLink words={{ ...words.work.terms.handOver, label: words.link.label }} href={link} />
       <div class="ask__buttons">
         <button type="button" class="usa-button usa-button--outline" onClick={onClose}>
           {words.link.done}

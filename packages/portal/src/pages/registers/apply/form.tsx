@@ -4,6 +4,7 @@ import { recordStateOf } from "@attestry/core/client";
 import {
   commitStep,
   findVacancies,
+  isByName,
   isPublicRegister,
   isRepresented,
   newNumber,
@@ -23,6 +24,7 @@ import { lodge, registers } from "../api.ts";
 import { holdFiles } from "../application/unsent.ts";
 import { barsApplicant } from "../awaiting.ts";
 import { applicationHref } from "../hrefs.ts";
+import { Known } from "../naming/party-picker.tsx";
 import { describeVacancies } from "../next.tsx";
 import { NewPasskey } from "../own-passkey.tsx";
 import { currentPass, signPass } from "../pass.ts";
@@ -142,8 +144,13 @@ export function ApplyForm(props: ApplyFormProps): VNode {
   };
   const people = createPeople({ record, joined: draft.joined, step, rules, values: asked.values, own: [applicant] });
   const { apply, terms } = words;
+  const inRecord = [...(record ? [record] : []), ...draft.joined]
+    .flatMap(({ holders, entries }) => [...holders, ...entries])
+    .flatMap(({ party, name }) =>
+      party === undefined || name === undefined || isByName(party) ? [] : [{ party, name }],
+    );
   return (
-    <>
+    <Known.Provider value={{ own: isRepresented(form.rule) ? undefined : passkey?.party, inRecord }}>
       {Object.hasOwn(terms.uses, form.name) && <p class="intro">{terms.uses[form.name as keyof typeof terms.uses]}</p>}
       <Unstaffed words={words} vacancies={unfilled} />
       <form class="apply" onSubmit={send}>
@@ -204,7 +211,7 @@ export function ApplyForm(props: ApplyFormProps): VNode {
           </>
         )}
       </form>
-    </>
+    </Known.Provider>
   );
 }
 

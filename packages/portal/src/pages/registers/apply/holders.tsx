@@ -1,5 +1,5 @@
 /** Form parts for shares: who gives one to whom, and who holds a new record. */
-import { isRepresented, mayNameTaker, representingOffices } from "@attestry/core/register";
+import { mayNameTaker, representingOffices } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import type { ApplicationWords } from "../context.ts";
@@ -63,7 +63,6 @@ export function MovePart(props: PartWithPeopleProps): VNode {
             who={apply.to}
             isWrong={wrong.has("to")}
             person={draft.to}
-            own={own === giver.party || isRepresented(form.rule) ? undefined : own}
             onChange={(to) => change({ to })}
           />
           <HolderFields

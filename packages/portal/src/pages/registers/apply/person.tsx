@@ -1,45 +1,40 @@
-/** Fields that identify a person: the code from their passkey page, and their name for the register. */
+/** Fields that identify a person: who they are, and their name for the register. */
 import type { VNode } from "preact";
+import { useRef } from "preact/hooks";
 import { TextField } from "../../../parts/field.tsx";
 import type { ApplicationWords } from "../context.ts";
+import { PartyPicker } from "../naming/party-picker.tsx";
 import type { PersonTyped } from "./draft.ts";
 
 export interface PersonFieldsProps {
-  readonly words: ApplicationWords["apply"];
+  readonly words: ApplicationWords["apply"] & { readonly codeHint?: string };
   /** Unique in the page. */
   readonly id: string;
   readonly who: string;
   readonly hint?: string;
   readonly isWrong: boolean;
   readonly person: PersonTyped;
-  /** The applicant's code, if they may be this person. */
-  readonly own?: string | undefined;
   onChange(person: PersonTyped): void;
 }
 
-export function PersonFields({ words, id, who, hint, isWrong, person, own, onChange }: PersonFieldsProps): VNode {
+export function PersonFields({ words, id, who, hint, isWrong, person, onChange }: PersonFieldsProps): VNode {
+  const suggested = useRef("");
+  /** A name that came with a person goes with them; one that the user typed stays. */
+  const pick = (code: string, name: string): void => {
+    onChange({ code, name: [suggested.current, ""].includes(person.name) ? name : person.name });
+    suggested.current = name;
+  };
   return (
     <fieldset class="person">
       <legend>{who}</legend>
-      <TextField
-        id={`${id}-code`}
-        label={words.code}
+      <PartyPicker
+        words={words.naming}
+        id={id}
         hint={hint ?? words.codeHint}
-        error={isWrong ? words.codeWrong : undefined}
-        value={person.code}
-        onInput={(code) => onChange({ ...person, code })}
+        isWrong={isWrong}
+        code={person.code}
+        onChange={pick}
       />
-      {own !== undefined && person.code === "" && (
-        <div class="buttons">
-          <button
-            type="button"
-            class="usa-button usa-button--outline"
-            onClick={() => onChange({ ...person, code: own })}
-          >
-            {words.ownCode}
-          </button>
-        </div>
-      )}
       <TextField
         id={`${id}-name`}
         label={words.name}

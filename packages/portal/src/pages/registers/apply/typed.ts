@@ -1,6 +1,6 @@
 /** Parses the codes and shares that users type. */
-import { encodeHex, parseThumbprintUri } from "@attestry/core";
 import type { Holder, Party, Share } from "@attestry/core/register";
+import { parseCard } from "../naming/card.ts";
 import type { HolderTyped } from "./draft.ts";
 
 /** The holders whose code and share are both valid. */
@@ -11,12 +11,9 @@ export function readHolders(typed: readonly HolderTyped[]): Holder[] {
   });
 }
 
-/** Parses a party from the code on their passkey page, or from a key's thumbprint as the command line prints it. */
+/** The party that a person's field names; undefined if it names none. */
 export function readParty(text: string): Party | undefined {
-  const tidy = text.replaceAll(/\s/g, "");
-  if (/^[0-9a-f]{64}$/i.test(tidy)) return tidy.toLowerCase();
-  const thumbprint = parseThumbprintUri(tidy);
-  return thumbprint === undefined ? undefined : encodeHex(thumbprint);
+  return parseCard(text)?.party;
 }
 
 /** Parses a share such as "1/2", or "1" for the whole, and reduces it. Undefined if the text is not a share. */

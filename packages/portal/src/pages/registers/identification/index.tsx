@@ -20,6 +20,7 @@ import { fetchRules, lodge, registers, registersAs, sendDocuments, whenIndexed }
 import { readParty } from "../apply/typed.ts";
 import { Elsewhere } from "../elsewhere.tsx";
 import { applicationHref, identificationHref, readRoute, workHref } from "../hrefs.ts";
+import { PartyPicker } from "../naming/party-picker.tsx";
 import { say, whyRefused } from "../terms.ts";
 import "../../../style/registers.scss";
 
@@ -194,14 +195,16 @@ function Choose({ words, register, session, rules, parties }: ChooseProps): VNod
         ))}
       </fieldset>
       {isPartial && <p>{words.partial}</p>}
-      <TextField
-        id="code"
-        label={words.code}
-        hint={words.codeHint}
-        error={isTried && applicant === undefined ? words.codeWrong : undefined}
-        value={code}
-        onInput={setCode}
-      />
+      <fieldset class="person">
+        <legend>{words.passkey}</legend>
+        <PartyPicker
+          words={words.naming}
+          id="their"
+          isWrong={isTried && applicant === undefined}
+          code={code}
+          onChange={setCode}
+        />
+      </fieldset>
       <FileDrop label={words.drop} action={words.pick} hint={words.dropHint} multiple compact onFiles={setFiles} />
       <ul class="files">
         {files.map(({ name }) => (

@@ -1,12 +1,11 @@
 /**
- * The page of a person's passkey: their code, which others need to name them, and the applications that await their
+ * The page of a person's passkey: their card, which others need to name them, and the applications that await their
  * approval.
  */
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { PageProps } from "../../../page.ts";
-import { Hash } from "../../../parts/hash.tsx";
 import { Problem } from "../../../parts/problem.tsx";
 import { ownPasskeys } from "../../../passkeys.ts";
 import { useRemote } from "../../../remote.ts";
@@ -15,8 +14,8 @@ import { Awaits } from "../awaits.tsx";
 import type { ApplicationWords } from "../context.ts";
 import { ownHref } from "../hrefs.ts";
 import { Identify } from "../identify.tsx";
+import { KeptCards, OwnCard } from "../naming/own-card.tsx";
 import { NewPasskey } from "../own-passkey.tsx";
-import { Sending } from "../sending.tsx";
 import "../../../style/registers.scss";
 
 export function Page({ words }: PageProps<ApplicationWords>): VNode {
@@ -31,11 +30,7 @@ export function Page({ words }: PageProps<ApplicationWords>): VNode {
       {passkeys.map(({ party, name }) => (
         <section key={party} class="own-passkey">
           <h2>{name === "" ? terms.passkey.unnamed : name}</h2>
-          <p>{own.code}</p>
-          <p class="own-passkey__code">
-            <Hash hex={party} />
-          </p>
-          <Sending words={terms.handOver} copy={own.copy} text={party} />
+          <OwnCard words={words.apply.naming} card={{ party, name: name === terms.passkey.unnamed ? "" : name }} />
         </section>
       ))}
       {passkeys.length > 0 && <Awaits words={words} passkeys={passkeys} />}
@@ -47,6 +42,7 @@ export function Page({ words }: PageProps<ApplicationWords>): VNode {
       {passkeys.length > 0 && signing?.register !== undefined && (
         <Identify terms={terms} register={signing.register} always />
       )}
+      <KeptCards words={words.apply.naming} />
       {signing && (
         <section aria-labelledby="new">
           <h2 id="new">{passkeys.length === 0 ? own.first : own.another}</h2>

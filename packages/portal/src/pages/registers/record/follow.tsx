@@ -1,10 +1,11 @@
 /** Alerts by mail, and an Atom feed for any feed reader. Both report applications before they are registered. */
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
+import { Sending } from "../../../parts/sending.tsx";
 import { ByMail } from "../by-mail.tsx";
 import type { RegisterWords } from "../context.ts";
 import { feedHref } from "../hrefs.ts";
-import { Sending } from "../sending.tsx";
+import "../../../style/share.scss";
 
 export interface FollowProps {
   readonly words: RegisterWords;

@@ -1,10 +1,12 @@
 /** Buttons that copy a text, or share it through the device's share sheet. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import type { Terms } from "./terms.ts";
+import type { words as en } from "../words/en/share.ts";
+
+export type ShareWords = typeof en;
 
 export interface SendingProps {
-  readonly words: Terms["handOver"];
+  readonly words: ShareWords;
   /** The button's label. */
   readonly copy: string;
   readonly text: string;

@@ -1,0 +1,47 @@
+/** The page that a card's link opens: it keeps the card in this browser, so that forms offer the person by name. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import type { PageProps } from "../../../page.ts";
+import { TextField } from "../../../parts/field.tsx";
+import { useAction } from "../../../use-action.ts";
+import type { ApplicationWords } from "../context.ts";
+import { shortCode } from "../who.tsx";
+import { type Card, parseCard } from "./card.ts";
+import { useContacts } from "./contacts.ts";
+import type { NamingWords } from "./party-picker.tsx";
+import "../../../style/registers.scss";
+
+export function Page({ words }: PageProps<ApplicationWords>): VNode {
+  const { card: said } = words.apply.naming;
+  const card = parseCard(location.hash);
+  return (
+    <div class="registers">
+      <h1>{said.title}</h1>
+      {card === undefined ? <p>{said.broken}</p> : <Keep key={location.hash} words={said} card={card} />}
+    </div>
+  );
+}
+
+function Keep({ words, card }: { readonly words: NamingWords["card"]; readonly card: Card }): VNode {
+  const { cards, keep } = useContacts();
+  const { error, run } = useAction();
+  const [name, setName] = useState(card.name);
+  const isKept = cards.some((one) => one.party === card.party && one.name === name);
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    void run(async () => keep({ party: card.party, name }));
+  };
+  return (
+    <form class="apply" onSubmit={submit}>
+      <p>{words.check(shortCode(card.party))}</p>
+      <TextField id="name" label={words.name} error={error && words.notKept} value={name} onInput={setName} />
+      <div class="buttons">
+        <button type="submit" class="usa-button">
+          {words.keep}
+        </button>
+      </div>
+      <p role="status">{isKept && words.kept}</p>
+      {isKept && <a href="/registers">{words.next}</a>}
+    </form>
+  );
+}

@@ -1,0 +1,30 @@
+/**
+ * A person's card: their passkey's code with the name that they give. It travels after the "#" of a link, so that no
+ * server sees it. It proves nothing: anybody can put any name on a card.
+ */
+import { encodeHex, parseThumbprintUri, tidyText } from "@attestry/core";
+import type { Party } from "@attestry/core/register";
+
+export interface Card {
+  readonly party: Party;
+  /** May be empty. */
+  readonly name: string;
+}
+
+export const cardPath = "/registers/card";
+
+const longestName = 128;
+
+export function encodeCard({ party, name }: Card): string {
+  return new URLSearchParams({ name: [...tidyText(name)].slice(0, longestName).join(""), code: party }).toString();
+}
+
+/** Reads a card's link, the part after its "#", a bare code, or a key's thumbprint as the command line prints it. */
+export function parseCard(text: string): Card | undefined {
+  const members = new URLSearchParams(text.trim().replace(/^[^#]*#/, ""));
+  const code = (members.get("code") ?? text).replaceAll(/\s/g, "");
+  const thumbprint = parseThumbprintUri(code);
+  const party = thumbprint ? encodeHex(thumbprint) : /^[0-9a-f]{64}$/i.test(code) ? code.toLowerCase() : undefined;
+  const name = tidyText((members.get("name") ?? "").replaceAll(/\p{Bidi_Control}/gu, ""));
+  return party === undefined ? undefined : { party, name: [...name].slice(0, longestName).join("") };
+}

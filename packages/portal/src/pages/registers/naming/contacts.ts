@@ -1,0 +1,37 @@
+/** The cards that the user has chosen to keep in this browser. They are sent nowhere. */
+import type { Party } from "@attestry/core/register";
+import { useEffect, useState } from "preact/hooks";
+import { type Card, encodeCard, parseCard } from "./card.ts";
+
+const storageKey = "attestry.cards";
+
+function readContacts(): Card[] {
+  try {
+    return (localStorage.getItem(storageKey) ?? "").split("\n").flatMap((line) => parseCard(line) ?? []);
+  } catch {
+    return []; // harmless: optional; the browser allows no storage
+  }
+}
+
+export interface Contacts {
+  readonly cards: readonly Card[];
+  /** @throws if the browser allows no storage */
+  keep(card: Card): void;
+  remove(party: Party): void;
+}
+
+/** Follows other tabs too, so that an open form offers a card as soon as it is kept. */
+export function useContacts(): Contacts {
+  const [cards, setCards] = useState(readContacts);
+  useEffect(() => {
+    const reread = (): void => setCards(readContacts());
+    addEventListener("storage", reread);
+    return () => removeEventListener("storage", reread);
+  }, []);
+  const replace = (party: Party, ...added: Card[]): void => {
+    const next = [...readContacts().filter((one) => one.party !== party), ...added];
+    localStorage.setItem(storageKey, next.map(encodeCard).join("\n"));
+    setCards(next);
+  };
+  return { cards, keep: (card) => replace(card.party, card), remove: (party) => replace(party) };
+}

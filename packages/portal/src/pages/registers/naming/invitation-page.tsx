@@ -1,0 +1,94 @@
+/** The page that an invitation's QR code opens: the person sends their name and their passkey's code to the form. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import type { PageProps } from "../../../page.ts";
+import { Failure } from "../../../parts/failure.tsx";
+import { TextField } from "../../../parts/field.tsx";
+import { Picker } from "../../../parts/picker.tsx";
+import { Problem } from "../../../parts/problem.tsx";
+import { type OwnPasskey, ownPasskeys } from "../../../passkeys.ts";
+import { useRemote } from "../../../remote.ts";
+import { useAction } from "../../../use-action.ts";
+import { findSigningPage } from "../api.ts";
+import type { ApplicationWords } from "../context.ts";
+import { passkeyHref } from "../hrefs.ts";
+import { NewPasskey } from "../own-passkey.tsx";
+import { shortCode } from "../who.tsx";
+import { answerInvitation, isSecret } from "./invitation.ts";
+import "../../../style/registers.scss";
+
+export function Page({ words }: PageProps<ApplicationWords>): VNode {
+  const { invited } = words.apply.naming;
+  const secret = location.hash.slice(1);
+  const [passkeys, setPasskeys] = useState(ownPasskeys);
+  const { value: signing, problem } = useRemote(findSigningPage, "signing");
+  const [first] = passkeys;
+  return (
+    <div class="registers">
+      <h1>{invited.title}</h1>
+      <p class="intro">{isSecret(secret) ? invited.intro : invited.broken}</p>
+      {problem && <Problem error={problem} />}
+      {isSecret(secret) && first && (
+        <Answer key={secret} words={words} secret={secret} first={first} passkeys={passkeys} />
+      )}
+      {isSecret(secret) && !first && signing && (
+        <NewPasskey terms={words.terms} page={signing.page} onPasskey={(made) => setPasskeys([made])} />
+      )}
+    </div>
+  );
+}
+
+interface AnswerProps {
+  readonly words: ApplicationWords;
+  readonly secret: string;
+  readonly first: OwnPasskey;
+  readonly passkeys: readonly OwnPasskey[];
+}
+
+function Answer({ words: { apply, terms }, secret, first, passkeys }: AnswerProps): VNode {
+  const { invited, nobody } = apply.naming;
+  const { busy, error, run } = useAction();
+  const [party, setParty] = useState(first.party);
+  const [name, setName] = useState(first.name === terms.passkey.unnamed ? "" : first.name);
+  const [isSent, setSent] = useState(false);
+  const send = async (event: Event): Promise<void> => {
+    event.preventDefault();
+    setSent(await run(() => answerInvitation(secret, { party, name })));
+  };
+  const choices = passkeys.map((one) => ({
+    id: one.party,
+    name: one.name || terms.passkey.unnamed,
+    detail: shortCode(one.party),
+  }));
+  return (
+    <>
+      {!isSent && (
+        <form class="apply" onSubmit={send}>
+          {passkeys.length > 1 && (
+            <Picker
+              id="passkey"
+              label={invited.passkey}
+              nobody={nobody}
+              choices={choices}
+              value={party}
+              onChange={setParty}
+            />
+          )}
+          <TextField id="name" label={invited.name} hint={invited.nameHint} value={name} onInput={setName} />
+          {error && <Failure words={invited} error={error} />}
+          <div class="buttons">
+            <button type="submit" class="usa-button usa-button--big" disabled={busy || party === ""}>
+              {invited.send}
+            </button>
+          </div>
+        </form>
+      )}
+      <p role="status">{isSent && invited.sent(shortCode(party))}</p>
+      {isSent && (
+        <p>
+          <a href={passkeyHref}>{invited.next}</a>
+        </p>
+      )}
+    </>
+  );
+}

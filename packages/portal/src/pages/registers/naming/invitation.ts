@@ -1,0 +1,70 @@
+/**
+ * An invitation to be named in a form. Its link has a secret after the "#". The invited person sends their card to the
+ * notary, encrypted with that secret (AES-GCM), under the secret's hash; the form fetches it from there.
+ */
+import {
+  AttestryError,
+  concatBytes,
+  decodeBase64Url,
+  encodeBase64Url,
+  encodeHex,
+  encodeUtf8,
+  sha256,
+} from "@attestry/core";
+import { serverFailure } from "../../../server-failure.ts";
+import { type Card, encodeCard, parseCard } from "./card.ts";
+
+export const invitationPath = "/registers/invitation";
+
+const nonceLength = 12;
+
+/** 128 random bits, base64url. */
+export function createSecret(): string {
+  return encodeBase64Url(crypto.getRandomValues(new Uint8Array(16)));
+}
+
+export function isSecret(text: string): boolean {
+  return /^[\w-]{21}[AQgw]$/.test(text);
+}
+
+/** @throws CONFLICT_EXISTS if it has an answer already; UNAVAILABLE_SERVER, POLICY_RATE */
+export async function answerInvitation(secret: string, card: Card): Promise<void> {
+  const iv = crypto.getRandomValues(new Uint8Array(nonceLength));
+  const plain = encodeUtf8(encodeCard(card)) as BufferSource;
+  const encrypted = await crypto.subtle.encrypt({ name: "AES-GCM", iv }, await keyOf(secret), plain);
+  const body = JSON.stringify({ sealed: encodeBase64Url(concatBytes(iv, new Uint8Array(encrypted))) });
+  await exchange(secret, { method: "POST", headers: { "content-type": "application/json" }, body });
+}
+
+/** Undefined while nobody has answered. @throws UNAVAILABLE_SERVER, POLICY_RATE; if the answer was changed */
+export async function fetchAnswer(secret: string): Promise<Card | undefined> {
+  const { sealed } = await exchange(secret);
+  if (sealed === undefined) return undefined;
+  const bytes = decodeBase64Url(sealed);
+  const [iv, encrypted] = [bytes.slice(0, nonceLength), bytes.slice(nonceLength)];
+  const plain = await crypto.subtle.decrypt({ name: "AES-GCM", iv }, await keyOf(secret), encrypted);
+  const card = parseCard(new TextDecoder().decode(plain));
+  if (card === undefined) throw new AttestryError("MALFORMED_REQUEST", "The answer is not a card.");
+  return card;
+}
+
+function keyOf(secret: string): Promise<CryptoKey> {
+  return crypto.subtle.importKey("raw", decodeBase64Url(secret) as BufferSource, "AES-GCM", false, [
+    "encrypt",
+    "decrypt",
+  ]);
+}
+
+async function exchange(secret: string, init: RequestInit = {}): Promise<{ readonly sealed?: string }> {
+  const path = `/v1/introductions/${encodeHex(sha256(decodeBase64Url(secret)))}`;
+  // Without cookies: the notary need not learn who of its staff invites or answers.
+  const response = await fetch(path, { ...init, credentials: "omit", signal: AbortSignal.timeout(30_000) }).catch(
+    (cause: unknown) => {
+      throw new AttestryError("UNAVAILABLE_SERVER", undefined, { cause });
+    },
+  );
+  if (response.ok) return response.json();
+  if (response.status >= 500) throw await serverFailure(response);
+  if (response.status === 409) throw new AttestryError("CONFLICT_EXISTS");
+  throw new AttestryError(response.status === 429 ? "POLICY_RATE" : "MALFORMED_REQUEST");
+}

@@ -1,0 +1,53 @@
+/** On a person's own page: their card, to pass on, and the cards of others that they keep. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { TextField } from "../../../parts/field.tsx";
+import { Hash } from "../../../parts/hash.tsx";
+import { ShareLink } from "../../../parts/share-link.tsx";
+import { shortCode } from "../who.tsx";
+import { type Card, cardPath, encodeCard } from "./card.ts";
+import { useContacts } from "./contacts.ts";
+import type { NamingWords } from "./party-picker.tsx";
+
+export function OwnCard({ words, card }: { readonly words: NamingWords; readonly card: Card }): VNode {
+  const { own } = words;
+  const [name, setName] = useState(card.name);
+  const href = `${location.origin}${cardPath}#${encodeCard({ party: card.party, name })}`;
+  return (
+    <>
+      <p>{own.intro(shortCode(card.party))}</p>
+      <details class="naming__paste">
+        <summary>{own.show}</summary>
+        <TextField id={`card-${card.party}`} label={own.name} hint={own.nameHint} value={name} onInput={setName} />
+        <ShareLink words={words.share} href={href} copy={own.copy} isLong />
+      </details>
+      <details class="naming__paste">
+        <summary>{own.code}</summary>
+        <p class="own-passkey__code">
+          <Hash hex={card.party} />
+        </p>
+      </details>
+    </>
+  );
+}
+
+export function KeptCards({ words: { kept, unnamed } }: { readonly words: NamingWords }): VNode | null {
+  const { cards, remove } = useContacts();
+  if (cards.length === 0) return null;
+  return (
+    <section aria-labelledby="cards">
+      <h2 id="cards">{kept.heading}</h2>
+      <ul>
+        {cards.map(({ party, name }) => (
+          <li key={party}>
+            <bdi>{name ? `${name} (${shortCode(party)})` : unnamed(shortCode(party))}</bdi>{" "}
+            <button type="button" class="usa-button usa-button--unstyled" onClick={() => remove(party)}>
+              {kept.remove}
+              <span class="usa-sr-only"> {name}</span>
+            </button>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,63 @@
+/**
+ * Carries a person's answer to an invitation from their phone to the form that shows its QR code. The answer is
+ * encrypted with a secret from that code, so the notary learns neither name nor key. It is kept in memory alone.
+ */
+import { AttestryError } from "@attestry/core";
+import type { FastifyInstance } from "fastify";
+import { Type } from "typebox";
+import { forbidCaching } from "../../http/no-store.ts";
+import { failures } from "../../http/schemas.ts";
+
+/** Milliseconds for which an answer is kept, and the most that are kept at once. */
+export const introductionLimits = { life: 15 * 60_000, most: 10_000 };
+
+const [tags, strict] = [["registers"], { additionalProperties: false }];
+const params = Type.Object({ id: Type.String({ pattern: "^[0-9a-f]{64}$", description: "SHA-256 of the secret" }) });
+const sealed = Type.String({ pattern: "^[\\w-]{1,2400}$", description: "The encrypted answer, base64url" });
+
+interface Params {
+  readonly id: string;
+}
+
+export async function introductionRoutes(app: FastifyInstance): Promise<void> {
+  forbidCaching(app);
+  /** Oldest first. */
+  const answers = new Map<string, { readonly sealed: string; readonly until: number }>();
+  const find = (id: string): string | undefined => {
+    for (const [other, { until }] of answers) {
+      if (until > performance.now()) break;
+      answers.delete(other);
+    }
+    return answers.get(id)?.sealed;
+  };
+
+  app.post<{ Params: Params; Body: { readonly sealed: string } }>("/v1/introductions/:id", {
+    schema: {
+      tags,
+      summary: "Answer an invitation to be named in a form",
+      description: "For the portal. The first answer counts, and is kept for 15 minutes.",
+      params,
+      body: Type.Object({ sealed }, strict),
+      response: { 200: Type.Object({}), ...failures },
+    },
+    async handler({ params: { id }, body }) {
+      const earlier = find(id);
+      if (earlier === body.sealed) return {};
+      if (earlier !== undefined)
+        throw new AttestryError("CONFLICT_EXISTS", "This invitation has been answered. Ask for a new one.");
+      if (answers.size >= introductionLimits.most) throw new AttestryError("PUSHBACK");
+      answers.set(id, { sealed: body.sealed, until: performance.now() + introductionLimits.life });
+      return {};
+    },
+  });
+
+  app.get<{ Params: Params }>("/v1/introductions/:id", {
+    schema: {
+      tags,
+      summary: "The answer to an invitation, if it has come",
+      params,
+      response: { 200: Type.Object({ sealed: Type.Optional(sealed) }), ...failures },
+    },
+    handler: async ({ params: { id } }) => ({ sealed: find(id) }),
+  });
+}
