@@ -354,7 +354,7 @@ async function exportClip({ clerk, citizen, home, url }: Office): Promise<void> 
 
 async function enrolRoot({ clerk, notary, url }: Office): Promise<void> {
   const { der } = await issue({ subject: "CN=Kent County Root", ca: {} });
-  await clerk.goto(`${url}/admin`);
+  await clerk.goto(`${url}/admin/issuers`);
   await clerk.getByText("Enroll an issuer").click();
   await chooser(clerk).setInputFiles(testFile("root.cer", der));
   await clerk.waitForFunction(() => document.querySelector("textarea")?.value.includes("BEGIN CERTIFICATE"));

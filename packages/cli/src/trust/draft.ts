@@ -1,8 +1,6 @@
 /** Writes a trust file (docs/format/README.md) from what a notary shows and what its operator adds. */
 import {
   AttestryError,
-  checkOperator,
-  decodeBase64,
   decodeBase64Url,
   encodeBase64Url,
   encodePemCertificates,
@@ -11,6 +9,7 @@ import {
   trustFileLogs,
 } from "@attestry/core";
 import type { EnrolledIssuer, NotaryStatus } from "@attestry/core/client";
+import { operatorsOf, witnessMembers } from "@attestry/core/internal/trust-draft";
 import { acceptsLog } from "@attestry/core/tlog";
 import type { Contact } from "../settings/contact.ts";
 import { optionValue, readCertificates, wholeNumber } from "../settings/settings.ts";
@@ -72,15 +71,6 @@ export async function draftTrustFile(contact: Contact, options: DraftOptions): P
   return { text: `${JSON.stringify(withEarlier(file, earlier), null, 2)}\n`, leftOut };
 }
 
-/** @throws VERIFY_UNTRUSTED if another key than the log's signed the notary's operator statement */
-async function operatorsOf({ operator, origin, receiptKey }: NotaryStatus): Promise<object[] | undefined> {
-  if (operator === undefined) return undefined;
-  const { name, keys, signer } = await checkOperator(decodeBase64(operator, "MALFORMED_COSE"));
-  if (thumbprintUri(signer) !== receiptKey)
-    throw new AttestryError("VERIFY_UNTRUSTED", "The notary's list of its own keys is not signed by its log.");
-  return [{ origin, name, keys: keys.map(thumbprintUri) }];
-}
-
 async function witnessesOf(status: NotaryStatus, { policy: path, quorum }: DraftOptions): Promise<object> {
   if (path !== undefined) {
     const policy = await readPolicy(path);
@@ -88,12 +78,10 @@ async function witnessesOf(status: NotaryStatus, { policy: path, quorum }: Draft
       throw new AttestryError("USAGE", `--policy ${path} names logs, but no key of this one, ${status.origin}.`);
     return { witnesses: policy.witnesses.map(({ text }) => text), quorum: policy.witnessGroup ?? 0 };
   }
-  const { witnesses = [] } = status;
-  const count = new Set(witnesses.map(({ name }) => name)).size;
-  const needed = quorum === undefined ? Math.floor(count / 2) + 1 : wholeNumber(quorum, "--quorum", 0, count);
-  return count === 0 && quorum === undefined
-    ? {}
-    : { witnesses: witnesses.flatMap(({ verifierKeys }) => verifierKeys), quorum: needed };
+  return witnessMembers(
+    status,
+    quorum === undefined ? undefined : (count) => wholeNumber(quorum, "--quorum", 0, count),
+  );
 }
 
 function byName(keys: readonly EnrolledIssuer[]): object[] {

@@ -1,6 +1,13 @@
 /** A client for a notary's tokens, client certificates, sessions, administrative actions and audits. */
 
-import type { AccessToken, AdministrativeAction, AuditState, BackupState, PortalSession } from "./api-types.ts";
+import type {
+  AccessToken,
+  AdministrativeAction,
+  AuditState,
+  BackupState,
+  Checklist,
+  PortalSession,
+} from "./api-types.ts";
 import { createSend, type HttpOptions } from "./http.ts";
 import { getJson, postJson } from "./notary-client.ts";
 
@@ -28,6 +35,10 @@ export interface AccessClient {
   listSessions(): Promise<readonly PortalSession[]>;
   /** Signs somebody out. @throws NOT_FOUND */
   endSession(id: string): Promise<void>;
+  /** What the office has set up, and what it still needs. */
+  checklist(): Promise<Checklist>;
+  /** Records where the checklist's trust file is published. @throws CONFLICT_EXISTS if that has changed meanwhile */
+  markTrustPublished(fingerprint: string, address: string): Promise<Checklist>;
   /** Whether an audit is running, and what the last one found. */
   audit(): Promise<AuditState>;
   /** Starts an audit, unless one is running. */
@@ -61,6 +72,8 @@ export function createAccessClient(options: HttpOptions): AccessClient {
     async endSession(id): Promise<void> {
       await send({ path: `/v1/sessions/${encodeURIComponent(id)}/end`, method: "POST" });
     },
+    checklist: () => getJson(send, "/v1/checklist", ["items"]),
+    markTrustPublished: (fingerprint, address) => postJson(send, "/v1/checklist/trust-file", { fingerprint, address }),
     audit: () => getJson(send, "/v1/audit", []),
     startAudit: () => postJson(send, "/v1/audit", {}),
     backups: () => getJson(send, "/v1/backups", []),

@@ -335,6 +335,28 @@ export interface BackupState {
   };
 }
 
+/** What an office needs before it goes live */
+export interface Checklist {
+  readonly items: readonly ChecklistItem[];
+  /** The text of the trust file, as `attestry trust new` writes it */
+  readonly trustFile: string;
+}
+
+/** One thing that an office needs, and its state */
+export interface ChecklistItem {
+  readonly check: "name" | "time-zone" | "https" | "staff" | "admins" | "officers" | "witnesses" | "notices" | "backup" | "trust-file" | "restore";
+  readonly result: "pass" | "warn" | "fail" | "unknown";
+  readonly code: "not-checked" | "name-set" | "name-missing" | "zone-set" | "zone-missing" | "https-on" | "https-missing" | "https-unnamed" | "https-off" | "staff-present" | "staff-by-provider" | "staff-missing" | "admins-several" | "admins-by-provider" | "admins-one" | "admins-missing" | "officers-appointed" | "officers-missing" | "witness-cosigns" | "witness-waiting" | "witness-missing" | "witness-silent" | "witness-forked" | "notices-on" | "notices-missing" | "notices-stuck" | "backup-recent" | "backup-missing" | "backup-old" | "backup-behind" | "backup-failed" | "trust-published" | "trust-unpublished" | "trust-outdated" | "restore-tried" | "restore-untried" | "restore-failed";
+  /** The name, address, register or witness that is meant */
+  readonly about?: string;
+  /** Offices, providers, channels or files */
+  readonly names?: readonly string[];
+  readonly count?: number;
+  readonly time?: string;
+  /** An error's own message */
+  readonly problem?: string;
+}
+
 /** A court's order; `hash` is what was signed */
 export interface CourtOrder {
   /** A record's number: 1 to 128 characters, without NUL */

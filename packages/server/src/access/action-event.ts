@@ -42,6 +42,7 @@ export type ActionName =
   | "application-refused"
   | "casework-written-off"
   | "objection-set-aside"
+  | "trust-published"
   | "officials-appointed"
   | "rules-proposed";
 

@@ -54,7 +54,8 @@ import type { Networks } from "./networks.ts";
 import { describeOffice, type Office } from "./office.ts";
 import { auditRoutes } from "./routes/audits.ts";
 import { backupRoutes } from "./routes/backups.ts";
-import type { RouteContext } from "./routes/context.ts";
+import { checklistRoutes } from "./routes/checklist.ts";
+import type { Installation, RouteContext } from "./routes/context.ts";
 import { docsRoutes, homeRoutes } from "./routes/docs.ts";
 import { introductionRoutes } from "./routes/introductions.ts";
 import { addRouteLimits, routeLimits } from "./routes/limits.ts";
@@ -105,6 +106,8 @@ export interface AppOptions extends HttpOptions {
   readonly maxBatchStatements?: number;
   /** The limit on the total bytes of request bodies in memory. Beyond it, requests get 503. Default 128 MiB. */
   readonly maxIntakeBytes?: number;
+  /** Without it the checklist's routes do not exist. */
+  readonly installation?: Installation;
   /** Plans ledger networks; without it its routes do not exist. */
   readonly networks?: Networks | undefined;
   /** Folder of the built portal, served at `/`. Without it there is a plain front page. */
@@ -138,6 +141,7 @@ const groups = [
   walletRoutes,
   introductionRoutes,
   auditRoutes,
+  checklistRoutes,
   backupRoutes,
   noticeRoutes,
   statusRoutes,
@@ -183,6 +187,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
       ...(options.guards?.hasOpenAlarm() && { guardAlarm: true }),
       ...(options.backups?.failure() !== undefined && { backupAlarm: true }),
     }),
+    installation: options.installation,
     networks: options.networks,
   };
   const isAdmin = options.adminToken === undefined ? (): boolean => false : matcherOf(options.adminToken);

@@ -73,6 +73,7 @@ export interface ServerOptions
       | "programs"
       | "wallets"
       | "notices"
+      | "installation"
       | "securityLog"
     > {
   /** The address to listen on. Default 127.0.0.1. */
@@ -305,6 +306,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const app = await createApp({
     ...options,
     securityLog,
+    installation: { folder, name: agency?.name, hasTls: tls !== undefined },
     notary,
     agency,
     authority,

@@ -72,7 +72,7 @@ async function actions(server: TestServer, count: number): Promise<string[]> {
 
 test("an administrator enrolls a clerk's key and revokes it; each action links to its entry", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
-  const { server, page } = await enter(t, { at: "" });
+  const { server, page } = await enter(t, { at: "/issuers" });
   await page.getByRole("link", { name: "Issuers" }).and(page.locator("[aria-current=page]")).waitFor();
   await page.getByText("Enroll an issuer").click();
   await page.getByLabel("Key or certificate").fill("no key at all");
@@ -396,7 +396,7 @@ test("an audit started from the page passes, and a later one reports tampering w
 
 test("in Spanish, on a phone, by keyboard alone: moving between sections, creating a token, signing somebody out and running an audit", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
-  const { server, page } = await enter(t, { at: "?lang=es", width: "phone" });
+  const { server, page } = await enter(t, { at: "/issuers?lang=es", width: "phone" });
   await page.locator(".listed__one").first().waitFor();
   await look(page, "admin-issuers-phone-es");
   await tabTo(page, "a[href='/admin/tokens']");

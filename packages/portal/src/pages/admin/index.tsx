@@ -8,6 +8,7 @@ import { fetchAs, may, type Session } from "../../session.ts";
 import { Actions } from "./actions.tsx";
 import { Anchoring } from "./anchoring.tsx";
 import { AuditSection } from "./audit.tsx";
+import { Checklist } from "./checklist.tsx";
 import type { AdminContext, AdminWords } from "./context.ts";
 import { Devices } from "./devices.tsx";
 import { Issuers } from "./issuers.tsx";
@@ -29,6 +30,7 @@ interface Section {
 const staff = ["issuer:manage", "access:manage", "vault:manage", "action:read", "audit:run"];
 
 const sections: readonly Section[] = [
+  { name: "checklist", needs: ["access:manage"], View: Checklist },
   { name: "issuers", needs: staff, View: Issuers },
   { name: "people", needs: ["access:manage"], View: People },
   { name: "tokens", needs: ["access:manage"], View: Tokens },

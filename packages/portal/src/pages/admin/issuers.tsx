@@ -1,6 +1,12 @@
 /** The issuers: enrolled keys and root certificates. */
 
-import { decodeBase64Url, encodePemCertificates, keyThumbprint, parseCertificateFile, parseCoseKey } from "@attestry/core";
+import {
+  decodeBase64Url,
+  encodePemCertificates,
+  keyThumbprint,
+  parseCertificateFile,
+  parseCoseKey,
+} from "@attestry/core";
 import type { EnrolledIssuer } from "@attestry/core/client";
 import { ifValid } from "@attestry/core/internal/fallback";
 import type { VNode } from "preact";

@@ -56,6 +56,7 @@ test("an office identifies a bank once, acts on a signed paper, reads the deed a
   await desk.locator("input[type=file]").setInputFiles(file("charter.txt", "The bank's charter"));
   await look(desk, "casework-identify");
   await press(desk, "Apply and approve with your passkey");
+  await desk.waitForURL("**/applications/*");
   await desk.getByText(`must show ${bank.party.slice(0, 4)}`).waitFor();
   const pending = (await registrar.applications("land", { state: "waiting" })).applications;
   assert.deepEqual(

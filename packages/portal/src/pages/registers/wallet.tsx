@@ -2,10 +2,10 @@
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Failure } from "../../parts/failure.tsx";
+import { Qr } from "../../parts/share-link.tsx";
 import { fetchSession } from "../../session.ts";
 import { useAction } from "../../use-action.ts";
 import { registersAs } from "./api.ts";
-import { Qr } from "../../parts/share-link.tsx";
 import { currentPass, signPass } from "./pass.ts";
 import type { Terms } from "./terms.ts";
 

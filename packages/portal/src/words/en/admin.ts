@@ -1,4 +1,5 @@
 /** English words of the page `admin`. */
+import { checklist } from "./checklist.ts";
 import { devices } from "./devices.ts";
 
 export const words = {
@@ -13,7 +14,9 @@ export const words = {
     text: "This part is for administrators or auditors. If your work needs it, ask an administrator for the role.",
   },
   navigation: "Sections of the administration",
+  checklist: checklist as typeof checklist,
   sections: {
+    checklist: "Checklist",
     issuers: "Issuers",
     people: "People",
     tokens: "Roles and tokens",
@@ -342,6 +345,7 @@ export const words = {
       "token-adopted": "Token of an earlier version recorded",
       "token-revoked": "Token or certificate revoked",
       "session-ended": "Person signed out",
+      "trust-published": "Trust file marked as published",
       "issuer-added": "Issuer enrolled",
       "issuer-revoked": "Issuer withdrawn",
       "program-key-set": "Signing key made for a program",

@@ -1,5 +1,6 @@
 /** Spanish words of the page `admin`. */
 import type { words as en } from "../en/admin.ts";
+import { checklist } from "./checklist.ts";
 import { devices } from "./devices.ts";
 
 export const words: typeof en = {
@@ -14,7 +15,9 @@ export const words: typeof en = {
     text: "Esta parte es para administradores o auditores. Si la necesita en su trabajo, pida la función a un administrador.",
   },
   navigation: "Secciones de la administración",
+  checklist,
   sections: {
+    checklist: "Lista de tareas",
     issuers: "Emisores",
     people: "Personas",
     tokens: "Funciones y claves de acceso",
@@ -349,6 +352,7 @@ export const words: typeof en = {
       "token-adopted": "Clave de acceso de una versión anterior registrada",
       "token-revoked": "Clave de acceso o certificado revocado",
       "session-ended": "Sesión cerrada por un administrador",
+      "trust-published": "Archivo de confianza marcado como publicado",
       "issuer-added": "Emisor inscrito",
       "issuer-revoked": "Emisor retirado",
       "program-key-set": "Clave de firma creada para un programa",

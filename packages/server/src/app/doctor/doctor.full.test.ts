@@ -14,7 +14,7 @@ import { type RunningNotary, runningChecks } from "./running.ts";
 /** The checks that do not pass. Each warning and failure must come with a remedy. */
 async function problemsOf(options: DoctorOptions): Promise<string[]> {
   const problems = (await diagnose(options)).filter(({ result }) => result === "warn" || result === "fail");
-  assert.ok(problems.every(({ cure }) => cure));
+  assert.ok(problems.every(({ cure }) => cure && !/SIG[A-Z]/.test(cure)));
   return problems.map(({ check, result }) => `${check} ${result}`);
 }
 
@@ -39,10 +39,14 @@ test("the doctor reports each problem, and nothing else", async (t) => {
   assert.deepEqual(await problemsOf({ data, url }), [
     "keys warn",
     "backup warn",
+    "restore warn",
     "audit warn",
     "notices warn",
     "witnesses warn",
     "anchors warn",
+    ...["name", "time-zone", "https", "staff", "admins", "officers", "officers", "officers", "trust-file"].map(
+      (check) => `${check} warn`,
+    ),
   ]);
   audited(0);
   await noteBackup(data, new Date(Date.now() - 3_600_000).toISOString());

@@ -1,12 +1,15 @@
 /** `@attestry/server/doctor`: checks a notary's operation through its data folder and its address. */
 
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
-import { createNotaryClient } from "@attestry/core/client";
+import { createAccessClient, createNotaryClient } from "@attestry/core/client";
 import { openStorage } from "../../db/storage.ts";
 import { type DataFolder, dataFolder } from "../../folder/data-folder.ts";
 import { openLogStore } from "../../log/store/open.ts";
+import { isLoopback } from "../../system/loopback.ts";
+import { officeChecks } from "./checklist.ts";
+import { inWords } from "./checklist-words.ts";
 import { type Diagnosis, fail, pass, runChecks } from "./diagnosis.ts";
 import { folderChecks, keyringChecks, storageChecks } from "./folder.ts";
 import { objectChecks } from "./objects.ts";
@@ -27,7 +30,8 @@ export interface DoctorOptions {
 /** @throws USAGE_FILE when the folder is not a notary's */
 export async function diagnose({ data, database, url, timeout = 10_000 }: DoctorOptions): Promise<Diagnosis[]> {
   if (data === undefined) {
-    const message = "Not checked: keys, disk, backup and audit. Name the data folder with --data.";
+    const message =
+      "Not checked: keys, disk, backup, audit, staff and the trust file. Name the data folder with --data.";
     return [{ check: "folder", result: "unknown", message }, ...(await examineRunning(url, timeout))];
   }
   const folder = dataFolder(data);
@@ -40,7 +44,7 @@ export async function diagnose({ data, database, url, timeout = 10_000 }: Doctor
   return [
     ...diagnoses,
     ...(await runChecks({ ...folderChecks, ...objectChecks }, folder)),
-    ...(await examineRunning(url, timeout, origin)),
+    ...(await examineRunning(url, timeout, origin, folder)),
   ];
 }
 
@@ -68,7 +72,12 @@ async function examineStorage(
 }
 
 /** @param origin The origin of the data folder's log. */
-async function examineRunning(url: string, timeout: number, origin?: string): Promise<Diagnosis[]> {
+async function examineRunning(
+  url: string,
+  timeout: number,
+  origin?: string,
+  folder?: DataFolder,
+): Promise<Diagnosis[]> {
   const client = createNotaryClient({ url, timeout });
   const absent = (message: string) => [
     { check: "notary", ...fail(message, "Start the notary, or name its address with --server.") },
@@ -76,5 +85,22 @@ async function examineRunning(url: string, timeout: number, origin?: string): Pr
   const status = await client.status().catch((error: Error) => error);
   if (status instanceof Error) return absent(status.message);
   if (origin !== undefined && origin !== status.origin) return absent(`${url} serves another log: ${status.origin}.`);
-  return runChecks(runningChecks, { url, client, status, timeout });
+  const diagnoses = await runChecks(runningChecks, { url, client, status, timeout });
+  return origin === undefined || folder === undefined
+    ? diagnoses
+    : [...diagnoses, ...(await examineOffice(url, timeout, folder))];
+}
+
+/** The checks that only the running notary can make. It answers them to its own folder's token. */
+async function examineOffice(url: string, timeout: number, { adminToken }: DataFolder): Promise<Diagnosis[]> {
+  try {
+    if (!url.startsWith("https:") && !isLoopback(new URL(url).hostname.replace(/[[\]]/g, "")))
+      throw new Error("The administrator's token is not sent over plain HTTP. Name a local or an https address.");
+    const token = readFileSync(adminToken, "utf8").trim();
+    const { items } = await createAccessClient({ url, token, timeout }).checklist();
+    const own = items.filter(({ check }) => Object.hasOwn(officeChecks, check));
+    return own.flatMap((item) => inWords(item).map((result) => ({ check: item.check, ...result })));
+  } catch (error) {
+    return [{ check: "checklist", result: "unknown", message: `Not checked: ${(error as Error).message}` }];
+  }
 }

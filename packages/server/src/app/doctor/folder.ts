@@ -10,15 +10,12 @@ import { writeAheadFiles } from "../../db/sqlite/write-ahead.ts";
 import type { Storage } from "../../db/storage.ts";
 import type { DataFolder } from "../../folder/data-folder.ts";
 import { whyRetired } from "../../folder/folder-state.ts";
-import { readLastBackup } from "../../folder/last-backup.ts";
 import { networkShareOf } from "../../folder/network-share.ts";
 import { listKeyFiles } from "../../keys/file-signer.ts";
 import { openIssuerStore } from "../../log/issuers/sql-store.ts";
-import { channelsOf } from "../../notices/channels.ts";
 import { readNoticeConfig } from "../../notices/config.ts";
-import { readOutbox } from "../../notices/outbox.ts";
 import { openRegisterStore } from "../../registers/store.ts";
-import { isoTime } from "../../system/iso-time.ts";
+import { openSettings } from "../../settings/file.ts";
 import { openCatalogue } from "../../vault/catalogue/sql-catalogue.ts";
 import { readVaultConfig } from "../../vault/config.ts";
 import { fitOfKeyring, lackedByVault, lacksKey, vaultLacksKey } from "../../vault/keyring-fit.ts";
@@ -26,6 +23,8 @@ import { readAgency, sealProblem } from "../agency.ts";
 import { cureOf, describeAlarm, readAlarms } from "../alarms/stored.ts";
 import { readReport } from "../audit/report.ts";
 import { openAccessStore } from "../upgrade/left-files.ts";
+import { checkBackup, checkNotices, checkRestore } from "./checklist.ts";
+import { inWords } from "./checklist-words.ts";
 import { type Checks, checkExpiry, daysUntil, fail, pass, type Result, warn } from "./diagnosis.ts";
 
 export const folderChecks: Checks<DataFolder> = {
@@ -79,8 +78,9 @@ export const folderChecks: Checks<DataFolder> = {
     return results;
   },
 
-  async settings({ vaultConfig, portal, agency, notices }) {
+  async settings({ folder, vaultConfig, portal, agency, notices }) {
     try {
+      openSettings(folder)?.values();
       readVaultConfig(vaultConfig);
       const unprinted = await sealProblem(readAgency(agency));
       await readSignInConfig(portal);
@@ -109,18 +109,9 @@ export const folderChecks: Checks<DataFolder> = {
     return results;
   },
 
-  backup({ folder }) {
-    const time = readLastBackup(folder);
-    const cure = "Run attestry backup regularly (docs/deploy.md has a timer).";
-    if (time === undefined) return warn("No backup of this folder is known.", cure);
-    const message = `The last backup is from ${isoTime(time)}.`;
-    // These files cannot be recreated, so any change to them calls for a new backup.
-    const newer = fs
-      .globSync(["keys/log.changes", "keys/*.keyring", "renewals/*.db"], { cwd: folder })
-      .filter((path) => Math.floor(fs.statSync(join(folder, path)).mtimeMs / 1000) > time);
-    if (newer.length > 0) return warn(`${message} Newer: ${newer.join(", ")}.`, "Run attestry backup now.");
-    return daysUntil(time) < -26 / 24 ? warn(message, cure) : pass(message);
-  },
+  backup: (folder) => inWords(checkBackup(folder)),
+
+  restore: (folder) => inWords(checkRestore(folder)),
 
   audit({ lastAudit }) {
     const report = readReport(lastAudit);
@@ -141,14 +132,7 @@ export const folderChecks: Checks<DataFolder> = {
     return [...alarms.slice(0, 10).map((alarm) => fail(describeAlarm(alarm), cureOf(alarm))), ...more];
   },
 
-  async notices({ notices, outbox }) {
-    const channels = channelsOf(await readNoticeConfig(notices));
-    if (channels.length === 0)
-      return warn("Nobody is told when stored data is tampered with.", "Write notices.json (docs/notices.md).");
-    const problem = readOutbox(outbox).find((one) => one.problem !== undefined && one.to === undefined)?.problem;
-    if (problem !== undefined) return fail(`A notice is waiting. ${problem}`, "Run attestry notices test.");
-    return pass(`The people on duty are told by ${channels.join(" and ")}.`);
-  },
+  notices: async (folder) => inWords(await checkNotices(folder)),
 
   rotation({ securityLog }) {
     const size = fs.statSync(securityLog, { throwIfNoEntry: false })?.size ?? 0;

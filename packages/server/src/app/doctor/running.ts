@@ -6,6 +6,8 @@ import type { TLSSocket } from "node:tls";
 import type { NotaryClient, NotaryStatus } from "@attestry/core/client";
 import { isLoopback } from "../../system/loopback.ts";
 import { version } from "../../system/version.ts";
+import { checkWitnesses } from "./checklist.ts";
+import { inWords } from "./checklist-words.ts";
 import { type Checks, checkExpiry, fail, pass, warn } from "./diagnosis.ts";
 
 export interface RunningNotary {
@@ -17,11 +19,11 @@ export interface RunningNotary {
   readonly timeout: number;
 }
 
-const reload = "Renew it, then send SIGHUP to the notary, or reload its proxy.";
+const reload = "Renew it. The notary notices the new file by itself; a proxy may need a reload.";
 
 /** The certificates to check, by their label in the metrics. The server's TLS certificate has a separate check. */
 const certificates = [
-  ["clients", "A CA certificate in --client-ca", "Replace it in that file, then send SIGHUP to the notary."],
+  ["clients", "A CA certificate in --client-ca", "Replace it in that file, which the notary then reads again."],
   [
     "time-stamps",
     "The time stamp authority's certificate",
@@ -94,17 +96,7 @@ export const runningChecks: Checks<RunningNotary> = {
     throw new Error(`An upload was answered with status ${answer.status}.`);
   },
 
-  witnesses({ status: { witnesses = [] } }) {
-    if (witnesses.length === 0)
-      return warn("No witness would notice an old copy or a fork of the log.", "Add one (docs/witness.md).");
-    return witnesses.map(({ name, url, healthy, code, lastSize }) => {
-      if (code === "VERIFY_CONSISTENCY")
-        return fail(`${name} has seen a different history of this log.`, "See docs/restore.md.");
-      if (!healthy) return warn(`${name} does not cosign (${code ?? "no answer"}).`, `Ask the operator of ${url}.`);
-      if (lastSize === 0) return { result: "unknown", message: `${name} has not cosigned anything yet.` } as const;
-      return pass(`${name} has cosigned the log at size ${lastSize}.`);
-    });
-  },
+  witnesses: ({ status }) => inWords(checkWitnesses(status)),
 
   leader({ status: { notaries, leader } }) {
     if (notaries === undefined) return [];

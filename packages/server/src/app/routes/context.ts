@@ -1,4 +1,5 @@
 /** The combined context of all groups of routes. */
+import type { DataFolder } from "../../folder/data-folder.ts";
 import type { GuardRouteContext } from "../../guards/routes.ts";
 import type { StatusRouteContext } from "../../notary/routes/status.ts";
 import type { NoticeRouteContext } from "../../notices/routes.ts";
@@ -10,6 +11,15 @@ import type { WalletRouteContext } from "../../wallets/routes.ts";
 import type { Auditing } from "../audit/schedule.ts";
 import type { Backups } from "../backup/schedule.ts";
 import type { Networks } from "../networks.ts";
+
+/** How the notary was set up, as far as the checklist needs it. */
+export interface Installation {
+  readonly folder: DataFolder;
+  /** The agency's name. */
+  readonly name: string | undefined;
+  /** Whether the notary itself speaks TLS. */
+  readonly hasTls: boolean;
+}
 
 export interface RouteContext
   extends VaultRouteContext,
@@ -24,6 +34,7 @@ export interface RouteContext
   /** Audits of the notary's own data. */
   readonly auditing: Auditing | undefined;
   readonly backups: Backups | undefined;
+  readonly installation: Installation | undefined;
   /** Plans ledger networks. */
   readonly networks: Networks | undefined;
 }

@@ -4,6 +4,7 @@ import type { NotaryStatus } from "@attestry/core/client";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { isoTime } from "../../system/iso-time.ts";
 import { version } from "../../system/version.ts";
+import type { Notary } from "../notary.ts";
 import { toLedgerJson } from "./anchors.ts";
 import type { NotaryRouteContext } from "./context.ts";
 import { statusSchema } from "./status-schemas.ts";
@@ -24,38 +25,7 @@ export async function statusRoutes(app: FastifyInstance, context: StatusRouteCon
     },
     async handler(request, reply): Promise<NotaryStatus> {
       reply.header("cache-control", "no-store");
-      const { head, queued, witnesses, anchoring } = notary.status;
-      const { running, leader } = notary.peers?.status() ?? {};
-      return {
-        origin: notary.origin,
-        version,
-        verifierKeys: [...notary.verifierKeys],
-        receiptKey: notary.receiptKeyUri,
-        ...(notary.keyChanges.length > 0 && { keyChanges: notary.keyChanges.map(({ bytes }) => encodeBase64(bytes)) }),
-        operator: encodeBase64(notary.operator),
-        ...(notary.timeZone !== undefined && { timeZone: notary.timeZone }),
-        ...(notary.behind !== undefined && { behind: notary.behind }),
-        treeSize: head.size,
-        rootHash: encodeHex(head.rootHash),
-        checkpointTime: isoTime(head.time),
-        witnesses: witnesses.map(({ name, url, verifierKeys, lastSize, lastTime, healthy, code }) => ({
-          name,
-          url,
-          verifierKeys,
-          lastSize,
-          healthy,
-          ...(code === undefined ? {} : { code }),
-          ...(lastTime === undefined ? {} : { lastTime: isoTime(lastTime) }),
-        })),
-        queue: { entries: queued.entries, bytes: queued.bytes },
-        anchoring: {
-          ...(anchoring.problem === undefined ? {} : { problem: anchoring.problem }),
-          places: anchoring.places.map(toLedgerJson),
-        },
-        ...(running !== undefined && { notaries: running }),
-        ...(leader !== undefined && { leader }),
-        ...alarmsFor(request),
-      };
+      return { ...describeStatus(notary), ...alarmsFor(request) };
     },
   });
 
@@ -101,6 +71,41 @@ export async function statusRoutes(app: FastifyInstance, context: StatusRouteCon
       return notary.metrics.registry.metrics();
     },
   );
+}
+
+/** The part of the status that everybody may see. */
+export function describeStatus(notary: Notary): NotaryStatus {
+  const { head, queued, witnesses, anchoring } = notary.status;
+  const { running, leader } = notary.peers?.status() ?? {};
+  return {
+    origin: notary.origin,
+    version,
+    verifierKeys: [...notary.verifierKeys],
+    receiptKey: notary.receiptKeyUri,
+    ...(notary.keyChanges.length > 0 && { keyChanges: notary.keyChanges.map(({ bytes }) => encodeBase64(bytes)) }),
+    operator: encodeBase64(notary.operator),
+    ...(notary.timeZone !== undefined && { timeZone: notary.timeZone }),
+    ...(notary.behind !== undefined && { behind: notary.behind }),
+    treeSize: head.size,
+    rootHash: encodeHex(head.rootHash),
+    checkpointTime: isoTime(head.time),
+    witnesses: witnesses.map(({ name, url, verifierKeys, lastSize, lastTime, healthy, code }) => ({
+      name,
+      url,
+      verifierKeys,
+      lastSize,
+      healthy,
+      ...(code === undefined ? {} : { code }),
+      ...(lastTime === undefined ? {} : { lastTime: isoTime(lastTime) }),
+    })),
+    queue: { entries: queued.entries, bytes: queued.bytes },
+    anchoring: {
+      ...(anchoring.problem === undefined ? {} : { problem: anchoring.problem }),
+      places: anchoring.places.map(toLedgerJson),
+    },
+    ...(running !== undefined && { notaries: running }),
+    ...(leader !== undefined && { leader }),
+  };
 }
 
 /** Gives the error the status 503, which tells a load balancer that this server cannot serve now. */

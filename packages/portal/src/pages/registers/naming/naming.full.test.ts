@@ -1,6 +1,8 @@
 // Nobody copies a code: parties are invited or picked by name.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { decodeBase64Url } from "@attestry/core";
+import { parseStep } from "@attestry/core/register";
 import type { Page } from "playwright-core";
 import { countyAt, createPeople, populate } from "../../../../../server/test-kit/registers/county.ts";
 import { look, openBrowser, startPortal } from "../../../../test-kit/browser.ts";
@@ -66,8 +68,8 @@ test("a buyer answers an invitation, or sends a card, and is then picked by name
   await seller.locator("form.apply button[type=submit]").click();
   await seller.waitForURL("**/applications/*");
   const number = Number(/applications\/(\d+)/.exec(seller.url())?.[1]);
-  const { missing } = await county.admin.application("land", number);
-  assert.ok(JSON.stringify(missing).includes(party), "the buyer's passkey must approve");
+  const { change } = parseStep(decodeBase64Url((await county.admin.application("land", number)).step));
+  assert.equal(change.find((one) => one.verb === "move")?.to.party, party);
 
   await buyer.goto(form);
   await buyer.locator("#to-person").waitFor();

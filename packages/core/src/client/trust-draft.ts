@@ -1,0 +1,35 @@
+/** The members of a trust file (docs/format/README.md) that follow from a notary's status. */
+import { trustEntryFromStatus } from "../anchor/trusted.ts";
+import { AttestryError, checkOperator, decodeBase64, thumbprintUri, trustFileLogs } from "../index.ts";
+import type { NotaryStatus } from "./index.ts";
+
+/** @throws VERIFY_UNTRUSTED if another key than the log's signed the notary's operator statement */
+export async function operatorsOf({ operator, origin, receiptKey }: NotaryStatus): Promise<object[] | undefined> {
+  if (operator === undefined) return undefined;
+  const { name, keys, signer } = await checkOperator(decodeBase64(operator, "MALFORMED_COSE"));
+  if (thumbprintUri(signer) !== receiptKey)
+    throw new AttestryError("VERIFY_UNTRUSTED", "The notary's list of its own keys is not signed by its log.");
+  return [{ origin, name, keys: keys.map(thumbprintUri) }];
+}
+
+/** @param quorumOf how many of that number of witnesses must have cosigned; default: more than half */
+export function witnessMembers({ witnesses = [] }: NotaryStatus, quorumOf?: (count: number) => number): object {
+  const count = new Set(witnesses.map(({ name }) => name)).size;
+  if (count === 0 && quorumOf === undefined) return {};
+  const quorum = quorumOf?.(count) ?? Math.floor(count / 2) + 1;
+  return { witnesses: witnesses.flatMap(({ verifierKeys }) => verifierKeys), quorum };
+}
+
+/** The text that `attestry trust new` writes without options. @throws as `operatorsOf` */
+export async function usualTrustFile(status: NotaryStatus): Promise<string> {
+  const ledgers = (status.anchoring?.places ?? []).flatMap(
+    ({ kind, name, about }) => (kind === "ledger" && trustEntryFromStatus(name, about)) || [],
+  );
+  const file = {
+    logs: trustFileLogs(status),
+    operators: await operatorsOf(status),
+    ...witnessMembers(status),
+    ...(ledgers.length > 0 && { ledgers }),
+  };
+  return `${JSON.stringify(file, null, 2)}\n`;
+}

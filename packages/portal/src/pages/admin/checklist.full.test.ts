@@ -1,0 +1,70 @@
+// Administration opens with the doctor's checklist, and its buttons work it off.
+import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { createAccessClient } from "@attestry/core/client";
+import { run } from "../../../../cli/test-kit/program.ts";
+import { diagnose } from "../../../../server/src/app/doctor/doctor.ts";
+import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
+import { person } from "../../../../server/test-kit/register.ts";
+import { countyAt } from "../../../../server/test-kit/registers/county.ts";
+import { look, openBrowser, openPage, startPortal } from "../../../test-kit/browser.ts";
+import { acceptInvitation, goTo } from "../../../test-kit/people.ts";
+
+test("the checklist says what is missing, as the doctor does, and follows what is done", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  const [data, home] = [temporaryFolder(t), temporaryFolder(t)];
+  const settings = { data, registers: ["land"], backups: { location: temporaryFolder(t) } };
+  const server = await startPortal(t, settings);
+  const { url, token } = server;
+  const page = await acceptInvitation(t, (await server.inviteAdministrator()).link, { name: "Ana Lee" });
+  await goTo(page, "/admin");
+  const item = (check: string) => page.locator(`[data-check="${check}"]`);
+  await item("admins").getByText("There is only one administrator.").waitFor();
+  await item("staff").getByText("1 person signs in with a passkey.").waitFor();
+  await item("officers").getByText("Land register: nobody is appointed as registrar and second registrar.").waitFor();
+  await look(page, "checklist");
+
+  await item("restore").getByRole("button", { name: "Try a restore" }).click();
+  await item("restore").getByText("A backup was restored and audited").waitFor();
+  await item("backup").getByText("The last backup is from").waitFor();
+
+  const [download] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByText("Download the trust file").click(),
+  ]);
+  const made = await run(["trust", "new", "--server", url], { home });
+  assert.equal(made.code, 0, made.stderr);
+  assert.equal(readFileSync(await download.path(), "utf8"), readFileSync(join(home, "trust.json"), "utf8"));
+  await page.getByLabel("Where it is published").fill("kent.example.gov");
+  await page.getByRole("button", { name: "Mark it as published" }).click();
+  await page.getByText("Enter an address that begins with https://").waitFor();
+  await page.getByLabel("Where it is published").fill("https://kent.example.gov/trust.json");
+  await page.getByRole("button", { name: "Mark it as published" }).click();
+  await item("trust-file").getByText("that it is at https://kent.example.gov/trust.json").waitFor();
+  await countyAt(server).admin.proposeOfficials("land", { officer: [person().party], senior: [person().party] });
+
+  const { items } = await createAccessClient({ url, token }).checklist();
+  const done = items.filter(({ result }) => result === "pass").map(({ check }) => check);
+  assert.deepEqual(done, ["staff", "officers", "backup", "trust-file", "restore"]);
+  const diagnoses = await diagnose({ data, url });
+  for (const { check, result } of items)
+    assert.equal(diagnoses.find((one) => one.check === check)?.result, result, check);
+  assert.equal((await server.fetch("/v1/checklist")).status, 401);
+  await page.goto("about:blank");
+  await server.close();
+
+  writeFileSync(join(data, "backup.failed"), JSON.stringify({ time: new Date().toISOString(), message: "Disk full." }));
+  const office = { agency: { name: "Kent County" }, timeZone: "America/Detroit" };
+  const named = await startPortal(t, { ...office, data, registers: ["land"] });
+  const stale = createAccessClient({ url: named.url, token }).markTrustPublished("0".repeat(64), "https://a.example");
+  await assert.rejects(stale, { code: "CONFLICT_EXISTS" });
+  const phone = await openPage(t, `${named.url}/admin?lang=es`, { width: "phone", signInLink: named.makePortalLink() });
+  assert.ok(phone);
+  for (const text of ["nombran a Kent County", "usan America/Detroit", "Publique el nuevo.", "Disk full."])
+    await phone.getByText(text).waitFor();
+  await phone.getByRole("button", { name: "Hacer una copia ahora" }).click();
+  await phone.getByText("No se ha indicado dónde guardar las copias.").waitFor();
+  await look(phone, "checklist-phone-es");
+});

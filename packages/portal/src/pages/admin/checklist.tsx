@@ -1,0 +1,76 @@
+/** The section with which Administration opens: what the office has set up, what it lacks, and how to get that. */
+import type { VNode } from "preact";
+import { Failure } from "../../parts/failure.tsx";
+import { Icon } from "../../parts/icons.tsx";
+import { formatTime } from "../../parts/time.tsx";
+import { useShell } from "../../shell.ts";
+import { type ItemProps, Remedy } from "./checklist-remedies.tsx";
+import type { AdminContext } from "./context.ts";
+import { useReading } from "./parts.tsx";
+
+/** Milliseconds between looks while a backup or a trial runs. At other times they would keep an idle session alive. */
+const lookEvery = 2000;
+
+export function Checklist({ context }: { readonly context: AdminContext }): VNode {
+  const words = context.words.checklist;
+  const { value, problem, again } = useReading(
+    // The jobs are read first, so that the list has the result of one that is over.
+    async () => ({ backups: await context.access.backups(), ...(await context.access.checklist()) }),
+    ({ backups }) => (backups.running === undefined ? undefined : lookEvery),
+  );
+  const done = value?.items.filter(({ result }) => result === "pass").length ?? 0;
+  return (
+    <>
+      <p>{words.intro}</p>
+      {problem && <Failure words={context.words} error={problem} />}
+      <p role="status">
+        <strong>
+          {value && (done === value.items.length ? words.allDone : words.progress(done, value.items.length))}
+        </strong>
+      </p>
+      <ul class="listed">
+        {value?.items.map((item, at, all) => (
+          <Item
+            key={`${item.check} ${at - all.findIndex(({ check }) => check === item.check)}`}
+            context={context}
+            item={item}
+            backups={value.backups}
+            trustFile={value.trustFile}
+            onChange={again}
+          />
+        ))}
+      </ul>
+    </>
+  );
+}
+
+const marks = { pass: "good", warn: "warn", unknown: "warn", fail: "bad" } as const;
+
+function Item(props: ItemProps): VNode {
+  const { context, item } = props;
+  const words = context.words.checklist;
+  const { language } = useShell();
+  const { check, code, result, about = "", names = [], count = 0, time, problem } = item;
+  const say = (name: string): string => Object.entries(words.names).find(([known]) => known === name)?.[1] ?? name;
+  const facts = {
+    about: check === "officers" ? say(about) : about,
+    names: new Intl.ListFormat(language).format(names.map(say)),
+    count,
+    time: time === undefined ? "" : formatTime(new Date(time), language),
+  };
+  return (
+    <li class="listed__one checklist__one" data-check={check}>
+      <div class="listed__words">
+        <h3>{words.checks[check].title}</h3>
+        <p>
+          <span class={`mark mark--${marks[result]}`}>
+            <Icon name={result === "pass" ? "check" : "warning"} size={20} /> {words.results[result]}
+          </span>{" "}
+          {words.codes[code](facts)} {problem !== undefined && <span lang="en">{problem}</span>}
+        </p>
+        {result !== "pass" && <p>{words.checks[check].why}</p>}
+        <Remedy {...props} />
+      </div>
+    </li>
+  );
+}

@@ -1,0 +1,128 @@
+/** English words of the checklist in the page `admin`. */
+import type { ChecklistItem } from "@attestry/core/client";
+
+interface Facts {
+  readonly about: string;
+  readonly names: string;
+  readonly count: number;
+  readonly time: string;
+}
+
+const codes: Readonly<Record<ChecklistItem["code"], (facts: Facts) => string>> = {
+  "not-checked": () => "This could not be checked.",
+  "name-set": ({ about }) => `Pages and papers name ${about}.`,
+  "name-missing": () => "The agency has not given its name.",
+  "zone-set": ({ about }) => `Pages and papers use ${about}.`,
+  "zone-missing": () => "Papers are dated in UTC.",
+  "https-on": ({ about }) => `The public address is ${about}.`,
+  "https-missing": () => "There is no public address with HTTPS. It also takes a certificate or a proxy.",
+  "https-unnamed": () => "The notary speaks HTTPS, but does not know its public address.",
+  "https-off": ({ about }) => `The public address ${about} has no HTTPS. That also takes a certificate or a proxy.`,
+  "staff-present": ({ count }) => `${count === 1 ? "1 person signs" : `${count} people sign`} in with a passkey.`,
+  "staff-by-provider": ({ names }) => `Staff sign in with ${names}.`,
+  "staff-missing": () => "Nobody has accepted an invitation yet.",
+  "admins-several": ({ count }) => `There are ${count} administrators.`,
+  "admins-by-provider": ({ names }) => `Make sure that two people are administrators in ${names}, or invite them here.`,
+  "admins-one": () => "There is only one administrator.",
+  "admins-missing": () => "No administrator has a passkey yet.",
+  "officers-appointed": ({ about }) => `${about}: its officers are appointed.`,
+  "officers-missing": ({ about, names }) => `${about}: nobody is appointed as ${names}.`,
+  "witness-cosigns": ({ about }) => `${about} cosigns the log.`,
+  "witness-waiting": ({ about }) => `${about} has not cosigned anything yet.`,
+  "witness-missing": () => "There is no witness.",
+  "witness-silent": ({ about }) => `${about} does not cosign. Ask whoever runs it.`,
+  "witness-forked": ({ about }) => `${about} has seen a different history of this log.`,
+  "notices-on": ({ names }) => `The people on duty are told by ${names}.`,
+  "notices-missing": () => "No mail server is named.",
+  "notices-stuck": () => "A notice could not be delivered.",
+  "backup-recent": ({ time }) => `The last backup is from ${time}.`,
+  "backup-missing": () => "There is no backup yet.",
+  "backup-old": ({ time }) => `The last backup is more than a day old: ${time}.`,
+  "backup-behind": ({ time }) => `Keys or renewals have changed since the backup of ${time}.`,
+  "backup-failed": ({ time }) => `The backup of ${time} failed.`,
+  "trust-published": ({ about, time }) => `An administrator noted on ${time} that it is at ${about}`,
+  "trust-unpublished": () => "It is not published yet. Add the name and the witnesses first: the file lists them.",
+  "trust-outdated": () =>
+    "The keys, the name or the witnesses have changed since it was published. Publish the new one.",
+  "restore-tried": ({ time }) => `A backup was restored and audited on ${time}.`,
+  "restore-untried": () => "No backup has been restored yet.",
+  "restore-failed": ({ time }) => `The trial of ${time} failed.`,
+};
+
+export const checklist = {
+  intro: "What an office needs before it relies on this notary.",
+  progress: (done: number, all: number): string => `${done} of ${all} done`,
+  allDone: "Everything is done.",
+  results: { pass: "Done.", warn: "To do.", fail: "Needs mending.", unknown: "Not known." },
+  codes: codes as typeof codes,
+  checks: {
+    name: { title: "The agency’s name", why: "Without it, nobody who checks your documents learns who issued them." },
+    "time-zone": { title: "Time zone", why: "Without it, an evening’s filing can be certified for the next day." },
+    https: {
+      title: "HTTPS",
+      why: "Passkeys work on other devices only over HTTPS, which also keeps records private on their way.",
+    },
+    staff: { title: "Staff", why: "With their own sign-in, the log shows who did what." },
+    admins: {
+      title: "A second administrator",
+      why: "When one is away or loses a passkey, the other keeps the office running.",
+    },
+    officers: {
+      title: "Officers of a register",
+      why: "Until two different people hold these offices, some applications cannot be decided.",
+    },
+    witnesses: {
+      title: "Witness",
+      why: "A server of another organization would notice if anybody rewrote the log, even your own staff.",
+    },
+    notices: { title: "Mail to the people on duty", why: "Otherwise nobody hears of tampering or of a failed backup." },
+    backup: {
+      title: "Backups",
+      why: "If this machine is lost without one, so are its keys, registers and stored files.",
+    },
+    "trust-file": {
+      title: "The trust file",
+      why: "With it, a bank or a court checks your documents without having to believe this server.",
+    },
+    restore: {
+      title: "A trial of a restore",
+      why: "Only a restore shows that a backup is whole. The trial leaves the running notary alone.",
+    },
+  },
+  names: {
+    land: "Land register",
+    births: "Register of births",
+    "court-orders": "Register of court orders",
+    officer: "registrar",
+    senior: "second registrar",
+    judge: "judge",
+    clerk: "clerk",
+    mail: "mail",
+  },
+  setting: "Write this, with your own values, into settings.yaml in the notary’s data folder, and restart the notary:",
+  command: "On the notary’s machine, with the witness’s address and the notary’s folder:",
+  manual: (title: string): string => `In the manual: ${title}`,
+  invite: "Invite people",
+  appoint: "Appoint people",
+  test: "Send a test message",
+  tested: "It was accepted for delivery. See whether it arrives.",
+  backUp: "Back up now",
+  tryRestore: "Try a restore",
+  started: "It is running. The result appears here.",
+  errors: {
+    CONFLICT_EXISTS: "No place for backups is set. Set backupTo in settings.yaml, and restart the notary.",
+    MALFORMED_REQUEST: "The settings for mail have a mistake. The command attestry doctor names it.",
+  },
+  trust: {
+    download: "Download the trust file",
+    fingerprint:
+      "Put it on the agency’s website. Publish its SHA-256 fingerprint elsewhere, such as in the official gazette:",
+    address: "Where it is published",
+    addressHint: "Its address on the agency’s website, not on this notary.",
+    addressWrong: "Enter an address that begins with https://",
+    mark: "Mark it as published",
+    errors: {
+      CONFLICT_EXISTS: "The trust file has changed since you downloaded it. Download and publish the new one.",
+    },
+  },
+};

@@ -1,0 +1,130 @@
+/** Spanish words of the checklist in the page `admin`. */
+import type { checklist as en } from "../en/checklist.ts";
+
+export const checklist: typeof en = {
+  intro: "Lo que necesita una oficina antes de confiar en este servicio.",
+  progress: (done, all) => `Hecho: ${done} de ${all}`,
+  allDone: "Todo está hecho.",
+  results: { pass: "Hecho.", warn: "Pendiente.", fail: "Hay que repararlo.", unknown: "No se sabe." },
+  codes: {
+    "not-checked": () => "No se pudo comprobar.",
+    "name-set": ({ about }) => `Las páginas y los documentos nombran a ${about}.`,
+    "name-missing": () => "La oficina no ha dado su nombre.",
+    "zone-set": ({ about }) => `Las páginas y los documentos usan ${about}.`,
+    "zone-missing": () => "Los documentos se fechan en UTC.",
+    "https-on": ({ about }) => `La dirección pública es ${about}.`,
+    "https-missing": () => "No hay una dirección pública con HTTPS. También hace falta un certificado o un proxy.",
+    "https-unnamed": () => "El servicio usa HTTPS, pero no conoce su dirección pública.",
+    "https-off": ({ about }) =>
+      `La dirección pública ${about} no tiene HTTPS. También hace falta un certificado o un proxy.`,
+    "staff-present": ({ count }) =>
+      `${count === 1 ? "1 persona inicia" : `${count} personas inician`} sesión con una llave de acceso.`,
+    "staff-by-provider": ({ names }) => `El personal inicia sesión con ${names}.`,
+    "staff-missing": () => "Nadie ha aceptado todavía una invitación.",
+    "admins-several": ({ count }) => `Hay ${count} administradores.`,
+    "admins-by-provider": ({ names }) =>
+      `Asegúrese de que dos personas sean administradores en ${names}, o invítelas aquí.`,
+    "admins-one": () => "Solo hay un administrador.",
+    "admins-missing": () => "Ningún administrador tiene aún una llave de acceso.",
+    "officers-appointed": ({ about }) => `${about}: sus cargos están cubiertos.`,
+    "officers-missing": ({ about, names }) => `${about}: no se ha nombrado a nadie como ${names}.`,
+    "witness-cosigns": ({ about }) => `${about} cofirma la bitácora.`,
+    "witness-waiting": ({ about }) => `${about} aún no ha cofirmado nada.`,
+    "witness-missing": () => "No hay ningún testigo.",
+    "witness-silent": ({ about }) => `${about} no cofirma. Pregunte a quien lo lleva.`,
+    "witness-forked": ({ about }) => `${about} ha visto otro historial de esta bitácora.`,
+    "notices-on": ({ names }) => `Se avisa al personal de guardia por ${names}.`,
+    "notices-missing": () => "No se ha indicado ningún servidor de correo.",
+    "notices-stuck": () => "No se pudo entregar un aviso.",
+    "backup-recent": ({ time }) => `La última copia es del ${time}.`,
+    "backup-missing": () => "Todavía no hay ninguna copia de seguridad.",
+    "backup-old": ({ time }) => `La última copia tiene más de un día: ${time}.`,
+    "backup-behind": ({ time }) => `Han cambiado claves o renovaciones desde la copia del ${time}.`,
+    "backup-failed": ({ time }) => `La copia del ${time} falló.`,
+    "trust-published": ({ about, time }) => `Un administrador anotó el ${time} que está en ${about}`,
+    "trust-unpublished": () => "Aún no está publicado. Añada antes el nombre y los testigos: el archivo los incluye.",
+    "trust-outdated": () =>
+      "Las claves, el nombre o los testigos han cambiado desde que se publicó. Publique el nuevo.",
+    "restore-tried": ({ time }) => `Se restauró y auditó una copia el ${time}.`,
+    "restore-untried": () => "Todavía no se ha restaurado ninguna copia.",
+    "restore-failed": ({ time }) => `La prueba del ${time} falló.`,
+  },
+  checks: {
+    name: { title: "El nombre de la oficina", why: "Sin él, quien comprueba sus documentos no sabe quién los emitió." },
+    "time-zone": {
+      title: "Zona horaria",
+      why: "Sin ella, lo presentado por la tarde puede certificarse con la fecha del día siguiente.",
+    },
+    https: {
+      title: "HTTPS",
+      why: "En otros dispositivos, las llaves de acceso solo funcionan con HTTPS, que además protege los datos en tránsito.",
+    },
+    staff: { title: "Personal", why: "Si cada uno tiene su propio acceso, la bitácora muestra quién hizo qué." },
+    admins: {
+      title: "Un segundo administrador",
+      why: "Si uno falta o pierde su llave de acceso, el otro mantiene la oficina en marcha.",
+    },
+    officers: {
+      title: "Cargos de un registro",
+      why: "Hasta que dos personas distintas ocupen estos cargos, algunas solicitudes no pueden resolverse.",
+    },
+    witnesses: {
+      title: "Testigo",
+      why: "Un servidor de otra organización detectaría si alguien reescribiera la bitácora, incluso su propio personal.",
+    },
+    notices: {
+      title: "Correo al personal de guardia",
+      why: "Si no, nadie se entera de una manipulación ni de una copia fallida.",
+    },
+    backup: {
+      title: "Copias de seguridad",
+      why: "Si esta máquina se pierde sin copia, se pierden sus claves, registros y archivos guardados.",
+    },
+    "trust-file": {
+      title: "El archivo de confianza",
+      why: "Con él, un banco o un tribunal comprueba sus documentos sin tener que creer a este servidor.",
+    },
+    restore: {
+      title: "Una prueba de restauración",
+      why: "Solo una restauración demuestra que una copia está completa. La prueba no toca el servicio en marcha.",
+    },
+  },
+  names: {
+    land: "Registro de la propiedad",
+    births: "Registro de nacimientos",
+    "court-orders": "Registro de resoluciones judiciales",
+    officer: "registrador",
+    senior: "segundo registrador",
+    judge: "juez",
+    clerk: "funcionario",
+    mail: "correo",
+  },
+  setting:
+    "Escriba esto, con sus propios valores, en settings.yaml, en la carpeta de datos del servicio, y reinícielo:",
+  command: "En la máquina del servicio, con la dirección del testigo y la carpeta del servicio:",
+  manual: (title) => `En el manual (en inglés): ${title}`,
+  invite: "Invitar a personas",
+  appoint: "Nombrar a personas",
+  test: "Enviar un mensaje de prueba",
+  tested: "Se aceptó para su entrega. Compruebe que llega.",
+  backUp: "Hacer una copia ahora",
+  tryRestore: "Probar una restauración",
+  started: "Está en curso. El resultado aparecerá aquí.",
+  errors: {
+    CONFLICT_EXISTS:
+      "No se ha indicado dónde guardar las copias. Indique backupTo en settings.yaml, y reinicie el servicio.",
+    MALFORMED_REQUEST: "La configuración del correo tiene un error. La orden attestry doctor lo indica.",
+  },
+  trust: {
+    download: "Descargar el archivo de confianza",
+    fingerprint:
+      "Póngalo en el sitio web de la oficina. Publique su huella SHA-256 en otro lugar, como el boletín oficial:",
+    address: "Dónde está publicado",
+    addressHint: "Su dirección en el sitio web de la oficina, no en este servicio.",
+    addressWrong: "Escriba una dirección que empiece por https://",
+    mark: "Marcarlo como publicado",
+    errors: {
+      CONFLICT_EXISTS: "El archivo de confianza ha cambiado desde que lo descargó. Descargue y publique el nuevo.",
+    },
+  },
+};

@@ -1,0 +1,122 @@
+/**
+ * What an office needs before it goes live, as codes. `attestry doctor` and the portal's Administration both put these
+ * into words, and decide nothing themselves.
+ */
+import fs from "node:fs";
+import { join } from "node:path";
+import type { ChecklistItem, NotaryStatus } from "@attestry/core/client";
+import { findVacancies, type Rules } from "@attestry/core/register";
+import type { RecordedAction } from "../../access/action-event.ts";
+import { isAdministrator, type Person } from "../../access/people/person.ts";
+import { readBackupState } from "../../folder/backup-state.ts";
+import type { DataFolder } from "../../folder/data-folder.ts";
+import { readLastBackup } from "../../folder/last-backup.ts";
+import { channelsOf } from "../../notices/channels.ts";
+import { readNoticeConfig } from "../../notices/config.ts";
+import { readOutbox } from "../../notices/outbox.ts";
+import { isoTime } from "../../system/iso-time.ts";
+import type { Code } from "./codes.ts";
+import { daysUntil } from "./diagnosis.ts";
+
+/** What one check has found. */
+export interface Finding extends Omit<ChecklistItem, "check" | "result" | "code"> {
+  readonly code: Code;
+}
+
+export type Findings = Finding | readonly Finding[];
+
+/** What only the running notary knows. */
+export interface RunningOffice {
+  readonly status: NotaryStatus;
+  readonly name: string | undefined;
+  readonly publicUrl: string | undefined;
+  /** Whether the notary itself speaks TLS. */
+  readonly hasTls: boolean;
+  /** The labels of its OpenID providers. */
+  readonly providers: readonly string[];
+  people(): Promise<readonly Person[]>;
+  rules(): Iterable<Rules>;
+  /** SHA-256 of the trust file as it would be made now, in hexadecimal. */
+  trustFingerprint(): Promise<string>;
+  lastPublication(): Promise<RecordedAction | undefined>;
+}
+
+type OfficeCheck = "name" | "time-zone" | "https" | "staff" | "admins" | "officers" | "trust-file";
+
+export const officeChecks: Readonly<Record<OfficeCheck, (office: RunningOffice) => Findings | Promise<Findings>>> = {
+  name: ({ name }) => (name === undefined ? { code: "name-missing" } : { code: "name-set", about: name }),
+
+  "time-zone": ({ status: { timeZone } }) =>
+    timeZone === undefined ? { code: "zone-missing" } : { code: "zone-set", about: timeZone },
+
+  https({ publicUrl, hasTls }) {
+    if (publicUrl === undefined) return { code: hasTls ? "https-unnamed" : "https-missing" };
+    return { code: publicUrl.startsWith("https:") ? "https-on" : "https-off", about: publicUrl };
+  },
+
+  async staff({ people, providers }) {
+    const count = (await people()).filter(({ party, leftAt }) => party !== undefined && leftAt === undefined).length;
+    if (count > 0) return { code: "staff-present", count };
+    return providers.length > 0 ? { code: "staff-by-provider", names: providers } : { code: "staff-missing" };
+  },
+
+  async admins({ people, providers }) {
+    const count = (await people()).filter((one) => one.leftAt === undefined && isAdministrator(one)).length;
+    if (count > 1) return { code: "admins-several", count };
+    if (providers.length > 0) return { code: "admins-by-provider", names: providers };
+    return { code: count === 1 ? "admins-one" : "admins-missing" };
+  },
+
+  // The offices that amend a register's rules are also those that decide its everyday steps.
+  officers: ({ rules }) =>
+    [...rules()].map((own): Finding => {
+      const names = [...new Set(findVacancies(own, own.amend).flat())];
+      const about = own.register;
+      return names.length > 0 ? { code: "officers-missing", about, names } : { code: "officers-appointed", about };
+    }),
+
+  async "trust-file"({ trustFingerprint, lastPublication }) {
+    const last = await lastPublication();
+    if (last === undefined) return { code: "trust-unpublished" };
+    const isCurrent = last.facts["fingerprint"] === (await trustFingerprint());
+    const about = String(last.facts["address"]);
+    return { code: isCurrent ? "trust-published" : "trust-outdated", about, time: isoTime(last.time) };
+  },
+};
+
+export function checkWitnesses({ witnesses = [] }: Pick<NotaryStatus, "witnesses">): Findings {
+  if (witnesses.length === 0) return { code: "witness-missing" };
+  return witnesses.map(({ name: about, url, healthy, code, lastSize }): Finding => {
+    if (code === "VERIFY_CONSISTENCY") return { code: "witness-forked", about };
+    if (!healthy) return { code: "witness-silent", about, names: [url], problem: code ?? "no answer" };
+    return lastSize === 0 ? { code: "witness-waiting", about } : { code: "witness-cosigns", about, count: lastSize };
+  });
+}
+
+export async function checkNotices({ notices, outbox }: DataFolder): Promise<Finding> {
+  const names = channelsOf(await readNoticeConfig(notices));
+  if (names.length === 0) return { code: "notices-missing" };
+  const problem = readOutbox(outbox).find((one) => one.problem !== undefined && one.to === undefined)?.problem;
+  return problem === undefined ? { code: "notices-on", names } : { code: "notices-stuck", problem };
+}
+
+export function checkBackup({ folder }: DataFolder): Finding {
+  const [last, { failure }] = [readLastBackup(folder), readBackupState(folder)];
+  if (failure !== undefined && Date.parse(failure.time) / 1000 >= (last ?? 0))
+    return { code: "backup-failed", time: failure.time, problem: failure.message };
+  if (last === undefined) return { code: "backup-missing" };
+  const time = isoTime(last);
+  // These files cannot be recreated, so any change to them calls for a new backup.
+  const names = fs
+    .globSync(["keys/log.changes", "keys/*.keyring", "renewals/*.db"], { cwd: folder })
+    .filter((path) => Math.floor(fs.statSync(join(folder, path)).mtimeMs / 1000) > last);
+  if (names.length > 0) return { code: "backup-behind", time, names };
+  return { code: daysUntil(last) < -26 / 24 ? "backup-old" : "backup-recent", time };
+}
+
+export function checkRestore({ folder }: DataFolder): Finding {
+  const { trial } = readBackupState(folder);
+  if (trial === undefined) return { code: "restore-untried" };
+  const { time, problem } = trial;
+  return problem === undefined ? { code: "restore-tried", time } : { code: "restore-failed", time, problem };
+}
