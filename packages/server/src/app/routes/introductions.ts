@@ -9,7 +9,7 @@ import { forbidCaching } from "../../http/no-store.ts";
 import { failures } from "../../http/schemas.ts";
 
 /** Milliseconds for which an answer is kept, and the most that are kept at once. */
-export const introductionLimits = { life: 15 * 60_000, most: 10_000 };
+export const introductionLimits: { life: number; most: number } = { life: 15 * 60_000, most: 10_000 };
 
 const [tags, strict] = [["registers"], { additionalProperties: false }];
 const params = Type.Object({ id: Type.String({ pattern: "^[0-9a-f]{64}$", description: "SHA-256 of the secret" }) });
