@@ -1,5 +1,6 @@
 /** A guard's settings. Each scan registers their hash, so any change to them is detected. */
 import { AttestryError } from "@attestry/core";
+import type { Finding } from "@attestry/core/row";
 
 export type Rule =
   | { readonly kind: "append-only" }
@@ -44,6 +45,8 @@ export interface Settings {
   readonly vault?: string | undefined;
   /** The most rows to read in a second. */
   readonly rate?: number | undefined;
+  /** The proposals that a person accepted last. The scan that follows scan `after` reports them. */
+  readonly accepted?: { readonly after: number; readonly findings: readonly Finding[] } | undefined;
   /** The hash of the last scan of an earlier guard of this name, whose state is lost. */
   readonly follows?: string | undefined;
 }

@@ -4,6 +4,7 @@ import { configureAdd } from "../guard/add.ts";
 import { configureErase } from "../guard/erase.ts";
 import { configureLists, configureProve } from "../guard/read.ts";
 import { configureScan } from "../guard/scan.ts";
+import { configureSuggest } from "../guard/suggest.ts";
 import { configureWatch } from "../guard/watch.ts";
 import { examples } from "../help.ts";
 
@@ -16,13 +17,14 @@ export function configure(command: Command): void {
     .addHelpText(
       "after",
       examples(
-        ["attestry guard add county --source sqlite:county.db --table deeds --rule deeds:append-only", "once"],
+        ["attestry guard add county --source sqlite:county.db --all --rule deeds:append-only", "once"],
         ["attestry guard scan county", "names what changed; exits with 1 if a rule was broken"],
         ["attestry guard prove county deeds 42 --columns owner --out row.json", "for attestry verify row.json"],
       ),
     );
   configureAdd(command);
   configureScan(command);
+  configureSuggest(command);
   configureProve(command);
   configureLists(command);
   configureWatch(command);

@@ -1,7 +1,16 @@
 /** `attestry guard prove`, `changes` and `list`: the commands that read a guard's stored state. */
 import { isAttestryError } from "@attestry/core";
 import { createGrouper } from "@attestry/core/row";
-import { type Change, listGuards, loggedScan, proveRow, readChanges, readLastScan, summarise } from "@attestry/guard";
+import {
+  type Change,
+  encodeRule,
+  listGuards,
+  loggedScan,
+  proveRow,
+  readChanges,
+  readLastScan,
+  summarise,
+} from "@attestry/guard";
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { writeFileWhole } from "../files/write-file.ts";
@@ -129,12 +138,17 @@ export function configureLists(guard: Command): void {
     if (names.length === 0) output.note("There is no guard here. Add one: attestry guard add");
     for (const name of names)
       await withGuard(options, name, async ({ state }) => {
-        const { source, tables, publication } = state.settings();
+        const { source, tables, ignore, publication } = state.settings();
         const number = readLastScan(state)?.number;
         const last = number === undefined ? undefined : summarise(state, number, number);
-        output.value({ guard: name, source, tables, publication, last });
+        output.value({ guard: name, source, tables, ignore, publication, last });
         output.line(last === undefined ? `${name}: no scan yet.` : summaryLine(last));
         output.line(plain(`  ${source}: ${tables.map((table) => table.name).join(", ")}`));
+        const rules = tables.flatMap((table) =>
+          table.rules.map((rule) => `--rule ${quoted(`${table.name}:${encodeRule(rule)}`)}`),
+        );
+        const given = [...rules, ...(ignore ?? []).map((pattern) => `--ignore ${quoted(pattern)}`)];
+        if (given.length > 0) output.line(plain(`  ${given.join(" ")}`));
       }).catch((error: unknown) => {
         // The state is locked against readers only during a first scan.
         if (!isAttestryError(error) || error.code !== "CONFLICT_LOCKED") throw error;

@@ -1,13 +1,21 @@
 /** `attestry guard scan`, and `run`. */
 import { AttestryError } from "@attestry/core";
-import { type Guard, type ListenOptions, listenForVouchers, runGuard, scanGuard } from "@attestry/guard";
+import {
+  type Guard,
+  type Issuer,
+  type ListenOptions,
+  listenForVouchers,
+  runGuard,
+  type ScanResult,
+  scanGuard,
+} from "@attestry/guard";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
 import { examples } from "../help.ts";
 import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
 import { isLoopback, readPem, wholeNumber } from "../settings/settings.ts";
-import { printError } from "../terminal/output.ts";
+import { type Output, printError } from "../terminal/output.ts";
 import { addGuardOptions, addTokenOption, type GuardOptions, issuerOf, withGuard } from "./open.ts";
 import { showResult } from "./words.ts";
 
@@ -37,19 +45,8 @@ Exit codes: 0 no alarm · 1 alarms, or the guard's state differs from the log ·
   );
   action<GuardOptions & IdentityOptions & { readonly every?: string }>(scan, ({ output }, options, name) =>
     withGuard(options, name, async (opened) => {
-      let exit: ExitCode = 0;
-      const undone: AttestryError[] = [];
       const every = options.every === undefined ? undefined : wholeNumber(options.every, "--every", 1, 400 * 86_400);
-      const warn = (what: string, cause: unknown): void => {
-        const { code, message, data } = asAttestryError(cause);
-        undone.push(new AttestryError(code, `${what} ${message}`, { data, cause }));
-      };
-      await scanGuard(opened, { ...(await issuerOf(options, output)), warn }, { kind: "scan", every }, (result) => {
-        showResult(result, output);
-        exit = result.alarmCount > 0 ? 1 : 0;
-      });
-      for (const error of undone) printError(error, output);
-      return exit || (undone[0]?.facts.exit ?? 0);
+      return scanOnce(opened, await issuerOf(options, output), output, { every });
     }),
   );
 
@@ -71,6 +68,27 @@ Exit codes: 0 no alarm · 1 alarms, or the guard's state differs from the log ·
   action<RunOptions>(run, (context, options, name) =>
     withGuard(options, name, (opened) => serve(context, options, opened)),
   );
+}
+
+/** Scans, and prints the result. @param isAlarm whether that result is to end with 1; by default if it has any alarm */
+export async function scanOnce(
+  guard: Guard,
+  issuer: Issuer,
+  output: Output,
+  { every, isAlarm }: { readonly every?: number | undefined; readonly isAlarm?: (result: ScanResult) => boolean },
+): Promise<ExitCode> {
+  let exit: ExitCode = 0;
+  const undone: AttestryError[] = [];
+  const warn = (what: string, cause: unknown): void => {
+    const { code, message, data } = asAttestryError(cause);
+    undone.push(new AttestryError(code, `${what} ${message}`, { data, cause }));
+  };
+  await scanGuard(guard, { ...issuer, warn }, { kind: "scan", every }, (result) => {
+    showResult(result, output);
+    exit = (isAlarm?.(result) ?? result.alarmCount > 0) ? 1 : 0;
+  });
+  for (const error of undone) printError(error, output);
+  return exit || (undone[0]?.facts.exit ?? 0);
 }
 
 async function serve({ output, untilInterrupted }: Context, options: RunOptions, guard: Guard): Promise<ExitCode> {

@@ -29,6 +29,15 @@ export const guardScenarios: Readonly<Record<string, Scenario>> = {
     };
   },
 
+  async "guard suggest"(office, id) {
+    await changed(office, id);
+    await office.must(`guard scan ${id}`);
+    return {
+      args: `${id} --accept rules`,
+      isDone: async () => JSON.stringify((await stateOf(office, id)).alarms).includes("rule-accepted"),
+    };
+  },
+
   async "guard acknowledge"(office, id) {
     await changed(office, id, "--rule", "deeds:append-only");
     await office.ask(`guard scan ${id}`);

@@ -16,6 +16,8 @@ const meanings: Readonly<Record<string, string>> = {
   "key-changed": "the table has another key, so its rows were not compared with the previous scan",
   "rule-idle": "a rule names this column, which the table does not have",
   "settings-changed": "the guard's settings were changed",
+  "rule-accepted": "this proposed rule was accepted",
+  "ignore-accepted": "a proposal was accepted, so the column is no longer guarded",
   restarted: "the guard began anew, so nothing was compared with its earlier scans",
   "gap-slot-lost": `gap in the stream: its slot was dropped or fell too far behind, ${unseen}`,
   "gap-slot-moved": `gap in the stream: its slot was moved or the server restored, ${unseen}`,

@@ -79,6 +79,7 @@ export async function takeStep({ state, drivers, last, sign }: StepContext, opti
   };
   if (last === undefined && settings.follows !== undefined) step.alarms.push(finding("restarted", null));
   if (last !== undefined && !known.isSameSettings) step.alarms.push(finding("settings-changed", null));
+  if (last !== undefined && settings.accepted?.after === last.number) step.alarms.push(...settings.accepted.findings);
   const age = Math.floor((start - snapshot.time) / 1000);
   if (every !== null && age > every)
     step.alarms.push(finding("source-stale", null, [], new Date(snapshot.time).toISOString()));

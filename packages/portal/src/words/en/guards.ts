@@ -84,6 +84,8 @@ export const words = {
     "key-changed": "The table has another key, so its rows were not compared with the previous scan.",
     "rule-idle": "A rule names a column that the table does not have.",
     "settings-changed": "The guard’s settings were changed.",
+    "rule-accepted": "Somebody accepted a rule that the guard proposed.",
+    "ignore-accepted": "Somebody accepted the proposal to ignore a column. It is no longer guarded.",
     restarted: "The guard began anew, so nothing was compared with its earlier scans.",
     "gap-slot-lost": `The stream’s slot was dropped or fell too far behind, ${unseen}`,
     "gap-slot-moved": `The stream’s slot was moved, or the server restored, ${unseen}`,

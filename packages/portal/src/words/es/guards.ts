@@ -85,6 +85,8 @@ export const words: typeof en = {
     "key-changed": "La tabla tiene otra clave, así que sus filas no se compararon con la revisión anterior.",
     "rule-idle": "Una regla nombra una columna que la tabla no tiene.",
     "settings-changed": "Se cambió la configuración del vigilante.",
+    "rule-accepted": "Alguien aceptó una regla que propuso el vigilante.",
+    "ignore-accepted": "Alguien aceptó la propuesta de ignorar una columna. Ya no se vigila.",
     restarted: "El vigilante empezó de nuevo, así que nada se comparó con sus revisiones anteriores.",
     "gap-slot-lost": `La ranura del flujo se eliminó o se quedó muy atrás, ${unseen}`,
     "gap-slot-moved": `Se movió la ranura del flujo, o se restauró el servidor, ${unseen}`,

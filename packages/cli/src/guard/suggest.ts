@@ -1,0 +1,103 @@
+/** `attestry guard suggest`: proposes rules and columns to ignore, and accepts them. */
+import { userInfo } from "node:os";
+import { acceptProposals, loggedScan, type Proposal, type ScanResult, suggest } from "@attestry/guard";
+import type { Command } from "commander";
+import { action, type ExitCode } from "../command.ts";
+import { examples } from "../help.ts";
+import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
+import { checkText, wholeNumber } from "../settings/settings.ts";
+import { plain, quoted } from "../terminal/output.ts";
+import { addGuardOptions, addTokenOption, type GuardOptions, issuerOf, notaryOf, withGuard } from "./open.ts";
+import { scanOnce } from "./scan.ts";
+import { count } from "./words.ts";
+
+interface Options extends GuardOptions, IdentityOptions {
+  readonly from?: string;
+  readonly accept?: readonly string[];
+  readonly by?: string;
+}
+
+export function configureSuggest(guard: Command): void {
+  const command = guard
+    .command("suggest")
+    .summary("propose rules, and columns to ignore, from what the scans saw")
+    .description(
+      "Proposes rules that no scan has seen broken, and columns whose changes are noise. With --accept it adds them and " +
+        "scans at once. That scan logs who accepted what, as an alarm for a registrar to confirm.",
+    )
+    .argument("<name>", "the guard's name")
+    .option("--from <number>", "the first scan whose changes count as ordinary work (default: all)")
+    .option(
+      "--accept <proposal>",
+      "a proposal's name; rules for every rule that needs no ignored column; or all. May be repeated",
+      (name: string, before: readonly string[] = []) => [...before, name],
+    )
+    .option("--by <person>", "with --accept: who accepts (default: your user name on this machine)");
+  addGuardOptions(
+    addIdentityOptions(addTokenOption(command, "creator", "with --accept and --vault: ")),
+    "print one JSON object with proposals, or one with accepted and then the scan's",
+  ).addHelpText(
+    "after",
+    examples(
+      ["attestry guard suggest county", "after some days of ordinary work"],
+      ["attestry guard suggest county --accept deeds:append-only --accept deeds.updated_at", "accepts two"],
+    ),
+  );
+  action<Options>(command, ({ output }, options, name) =>
+    withGuard<ExitCode>(options, name, async (opened) => {
+      const from = options.from === undefined ? undefined : wholeNumber(options.from, "--from", 1, 2 ** 40);
+      await loggedScan(opened.state, await notaryOf(options), undefined);
+      if (options.accept === undefined) {
+        const found = suggest(opened.state, from);
+        const { proposals, since, until } = found;
+        output.value({ guard: name, ...found });
+        output.line(
+          `From ${count(found.to - found.from + 2, "scan")}, ${since.slice(0, 16)}Z to ${until.slice(0, 16)}Z:`,
+        );
+        for (const line of proposalLines(proposals)) output.line(plain(line));
+        const next = `Accept with: attestry guard suggest ${name} --accept ${quoted(proposals[0]?.name ?? "")} (or rules, or all)`;
+        output.line(proposals.length === 0 ? "There is nothing to propose." : plain(next));
+        return 0;
+      }
+      const by = options.by ?? userInfo().username;
+      checkText("--by", by);
+      const issuer = await issuerOf(options, output);
+      const accepted = await acceptProposals(opened.state, { names: options.accept, by, from });
+      output.value({ guard: name, accepted, by });
+      output.line(
+        `Accepted ${count(accepted.length, "proposal")}. The next scan logs that, for a registrar to confirm:`,
+      );
+      return scanOnce(opened, issuer, output, { isAlarm: hasOtherAlarm });
+    }),
+  );
+}
+
+function hasOtherAlarm({ alarms }: ScanResult): boolean {
+  return alarms.some(({ reasons }) => reasons.some((reason) => !/^settings-changed$|-accepted$/.test(reason)));
+}
+
+/** The columns that may be fixed in one table share their explanation. */
+function proposalLines(proposals: readonly Proposal[]): string[] {
+  const groups = Map.groupBy(proposals, ({ name, kind, table }) => (kind === "fixed" ? `fixed ${table}` : name));
+  return [...groups.values()].flatMap((alike) => [
+    ...alike.map(({ name, kind }) => `${kind === "ignore" ? "ignore" : "rule  "} ${name}`),
+    ...explain(alike[0] as Proposal).map((line) => `         ${line}`),
+  ]);
+}
+
+function explain({ kind, table, column, rows, added, changed, touched, needs }: Proposal): string[] {
+  if (kind === "ignore")
+    return [
+      `It changed in ${count(touched, "row")}, of ${count(changed, "changed row")}.`,
+      `! The guard would stop noticing any change of ${column} in ${table}, also a forged one, and could not prove it.`,
+    ];
+  if (kind === "fixed")
+    return [
+      `Unchanged, while other columns changed in ${count(changed, "row")}. A change would be an alarm; nothing goes unnoticed.`,
+    ];
+  const beside = needs.length === 0 ? "" : ` but in ${needs.join(" and ")}, which must be ignored too`;
+  return [
+    `Of ${count(rows, "row")}, ${added.toLocaleString("en-US")} are new; none was removed, or changed${beside}.`,
+    "Changing or removing a row would be an alarm; nothing else goes unnoticed.",
+  ];
+}

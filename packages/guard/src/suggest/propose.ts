@@ -1,0 +1,80 @@
+/** Proposes rules, and columns to ignore, from the changes that scans have seen. It decides nothing. */
+import { areMany, type TableDescription } from "@attestry/core/row";
+import type { Change } from "../state/changes.ts";
+
+export interface Proposal {
+  /** What `--rule` or `--ignore` would take. A person accepts it by this name, which a later scan does not change. */
+  readonly name: string;
+  readonly kind: "ignore" | "append-only" | "fixed";
+  readonly table: string;
+  /** Null for a rule about the whole table. */
+  readonly column: string | null;
+  /** The table's rows now, and how many were added and changed in the scans. */
+  readonly rows: number;
+  readonly added: number;
+  readonly changed: number;
+  /** For a column to ignore: in how many of the changes it changed. */
+  readonly touched: number;
+  /** The proposals without which this rule would have raised alarms. */
+  readonly needs: readonly string[];
+}
+
+/** What has happened to one table. */
+export interface Seen {
+  added: number;
+  changed: number;
+  removed: number;
+  /** For each column that has changed: how often, and how often alone in each scan. */
+  readonly columns: Map<string, { touched: number; readonly alone: Map<number, number> }>;
+}
+
+const nothing = (): Seen => ({ added: 0, changed: 0, removed: 0, columns: new Map() });
+
+export function observe(all: Map<string, Seen>, { scan, table, kind, columns }: Change): void {
+  const seen = all.get(table) ?? nothing();
+  all.set(table, seen);
+  seen[kind] += 1;
+  for (const name of kind === "changed" ? columns : []) {
+    const column = seen.columns.get(name) ?? { touched: 0, alone: new Map<number, number>() };
+    seen.columns.set(name, column);
+    column.touched += 1;
+    if (columns.length === 1) column.alone.set(scan, (column.alone.get(scan) ?? 0) + 1);
+  }
+}
+
+/** Names of columns in which an application notes that it has written a row. A date of sale or birth is not among them. */
+const bookkeeping = /updat|modif|changed?_?(at|on|time|date)|touch|sync|refresh|last_?(seen|run|access)|row_?version/i;
+
+/**
+ * A column is noise if its name says so and nearly every change has it, or if nothing else changed in half of the rows,
+ * in two scans.
+ */
+function isNoise(name: string, { changed, columns }: Seen, rows: number): boolean {
+  const { touched = 0, alone = new Map<number, number>() } = columns.get(name) ?? {};
+  const batches = [...alone.values()].filter((count) => areMany({ rows: count }) && 2 * count >= rows);
+  return batches.length >= 2 || (bookkeeping.test(name) && areMany({ rows: touched }) && touched >= 0.9 * changed);
+}
+
+/** @param described with only the columns that no rule names */
+export function propose(described: TableDescription, isAppendOnly: boolean, seen: Seen = nothing()): Proposal[] {
+  const { name: table, rows, key } = described;
+  const { added, changed, removed } = seen;
+  const about = { table, rows, added, changed, touched: 0, needs: [] };
+  const free = described.columns.map(({ name }) => name).filter((name) => !key.includes(name));
+  // In a pattern, a star would match other names too.
+  const noise = free.filter((name) => !`${table}${name}`.includes("*") && isNoise(name, seen, rows));
+  const ignored = noise.map((column): Proposal => {
+    const touched = seen.columns.get(column)?.touched ?? 0;
+    return { name: `${table}.${column}`, kind: "ignore", column, ...about, touched };
+  });
+  if (rows === 0 || isAppendOnly) return ignored;
+  if (removed === 0 && [...seen.columns.keys()].every((name) => noise.includes(name))) {
+    const needs = ignored.map(({ name }) => name);
+    return [...ignored, { name: `${table}:append-only`, kind: "append-only", column: null, ...about, needs }];
+  }
+  const fixed = free.filter((name) => changed > 0 && !seen.columns.has(name));
+  return [
+    ...ignored,
+    ...fixed.map((column): Proposal => ({ name: `${table}:fixed:${column}`, kind: "fixed", column, ...about })),
+  ];
+}
