@@ -20,8 +20,11 @@ export async function checkBicep(): Promise<string[]> {
   return [execFileSync(bicep, ["--version"], { encoding: "utf8", env }).trim()];
 }
 
-/** BCP081: it does not know an API version. BCP036 of a scope: a template names it as text, and Bicep cannot. */
-const ofTranslation = /BCP081|BCP036: The property "scope"/;
+/**
+ * BCP081: it does not know an API version. BCP036 of a scope: a template names it as text, and Bicep cannot.
+ * BCP104 only repeats the errors of a nested deployment.
+ */
+const ofTranslation = /BCP081|BCP104|BCP036: The property "scope"/;
 
 export const azureStory: Play = async ({ home, step, attestry }) => {
   await attestry("init", "--for", "azure", "--out", "alone", "--yes", "--public-url", "records.example.gov");
