@@ -1,13 +1,11 @@
 /** `attestry install`: installs optional libraries beside this program, and ledger nodes in the user's cache. */
-import { spawnSync } from "node:child_process";
-import { accessSync, constants } from "node:fs";
-import { fileURLToPath } from "node:url";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { type AddOnName, addOns } from "@attestry/server/add-ons";
 import { Argument, type Command } from "commander";
 import { action, type Context } from "../command.ts";
 import { examples } from "../help.ts";
 import { install, isProgram, programs } from "../network/programs.ts";
+import { installLibraries } from "../settings/add-ons.ts";
 
 export function configure(command: Command): void {
   const list = (all: Readonly<Record<string, { readonly about: string }>>): string =>
@@ -66,33 +64,4 @@ async function addFabricNodes(context: Context): Promise<string | null> {
     context.output.note(`Fabric's programs, which only a trial network needs, are not installed. ${error.message}`);
     return null;
   }
-}
-
-/** @returns the folder that the add-on's libraries were installed in */
-export function installLibraries(name: AddOnName): string {
-  const folder = fileURLToPath(addOns[name].folder);
-  try {
-    accessSync(folder, constants.W_OK);
-  } catch (cause) {
-    const message = `${folder} cannot be written to. Run this as the user who installed Attestry.`;
-    throw new AttestryError("USAGE", message, { cause });
-  }
-  // npm's output is for people; standard output is for the result.
-  const { status, error } = npm(["ci", "--omit=dev", "--no-audit", "--no-fund", "--loglevel=error"], folder);
-  if (error !== undefined) throw new AttestryError("USAGE", "npm was not found. It is part of Node.", { cause: error });
-  if (status !== 0)
-    throw new AttestryError(
-      "UNAVAILABLE_SERVER",
-      `npm could not install ${name} (see above). Check the network, then try again.`,
-    );
-  return folder;
-}
-
-function npm(args: readonly string[], cwd: string): { status: number | null; error?: Error } {
-  const running = process.env["npm_execpath"]; // set when npm itself started this program
-  const options = { cwd, stdio: ["ignore", 2, 2] as ("ignore" | number)[] };
-  if (running?.endsWith("npm-cli.js")) return spawnSync(process.execPath, [running, ...args], options);
-  // On Windows npm is a batch file. A shell takes one line, and Node warns of separate arguments.
-  if (process.platform === "win32") return spawnSync(["npm", ...args].join(" "), { ...options, shell: true });
-  return spawnSync("npm", args, options);
 }

@@ -113,7 +113,10 @@ async function take(steps: readonly Step[], manager: Manager, options: Options, 
 async function install({ output }: Context, options: Options, further: readonly string[]): Promise<ExitCode> {
   const manager = managerHere();
   if (!options.dryRun) manager.checkRights();
-  const { service, address, ...tls } = await describeService(options, further);
+  const { service, address, ...tls } = await describeService(options, further, {
+    up: () => import("./up.ts"),
+    witness: () => import("./witness.ts"),
+  });
   const { name, role, data } = service;
   const named = name === "attestry" ? "" : ` --name ${name}`;
   const before = manager.status(name);

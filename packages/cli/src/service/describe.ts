@@ -5,6 +5,7 @@ import { AttestryError } from "@attestry/core";
 import { isWitnessFolder, dataFolder as pathsOf } from "@attestry/server/folder";
 import { settings } from "@attestry/server/internal/settings";
 import { Command } from "commander";
+import type { CommandModule } from "../command.ts";
 import { passphraseOfFolder } from "../serve/serving.ts";
 import { applySettings, openFolderSettings } from "../settings/folder.ts";
 import { homeFolder } from "../settings/home.ts";
@@ -45,9 +46,14 @@ export function serviceName({ name, witness }: Pick<InstallOptions, "name" | "wi
 /**
  * Refuses what would keep the service from starting, as far as that can be told beforehand.
  * @param further options for `up` or `witness`
+ * @param servers those two commands
  * @throws USAGE, USAGE_FILE, USAGE_PASSPHRASE
  */
-export async function describeService(options: InstallOptions, further: readonly string[]): Promise<Described> {
+export async function describeService(
+  options: InstallOptions,
+  further: readonly string[],
+  servers: Readonly<Record<"up" | "witness", () => Promise<CommandModule>>>,
+): Promise<Described> {
   const data = dataFolder(options.data);
   const witness = options.witness === true || isWitnessFolder(pathsOf(data));
   const file = witness ? undefined : await openFolderSettings(data);
@@ -58,7 +64,7 @@ export async function describeService(options: InstallOptions, further: readonly
   if (options.user !== undefined && !/^\w[\w.-]*$/.test(options.user))
     refuse(`"${options.user}" is not a user's name.`);
   const name = serviceName({ ...options, witness });
-  const server = await parseFurther(witness, further);
+  const server = await parseFurther(witness, further, witness ? servers.witness : servers.up);
   applySettings(server, file);
   const tls = chooseTls(options, { data, file, values: server.opts() });
   const values: Values = { ...server.opts(), ...tls.changes };
@@ -98,9 +104,13 @@ function refuse(message: string): never {
   throw new AttestryError("USAGE", message);
 }
 
-async function parseFurther(witness: boolean, further: readonly string[]): Promise<Command> {
+async function parseFurther(
+  witness: boolean,
+  further: readonly string[],
+  load: () => Promise<CommandModule>,
+): Promise<Command> {
   const server = new Command(witness ? "witness" : "up").exitOverride();
-  (await (witness ? import("../commands/witness.ts") : import("../commands/up.ts"))).configure(server);
+  (await load()).configure(server);
   const { operands, unknown } = server.parseOptions([...further]);
   const [stray] = [...unknown, ...operands];
   if (stray !== undefined) refuse(`attestry ${server.name()} takes no ${stray}.`);

@@ -9,7 +9,7 @@ import { AttestryError } from "@attestry/core";
 import { renameFile } from "@attestry/files";
 import { findAddOn } from "@attestry/server/add-ons";
 import manifest from "../../package.json" with { type: "json" };
-import { installLibraries } from "../commands/install.ts";
+import { installLibraries } from "../settings/add-ons.ts";
 import { type Service, type Step, step } from "./manager.ts";
 import { isPacked, mainFile, nodeOptions, programRoot } from "./program.ts";
 
@@ -34,7 +34,9 @@ const inCopy = (copy: string, file: string): string => join(copy, "node_modules/
 /** The service's command line, the same in every version. Without the quotes, Windows would also try C:\Program.exe. */
 export function hostCommand(name: string): string {
   const copy = copyOf(name);
-  return [join(copy, "node.exe"), join(copy, "service.mjs"), join(copy, "service.json")].map((path) => `"${path}"`).join(" ");
+  return [join(copy, "node.exe"), join(copy, "service.mjs"), join(copy, "service.json")]
+    .map((path) => `"${path}"`)
+    .join(" ");
 }
 
 /** Undefined if there is no such copy. */
