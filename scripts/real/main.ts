@@ -1,4 +1,4 @@
-// `npm run test:real -- NAME`: runs an end-to-end scenario (a "story") on the real programs, and
+// `npm run test:real -- NAME|windows`: runs an end-to-end scenario (a "story") on the real programs, and
 // prints a report to send in (docs/test-real.md). Exit code 1: a step failed. 2: it could not begin.
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
@@ -13,6 +13,8 @@ import { checkKubernetes, kubernetesStory } from "./kubernetes.ts";
 import { besuStory, fabricStory, gethStory } from "./ledgers.ts";
 import { sqlServerStory } from "./sql-server.ts";
 import { type Play, runStory } from "./story.ts";
+import { windowsStory } from "./windows.ts";
+import { prepareWine } from "./wine.ts";
 
 const root = join(import.meta.dirname, "../..");
 
@@ -39,6 +41,7 @@ const subjects: Readonly<Record<string, Subject>> = {
       throw new Error("Microsoft's image of SQL Server needs you to accept its licence. If you do, set ACCEPT_EULA=Y.");
     },
   },
+  windows: { play: windowsStory, prepare: async () => prepareWine() },
   keycloak: { play: keycloakStory, prepare: prepareKeycloak },
   kubernetes: { play: kubernetesStory, prepare: checkKubernetes },
   firewall: { play: firewallStory, prepare: checkNftables },

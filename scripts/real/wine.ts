@@ -1,0 +1,96 @@
+/** A Windows machine under Wine, with Node and npm, for one story. scripts/get-wine.sh gets the programs. */
+import { execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { closeSync, cpSync, mkdirSync, openSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { outsideNpm, root } from "../pack/installing.ts";
+import type { Story } from "./story.ts";
+
+export interface Typed {
+  /** What has been printed so far, on both streams. */
+  printed(): string;
+  readonly ended: Promise<number | null>;
+}
+
+export interface Wine {
+  /** C:\office, as this process sees it. Commands run there. */
+  readonly folder: string;
+  /** Starts a command line in cmd. */
+  type(line: string): Typed;
+  /** Runs a command line in cmd, and returns what it printed. @throws unless it ends with `code` */
+  run(line: string, code?: number): Promise<string>;
+}
+
+const programs = (): string => realpathSync(join(root, ".nodes/wine"));
+
+/** Returns the version, for the report. @throws an error that says what to do */
+export function prepareWine(): string[] {
+  try {
+    execFileSync(join(root, "scripts/get-wine.sh"), { stdio: "inherit" });
+  } catch (cause) {
+    throw new Error("Wine could not be unpacked (see above). That needs Debian on x86-64, and its packages.", {
+      cause,
+    });
+  }
+  const version = execFileSync(join(programs(), "usr/lib/wine/wine64"), ["--version"], { encoding: "utf8" });
+  return [`${version.trim()}: this is not Windows. Access lists, accounts and recovery are not tried.`];
+}
+
+/** A path of this machine, as programs under Wine see it. */
+export const onDriveZ = (path: string): string => `Z:${path.replaceAll("/", "\\")}`;
+
+/** Everything that runs under it ends with the story. */
+export async function startWine(story: Story): Promise<Wine> {
+  const [wine, prefix] = [programs(), join(story.home, "wine")];
+  const [loader, server] = [join(wine, "usr/lib/wine/wine64"), join(wine, "usr/lib/wine/wineserver")];
+  const authorities = process.env["NODE_EXTRA_CA_CERTS"];
+  const inherited = Object.entries(outsideNpm()).filter(([name]) =>
+    /^(PATH|(https?|no)_proxy|npm_config_registry)$/i.test(name),
+  );
+  const env = {
+    ...Object.fromEntries(inherited),
+    ...(authorities !== undefined && { NODE_EXTRA_CA_CERTS: onDriveZ(authorities) }),
+    LANG: "C.UTF-8",
+    WINEPREFIX: prefix,
+    WINELOADER: loader,
+    WINESERVER: server,
+    WINEDEBUG: "-all",
+    WINEDLLOVERRIDES: "mscoree=;mshtml=;winedbg.exe=",
+    WINEPATH: "C:\\node;C:\\npm",
+  };
+  let serial = 0;
+  function start(cwd: string, ...args: string[]): Typed {
+    // Node for Windows cannot use a pipe of Linux.
+    const log = join(story.home, `printed-${++serial}`);
+    const file = openSync(log, "a");
+    const child = spawn(loader, args, { cwd, env, stdio: ["ignore", file, file], signal: story.signal });
+    closeSync(file);
+    const printed = (): string => readFileSync(log, "utf8").replaceAll("\r\n", "\n");
+    return { printed, ended: once(child, "exit").then(([code]) => code) };
+  }
+
+  mkdirSync(prefix);
+  // The server stays, and so do services, when no command runs.
+  execFileSync(server, ["--persistent"], { env, stdio: "ignore" });
+  story.after(() => void execFileSync(server, ["--kill"], { env }));
+  // It ends with an error, since it lacks zlib and the 32-bit half. Whether it worked shows when Node runs, below.
+  await start(story.home, "wineboot", "--init").ended;
+  const [drive, folder] = [join(prefix, "drive_c"), join(prefix, "drive_c/office")];
+  cpSync(join(wine, "usr/x86_64-w64-mingw32/lib/zlib1.dll"), join(drive, "windows/system32/zlib1.dll"));
+  cpSync(join(wine, "node"), join(drive, "node"), { recursive: true });
+  mkdirSync(folder);
+
+  function type(line: string): Typed {
+    // From a file, since Wine would quote the line once more.
+    const name = `typed-${++serial}.cmd`;
+    writeFileSync(join(drive, name), `@echo off\r\n${line.replaceAll("%", "%%")}\r\n`);
+    return start(folder, "cmd", "/c", `C:\\${name}`);
+  }
+  async function run(line: string, code = 0): Promise<string> {
+    const { ended, printed } = type(line);
+    if ((await ended) === code) return printed();
+    throw new Error(`${line} ends with ${await ended}:\n${printed()}`);
+  }
+  await run("node --version");
+  return { folder, type, run };
+}
