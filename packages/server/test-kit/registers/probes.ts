@@ -8,6 +8,7 @@ import type { HiddenRoute } from "../http/routes.ts";
 import type { Person } from "../register.ts";
 
 interface Schema {
+  readonly $ref?: string;
   readonly type?: string;
   readonly properties?: Readonly<Record<string, Schema>>;
   readonly required?: readonly string[];
@@ -25,6 +26,17 @@ interface Operation {
 
 export interface OpenApi {
   readonly paths: Readonly<Record<string, Readonly<Record<string, Operation>>>>;
+  readonly components?: { readonly schemas?: Readonly<Record<string, Schema>> };
+}
+
+/** The schema with the components that it refers to in their places. */
+function resolve(schema: Schema, components: OpenApi["components"]): Schema {
+  return JSON.parse(JSON.stringify(schema), (_, value: Schema | null) => {
+    if (typeof value?.$ref !== "string") return value;
+    const named = components?.schemas?.[value.$ref.replace(/.*\//, "")];
+    if (named === undefined) throw new Error(`${value.$ref} does not exist`);
+    return resolve(named, components);
+  });
 }
 
 export interface Probe {
@@ -46,7 +58,7 @@ export type Candidates = (
 ) => readonly string[] | undefined;
 
 /** Every combination of a route's path parameters, without a query and with each query parameter by itself. */
-export function listProbes({ paths }: OpenApi, candidates: Candidates): Probe[] {
+export function listProbes({ paths, components }: OpenApi, candidates: Candidates): Probe[] {
   return Object.entries(paths).flatMap(([template, operations]) =>
     Object.entries(operations).flatMap(([verb, { parameters = [], requestBody }]) => {
       const valuesOf = (
@@ -59,7 +71,8 @@ export function listProbes({ paths }: OpenApi, candidates: Candidates): Probe[] 
           valuesOf(one, known["register"]).map((value) => ({ ...known, [one.name]: value })),
         );
       const method = verb.toUpperCase();
-      const schema = requestBody?.content["application/json"]?.schema;
+      const body = requestBody?.content["application/json"]?.schema;
+      const schema = body && resolve(body, components);
       return combinations.flatMap((params) => {
         const path = template.replace(/\{([^}]+)\}/g, (_, name: string) => encodeURIComponent(params[name] ?? "x"));
         const queries = parameters
