@@ -5,7 +5,8 @@
  */
 import type { CodeSplittingGroup } from "rolldown";
 
-const generalPart = /portal[\\/]src[\\/](parts[\\/])?[^\\/]+$/;
+/** Passkeys need the registers' code, which other pages load only when somebody signs in. */
+const generalPart = /portal[\\/]src[\\/](parts[\\/])?(?!passkey)[^\\/]+$/;
 /** Helpers that the registers share with other pages, which must not have to load the registers' code to get them. */
 const generalHelper = /x509[\\/](der|pem)\.ts$|async[\\/]retry\.ts$/;
 
@@ -14,5 +15,5 @@ export const chunkGroups: CodeSplittingGroup[] = [
   { name: "front-page", test: /pages[\\/]verify[\\/]index\.tsx$/ },
   { name: "parts", test: (id) => generalPart.test(id) || generalHelper.test(id), minShareCount: 4 },
   { name: "metres", test: /track[\\/]metres\.ts$/ }, // shared by the registers' maps and the recordings' tracks
-  { name: "register-parts", test: /pages[\\/]registers[\\/][^\\/]+$/, minShareCount: 3 },
+  { name: "register-parts", test: /pages[\\/]registers[\\/][^\\/]+$|src[\\/]passkeys\.ts$/, minShareCount: 3 },
 ];
