@@ -6,7 +6,11 @@ import type { StaffMember } from "@attestry/core/client";
  * The person with that name or id, or else the only one at work whose name contains it. Of namesakes, the latest.
  * @throws USAGE
  */
-export function findMember(all: readonly StaffMember[], typed: string, { isExact = false } = {}): StaffMember {
+export function findMember(
+  all: readonly StaffMember[],
+  typed: string,
+  { isExact = false }: { isExact?: boolean } = {},
+): StaffMember {
   const wanted = tidyText(typed).toLowerCase();
   const exact = all.findLast(({ id, name }) => id === wanted || name.toLowerCase() === wanted);
   if (exact !== undefined) return exact;
