@@ -35,6 +35,7 @@ export async function goLive(browser: Browser, { folder, attestry, start, option
   const sheet = await attestry(
     ...["init", "--data", "data", "--name", "Kent County", "--public-url", address, "--port", String(await findPort())],
     ...["--time-zone", "America/Los_Angeles", "--registers", "land", "--backup-to", "backups", "--yes", ...options],
+    ...["--backup-every", "off"], // a scheduled backup could be running when the story makes its own
   );
   const printed = (pattern: RegExp): string => pattern.exec(sheet)?.[1] ?? assert.fail(sheet);
   await using first = new AsyncDisposableStack();

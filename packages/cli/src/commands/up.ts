@@ -39,7 +39,7 @@ import {
 } from "../settings/settings.ts";
 import { type Output, plain, quoted } from "../terminal/output.ts";
 import { count } from "../terminal/progress.ts";
-import { witnessesFile } from "../witness/lists.ts";
+import { readParties, witnessesFile } from "../witness/lists.ts";
 
 interface Options extends ServingOptions, AnchoringOptions, PdfCertificateOptions, BackupSettings {
   readonly database?: string;
@@ -154,6 +154,8 @@ async function up(context: Context, options: Options): Promise<ExitCode> {
   const server = await keepTlsCurrent(starting, options, serving.logger, held);
   if (options.witnessPolicy === undefined)
     held.use(added.start(async () => server.notary.replaceWitnesses((await witnessSettings(options, data)).witnesses)));
+  else if (readParties(witnessesFile(data)).length > 0)
+    output.note("The policy alone names the witnesses. Add those of witnesses.json to it, or they are not asked.");
   welcome(
     server,
     settings.anchoring ?? [],
