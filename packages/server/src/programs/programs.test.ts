@@ -100,6 +100,28 @@ test("programs with the role issuer", async (t) => {
     assert.equal(await verdictOnPdf(bytesOf(pdf)), "revoked");
   });
 
+  await t.test("a sealed PDF that its program registered as a whole ends with that entry too", async () => {
+    const { pdf } = await permits.post("seal", { pdf: base64Of(testPdf("Correction")) });
+    const whole = { sha256: encodeHex(sha256(bytesOf(pdf))) };
+    await permits.post("revoke", { entry: (await permits.post("notarize", whole)).entry, reason: "error" });
+    assert.equal((await send(server, "verify/pdf", { pdf })).verdict, "revoked");
+    const other = (await permits.post("seal", { pdf: base64Of(testPdf("Other")) })).pdf;
+    const copy = await courts.post("notarize", { sha256: encodeHex(sha256(bytesOf(other))) });
+    await courts.post("revoke", { entry: copy.entry, reason: "not theirs to end" });
+    assert.equal((await send(server, "verify/pdf", { pdf: other })).verdict, "verified");
+  });
+
+  await t.test("neither a truth value nor another encoding is taken for what was meant", async () => {
+    assert.match((await permits.post("revoke", { entry: true, reason: "error" })).detail, /"entry" does not take true/);
+    const body = Buffer.from(`{"sha256": "Peña"}`, "latin1");
+    const answer = await server.fetch("/v1/verify", {
+      method: "POST",
+      headers: { "content-type": "application/json" },
+      body,
+    });
+    assert.match(((await answer.json()) as Json).detail, /not UTF-8/);
+  });
+
   await t.test("a name keeps its key through a new token, unless that key was revoked", async () => {
     const first = await addProgram(server, "Licences");
     const made = await first.post("notarize", { sha256: randomHash() });

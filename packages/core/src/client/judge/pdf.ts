@@ -102,7 +102,7 @@ async function judgeAlone(question: Question, read: ReadPdf, judge: JudgeHash): 
   const seal = await read(hashSeal);
   if (seal?.state === "intact") {
     const answer = await judge({ proof: seal.proof, digest: seal.digest }, rehashOriginal(read, seal));
-    return { ...answer, isProofInside: true };
+    return (await findWithdrawnWhole(answer, question, judge)) ?? { ...answer, isProofInside: true };
   }
   // From here on each proof is compared with the hash of the whole file, so added bytes cannot verify.
   const answer = await judge(question);
@@ -116,6 +116,14 @@ async function judgeAlone(question: Question, read: ReadPdf, judge: JudgeHash): 
     if (earlier.outcome === "altered") return withRevision(earlier, [revision]);
   }
   return answer;
+}
+
+/** The issuer may also have registered the sealed file as a whole, and withdrawn that entry. */
+async function findWithdrawnWhole(inside: Answer, question: Question, judge: JudgeHash): Promise<Answer | undefined> {
+  if (inside.verdict !== "verified" || inside.contact !== "reached") return undefined;
+  const whole = await judge(question);
+  const isWithdrawn = (whole.verdict === "revoked" || whole.verdict === "superseded") && !isAmended(whole, [inside]);
+  return isWithdrawn && whole.report?.statement?.issuer === inside.report?.statement?.issuer ? whole : undefined;
 }
 
 function withRevision(answer: Answer, revisions: readonly Beginning[]): Answer {
