@@ -215,7 +215,10 @@ export const errorCatalogue: Readonly<Record<ErrorCode, CodeFacts>> = {
   POLICY_AUTHORITY: usage(403, "This subject, content type or name belongs to the notary or to a guard. Use another."),
   POLICY_CLAIMS: usage(422, "A claim of the statement is outside what the notary accepts."),
   POLICY_TOO_LARGE: usage(413, "The request or entry is larger than the notary accepts."),
-  POLICY_UNAUTHORISED: usage(401, "This needs a token, a certificate or a sign-in that the notary knows."),
+  POLICY_UNAUTHORISED: usage(
+    401,
+    "This needs a token, a certificate or a sign-in that the notary knows. A program sends the header Authorization: Bearer TOKEN.",
+  ),
   POLICY_FORBIDDEN: usage(403, "None of your roles allows this. Ask an administrator."),
   POLICY_CROSS_SITE: usage(403, "The request did not come from the portal's own page. Reload the page and try again."),
   POLICY_SIGN_IN: usage(403, "The sign-in failed. Start it again; if it fails again, ask an administrator."),

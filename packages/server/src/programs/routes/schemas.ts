@@ -143,12 +143,14 @@ export function takeJson(app: FastifyInstance): void {
   app.addHook("preValidation", dropNulls);
 }
 
-/** Validation would turn `null` into 0, or into an empty text. */
+/** Validation would turn `null` and `true` into numbers or texts. No member of these requests is true or false. */
 function dropNulls({ body }: FastifyRequest, _reply: FastifyReply, done: HookHandlerDoneFunction): void {
   const drop = (value: unknown): void => {
     if (typeof value !== "object" || value === null) return;
     for (const [name, member] of Object.entries(value))
       if (member === null && !Array.isArray(value)) Reflect.deleteProperty(value, name);
+      else if (typeof member === "boolean")
+        throw new AttestryError("MALFORMED_REQUEST", `"${name.slice(0, 40)}" does not take ${member}.`);
       else drop(member);
   };
   drop(body);
