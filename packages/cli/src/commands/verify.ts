@@ -4,7 +4,7 @@ import { existsSync, statSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import { AttestryError, createVerifyCache, isAttestryError, isProofFileName, manifestName } from "@attestry/core";
 import { maxEntryStates, type Reached, reachNotary, reachNotaryForMany } from "@attestry/core/client/judge";
-import { reportJson } from "@attestry/core/internal/report";
+import { describeAttachments, reportJson } from "@attestry/core/internal/report";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
@@ -251,9 +251,17 @@ async function judgeAll(
 }
 
 function show(file: string, report: FileReport, output: Output, inDetail: boolean): ExitCode {
+  const attached = describeAttachments(report);
   const details = inDetail ? detailLines(report, output) : hashLines(report);
-  output.line([verdictLine(file, report, output), ...details, ...differenceLines(report)].join("\n"));
-  for (const warning of report.warnings) output.note(plain(warning));
+  output.line(
+    [
+      verdictLine(file, report, output),
+      ...details,
+      ...differenceLines(report),
+      ...attached.map((line) => `  ${plain(line)}`),
+    ].join("\n"),
+  );
+  for (const warning of report.warnings.filter((one) => !attached.includes(one))) output.note(plain(warning));
   if (output.takesValues) output.value(reportJson(file, report));
   return exitOf[report.verdict];
 }

@@ -39,7 +39,9 @@ test("a copy is never verified, and tells the status of the record that it shows
     const { verdict, copyOf } = await verify(file);
     return [verdict, ...copyOf.map((one: Json) => `${one.subject} ${one.entries[0]?.status}`)];
   };
-  for (const file of ["saved.pdf", "bundle.pdf"]) assert.deepEqual(await told(file), ["not_found", "2026-1 in_force"]);
+  qpdf("1.sealed.pdf", "--overlay", "cover.pdf", "--", "--object-streams=generate", "stamped.pdf");
+  for (const file of ["saved.pdf", "bundle.pdf", "stamped.pdf"])
+    assert.deepEqual(await told(file), ["not_found", "2026-1 in_force"]);
   await online("revoke", "1.sealed.pdf", "--reason", "issued in error");
   assert.deepEqual(await told("bundle.pdf"), ["not_found", "2026-1 revoked"]);
   const { code, stdout } = await run(["verify", "saved.pdf", ...notaryArgs], { home });
@@ -61,6 +63,10 @@ test("an attachment is judged by itself, and lends nothing to the PDF that carri
   assert.deepEqual(
     [verdict, ...attachments.map((one: Json) => `${one.file} ${one.verdict}`)],
     ["not_found", "2.sealed.pdf verified", "changed.pdf altered"],
+  );
+  assert.match(
+    (await run(["verify", "filed.pdf", ...notaryArgs], { home })).stdout,
+    /attachment "changed\.pdf" is ALTERED/,
   );
 });
 

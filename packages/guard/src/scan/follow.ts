@@ -102,11 +102,11 @@ function write(step: Step, followed: Followed, sent: Sent, row: Extract<Streamed
   });
   if (before !== undefined && values.size === 0) return;
   const oldValues: Tuple = earlier?.kept ? JSON.parse(earlier.kept) : [];
-  function keptOf(source: CellSource, place: number): Tuple[number] {
+  const keptOf = (source: CellSource, place: number): Tuple[number] => {
     if (typeof source !== "number") return source;
     // A fixed column that the source computes keeps its cell until the next scan, but must not be proved from here.
     return sent[place]?.column?.isGenerated ? undefined : (oldValues[place] ?? is[sent[place]?.at ?? -1]);
-  }
+  };
   const kept = step.keep ? JSON.stringify(sources.map(keptOf)) : null;
   table.judge({ key, text, before, values, by: xid });
   rows.replace(before, { key, text, since: step.number, cells: makeCells(sources, earlier?.cells), kept });

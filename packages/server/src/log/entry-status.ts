@@ -25,7 +25,7 @@ const mostLater = 16;
 
 const isDamage = hasCode("FATAL_CORRUPT", "UNAVAILABLE_MISMATCH");
 
-/** Damaged storage makes a status `unknown`. @throws UNAVAILABLE_STORAGE */
+/** A damaged list of issuers makes a status `unknown`. @throws as `Entries.read` */
 export async function readStatuses(parts: EntryStatusParts, found: readonly FoundEntry[]): Promise<EntryStatus[]> {
   if (found.length === 0) return [];
   const { entries, currency, issuers, own } = parts;
@@ -62,6 +62,6 @@ export async function readStatuses(parts: EntryStatusParts, found: readonly Foun
   }
 
   const statuses: EntryStatus[] = [];
-  for (const entry of found) statuses.push(await statusOf(entry).catch(fallbackIf(isDamage, "unknown" as const)));
+  for (const entry of found) statuses.push(await statusOf(entry));
   return statuses;
 }

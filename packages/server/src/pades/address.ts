@@ -44,7 +44,9 @@ export function printAddress(pdf: PdfEditor, address: string): void {
   const own = page.entries.get("/Contents");
   const resolved = pdf.resolve(own);
   const streams = Array.isArray(resolved) ? resolved : own === undefined || resolved === undefined ? [] : [own];
-  pdf.set(page, "/Contents", [pdf.addStream(deflateSync(content.join("\n")), entries), ...streams]);
+  const strip = pdf.addStream(deflateSync(content.join("\n")), entries);
+  pdf.set(page, "/Contents", [strip, ...streams]);
+  pdf.set(page, addressKey, strip); // a program that stamps the page merges its streams, but keeps this one too
   pdf.set(page, "/MediaBox", numbers(union(media, box)).split(" "));
   pdf.set(page, "/CropBox", numbers(box).split(" "));
   pdf.save();

@@ -40,6 +40,7 @@ export async function judgeContent(exhibit: Exhibit, context: JudgeContext): Pro
 function withChallenge(answer: Answer, { nonce, audience }: Exhibit): Answer {
   const binding = answer.credential?.binding;
   if ((nonce ?? audience) === undefined || binding === "shown" || binding === "fresh") return answer;
+  if (answer.reason?.name === "credential" && answer.verdict === "invalid") return answer; // it has a signature that failed
   const detail = "You asked for the signature of a credential's holder, and there is none.";
   return withCheck(answer, { name: "credential", status: "unknown", detail, trust: "nothing" }, "incomplete");
 }

@@ -7,7 +7,7 @@ export function describeClaims(summary: string, { verdict, credential, row, repo
     const { register, record, version, claims, hidden } = credential;
     const said = claims.map(({ name, value }) => `${name}: ${describeValue(value)}`).join("; ");
     const holder = report?.checks.find(({ name, status }) => name === "credential" && status === "pass")?.detail;
-    const told = `${summary} It says of ${register} ${record}, version ${version}: ${said || "nothing"}.`;
+    const told = `${summary.replace(/[^.!?]$/, "$&.")} It says of ${register} ${record}, version ${version}: ${said || "nothing"}.`;
     return `${told}${describeHidden(hidden, "part")}${holder === undefined ? "" : ` ${holder}`}`;
   }
   if (row === null && verdict === "altered")

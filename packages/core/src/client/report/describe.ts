@@ -10,7 +10,7 @@ import { maxLookedUp } from "../look-up.ts";
 import { describeClaims } from "./claims.ts";
 import type { FileReport } from "./file-report.ts";
 import { describeMirror } from "./mirror-age.ts";
-import { describeAttachments, describeCopied } from "./related.ts";
+import { describeAttachments, describeCopies } from "./related.ts";
 import { describeExtent, describeRedacted, describeSegments } from "./segments.ts";
 
 export interface Where {
@@ -38,7 +38,7 @@ export function describeAnswer(answer: Answer, where: Where): FileReport {
 
 /** Beside a PDF that is known itself, attachments that nobody knows are not worth a word. */
 function withRelated(report: FileReport, { copyOf, attachments: all = [] }: Answer, { reached }: Where): FileReport {
-  const summary = [report.summary, ...(copyOf ?? []).map(describeCopied)].join(" ");
+  const summary = copyOf ? `${report.summary} ${describeCopies(copyOf)}` : report.summary;
   const told = { ...report, summary, ...(copyOf && { copyOf }) };
   if ("refusal" in all)
     return { ...told, warnings: [...told.warnings, `Its attachments were not looked into. ${all.why}`] };

@@ -4,4 +4,5 @@ export { describeAnswer, type Where } from "./describe.ts";
 export type { FileReport } from "./file-report.ts";
 export { iso, reportJson } from "./json.ts";
 export { describeMirror } from "./mirror-age.ts";
+export { describeAttachments } from "./related.ts";
 export { describeRedacted, describeSegments, spanText } from "./segments.ts";

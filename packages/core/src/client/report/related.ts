@@ -11,21 +11,29 @@ const statuses: Readonly<Record<CopiedRecord["entries"][number]["status"], strin
   unknown: "may have been revoked since",
 };
 
-export function describeCopied({ subject, address, entries }: CopiedRecord): string {
+/** The records that are not in force come first. Empty if there is none. */
+export function describeCopies(copies: readonly CopiedRecord[]): string {
+  if (copies.length === 0) return "";
+  const isInForce = ({ entries }: CopiedRecord): number => Number(entries[0]?.status === "in_force");
+  const told = copies.toSorted((one, other) => isInForce(one) - isInForce(other)).map(describeCopied);
+  return `${told.join(" ")} Nothing shows that the copy is true: ask its sender or the agency for the sealed file of what is in force.`;
+}
+
+function describeCopied({ subject, address, entries }: CopiedRecord): string {
   const told = entries.map(({ status, report: { entry, issuedBy, later } }) => {
     const by = issuedBy === undefined ? "" : ` (${describeIssuer(issuedBy)})`;
     return ` Its entry ${entry?.index}${by} ${statuses[status]}${later[0] === undefined ? "" : `: ${later[0].reason}`}.`;
   });
   const status = told.join("") || ` Its status is not known here; the file names ${address} for it.`;
-  return `It seems to be a copy of the record ${JSON.stringify(subject)}, or to contain one.${status} Nothing shows that the copy is true: ask its sender or the agency for the sealed file, as it was issued.`;
+  return `It seems to be a copy of the record ${JSON.stringify(subject)}, or to contain one.${status}`;
 }
 
 export function describeAttachments({ attachments }: Pick<FileReport, "attachments">): string[] {
-  return (attachments ?? []).map(({ name, verdict, summary }) => {
+  return (attachments ?? []).map(({ name, verdict, summary, copyOf = [] }) => {
     const said =
       verdict === "verified"
         ? `is verified, which says nothing of the PDF itself`
         : `is ${verdict.toUpperCase().replace("_", " ")}`;
-    return `Its attachment ${JSON.stringify(name)} ${said}. ${verdict === "not_found" ? "" : summary}`.trimEnd();
+    return `Its attachment ${JSON.stringify(name)} ${said}. ${verdict === "not_found" ? describeCopies(copyOf) : summary}`.trimEnd();
   });
 }

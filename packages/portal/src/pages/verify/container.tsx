@@ -27,6 +27,16 @@ function outcomeOf({ answer }: JudgedDocument): string | undefined {
   return answer?.outcome;
 }
 
+/** The names of its attachments that are known, and not good. */
+function doubtfulOf({ answer }: JudgedDocument): string[] {
+  const all = answer?.attachments ?? [];
+  return "refusal" in all
+    ? []
+    : all.flatMap(({ name, answer: { report, verdict } }) =>
+        report && !["verified", "incomplete"].includes(verdict) ? name : [],
+      );
+}
+
 export function Container({ words, name, documents, heading, onOpen }: ContainerProps): VNode {
   const { language } = useShell();
   const { container: said } = words;
@@ -53,6 +63,11 @@ export function Container({ words, name, documents, heading, onOpen }: Container
               <strong>{titleOf(document)}</strong>
               <bdi>{document.name}</bdi>
               <Differences words={said.differences} report={document.answer?.folder} />
+              {doubtfulOf(document).map((attached) => (
+                <span key={attached} class="contents__difference">
+                  {words.attachments.doubtful} <bdi>{attached}</bdi>
+                </span>
+              ))}
             </p>
             {document.answer !== undefined && (
               <button type="button" class="usa-button usa-button--unstyled" onClick={() => onOpen(document.files)}>

@@ -27,6 +27,10 @@ export function headlineOf(
     return { ...usual, sentence: `${words.seals.decides} ${usual.sentence}` };
   if (outcome === "superseded" && extractOf(report) !== undefined) return words.verdicts.extract.outdated;
   if (answer.revisionLength !== undefined) return words.added;
+  const isEnded = answer.copyOf?.some(
+    ({ entries: [newest] }) => newest && !["in_force", "unknown"].includes(newest.status),
+  );
+  if (outcome === "not_found" && isEnded) return { ...usual, title: words.copy.ended };
   if (outcome === "not_found" && answer.isSearchUnsigned) return { ...usual, sentence: words.unsignedSearch.not_found };
   if (answer.row !== undefined && (outcome === "verified" || outcome === "altered"))
     return { ...usual, sentence: words.row[outcome] };

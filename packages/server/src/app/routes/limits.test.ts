@@ -27,7 +27,7 @@ async function listOpenRoutes(server: TestServer): Promise<{ method: string; url
       .filter(([, { security = [{}] }]) => security.some((way) => Object.keys(way).length === 0))
       .map(([method, { requestBody }]) => ({
         method: method.toUpperCase(),
-        url: path.replace(/\{(\w+)\}/g, ":$1"),
+        url: path.replace("{*}", "*").replace(/\{(\w+)\}/g, ":$1"),
         type: Object.keys(requestBody?.content ?? {})[0] ?? "",
       })),
   );
@@ -42,8 +42,7 @@ test("every open route refuses a large body, too many requests and too many byte
   const [server, hidden] = await withHiddenRoutes(() =>
     startTestServer(t, { rateLimits, trustProxy: true, ...smallPortal(t) }),
   );
-  const tiles = { method: "GET", url: "/log/tile/*", type: "" }; // OpenAPI has no wildcards
-  const routes = [...(await listOpenRoutes(server)), tiles];
+  const routes = await listOpenRoutes(server);
   const named = Object.values(routeLimits).flatMap((limit) => limit.routes.filter((one) => !one.includes(" /auth/")));
   assert.deepEqual(routes.map(({ method, url }) => `${method} ${url}`).sort(), named.sort(), "routeLimits names each");
 

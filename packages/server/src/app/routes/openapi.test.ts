@@ -63,7 +63,8 @@ test("the OpenAPI document", async (t) => {
       for (const [name, member] of Object.entries(value)) check(member, `${path}/${name}`);
     };
     check(document, "");
-    assert.doesNotMatch(Object.keys(paths).join(), /\*/);
+    for (const path of Object.keys(paths))
+      assert.equal(path.includes("*"), JSON.stringify(paths[path]).includes("x-internal"), path);
     const schema = { $ref: "#/components/schemas/EntrySummary" };
     assert.deepEqual(named("getEntry").responses["200"]?.content, { "application/json": { schema } });
   });

@@ -60,7 +60,8 @@ function describe({ manual = {}, ...schema }: FastifySchema, url: string, route:
   };
   return {
     operationId: operationIdOf(String(route.method), url),
-    hide: url.includes("*"), // OpenAPI has no wildcards, and `getTile` describes the same addresses
+    // Generators cannot write a wildcard, and skip what has this mark. `getTile` describes the same addresses.
+    ...(url.includes("*") && { "x-internal": true }),
     ...schema,
     ...accessOf(schema, route.config?.permission),
     headers: manual.headers ?? schema.headers,
