@@ -7,11 +7,14 @@ import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { makeFolder, renameFileSync } from "@attestry/files";
+import { readCatalogue } from "./catalogue/pinned.ts";
+import type { Dropped } from "./dropped.ts";
 import type { Guard } from "./guard.ts";
 import { type Issuer, newestInLog } from "./log.ts";
 import { type Asked, type Plan, type PlannedTable, plan } from "./plan.ts";
 import { type Settings, usage } from "./settings.ts";
 import { type Drivers, isPostgres, parseSource } from "./sources/open.ts";
+import { readLastScan } from "./state/scans.ts";
 import { guardFolder, hasState, openState, withLock } from "./state/state.ts";
 import { checkServer, dropSlot } from "./stream/slot.ts";
 
@@ -28,6 +31,7 @@ export interface AddOptions extends Asked, Pick<Settings, "name" | "keep" | "vau
 
 export interface Added {
   readonly tables: readonly PlannedTable[];
+  readonly dropped: Dropped;
   /** The token with which the application sends vouchers, if a new one was made. The guard stores only its hash. */
   readonly token: string | undefined;
 }
@@ -60,7 +64,12 @@ export async function addGuard(
   const passwordFile = options.passwordFile && resolve(options.passwordFile);
   const reading = { source, passwordFile, encoding: options.encoding };
   if (publication !== undefined) await checkServer(reading, drivers);
-  const { tables, planned } = await planIn(folder, { ...options, ...reading }, existing === "replace", drivers);
+  const { tables, planned, dropped } = await planIn(
+    folder,
+    { ...options, ...reading },
+    existing === "replace",
+    drivers,
+  );
   const { all, ignore, keep, vault, rate } = options;
   const fresh: Settings = {
     name,
@@ -84,7 +93,7 @@ export async function addGuard(
       const vouchToken = options.vouch ? (old?.vouchToken ?? hash("sha256", token ?? "")) : undefined;
       if (old?.publication !== undefined && publication === undefined) await dropSlot(old, drivers);
       state.write("settings", { ...fresh, ...(old && { secret: old.secret, follows: old.follows }), vouchToken });
-      return { tables: planned, token };
+      return { tables: planned, dropped, token };
     } finally {
       state.close();
     }
@@ -93,11 +102,12 @@ export async function addGuard(
 
 async function planIn(folder: string, asked: Asked, isReplacing: boolean, drivers: Drivers): Promise<Plan> {
   await using opened = new AsyncDisposableStack();
-  const old = isReplacing ? opened.adopt(openState(folder), (state) => state.close()).settings() : undefined;
+  const state = isReplacing ? opened.adopt(openState(folder), (one) => one.close()) : undefined;
+  const old = state && { ...state.settings(), catalogue: readCatalogue(state, readLastScan(state)) };
   makeFolder(dirname(folder), 0o700);
   const scratch = mkdtempSync(join(dirname(folder), ".scratch-"));
   opened.defer(() => rmSync(scratch, { recursive: true, force: true }));
-  return await plan(asked, old?.tables ?? [], drivers, scratch);
+  return await plan(asked, old ?? { tables: [], catalogue: { tables: [] } }, drivers, scratch);
 }
 
 /** Renames the folder of a guard that is restarted. It is not deleted, since the old state may be evidence. */

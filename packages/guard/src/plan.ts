@@ -3,8 +3,12 @@ import { statSync } from "node:fs";
 import { resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
 import type { Column } from "@attestry/core/row";
-import { type Layout, layoutOf } from "./catalogue/layout.ts";
+import { inherit } from "./catalogue/inherit.ts";
+import { type Earlier, type Layout, layoutOf } from "./catalogue/layout.ts";
 import { type Located, type Locating, openTables } from "./catalogue/locate.ts";
+import { presentName } from "./catalogue/names.ts";
+import { answersTo } from "./catalogue/pinned.ts";
+import { type Dropped, droppedBy, type Replaced } from "./dropped.ts";
 import { encodeRule, parseFile, parseRule, type Rule, splitTable, type TableSettings, usage } from "./settings.ts";
 import type { Drivers } from "./sources/open.ts";
 import { isTableFault, pathOf, type Snapshot, type Table } from "./sources/source.ts";
@@ -42,14 +46,20 @@ export interface PlannedTable {
 export interface Plan {
   readonly tables: readonly TableSettings[];
   readonly planned: readonly PlannedTable[];
+  readonly dropped: Dropped;
 }
 
-/** @param earlier the settings that are being replaced: a table stays in the schema that it had @throws USAGE */
+/**
+ * @param old what is being replaced: a table keeps its rows, stays in its schema, and answers to its earlier name
+ * @param moved the names that were not found in that way
+ * @throws USAGE
+ */
 export async function plan(
   asked: Asked,
-  earlier: readonly TableSettings[],
+  old: Replaced,
   drivers: Drivers,
   scratch: string,
+  moved: readonly string[] = [],
 ): Promise<Plan> {
   const { tables: names, all, publication } = asked;
   if ((names.length === 0 && !all) || new Set(names).size < names.length)
@@ -57,26 +67,26 @@ export async function plan(
   const pattern = asked.ignore?.find((one) => !one.includes("."));
   if (pattern !== undefined)
     throw usage(`--ignore takes TABLE.COLUMN, such as "*.${pattern}". A * stands for any text.`);
+  const { catalogue } = old;
+  const known = new Set(names.filter((name) => !moved.includes(name)));
   const tables = names.map((name) => {
-    const key = asked.keys?.flatMap((text) => (text.startsWith(`${name}:`) ? text.slice(name.length + 1) : []));
-    return { name, key, rules: [], schema: earlier.find((table) => table.name === name)?.schema };
+    const was = known.has(name) ? old.tables.find((table) => (table.called ?? table.name) === name) : undefined;
+    return { name, rules: [], schema: was?.schema, isNamed: all };
   });
-  const { snapshot, located } = await openTables({ ...asked, tables }, { tables: [] }, drivers, scratch);
+  const pins = { ...catalogue, tables: catalogue.tables.filter(({ name }) => known.has(name)) };
+  const { snapshot, located: chosen, listed } = await openTables({ ...asked, tables }, pins, drivers, scratch);
   try {
-    const missing = located.find(({ table }) => table === undefined)?.settings;
-    if (missing?.schema !== undefined) {
+    const missing = chosen.find(({ table }) => table === undefined);
+    if (missing !== undefined && (missing.settings.schema ?? missing.pinned) !== undefined) {
       await snapshot.close();
-      return await plan(
-        asked,
-        earlier.filter(({ name }) => name !== missing.name),
-        drivers,
-        scratch,
-      );
+      return await plan(asked, old, drivers, scratch, [...moved, missing.settings.name]);
     }
     if (missing !== undefined) {
       const cure = "Check its spelling and the login's grants. If it was dropped, find out who did that.";
-      throw usage(`The source has no table ${missing.name}. ${cure}`);
+      throw usage(`The source has no table ${missing.settings.name}. ${cure}`);
     }
+    const isSameSource = snapshot.id === catalogue.source;
+    const located = inherit(chosen, catalogue, listed, isSameSource);
     const partsOf = sorter(located);
     const parts = [
       partsOf("--row-key", asked.keys),
@@ -86,7 +96,10 @@ export async function plan(
     const made: Made[] = [];
     for (const one of located) {
       const [keys = [], rules = [], files = []] = parts.map((part) => part.get(one));
-      made.push(await planTable(asked, snapshot, one, { keys, rules, files }));
+      const { pinned, table } = one;
+      const areIdsValid = isSameSource && table?.id !== undefined && table.id === pinned?.id;
+      const earlier = pinned && { pinned, key: [], areIdsValid, isSameSettings: false, ignore: catalogue.ignore };
+      made.push(await planTable(asked, snapshot, one, earlier, { keys, rules, files }));
     }
     const layouts = made.flatMap(({ layout }) => layout ?? []);
     if (layouts.length === 0)
@@ -100,19 +113,21 @@ export async function plan(
     const planned = made.map(({ planned: one, layout }) =>
       stream && layout ? { ...one, isFollowed: stream.followed.has(layout.source.id as string) } : one,
     );
-    return { tables: settings, planned };
+    return { tables: settings, planned, dropped: droppedBy(made, asked.ignore, old) };
   } finally {
     await snapshot.close();
   }
 }
 
-/** Returns a function that sorts an option's values by their table, which may be named with or without its schema. */
+/** Returns a function that sorts an option's values by their table: named with or without its schema, or as before. */
 function sorter(located: readonly Located[]): (option: string, texts?: readonly string[]) => Map<Located, string[]> {
   const bare = [...Map.groupBy(located, ({ table }) => table?.name as string)].filter(([, like]) => like.length === 1);
   const byName = new Map([
+    ...located.map((one) => [one.settings.name, one] as const),
+    ...located.flatMap((one) => (one.pinned ? [[presentName(one.pinned), one] as const] : [])),
     ...bare.map(([name, [one]]) => [name, one as Located] as const),
     ...located.map((one) => [pathOf(one.table as Table), one] as const),
-    ...located.map((one) => [one.settings.name, one] as const),
+    ...located.map((one) => [one.settings.called ?? one.settings.name, one] as const),
   ]);
   return (option, texts = []) => {
     const parts = new Map<Located, string[]>();
@@ -134,41 +149,48 @@ async function planTable(
   asked: Asked,
   snapshot: Snapshot,
   located: Located,
+  earlier: Earlier | undefined,
   given: Record<"keys" | "rules" | "files", readonly string[]>,
 ): Promise<Made> {
-  const [{ name }, table] = [located.settings, located.table as Table];
-  const names = table.columns.flatMap((column) => (column.isWithheld || column.contentOf ? [] : column.name));
+  const [{ called, isNamed }, table] = [located.settings, located.table as Table];
+  const name = called ?? located.settings.name;
+  const readable = table.columns.flatMap((column) => (column.isWithheld || column.contentOf ? [] : column.name));
+  const whole = earlier && layoutOf({ name, rules: [] }, table, undefined, earlier);
+  const aliases = whole instanceof AttestryError ? [] : (whole?.columns.flatMap((one) => one.aliases ?? []) ?? []);
+  const names = [...new Set([...readable, ...aliases])];
   const files = table.fault ? [] : given.files.map((text) => parseFile(text, name, names));
   for (const { folder } of files)
     if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())
       throw usage(`--file: there is no folder ${folder}.`);
   const own = {
-    ...{ name, schema: table.schema, key: given.keys.length === 0 ? undefined : given.keys, rules: [] },
+    ...{ name: located.settings.name, called, isNamed, schema: table.schema },
+    ...{ key: given.keys.length === 0 ? undefined : given.keys, rules: [] },
     files: files.length === 0 ? undefined : files.map(({ column, folder }) => ({ column, folder: resolve(folder) })),
   };
-  const layout = layoutOf(own, table, asked.ignore);
+  const layout = layoutOf(own, table, asked.ignore, earlier);
   const about = { name, path: pathOf(table), key: [], columns: [], ignored: [], withheld: [], rules: [] };
   if (layout instanceof AttestryError) {
     const fault = `The table ${name} cannot be guarded. ${layout.message}`;
-    if (asked.tables.includes(name) || Object.values(given).flat().length > 0)
-      throw new AttestryError(layout.code, fault);
+    if (!asked.all || isNamed || Object.values(given).flat().length > 0) throw new AttestryError(layout.code, fault);
     return { settings: { ...own, isWithheld: true }, planned: { ...about, fault } };
   }
   const cure = `Add a primary key, or name columns that identify each row: --row-key ${name}:COLUMN`;
   if (layout.isKeyless && !asked.all)
     throw usage(`The table ${name} has no primary key, so a changed row could not be named. ${cure}`);
-  const guarded = layout.columns.map((column) => column.name);
   const rules = given.rules.map((text) => parseRule(text, name, names));
   const covered: PlannedTable["rules"][number][] = [];
   for (const rule of rules) {
     const text = `${name}:${encodeRule(rule)}`;
-    if (rule.kind !== "append-only" && !guarded.includes(rule.column))
-      throw usage(`--rule ${text}: that column is ignored.`);
+    const wanted = "column" in rule ? rule.column : "";
+    const column =
+      layout.columns.find((one) => one.name === wanted) ?? layout.columns.find((one) => answersTo(one, wanted));
+    const present = "column" in rule && column ? { ...rule, column: column.name } : rule;
+    if (rule.kind !== "append-only" && column === undefined) throw usage(`--rule ${text}: that column is ignored.`);
     if (rule.kind === "fixed" && layout.isKeyless) throw usage(`--rule ${text} needs a key. ${cure}`);
-    const rows = await countCovered(snapshot, layout.source, rule).catch((error: unknown) => {
+    const rows = await countCovered(snapshot, layout.source, present).catch((error: unknown) => {
       throw isTableFault(error) ? usage(`--rule ${text} cannot be applied. ${error.message}`) : error;
     });
-    covered.push({ rule: encodeRule(rule), rows });
+    covered.push({ rule: encodeRule(present), rows });
   }
   const columns = layout.columns.map((column) => ({ name: column.name, type: column.type }));
   const { ignored, withheld, source } = layout;

@@ -2,14 +2,15 @@
 import { AttestryError } from "@attestry/core";
 import type { NotaryClient, VaultClient } from "@attestry/core/client";
 import { encodeRowProof, type ShownRow, type TableDescription } from "@attestry/core/row";
-import { readCatalogue } from "./catalogue/pinned.ts";
+import { findPinned } from "./catalogue/names.ts";
+import { answersTo, type Pinned, readCatalogue } from "./catalogue/pinned.ts";
 import type { Guard } from "./guard.ts";
 import { loggedScan } from "./log.ts";
 import { usage } from "./settings.ts";
 import type { Row } from "./sources/source.ts";
 import { hashOf, keyHasher, keyText, nameOfRow, numberedKey, saltOf } from "./state/cells.ts";
 import { readRow } from "./state/rows.ts";
-import { lastNumber, readLastScan, readScan } from "./state/scans.ts";
+import { lastNumber, readLastScan, readScan, type StoredScan } from "./state/scans.ts";
 import type { State } from "./state/state.ts";
 import { findValues } from "./values.ts";
 import { type Erased, type Erasure, eraseEarlier, readKept } from "./vault.ts";
@@ -37,17 +38,19 @@ export async function proveRow(
   question: RowQuestion,
 ): Promise<{ row: ShownRow; text: string }> {
   const { state } = guard;
-  const carried = (): number | undefined =>
-    readCatalogue(state, readLastScan(state)).tables.find(({ name }) => name === question.table)?.carried?.scan;
-  const scan = await loggedScan(state, notary, question.scan ?? carried());
-  const at = scan.tables.findIndex(({ name }) => name === question.table);
+  const pinned = findPinned(readCatalogue(state, readLastScan(state)), question.table);
+  const scan = await loggedScan(state, notary, question.scan ?? pinned?.carried?.scan);
+  const at = indexIn(scan, question.table, pinned);
   const table = scan.tables[at];
   if (table === undefined)
     throw usage(
-      `Scan ${scan.number} has no table ${question.table}. It has: ${scan.tables.map(({ name }) => name).join(", ")}.`,
+      `Scan ${scan.number} has no table ${question.table}. It has: ${scan.report.tables.map(({ name }) => name).join(", ")}.`,
     );
   const names = table.columns.map(({ name }) => name);
-  const shown = new Set([...table.key, ...(question.columns ?? names).flatMap((text) => columnsOf(text, table))]);
+  const shown = new Set([
+    ...table.key,
+    ...(question.columns ?? names).flatMap((text) => columnsOf(text, table, pinned)),
+  ]);
   const { key, text: named } = parseKey(state, question.key, table);
   const found = readRow(state, table, scan.number, named);
   if (found === undefined)
@@ -87,18 +90,34 @@ export function eraseRow(
   vault: () => VaultClient,
   question: Omit<Erasure, "table"> & { readonly table: string },
 ): Promise<Erased> {
+  const pinned = findPinned(readCatalogue(state, readLastScan(state)), question.table);
   for (let number = Math.min(question.scan ?? Infinity, lastNumber(state)); number > 0; number--) {
-    const table = readScan(state, number).tables.find(({ name }) => name === question.table);
+    const scan = readScan(state, number);
+    const table = scan.tables[indexIn(scan, question.table, pinned)];
     if (table !== undefined)
       return eraseEarlier(state, vault, { ...question, table, key: parseKey(state, question.key, table).text });
   }
   throw usage(`No scan has a table ${question.table}.`);
 }
 
-/** Parses a column name, or a comma-separated list of them. @throws USAGE */
-function columnsOf(text: string, { name: table, columns }: TableDescription): string[] {
+/** Finds a table in a scan: the one that has the name now, or else the one that had it then. -1 if there is none. */
+function indexIn({ tables, report }: StoredScan, wanted: string, pinned: Pinned | undefined): number {
+  const places = [
+    tables.findIndex(({ name }) => name === pinned?.name),
+    report.tables.findIndex(({ name }) => name === wanted),
+    tables.findIndex(({ name }) => name === wanted),
+  ];
+  return places.find((at) => at >= 0) ?? -1;
+}
+
+/** Parses a column name, or a comma-separated list of them. A renamed column answers to each of its names. @throws USAGE */
+function columnsOf(text: string, { name: table, columns }: TableDescription, pinned: Pinned | undefined): string[] {
   const names = columns.map(({ name }) => name);
-  const wanted = names.includes(text) ? [text] : text.split(",");
+  function inScan(given: string): string {
+    const column = names.includes(given) ? undefined : pinned?.columns.find((one) => answersTo(one, given));
+    return (column && names.find((name) => answersTo(column, name))) ?? given;
+  }
+  const wanted = names.includes(inScan(text)) ? [inScan(text)] : text.split(",").map(inScan);
   const unknown = wanted.find((name) => !names.includes(name));
   if (unknown !== undefined) throw usage(`The table ${table} has no column ${unknown}. It has: ${names.join(", ")}.`);
   return wanted;

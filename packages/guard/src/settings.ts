@@ -9,7 +9,12 @@ export type Rule =
   | { readonly kind: "closed"; readonly column: string; readonly value?: string };
 
 export interface TableSettings {
+  /** The guard's name for the table. It stays when the table is renamed, and through new settings. */
   readonly name: string;
+  /** Its name in the source when these settings were made, if that was another. */
+  readonly called?: string | undefined;
+  /** Whether it was named beside `all`, as a view must be. */
+  readonly isNamed?: boolean | undefined;
   /** The columns that identify a row. Default: the primary key. */
   readonly key?: readonly string[] | undefined;
   readonly rules: readonly Rule[];

@@ -1,6 +1,7 @@
 /** What scans found, summed up for a person. */
 import { type ChangeGroup, createGrouper, type Finding, type RowCounts } from "@attestry/core/row";
-import { type Change, readChanges } from "./state/changes.ts";
+import { readNamedChanges } from "./catalogue/names.ts";
+import type { Change } from "./state/changes.ts";
 import { readFaults } from "./state/faults.ts";
 import { lastNumber, readScan, type StoredScan } from "./state/scans.ts";
 import type { State } from "./state/state.ts";
@@ -54,7 +55,7 @@ export function summarise(state: State, from: number, to: number): ScanResult {
       if (!reasonsOfRows.includes(reason))
         ofTables.push({ scan: number, ...finding, ...why(reason, finding.table), key: null, reasons: [reason] });
     notices.push(...scan.report.notices);
-    for (const change of readChanges(state, scan)) {
+    for (const change of readNamedChanges(state, scan)) {
       grouper.add(change);
       if (changes.length <= mostListed) changes.push(change);
       if (change.reasons.length > 0 && counts.alarmCount++ <= mostListed) ofRows.push(change);

@@ -9,7 +9,7 @@ import { dataFolder, wholeNumber } from "../settings/settings.ts";
 import { plain } from "../terminal/output.ts";
 import { drivers } from "./drivers.ts";
 import { addGuardOptions, addTokenOption, type GuardOptions, issuerOf, vaultOf, withGuard } from "./open.ts";
-import { count } from "./words.ts";
+import { count, optionText } from "./words.ts";
 
 interface Options extends GuardOptions, IdentityOptions {
   readonly source: string;
@@ -111,7 +111,7 @@ async function addOne({ output }: Context, options: Options, name: string): Prom
   const keep = vault === undefined ? options.keep : true;
   if (replace && restart) throw new AttestryError("USAGE", "--replace and --restart exclude each other.");
   if (vault !== undefined) await checkClass(options, vault);
-  const { tables, token } = await addGuard(
+  const { tables, dropped, token } = await addGuard(
     {
       ...{ name, source, passwordFile, encoding, vouch, keep, vault, data: dataFolder(options.data) },
       tables: options.table ?? [],
@@ -127,10 +127,14 @@ async function addOne({ output }: Context, options: Options, name: string): Prom
     drivers,
     await issuerOf(options, output),
   );
-  output.value({ guard: name, tables, token });
+  output.value({ guard: name, tables, dropped, token });
   for (const line of tables.flatMap(tableLines)) output.line(plain(line));
   if (options.ignore !== undefined && tables.every(({ ignored }) => ignored.length === 0))
     output.line("! --ignore matches no column of these tables.");
+  for (const option of dropped.options) output.line(plain(`! No longer applies: ${optionText(option)}`));
+  if (dropped.unguarded.length > 0) output.line(plain(`! No longer guarded: ${dropped.unguarded.join(", ")}`));
+  if (dropped.options.length + dropped.unguarded.length > 0)
+    output.line("  To keep any of that, repeat this command with it before the next scan.");
   if (token !== undefined) output.line(`The application's token, which is shown only now: ${token}`);
   output.line(`The guard ${name} is ready. Next: attestry guard scan ${name}`);
   return 0;

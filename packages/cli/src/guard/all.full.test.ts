@@ -41,7 +41,7 @@ test("every table is guarded, also new ones and those without a key; ignored col
       `ALTER TABLE deeds RENAME price TO sold_at; ${forge(2, "sold_at")}`,
       ["column-renamed deeds sold_at", "fixed deeds 2 sold_at"],
     ],
-    [`${forge(3, "sold_at")}; ALTER TABLE deeds RENAME TO titles`, ["fixed deeds 3 sold_at", "table-renamed deeds"]],
+    [`${forge(3, "sold_at")}; ALTER TABLE deeds RENAME TO titles`, ["fixed titles 3 sold_at", "table-renamed titles"]],
     ["CREATE TABLE later (id INTEGER PRIMARY KEY); INSERT INTO later VALUES (1)", []],
     ["CREATE TRIGGER hide AFTER INSERT ON later BEGIN DELETE FROM later; END", ["definition-added later"]],
     ["DROP TABLE later", ["table-missing later"]],

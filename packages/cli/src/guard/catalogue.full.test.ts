@@ -97,7 +97,7 @@ test("a change of definition is one finding, and hides no changed row", needs, a
     ],
     [
       ["DROP TABLE land.kinds", forge(10), `${alter} RENAME TO titles`],
-      ["fixed deeds owner 10 amount", "table-missing kinds", "table-renamed deeds"],
+      ["fixed titles owner 10 amount", "table-missing kinds", "table-renamed titles"],
     ],
     [
       [

@@ -3,12 +3,12 @@ import { isAttestryError } from "@attestry/core";
 import { createGrouper } from "@attestry/core/row";
 import {
   type Change,
-  encodeRule,
   listGuards,
   loggedScan,
+  presentOptions,
   proveRow,
-  readChanges,
   readLastScan,
+  readNamedChanges,
   summarise,
 } from "@attestry/guard";
 import type { Command } from "commander";
@@ -18,7 +18,7 @@ import { examples } from "../help.ts";
 import { checkText, dataFolder, wholeNumber } from "../settings/settings.ts";
 import { plain, quoted } from "../terminal/output.ts";
 import { addGuardOptions, addTokenOption, type GuardOptions, notaryOf, vaultOf, withGuard } from "./open.ts";
-import { alarmLine, changeLine, groupLines, summaryLine } from "./words.ts";
+import { alarmLine, changeLine, groupLines, optionText, summaryLine } from "./words.ts";
 
 function scanNumber(text: string | undefined, option: string): number | undefined {
   return text === undefined ? undefined : wholeNumber(text, option, 1, Number.MAX_SAFE_INTEGER);
@@ -109,7 +109,7 @@ export function configureLists(guard: Command): void {
         }
         const isWanted = ({ reasons }: Pick<Change, "reasons">): boolean => !options.alarms || reasons.length > 0;
         const grouper = createGrouper<Change>();
-        for (const change of readChanges(state, scan)) {
+        for (const change of readNamedChanges(state, scan)) {
           if (options.groups) grouper.add(change);
           else if (isWanted(change)) {
             output.value(change);
@@ -143,12 +143,10 @@ export function configureLists(guard: Command): void {
         const last = number === undefined ? undefined : summarise(state, number, number);
         output.value({ guard: name, source, tables, ignore, publication, last });
         output.line(last === undefined ? `${name}: no scan yet.` : summaryLine(last));
-        output.line(plain(`  ${source}: ${tables.map((table) => table.name).join(", ")}`));
-        const rules = tables.flatMap((table) =>
-          table.rules.map((rule) => `--rule ${quoted(`${table.name}:${encodeRule(rule)}`)}`),
-        );
-        const given = [...rules, ...(ignore ?? []).map((pattern) => `--ignore ${quoted(pattern)}`)];
-        if (given.length > 0) output.line(plain(`  ${given.join(" ")}`));
+        const { names, options: given } = presentOptions(state);
+        output.line(plain(`  ${source}: ${names.join(", ")}`));
+        output.line("  To change its settings, edit this:");
+        output.line(plain(`  attestry guard add ${name} --replace ${given.map(optionText).join(" ")}`));
       }).catch((error: unknown) => {
         // The state is locked against readers only during a first scan.
         if (!isAttestryError(error) || error.code !== "CONFLICT_LOCKED") throw error;

@@ -92,11 +92,13 @@ async function play(t: TestContext, isStreamed: boolean, isPooled: boolean): Pro
     const kind = isStreamed && random(2) === 0 && !forged.some(([{ table }]) => table === "audit") ? "stream" : "scan";
     const alarms = await step(kind);
     const told = `seed ${seed}, ${kind} after:\n${done.join(";\n")}\n${alarms.map((alarm) => JSON.stringify(alarm)).join("\n")}`;
+    // Alarms have the name that the table has now.
+    const present = ({ table }: Forgery): string => (table === "deeds" ? model.table : table);
     const names = ({ table, key }: Alarm, [forgery, id]: [Forgery, string]): boolean =>
-      table === forgery.table && key !== null && (key === id || table === "audit");
+      table === present(forgery) && key !== null && (key === id || table === "audit");
     for (const one of forged) {
       const isGap = ({ table, reasons }: Alarm): boolean =>
-        /^gap-/.test(reasons.join()) && [null, one[0].table].includes(table as never);
+        /^gap-/.test(reasons.join()) && [null, present(one[0])].includes(table as never);
       assert.ok(
         alarms.some((alarm) => names(alarm, one) || (one[0].isUndone && isGap(alarm))),
         `${one[1]} was missed: ${told}`,

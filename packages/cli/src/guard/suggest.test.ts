@@ -24,10 +24,15 @@ test("rules and columns to ignore are proposed from ordinary work, and their acc
   await guard.fails(2, /cases.fee is not proposed/, "suggest", "--accept", "rules", "--accept", "cases.fee");
   await guard.fails(2, /Also accept deeds.updated_at/, "suggest", "--accept", "deeds:append-only");
 
-  assert.equal((await guard.call("suggest", "--accept", "all", "--by", "Ruth Chen")).code, 0);
+  assert.match(stdout, /cases:fixed:filed\n.*\n.*A removed row would only be listed/);
+  const accepted = await run(["guard", "suggest", "county", "--accept", "all", "--by", "Ruth Chen", ...notaryArgs], {
+    home,
+  });
+  assert.equal(accepted.code, 0);
+  assert.match(accepted.stdout, /Scanning now.*only record your acceptance, so the exit code is 0/s);
   const { stdout: status } = await run(["guard", "status", ...notaryArgs], { home });
   assert.match(status, /table "deeds" \("updated_at"\): Ruth Chen: .*no longer guarded/);
-  assert.match(status, /table "cases" \("filed"\): fixed, Ruth Chen: /);
+  assert.match(status, /table "cases" \("filed"\): fixed, accepted by Ruth Chen: /);
   assert.deepEqual(await proposed(), []);
   const { stdout: listed } = await run(["guard", "list", ...notaryArgs], { home });
   assert.match(listed, /--rule "?deeds:append-only"? --rule "?cases:fixed:filed"? --ignore "?deeds.updated_at/);

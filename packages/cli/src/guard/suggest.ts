@@ -65,9 +65,11 @@ export function configureSuggest(guard: Command): void {
       const accepted = await acceptProposals(opened.state, { names: options.accept, by, from });
       output.value({ guard: name, accepted, by });
       output.line(
-        `Accepted ${count(accepted.length, "proposal")}. The next scan logs that, for a registrar to confirm:`,
+        `Accepted ${count(accepted.length, "proposal")}. Scanning now, to log that as an alarm for a registrar to confirm:`,
       );
-      return scanOnce(opened, issuer, output, { isAlarm: hasOtherAlarm });
+      const exit = await scanOnce(opened, issuer, output, { isAlarm: hasOtherAlarm });
+      if (exit === 0) output.line("These alarms only record your acceptance, so the exit code is 0.");
+      return exit;
     }),
   );
 }
@@ -93,11 +95,12 @@ function explain({ kind, table, column, rows, added, changed, touched, needs }: 
     ];
   if (kind === "fixed")
     return [
-      `Unchanged, while other columns changed in ${count(changed, "row")}. A change would be an alarm; nothing goes unnoticed.`,
+      `Unchanged, while other columns changed in ${count(changed, "row")}. A new value would be an alarm.`,
+      "! A removed row would only be listed, and so would a row that is added under another key.",
     ];
   const beside = needs.length === 0 ? "" : ` but in ${needs.join(" and ")}, which must be ignored too`;
   return [
     `Of ${count(rows, "row")}, ${added.toLocaleString("en-US")} are new; none was removed, or changed${beside}.`,
-    "Changing or removing a row would be an alarm; nothing else goes unnoticed.",
+    "Changing or removing a row would be an alarm. A new row, also a forged one, would only be listed.",
   ];
 }

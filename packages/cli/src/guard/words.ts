@@ -1,7 +1,7 @@
 /** Formats the results of a scan for a terminal. */
 import { areMany, type ChangeGroup, describeReason, type Finding } from "@attestry/core/row";
-import type { Alarm, Change, ScanResult } from "@attestry/guard";
-import { type Output, plain } from "../terminal/output.ts";
+import type { Alarm, Change, Option, ScanResult } from "@attestry/guard";
+import { type Output, plain, quoted } from "../terminal/output.ts";
 
 function meaningOf(reasons: readonly string[]): string {
   return reasons.map(describeReason).join("; ");
@@ -29,6 +29,10 @@ export function alarmLine(alarm: Alarm): string {
 
 function noticeLine(notice: Finding): string {
   return `! ${findingText(notice, [notice.reason])}`;
+}
+
+export function optionText([option, value]: Option): string {
+  return value === undefined ? option : `${option} ${quoted(value)}`;
 }
 
 export function count(number: number, noun: string): string {

@@ -30,13 +30,14 @@ export interface Earlier {
   /** The key of the stored rows; empty if they have none. */
   readonly key: readonly string[];
   readonly areIdsValid: boolean;
-  /** Under the same settings a guarded column stays guarded, whatever it is renamed to. */
   readonly isSameSettings: boolean;
+  /** The patterns that were ignored then. Only a new one takes a guarded column out, whatever that is renamed to. */
+  readonly ignore: Settings["ignore"];
 }
 
 /** @returns a `tableFault` if the table cannot be guarded as it is */
 export function layoutOf(
-  { name, key: chosen, files: named = [] }: TableSettings,
+  { name, called = name, key: chosen, files: named = [] }: TableSettings,
   table: Table,
   ignore: Settings["ignore"],
   earlier?: Earlier,
@@ -56,10 +57,9 @@ export function layoutOf(
   const key = (candidates.find((one) => one.length > 0 && one.every(find)) ?? []).map(
     (one) => find(one)?.name as string,
   );
+  const fresh = earlier?.isSameSettings ? [] : ignore?.filter((pattern) => !earlier?.ignore?.includes(pattern));
   const isGuarded = ({ name: column, place }: GuardedColumn): boolean =>
-    key.includes(column) ||
-    (place >= 0 && earlier?.isSameSettings) ||
-    !isIgnored(ignore, [name, pathOf(table)], column);
+    key.includes(column) || !isIgnored(place >= 0 ? fresh : ignore, [name, called, pathOf(table)], column);
   const guarded = readable.filter(isGuarded);
   if (guarded.length === 0) return tableFault("It has no column that the login may read and that is not ignored.");
 

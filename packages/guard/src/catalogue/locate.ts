@@ -1,6 +1,6 @@
 /**
  * Decides which of the source's tables each guarded one is. The name comes first, with the schema that it had when the
- * table was added, since the application reads by names. If nothing has that name, the table's identity finds it.
+ * settings were made, since the application reads by names. If nothing has that name, the table's identity finds it.
  */
 import { isIgnored, type Settings, type TableSettings, usage } from "../settings.ts";
 import { type Drivers, openSnapshot } from "../sources/open.ts";
@@ -26,7 +26,11 @@ export async function openTables(
   catalogue: Catalogue,
   drivers: Drivers,
   scratch: string,
-): Promise<{ readonly snapshot: Snapshot; readonly located: readonly Located[] }> {
+): Promise<{
+  readonly snapshot: Snapshot;
+  readonly located: readonly Located[];
+  readonly listed: readonly Relation[];
+}> {
   let [placed, listed]: [readonly Placed[], readonly Relation[]] = [[], []];
   function choose(all: readonly Relation[], source?: string): Relation[] {
     [placed, listed] = [place(settings, catalogue, all, source === catalogue.source), all];
@@ -40,10 +44,10 @@ export async function openTables(
     table: relation && tables.get(keyOf(relation)),
     namesakes: relation ? (byName.get(relation.name) ?? []).filter((other) => other !== relation).map(pathOf) : [],
   }));
-  return { snapshot, located: pairRenamed(located) };
+  return { snapshot, located: pairRenamed(located), listed };
 }
 
-function keyOf({ schema, name }: Path): string {
+export function keyOf({ schema, name }: Path): string {
   return JSON.stringify([schema, name]);
 }
 
@@ -61,8 +65,8 @@ function place(settings: Locating, catalogue: Catalogue, listed: readonly Relati
   const byId = new Map(listed.flatMap((one) => (areIdsValid && one.id !== undefined ? [[one.id, one]] : [])));
   const at = (path: Path | undefined): Relation | undefined => path && byPath.get(keyOf(path));
   for (const one of placed) {
-    const { name, schema } = one.settings;
-    const home = one.pinned?.home;
+    const { called, schema } = one.settings;
+    const [name, home] = called === undefined ? [one.settings.name, one.pinned?.home] : [called];
     if (schema !== undefined)
       one.relation = at({ schema, name }) ?? at({ schema, name: name.slice(schema.length + 1) });
     else
@@ -99,7 +103,7 @@ function findNamed(listed: readonly Relation[], name: string): Relation | undefi
 }
 
 /** Without identities: if one table has just gone, and one with the same columns has come, it counts as renamed. */
-function pairRenamed(located: readonly Located[]): readonly Located[] {
+export function pairRenamed(located: readonly Located[]): readonly Located[] {
   const shapeOf = ({ table, pinned }: Located): string => {
     const guarded = pinned?.columns.filter(({ contentOf }) => contentOf === undefined) ?? [];
     const names = table?.columns.map(({ name }) => name) ?? [

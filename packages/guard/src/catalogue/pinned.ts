@@ -45,6 +45,8 @@ export interface Catalogue {
   /** As `Snapshot.id`. */
   readonly source?: string | undefined;
   readonly tables: readonly Pinned[];
+  /** The patterns of `Settings.ignore` at that scan. */
+  readonly ignore?: readonly string[] | undefined;
   readonly definitions?: readonly Definition[] | undefined;
 }
 

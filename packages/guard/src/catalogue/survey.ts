@@ -56,7 +56,13 @@ export function survey(known: Known, snapshot: Snapshot, located: readonly Locat
   ): Surveyed["reading"] {
     const areIdsValid = isSameSource && table.id !== undefined && table.id === was?.id;
     const earlier = was &&
-      before && { pinned: was, key: before.keyless ? [] : before.key, areIdsValid, isSameSettings };
+      before && {
+        pinned: was,
+        key: before.keyless ? [] : before.key,
+        areIdsValid,
+        isSameSettings,
+        ignore: catalogue.ignore,
+      };
     const layout = layoutOf(own, table, settings.ignore, earlier);
     if (layout instanceof AttestryError) return layout;
     const at: Path = { schema: table.schema, name: table.name };

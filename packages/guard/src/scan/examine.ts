@@ -2,6 +2,7 @@
 import { AttestryError } from "@attestry/core";
 import type { Scan } from "@attestry/core/row";
 import { type Findings, finding } from "../catalogue/differences.ts";
+import { presentNames } from "../catalogue/names.ts";
 import type { Catalogue, Pinned } from "../catalogue/pinned.ts";
 import { carry, type Survey, type Surveyed } from "../catalogue/survey.ts";
 import type { Settings } from "../settings.ts";
@@ -32,7 +33,7 @@ export interface Examined {
   /** The tables whose state this step knows. */
   readonly finished: readonly Finished[];
   readonly catalogue: Catalogue;
-  /** Why tables could not be read, by their names. */
+  /** Why tables could not be read, by their present names. */
   readonly faults: ReadonlyMap<string, string>;
   readonly read: { readonly place: Place; readonly gap: string | null } | undefined;
 }
@@ -87,12 +88,19 @@ export async function examine(step: Step, opened: Opened): Promise<Examined> {
     finished.push(done);
     pins.push(done.pinned);
   }
+  const catalogue = {
+    source: surveyed.source,
+    definitions: surveyed.definitions,
+    ignore: settings.ignore,
+    tables: pins,
+  };
+  const nameOf = presentNames(catalogue);
   const firstGap = step.alarms.find(({ reason }) => reason.startsWith("gap-"))?.reason.slice(4) ?? null;
   return {
     kind,
     finished,
-    catalogue: { source: surveyed.source, definitions: surveyed.definitions, tables: pins },
-    faults: new Map([...faults].map(([one, { message }]) => [one.settings.name, message])),
+    catalogue,
+    faults: new Map([...faults].map(([one, { message }]) => [nameOf(one.settings.name), message])),
     read: read && { place: read.place, gap: firstGap },
   };
 }

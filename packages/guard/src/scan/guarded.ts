@@ -72,7 +72,12 @@ export function openGuarded(
   if (stored !== undefined && earlier === undefined) found.alarms.push(finding("key-changed", name, key));
   else if (stored !== undefined && (hasLostKey || (!isSameKey && !(isKeyless && earlier?.isKeyless))))
     found.alarms.push(
-      finding("key-replaced", name, key, `${stored.table.key.join(", ")} → ${pinned.primaryKey?.join(", ") || "∅"}`),
+      finding(
+        "key-replaced",
+        name,
+        key,
+        isKeyless || hasLostKey ? "" : `${stored.table.key.join(", ")} → ${key.join(", ")}`,
+      ),
     );
 
   const idle = new Set(idleRules(rules, layout));

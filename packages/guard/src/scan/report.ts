@@ -1,18 +1,29 @@
 /** Summarizes a step's changes in a report, which contains no row's key or values. */
 import { randomBytes } from "node:crypto";
-import { createGrouper, findingsOf, limitFindings, type ScanReport, type TableDescription } from "@attestry/core/row";
+import {
+  createGrouper,
+  type Finding,
+  findingsOf,
+  limitFindings,
+  type ScanReport,
+  type TableDescription,
+} from "@attestry/core/row";
 import { hashChanges } from "../state/changes.ts";
 import type { Step } from "./table.ts";
 
 /** A report lists this many groups of like changes, and sums up the more usual ones. */
 const mostGroups = 300;
 
-/** @param first the tables with no earlier scan to compare with: all their rows are new, and none is listed */
+/**
+ * @param first the tables with no earlier scan to compare with: all their rows are new, and none is listed
+ * @param nameOf a report is read by people, so it has the names that the tables have now
+ */
 export function makeReport(
   { state, number, alarms, notices }: Step,
   described: readonly TableDescription[],
   first: ReadonlySet<string>,
   every: number | null,
+  nameOf: (table: string) => string,
 ): ScanReport {
   const tables = described.map(({ name, rows }) => ({
     name,
@@ -29,5 +40,13 @@ export function makeReport(
     grouper.add(change);
   });
   const ofRows = limitFindings(grouper.groups().flatMap(findingsOf), mostGroups);
-  return { salt: randomBytes(32).toString("hex"), every, tables, alarms: [...alarms, ...ofRows], notices, changes };
+  const renamed = (one: Finding): Finding => ({ ...one, table: one.table === null ? null : nameOf(one.table) });
+  return {
+    salt: randomBytes(32).toString("hex"),
+    every,
+    tables: tables.map((counts) => ({ ...counts, name: nameOf(counts.name) })),
+    alarms: [...alarms, ...ofRows].map(renamed),
+    notices: notices.map(renamed),
+    changes,
+  };
 }

@@ -71,8 +71,11 @@ export async function readSpellings(
   for (const rule of rules) {
     if (rule.kind !== "closed" || rule.value === undefined) continue;
     const id = `${rule.column}=${rule.value}`;
-    const texts = new Set([rule.value, ...(new Map(known).get(id) ?? [])]);
-    for (const { name } of columns.filter((column) => answersTo(column, rule.column))) {
+    const named = columns.filter((column) => answersTo(column, rule.column));
+    // Earlier settings may have had this rule under another name of its column.
+    const names = [rule.column, ...named.flatMap(({ name, aliases = [] }) => [name, ...aliases])];
+    const texts = new Set([rule.value, ...names.flatMap((name) => new Map(known).get(`${name}=${rule.value}`) ?? [])]);
+    for (const { name } of named) {
       const matches = await snapshot.match(source, name, rule.value).catch(fallbackIf(isTableFault, undefined));
       if (matches === undefined) idle.push(rule.column);
       for (const { text } of matches ?? []) texts.add(text);

@@ -6,6 +6,7 @@
 import { encodeScan, encodeScanReport, encodeTableDescription, hashDocument, type Scan } from "@attestry/core/row";
 import { finding } from "../catalogue/differences.ts";
 import { openTables } from "../catalogue/locate.ts";
+import { presentNames } from "../catalogue/names.ts";
 import { readCatalogue, storeCatalogue } from "../catalogue/pinned.ts";
 import { survey } from "../catalogue/survey.ts";
 import type { Drivers } from "../sources/open.ts";
@@ -91,7 +92,7 @@ export async function takeStep({ state, drivers, last, sign }: StepContext, opti
 
   const described = finished.map(({ description }) => description);
   const first = new Set(finished.flatMap(({ description, isFirst }) => (isFirst ? description.name : [])));
-  const report = { ...makeReport(step, described, first, every), ...(age > 0 && { age }) };
+  const report = { ...makeReport(step, described, first, every, presentNames(catalogue)), ...(age > 0 && { age }) };
   const hasChanges = report.tables.some(({ added, changed, removed }) => added + changed + removed > 0);
   if (kind === "scan" || hasChanges || report.alarms.length > 0) {
     const texts = { report: encodeScanReport(report), tables: described.map(encodeTableDescription) };

@@ -1,5 +1,6 @@
 /** Reads a guard's scans for proposals, and stores those that a person accepts. */
 import { type Finding, hashDocument } from "@attestry/core/row";
+import { findPinned, presentNames } from "../catalogue/names.ts";
 import { answersTo, type PinnedColumn, readCatalogue } from "../catalogue/pinned.ts";
 import { isIgnored, type Rule, type Settings, usage } from "../settings.ts";
 import { pathOf } from "../sources/source.ts";
@@ -26,14 +27,17 @@ export function suggest(state: State, first = 2): Suggestions {
     );
   if (last.settings !== hashDocument(JSON.stringify(settings)))
     throw usage(`The settings have changed since the last scan. First: attestry guard scan ${settings.name}`);
-  const pins = new Map(readCatalogue(state, last).tables.map((pinned) => [pinned.name, pinned]));
+  const catalogue = readCatalogue(state, last);
+  const nameOf = presentNames(catalogue);
+  const pins = new Map(catalogue.tables.map((pinned) => [pinned.name, pinned]));
   /** Today's name of a column, or of the column that names a content; none if it is ignored by now. */
   function guardedAs(table: string, name: string): string[] {
     const pinned = pins.get(table);
     const column =
       pinned?.columns.find((one) => one.name === name) ?? pinned?.columns.find((one) => answersTo(one, name));
     if (column !== undefined) return [column.contentOf ?? column.name];
-    return isIgnored(settings.ignore, [table, pathOf(pinned?.at ?? { name: table })], name) ? [] : [name];
+    const called = settings.tables.find((one) => one.name === table)?.called ?? table;
+    return isIgnored(settings.ignore, [table, called, pathOf(pinned?.at ?? { name: table })], name) ? [] : [name];
   }
   const seen = new Map<string, Seen>();
   for (let number = from; number <= last.number; number++)
@@ -52,7 +56,7 @@ export function suggest(state: State, first = 2): Suggestions {
       rules.some((rule) => "column" in rule && answersTo(column, rule.column));
     const free = (pins.get(table.name)?.columns ?? []).filter((one) => !one.contentOf && !isRuled(one));
     const isAppendOnly = rules.some(({ kind }) => kind === "append-only");
-    return propose({ ...table, columns: free }, isAppendOnly, seen.get(table.name));
+    return propose({ ...table, name: nameOf(table.name), columns: free }, isAppendOnly, seen.get(table.name));
   });
   return { from, to: last.number, since: readScan(state, from - 1).time, until: last.time, proposals };
 }
@@ -69,22 +73,22 @@ export function acceptProposals(
   return withLock(state.folder, async () => {
     const settings = state.settings();
     const chosen = choose(suggest(state, from).proposals, names);
+    const catalogue = readCatalogue(state, readLastScan(state));
+    const own = chosen.map((one) => ({ ...one, table: findPinned(catalogue, one.table)?.name ?? one.table }));
     const tables = new Map(settings.tables.map((table) => [table.name, table]));
     const ignore = [...(settings.ignore ?? [])];
-    for (const { name, kind, table, column } of chosen) {
+    for (const { kind, table, column } of own) {
       const before = tables.get(table) ?? { name: table, rules: [] };
       const rule: Rule = column === null ? { kind: "append-only" } : { kind: "fixed", column };
-      if (kind === "ignore") ignore.push(name);
+      if (kind === "ignore") ignore.push(`${table}.${column}`);
       else tables.set(table, { ...before, rules: [...before.rules, rule] });
     }
-    const findings = [...Map.groupBy(chosen, ({ kind, table }) => `${kind} ${table}`).values()].map(
-      (alike): Finding => {
-        const [{ kind, table }] = alike as [Proposal];
-        const about = { table, columns: alike.flatMap(({ column }) => column ?? []), rows: 0 };
-        if (kind === "ignore") return { reason: "ignore-accepted", ...about, detail: by };
-        return { reason: "rule-accepted", ...about, detail: `${kind}, ${by}` };
-      },
-    );
+    const findings = [...Map.groupBy(own, ({ kind, table }) => `${kind} ${table}`).values()].map((alike): Finding => {
+      const [{ kind, table }] = alike as [Proposal];
+      const about = { table, columns: alike.flatMap(({ column }) => column ?? []), rows: 0 };
+      if (kind === "ignore") return { reason: "ignore-accepted", ...about, detail: by };
+      return { reason: "rule-accepted", ...about, detail: `${kind}, accepted by ${by}` };
+    });
     const accepted = { after: lastNumber(state), findings };
     state.write("settings", { ...settings, tables: [...tables.values()], ignore, accepted } satisfies Settings);
     return chosen;

@@ -1,0 +1,38 @@
+/**
+ * A table has two names. The guard's own never changes, since its rows' keys and its proofs have it. People read and
+ * type the one that the table has in the source now.
+ */
+import { pathOf } from "../sources/source.ts";
+import { type Change, readChanges } from "../state/changes.ts";
+import type { StoredScan } from "../state/scans.ts";
+import type { State } from "../state/state.ts";
+import type { Catalogue, Pinned } from "./pinned.ts";
+
+/** The table's name at the last scan. It has the schema, unless the guard's name did without and still could. */
+export function presentName({ name, home, at, namesakes = [] }: Pinned): string {
+  if (home === undefined || at === undefined) return name;
+  // A plus marks a table whose name the guard had given to another.
+  if (pathOf(at) === pathOf(home) && (!name.endsWith("+") || at.name.endsWith("+"))) return name;
+  return name === home.name && at.schema === home.schema && namesakes.length === 0 ? at.name : pathOf(at);
+}
+
+/** Returns a function from the guard's name of a table to its present one. */
+export function presentNames({ tables }: Catalogue): (name: string) => string {
+  const names = new Map(tables.map((pinned) => [pinned.name, presentName(pinned)]));
+  return (name) => names.get(name) ?? name;
+}
+
+/** The table that has that name now, or else had it when it was added. */
+export function findPinned({ tables }: Catalogue, wanted: string): Pinned | undefined {
+  return (
+    tables.find((one) => presentName(one) === wanted) ??
+    tables.find(({ name }) => name === wanted) ??
+    tables.find(({ at }) => at !== undefined && pathOf(at) === wanted)
+  );
+}
+
+/** A scan's changes, each with the name that its table had at that scan. @throws VERIFY_AUDIT */
+export function* readNamedChanges(state: State, scan: StoredScan): Generator<Change> {
+  const names = new Map(scan.tables.map(({ name }, at) => [name, scan.report.tables[at]?.name ?? name]));
+  for (const change of readChanges(state, scan)) yield { ...change, table: names.get(change.table) ?? change.table };
+}
