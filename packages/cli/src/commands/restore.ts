@@ -168,6 +168,10 @@ async function adoptSettings(data: string, { passphraseFile, successor }: Option
   if (names.includes("passphraseFile") && passphraseFile !== undefined)
     await file.change([["passphraseFile"], resolve(passphraseFile)]);
   if (successor !== undefined) await file.change([["origin"], undefined]);
+  if (successor !== undefined)
+    output.note(
+      "Staff who left after the backup, and tokens and keys that were revoked since, work again. End them first.",
+    );
   if (successor !== undefined && names.includes("backupTo"))
     output.note(plain(`A successor needs a new place for its backups. Name one in ${file.where("backupTo")}.`));
   for (const name of ["passphraseFile", "tlsCert", "tlsKey", "tlsPfx", "pdfCertificate"]) {

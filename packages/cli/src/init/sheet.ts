@@ -62,6 +62,8 @@ export function printSheet({ data, file, address, log, caddyfile }: Made, output
     "",
     "If this machine is lost: install Attestry on another, save the passphrase in a file, and run",
     `  attestry restore ${from} --data NEW_FOLDER --passphrase-file FILE`,
+    "Add --witness ADDRESS for each witness. If anything was registered after the last backup, also add",
+    "--successor A_NEW_NAME. Then repeat what was done since: first mark again who has left.",
     "────────────────────────────────────────────",
     "",
     ...(isOnSameDisk(data, backups)

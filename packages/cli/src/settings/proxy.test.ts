@@ -20,7 +20,7 @@ function nameOf(command: Command): string {
 
 /** Commands and groups that never contact a notary. Every other command must take --server and --data. */
 const withoutNotary = [
-  ...["demo", "up", "witness"], // these commands are servers
+  ...["demo", "init", "service", "up", "witness"], // these commands are servers, or set one up
   ...["audit", "backup", "join", "repair", "restore", "key new", "key import", "key list", "key replace"], // these commands open a data folder
   ...["inspect", "proof check", "proof export", "register disclose", "renew files", "renew key"], // these commands only read files
   ...["trust export", "trust show", "install", "network"],

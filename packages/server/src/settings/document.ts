@@ -36,7 +36,7 @@ interface Beside {
 const fileTag = "!file";
 const quoteIt = "Put the value into 'single quotes'.";
 const layout =
-  "Write `name: value` with a space after the colon, and indent the lines of a section equally, by spaces.";
+  "Write `name: value` with a space after the colon, and indent the lines of a section equally, by spaces. An indented line, here or below, needs its section's heading without a #.";
 const cures: Readonly<Record<string, string>> = {
   DUPLICATE_KEY: "this setting is there twice. Remove one.",
   TAB_AS_INDENT: "it is indented with a tab. Use spaces.",
