@@ -82,7 +82,6 @@ const config: KnipConfig = {
         "test-kit/{doomed-key,log/hold-log,vault/own-nonces}.ts",
       ],
       ignore: ["interop/typescript/**"], // a project of its own, whose client is generated
-      ignoreDependencies: ["@attestry/azure"], // loaded on demand; it depends on the server, not the reverse
     },
   },
 };

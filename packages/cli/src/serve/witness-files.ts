@@ -27,7 +27,7 @@ export async function witnessSettings(options: Options, data: string): Promise<W
 }
 
 /** Parses values of the form `vkey=url`. Keys with the same URL belong to one witness. @throws USAGE */
-export function witnessOptions(texts: readonly string[]): WitnessOption[] {
+function witnessOptions(texts: readonly string[]): WitnessOption[] {
   const pairs = texts.map((text) => {
     // The key's base64 may end in "=", so split at the "=" before the URL.
     const [, vkey = "", url = ""] = /^(.+)=(https?:\/\/.+)$/.exec(text) ?? [];

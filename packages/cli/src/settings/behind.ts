@@ -1,7 +1,7 @@
 /** Warns of answers from a notary that may lack entries of its log. */
 import type { HttpOptions } from "@attestry/core/client";
-import { program } from "../terminal/program.ts";
 import { type Output, plain } from "../terminal/output.ts";
+import { program } from "../terminal/program.ts";
 import { serverUrl } from "./settings.ts";
 
 const warned = new WeakSet<Output>();

@@ -115,8 +115,7 @@ export function createProgramKeys({ access, issuers, agency }: ProgramKeysParts)
       lock.run(async () => {
         for (const row of await rows.list()) {
           const { keyId } = derive(row);
-          if (keyId !== row.key && (isInForce(row.key) || isInForce(keyId)))
-            await assign(startPrincipal, row, row.key);
+          if (keyId !== row.key && (isInForce(row.key) || isInForce(keyId))) await assign(startPrincipal, row, row.key);
         }
       }),
   };

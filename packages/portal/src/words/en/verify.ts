@@ -135,7 +135,7 @@ export const words = {
       unknown: "The original may have been revoked since.",
     },
     ended: "Not found, and it seems to be a copy of a record that is no longer in force",
-    entry: (index: number): string => `Entry ${index}`,
+    entry: (index: number): string => `Registration ${index}`,
     unknown: "Nothing is known here about that record. The file names this address for it:",
     next: "Nothing shows that this copy is true. Ask its sender or the agency for the sealed file, as it was issued.",
   },

@@ -124,7 +124,7 @@ export const words: typeof en = {
     },
   },
   copy: {
-    heading: (record) => `Parece ser una copia del registro ${record}, o contener una`,
+    heading: (record) => `Parece ser una copia del documento ${record}, o contener una`,
     statuses: {
       in_force: "El original está vigente.",
       revoked: "El original fue revocado.",
@@ -132,9 +132,9 @@ export const words: typeof en = {
       issuer_revoked: "El firmante del original ya no se acepta.",
       unknown: "El original puede haber sido revocado desde entonces.",
     },
-    ended: "No se encontró, y parece ser una copia de un registro que ya no está vigente",
+    ended: "No se encontró, y parece ser una copia de un documento que ya no está vigente",
     entry: (index) => `Asiento ${index}`,
-    unknown: "Aquí no se sabe nada de ese registro. El archivo indica esta dirección:",
+    unknown: "Aquí no se sabe nada de ese documento. El archivo indica esta dirección:",
     next: "Nada muestra que esta copia sea fiel. Pida a quien la envió o a la agencia el archivo sellado, tal como se expidió.",
   },
   attachments: {

@@ -23,7 +23,7 @@ export const errors: DatabaseErrors = {
  * Converts a query's error to UNAVAILABLE_STORAGE, FATAL_CORRUPT or FATAL_INTERNAL. Our own errors are returned
  * unchanged.
  */
-export function translateError(error: unknown): AttestryError {
+function translateError(error: unknown): AttestryError {
   if (isAttestryError(error)) return error;
   const sqlState = sqlStateOf(error);
   const code = codeFor(sqlState);
@@ -60,7 +60,7 @@ export function isUncertain(error: AttestryError): boolean {
 }
 
 /** Whether the connection was closed, as opposed to an unreachable or slow server. */
-export function isDeadConnection(error: unknown): boolean {
+function isDeadConnection(error: unknown): boolean {
   const { code, message } = (error ?? {}) as { code?: unknown; message?: unknown };
   return (
     /^(ECONNRESET|EPIPE|57P01|57P02)$/.test(String(code)) ||

@@ -95,7 +95,7 @@ export function isUncertain(error: AttestryError): boolean {
 }
 
 /** Whether the server rolled the transaction back in favour of another, so that it should be run again. */
-export function isUndone(error: unknown): boolean {
+function isUndone(error: unknown): boolean {
   return undone.has(numberOf(error) ?? 0);
 }
 
@@ -105,7 +105,7 @@ function isDuplicate(error: unknown): boolean {
 }
 
 /** Whether the connection was closed or the database is failing over, as opposed to an unreachable or slow server. */
-export function isDeadConnection(error: unknown): boolean {
+function isDeadConnection(error: unknown): boolean {
   if (isAttestryError(error)) return false; // no connection was available
   const { code } = (error ?? {}) as ConnectionError;
   // 596: the session was killed. 6005: the server is shutting down.

@@ -17,7 +17,7 @@ const words = (description: string, example: string): TSchema =>
   Type.String({ minLength: 1, maxLength: 512, description, examples: [example] });
 const base64 = (what: string): TSchema => Type.String({ minLength: 1, description: `${what}, in base64` });
 
-export const sha256: TSchema = Type.String({
+const sha256: TSchema = Type.String({
   pattern: "^[0-9a-fA-F]{64}$",
   description: "the file's SHA-256, as 64 hexadecimal digits",
   examples: ["2c26b46b68ffc68ff99b453c1d30413413422d706483bfa0f98a5e886266e7ae"],
