@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { createNotaryClient } from "@attestry/core/client";
 import { acceptLink } from "../../../server/test-kit/access/staff.ts";
-import { startTestServer } from "../../../server/test-kit/notary.ts";
+import { createIssuer, startTestServer } from "../../../server/test-kit/notary.ts";
 import { run, temporaryHome } from "../../test-kit/program.ts";
 
 test("staff are invited, appointed, listed and removed by name", async (t) => {
@@ -26,5 +27,9 @@ test("staff are invited, appointed, listed and removed by name", async (t) => {
   );
   assert.match(await staff(2, "roles", "berg", "--none"), /Olga Berg is the last administrator/);
   assert.match(await staff(2, "remove", "reyes"), /Give the whole name: "Olga Reyes"/);
-  assert.match(await staff(0, "remove", "Olga Reyes"), /no role \(left .*removal proposed.*without this passkey/s);
+  const notary = createNotaryClient({ url: server.url, token: server.token });
+  await notary.addIssuer({ key: createIssuer().signer.publicKey, issuer: "Olga Reyes" });
+  const removed = await staff(0, "remove", "Olga Reyes");
+  assert.match(removed, /no role \(left .*removal proposed.*without this passkey/s);
+  assert.match(removed, /withdrawn keys: Olga Reyes/);
 });

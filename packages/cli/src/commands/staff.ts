@@ -106,7 +106,7 @@ export function configure(command: Command): void {
 
   const remove = add(
     "remove",
-    "Records that a person has left: ends their sessions, roles and tokens, and proposes their removal from each office.",
+    "Records that a person has left: ends their sessions, roles, tokens and enrolled keys, and proposes their removal from each office.",
     ['attestry staff remove "Olga Reyes"', "repeat it to propose a removal again that has expired"],
   );
   action<Options>(remove.argument("<name>", "their whole name"), ({ output }, options, name) =>
@@ -142,11 +142,11 @@ async function changeRoles(options: Options, name: string, output: Output): Prom
 
 async function removeMember(options: Options, name: string, output: Output): Promise<ExitCode> {
   const staff = client(options);
-  const { id, tokens } = findMember(await staff.list(), name, { isExact: true });
+  const { id, tokens, keys } = findMember(await staff.list(), name, { isExact: true });
   const left = await staff.remove(id);
-  output.value({ ...left, endedTokens: tokens });
-  printMember(left, output, tokens);
-  output.line("If they keep a key with which they notarized, revoke it too: attestry issuer list");
+  output.value({ ...left, endedTokens: tokens, withdrawnKeys: keys });
+  printMember(left, output, { tokens, keys });
+  output.line("If they keep a key that was not enrolled for them by name, revoke it too: attestry issuer list");
   return left.offices.some(({ state }) => state === "stale") ? 1 : 0;
 }
 

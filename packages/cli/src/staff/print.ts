@@ -20,8 +20,8 @@ export function printInvitation(invitation: StaffInvitation, output: Output): Ex
   return 0;
 }
 
-/** @param ended the names of tokens that have just ended */
-export function printMember(person: StaffMember, output: Output, ended: readonly string[] = []): void {
+/** @param ended the names of the tokens and keys that have just ended */
+export function printMember(person: StaffMember, output: Output, ended?: Pick<StaffMember, "tokens" | "keys">): void {
   const { id, name, state, roles, expiresAt, leftAt } = person;
   const states = {
     active: "has a passkey",
@@ -30,7 +30,8 @@ export function printMember(person: StaffMember, output: Output, ended: readonly
     left: `left ${leftAt}`,
   };
   output.line(plain(`${name || id}: ${roles.join(", ") || "no role"} (${states[state]})`));
-  if (ended.length > 0) output.line(plain(`  ended tokens: ${ended.join(", ")}`));
+  if (ended?.tokens.length) output.line(plain(`  ended tokens: ${ended.tokens.join(", ")}`));
+  if (ended?.keys.length) output.line(plain(`  withdrawn keys: ${ended.keys.join(", ")}`));
   printOffices(person, output);
 }
 

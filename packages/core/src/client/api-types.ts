@@ -1025,6 +1025,8 @@ export interface StaffMember {
   readonly offices: readonly StaffOffice[];
   /** The names of the tokens that end when they leave */
   readonly tokens: readonly string[];
+  /** The names of the enrolled keys that are withdrawn when they leave */
+  readonly keys: readonly string[];
   /** ISO 8601 */
   readonly addedAt: string;
   /** ISO 8601 */

@@ -106,9 +106,10 @@ export interface NotaryClient {
    */
   reportScans(reports: readonly GuardReport[]): Promise<number | undefined>;
   listIssuers(): Promise<readonly EnrolledIssuer[]>;
+  /** `holder` names the member of staff whose key it is, if `issuer` does not: the key ends when they leave. */
   addIssuer(
     issuer:
-      | { readonly issuer?: string; readonly key: PublicKey }
+      | { readonly issuer?: string; readonly key: PublicKey; readonly holder?: string }
       | { readonly issuer?: string; readonly certificateRoot: string },
   ): Promise<EnrolledIssuer>;
   /** @param since when the issuer's key may have been compromised; earlier entries stay valid. Default: now. */
@@ -180,7 +181,9 @@ export function createNotaryClient(options: NotaryClientOptions): NotaryClient {
       postJson<EnrolledIssuer>(
         send,
         "/v1/issuers",
-        "key" in issuer ? { issuer: issuer.issuer, key: encodeBase64Url(encodeCoseKey(issuer.key)) } : issuer,
+        "key" in issuer
+          ? { issuer: issuer.issuer, holder: issuer.holder, key: encodeBase64Url(encodeCoseKey(issuer.key)) }
+          : issuer,
       ),
     revokeIssuer: (id, reason, since) =>
       postJson<EnrolledIssuer>(send, `/v1/issuers/${encodeURIComponent(id)}/revoke`, {

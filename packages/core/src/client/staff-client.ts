@@ -30,7 +30,10 @@ export interface StaffClient {
   setRoles(id: string, roles: readonly string[]): Promise<StaffMember>;
   /** Ends the passkey and its sessions, and gives a link for a new one. @throws POLICY_LOCK_OUT */
   reset(id: string, days?: number): Promise<StaffInvitation>;
-  /** Ends sessions, roles and tokens, and proposes the removal from each office. Safe to repeat. @throws POLICY_LOCK_OUT */
+  /**
+   * Ends sessions, roles, tokens and enrolled keys, and proposes the removal from each office. Safe to repeat.
+   * @throws POLICY_LOCK_OUT
+   */
   remove(id: string): Promise<StaffMember>;
   /** Proposes the changes under the register's rules. @throws POLICY_LOCK_OUT */
   appoint(register: string, changes: readonly OfficeChange[]): Promise<RulesChange>;

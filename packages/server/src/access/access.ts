@@ -171,7 +171,8 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
   const adminFile = { path: folder.adminToken, token: adminToken };
   const admin = await openAdminTokens({ ...adminFile, issuer: ownIssuer, late, catchUp: history, peers, logger });
   const credentials = createCredentials({ store, sources, checkCurrent, actions, now });
-  const people = createPeople({ sources, actions, credentials, checkCurrent, now });
+  const enrollment = createEnrollment({ issuers, sources, actions, now });
+  const people = createPeople({ sources, actions, credentials, enrollment, checkCurrent, now });
   const sessions = createSessions({ store, sources, checkCurrent, actions, late, people, now });
   const invitations = createInvitations(store, sources, people.hasLeft);
   const links = isShared ? createSharedLinks({ invitations, late, now, logger }) : createLocalLinks(now);
@@ -184,7 +185,6 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
     sessions: { sessions, cookie: sessionCookie },
   });
   const opened = opening.move();
-  const enrollment = createEnrollment({ issuers, sources, actions, now });
   notary.nameIssuers(enrollment.list);
   return {
     identify,

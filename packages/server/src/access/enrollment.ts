@@ -24,7 +24,8 @@ export type ListedIssuer = Omit<Issuer, "material">;
 
 /** Its write methods throw the errors of `Issuers` and of `ActionLog.record`. */
 export interface Enrollment {
-  addKey(who: Principal, key: PublicKey, issuer?: string): Promise<EnrolledIssuer>;
+  /** @param holder the name of the member of staff with whose leaving the key ends; only the action has it */
+  addKey(who: Principal, key: PublicKey, issuer?: string, holder?: string): Promise<EnrolledIssuer>;
   addRoot(who: Principal, certificate: Uint8Array, issuer?: string): Promise<EnrolledIssuer>;
   revoke(who: Principal, id: string, reason: string, since?: number): Promise<EnrolledIssuer>;
   /** All issuers, including revoked ones whose rows were deleted: verifiers learn of revocations from this list. */
@@ -100,13 +101,15 @@ export interface EnrollmentParts extends Pick<GuardParts, "issuers" | "sources">
 export function createEnrollment({ issuers, sources, actions, now }: EnrollmentParts): Enrollment {
   const { history, storage } = sources;
   const lock = createLock();
-  const add = (who: Principal, issuer: string | undefined, { id, kind, material, addedAt: time }: Issuer) => {
-    const facts = { id, kind, ...(issuer === undefined ? {} : { issuer }) };
+  const add = (who: Principal, issuer: string | undefined, row: Issuer, holder?: string) => {
+    const { id, kind, material, addedAt: time } = row;
+    const facts = { id, kind, ...(issuer !== undefined && { issuer }), ...(holder !== undefined && { holder }) };
     return actions.perform(who, { action: "issuer-added", facts, details: { sealed: true, material }, time });
   };
 
   return {
-    addKey: (who, key, issuer) => lock.run(() => issuers.addKey(key, issuer, (row) => add(who, issuer, row))),
+    addKey: (who, key, issuer, holder) =>
+      lock.run(() => issuers.addKey(key, issuer, (row) => add(who, issuer, row, holder))),
     addRoot: (who, root, issuer) => lock.run(() => issuers.addRoot(root, issuer, (row) => add(who, issuer, row))),
 
     revoke: (who, id, reason, since) =>

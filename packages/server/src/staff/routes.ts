@@ -116,7 +116,7 @@ export async function staffRoutes(app: FastifyInstance, { access, registers }: R
       ...common,
       summary: "Record that a person has left",
       description:
-        "Ends their sessions, roles and tokens, and proposes their removal from each office. Safe to repeat.",
+        "Ends their sessions, roles, tokens and enrolled keys, and proposes their removal from each office. Safe to repeat.",
       params: personParams,
       response: member,
     },
@@ -156,6 +156,7 @@ async function describe(
     ...{ id, name, roles, addedAt: isoTime(addedAt), offices: officesOf(person) },
     state: leftAt !== undefined ? "left" : party === undefined ? waiting : "active",
     tokens: (await people.tokensOf(person)).map((token) => token.name),
+    keys: (await people.keysOf(person)).map((key) => key.issuer ?? key.id),
     ...(party !== undefined && { party }),
     ...(open !== undefined && { expiresAt: isoTime(open.expiresAt) }),
     ...(leftAt !== undefined && { leftAt: isoTime(leftAt) }),

@@ -58,6 +58,7 @@ export const memberSchema: TSchema = resource("StaffMember", "A person who signs
   party: Type.Optional(Type.String({ description: "The thumbprint of their passkey" })),
   offices: Type.Array(office),
   tokens: Type.Array(Type.String(), { description: "The names of the tokens that end when they leave" }),
+  keys: Type.Array(Type.String(), { description: "The names of the enrolled keys that are withdrawn when they leave" }),
   addedAt: time,
   expiresAt: Type.Optional(time),
   leftAt: Type.Optional(time),

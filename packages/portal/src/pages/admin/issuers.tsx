@@ -11,7 +11,7 @@ import type { EnrolledIssuer } from "@attestry/core/client";
 import { ifValid } from "@attestry/core/internal/fallback";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { comparedCode, type EnrollmentRequest, parseEnrollmentHref } from "../../enrollment-link.ts";
+import { comparedCode, type EnrollmentRequest, enrollmentHref, parseEnrollmentHref } from "../../enrollment-link.ts";
 import { Failure } from "../../parts/failure.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { FileDrop } from "../../parts/file-drop.tsx";
@@ -118,9 +118,9 @@ interface RequestedProps {
 /** What a clerk's link asks for. */
 function Requested({ context, request, onDone }: RequestedProps): VNode {
   const words = context.words.issuers;
-  const [name, setName] = useState("");
+  const [name, setName] = useState(request.from);
   const { busy, error, run } = useAction();
-  const enrolled = parseEnrolled(request.key);
+  const enrolled = parseEnrolled(enrollmentHref(request));
   if (enrolled === undefined || !("key" in enrolled)) return <p role="alert">{words.request.broken}</p>;
   const submit = async (event: Event): Promise<void> => {
     event.preventDefault();
@@ -135,7 +135,7 @@ function Requested({ context, request, onDone }: RequestedProps): VNode {
         {words.request.heading} <Name text={request.from} />
       </p>
       <p>{words.request.compare(comparedCode(keyThumbprint(enrolled.key)))}</p>
-      <TextField id="issuer-name" label={words.name} hint={words.nameHint} value={name} onInput={setName} />
+      <TextField id="issuer-name" label={words.name} hint={words.request.nameHint} value={name} onInput={setName} />
       {error && <Failure words={context.words} error={error} />}
       <button type="submit" class="usa-button" disabled={busy}>
         {words.submit}
@@ -209,8 +209,15 @@ async function readRoot(file: File): Promise<string | undefined> {
 /** A COSE_Key, the link of the page `notarize` with one, or a certificate; undefined when it is neither. */
 function parseEnrolled(
   text: string,
-): { readonly key: ReturnType<typeof parseCoseKey> } | { readonly certificateRoot: string } | undefined {
-  const trimmed = (parseEnrollmentHref(text)?.key ?? text).trim();
+):
+  | { readonly key: ReturnType<typeof parseCoseKey>; readonly holder?: string }
+  | { readonly certificateRoot: string }
+  | undefined {
+  const request = parseEnrollmentHref(text);
+  const trimmed = (request?.key ?? text).trim();
   if (trimmed.startsWith("-----BEGIN CERTIFICATE-----")) return { certificateRoot: trimmed };
-  return ifValid(() => ({ key: parseCoseKey(decodeBase64Url(trimmed.replaceAll(/\s/g, ""))) }));
+  return ifValid(() => ({
+    key: parseCoseKey(decodeBase64Url(trimmed.replaceAll(/\s/g, ""))),
+    ...(request?.from && { holder: request.from }),
+  }));
 }

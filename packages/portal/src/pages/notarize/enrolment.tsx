@@ -1,12 +1,16 @@
 /** Enrollment of a new key: shows a link for an administrator, or a form if the user is one. */
 import { encodeBase64Url, encodeCoseKey, thumbprintUri } from "@attestry/core";
+import { createNotaryClient } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { comparedCode, enrollmentHref } from "../../enrollment-link.ts";
+import { serverUrl } from "../../mirror.ts";
+import { Failure } from "../../parts/failure.tsx";
 import { Panel } from "../../parts/panel.tsx";
 import { Key, Rows } from "../../parts/rows.tsx";
 import { ShareLink } from "../../parts/share-link.tsx";
-import { change, type Session } from "../../session.ts";
+import { fetchAs, type Session } from "../../session.ts";
+import { useAction } from "../../use-action.ts";
 import type { NotarizeWords } from "./context.ts";
 import type { OwnKey } from "./own-key.ts";
 
@@ -26,7 +30,7 @@ export function Enrolment({ words, session, ownKey, onChange }: EnrolmentProps):
       <h2 id="enrolment">{words.heading}</h2>
       <p>{words.text}</p>
       {mayEnrol ? (
-        <EnrolForm words={words} session={session} text={text} onDone={onChange} />
+        <EnrolForm words={words} session={session} ownKey={ownKey} onDone={onChange} />
       ) : (
         <Request words={words} session={session} ownKey={ownKey} text={text} onChange={onChange} />
       )}
@@ -65,22 +69,19 @@ function Request({ words, session, ownKey, text, onChange }: EnrolmentProps & { 
 interface EnrolFormProps {
   readonly words: NotarizeWords["enrolment"];
   readonly session: Session;
-  /** COSE_Key, base64url. */
-  readonly text: string;
+  readonly ownKey: OwnKey;
   onDone(): void;
 }
 
-function EnrolForm({ words, session, text, onDone }: EnrolFormProps): VNode {
-  const [name, setName] = useState("");
-  const [failed, setFailed] = useState(false);
+function EnrolForm({ words, session, ownKey, onDone }: EnrolFormProps): VNode {
+  const holder = session.party === undefined ? undefined : session.name; // only staff with a passkey can leave
+  const [name, setName] = useState(holder ?? "");
+  const { error, run } = useAction();
   const submit = async (event: Event): Promise<void> => {
     event.preventDefault();
-    try {
-      await change(session, "/v1/issuers", { key: text, ...(name.trim() !== "" && { issuer: name.trim() }) });
-      onDone();
-    } catch {
-      setFailed(true); // harmless: reported
-    }
+    const notary = createNotaryClient({ url: serverUrl, fetch: fetchAs(session) });
+    const names = { ...(name.trim() !== "" && { issuer: name.trim() }), ...(holder && { holder }) };
+    if (await run(() => notary.addIssuer({ key: ownKey.publicKey, ...names }))) onDone();
   };
   return (
     <form class="enrol" onSubmit={submit}>
@@ -100,10 +101,8 @@ function EnrolForm({ words, session, text, onDone }: EnrolFormProps): VNode {
         <p id="issuer-name-hint" class="field__hint">
           {words.nameHint}
         </p>
-        <p class="field__error" role="alert">
-          {failed && words.failed}
-        </p>
       </div>
+      {error && <Failure words={words} error={error} />}
       <button type="submit" class="usa-button">
         {words.enrol}
       </button>

@@ -49,7 +49,7 @@ function Own({ words, session }: { readonly words: Words; readonly session: Sess
       href: "/staff/approvals",
       isFor: all?.some((one) => one.proposals.length > 0),
     },
-    { text: common.pages.notarize, href: "/notarize", isFor: may(session, "object:store", "issuer:manage") },
+    { text: common.pages.notarize, href: "/notarize", isFor: true },
     { text: common.pages.vault, href: "/vault", isFor: may(session, "object:read", "custody:read") },
     { text: common.pages.admin, href: "/admin", isFor: may(session, "access:manage", "audit:run") },
     { text: words.people, href: "/admin/people", isFor: may(session, "access:manage") },
@@ -77,7 +77,7 @@ function Own({ words, session }: { readonly words: Words; readonly session: Sess
         </section>
       ))}
       <h2>{words.begin}</h2>
-      {all && links.length === 0 && <p>{words.nothing}</p>}
+      {all && links.length === 1 && <p>{words.noRole}</p>}
       {links.map(({ text, href }) => (
         <p key={href}>
           <a href={href}>{text}</a>

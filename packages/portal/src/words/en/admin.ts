@@ -34,6 +34,8 @@ export const words = {
     VERIFY_CERTIFICATE: "This is not a root certificate.",
     POLICY_UNAUTHORISED: "You are no longer signed in. Reload this page to sign in again.",
     POLICY_FORBIDDEN: "The notary does not allow this.",
+    POLICY_AUTHORITY:
+      "Only the notary signs as the agency, and this looks like its name. Enter the name of a person or an office.",
     CONFLICT_EXISTS: "This name, key or certificate already exists.",
     NOT_FOUND: "It no longer exists: somebody else may have removed it. Reload this page.",
     PUSHBACK: "The notary is busy. Nothing was changed; try again.",
@@ -99,6 +101,7 @@ export const words = {
       heading: "A request to sign for this agency, from",
       compare: (code: string): string =>
         `Anybody can make such a link. Enroll it only if that person tells you that their Notarize page shows ${code}.`,
+      nameHint: "Everybody who verifies their files sees it, for good. It can also be the name of an office.",
       broken: "This link is incomplete. Ask for it again.",
     },
     drop: "Have the root certificate as a file (.cer, .crt, .pem, .p7b)? Drop it here, or",

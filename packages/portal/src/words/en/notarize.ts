@@ -19,11 +19,17 @@ export const words = {
     key: "Your key",
     command: "Command",
     name: "Name in your statements",
-    nameHint: "An address of your office, such as https://deeds.example.gov. If empty, the key itself is the name.",
+    nameHint:
+      "Everybody sees it, for good: your name, or your office’s, such as https://deeds.example.gov. If empty, the key itself is the name.",
     enrol: "Enroll this key",
     again: "Look again",
     waiting: "Not enrolled yet.",
-    failed: "The key could not be enrolled. Somebody else may have that name.",
+    errors: {
+      POLICY_AUTHORITY:
+        "Only the notary signs as the agency, and this looks like its name. Enter the name of a person or an office.",
+      POLICY_UNAUTHORISED: "You are no longer signed in. Reload this page to sign in again.",
+      CONFLICT_EXISTS: "This key was enrolled in the meantime. Reload this page.",
+    },
     revoked: "The enrollment of this key was withdrawn. It can no longer register.",
     reason: "Reason",
   },

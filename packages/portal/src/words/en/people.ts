@@ -17,7 +17,7 @@ export const words = {
   name: "Name",
   nameHint: "As colleagues know them.",
   roles: "Roles",
-  rolesHint: "Somebody who only approves, such as a judge, needs none.",
+  rolesHint: "Somebody who only notarizes and seals, or only approves, such as a judge, needs none.",
   onlyIn: (role: string, register: string): string => `${role}, only: ${register}`,
   submit: "Create the link",
   link: {
@@ -52,8 +52,10 @@ export const words = {
   leave: {
     label: "Has left",
     title: "Has this person left?",
-    text: "Their sessions, roles and unused links end at once, and their removal from each office is proposed.",
-    issuers: "If they keep a device on which they notarized, also withdraw its key under Issuers.",
+    text: "Their sessions, roles, notarizing keys and unused links end at once, and their removal from each office is proposed.",
+    keys: "These keys are withdrawn; what they signed before stays valid:",
+    issuers:
+      "A key that neither bears their name nor was asked for on their Notarize page stays in force. If they have one, withdraw it under Issuers.",
     tokens: "These tokens end too. Programs that use them need new ones:",
   },
   needed: (register: string): string =>

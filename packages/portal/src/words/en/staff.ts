@@ -14,7 +14,8 @@ export const words = {
   people: "Invite people, and give roles and offices",
   approvals: "Applications that await your approval",
   offices: (register: string, offices: string): string => `${register}: you approve as ${offices}.`,
-  nothing: "You have no role or office yet. An administrator can give you one.",
+  noRole:
+    "To notarize and seal files you need no role, only an enrolled key: that page helps you ask for it. For other work, an administrator can give you a role or an office.",
   waiting: (register: string): string => `${register}: changes that await your approval`,
   pending: {
     intro: "Those in office approve them with their passkeys. They need not sign in.",

@@ -35,6 +35,8 @@ export const words: typeof en = {
     VERIFY_CERTIFICATE: "Este certificado no es un certificado raíz.",
     POLICY_UNAUTHORISED: "Su sesión ha terminado. Vuelva a cargar la página para iniciar sesión.",
     POLICY_FORBIDDEN: "El servicio no lo permite.",
+    POLICY_AUTHORITY:
+      "Solo el servicio firma en nombre de la institución, y este nombre se parece al suyo. Escriba el de una persona o una oficina.",
     CONFLICT_EXISTS: "Ya hay uno con este nombre, clave o certificado.",
     NOT_FOUND: "Ya no está: quizá otra persona le puso fin. Vuelva a cargar la página.",
     PUSHBACK: "El servicio está ocupado. No se cambió nada; inténtelo de nuevo.",
@@ -104,6 +106,7 @@ export const words: typeof en = {
       heading: "Una petición para firmar por esta oficina, de",
       compare: (code) =>
         `Cualquiera puede crear un enlace así. Inscríbalo solo si esa persona le dice que su página Certificar muestra ${code}.`,
+      nameHint: "Lo verá, para siempre, quien compruebe sus archivos. También puede ser el nombre de una oficina.",
       broken: "Este enlace está incompleto. Pídalo otra vez.",
     },
     drop: "¿Tiene el certificado raíz en un archivo (.cer, .crt, .pem, .p7b)? Suéltelo aquí, o",

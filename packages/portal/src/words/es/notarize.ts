@@ -22,11 +22,16 @@ export const words: typeof en = {
     command: "Orden",
     name: "Nombre que llevarán sus declaraciones",
     nameHint:
-      "Una dirección de su oficina, como https://deeds.example.gov. Si queda vacío, la clave misma es el nombre.",
+      "Todos lo verán, para siempre: su nombre, o el de su oficina, como https://deeds.example.gov. Si queda vacío, la clave misma es el nombre.",
     enrol: "Inscribir esta clave",
     again: "Mirar otra vez",
     waiting: "Todavía no está inscrita.",
-    failed: "No se pudo inscribir la clave. Quizá ese nombre ya sea de otro.",
+    errors: {
+      POLICY_AUTHORITY:
+        "Solo el servicio firma en nombre de la institución, y este nombre se parece al suyo. Escriba el de una persona o una oficina.",
+      POLICY_UNAUTHORISED: "Su sesión ha terminado. Vuelva a cargar la página para iniciar sesión.",
+      CONFLICT_EXISTS: "Esta clave se inscribió entretanto. Vuelva a cargar la página.",
+    },
     revoked: "La inscripción de esta clave fue retirada. Ya no puede registrar nada.",
     reason: "Motivo",
   },

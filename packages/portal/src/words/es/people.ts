@@ -19,7 +19,7 @@ export const words: typeof en = {
   name: "Nombre",
   nameHint: "Como la conocen sus colegas.",
   roles: "Funciones",
-  rolesHint: "Quien solo aprueba, como un juez, no necesita ninguna.",
+  rolesHint: "Quien solo certifica y sella, o solo aprueba, como un juez, no necesita ninguna.",
   onlyIn: (role, register) => `${role}, solo: ${register}`,
   submit: "Crear el enlace",
   link: {
@@ -54,8 +54,10 @@ export const words: typeof en = {
   leave: {
     label: "Se ha ido",
     title: "¿Se ha ido esta persona?",
-    text: "Sus sesiones, funciones y enlaces sin usar terminan de inmediato, y se propone su cese en cada cargo.",
-    issuers: "Si se queda con un dispositivo con el que certificaba archivos, retire también su clave en Emisores.",
+    text: "Sus sesiones, funciones, claves de firma y enlaces sin usar terminan de inmediato, y se propone su cese en cada cargo.",
+    keys: "Se retiran estas claves; lo que firmaron antes sigue siendo válido:",
+    issuers:
+      "Una clave que no lleva su nombre ni se pidió desde su página Certificar sigue vigente. Si tiene alguna, retírela en Emisores.",
     tokens: "Estas claves de acceso también terminan. Los programas que las usan necesitan otras:",
   },
   needed: (register) =>

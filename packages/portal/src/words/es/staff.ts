@@ -14,7 +14,8 @@ export const words: typeof en = {
   people: "Invitar a personas y asignar funciones y cargos",
   approvals: "Solicitudes que esperan su aprobación",
   offices: (register, offices) => `${register}: usted aprueba como ${offices}.`,
-  nothing: "Aún no tiene ninguna función ni cargo. Un administrador puede asignárselos.",
+  noRole:
+    "Para certificar y sellar archivos no necesita ninguna función, solo una clave inscrita: esa página le ayuda a pedirla. Para otras tareas, un administrador puede asignarle una función o un cargo.",
   waiting: (register) => `${register}: cambios que esperan su aprobación`,
   pending: {
     intro: "Quienes ocupan un cargo los aprueban con su llave de acceso. No necesitan iniciar sesión.",

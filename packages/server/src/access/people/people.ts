@@ -9,11 +9,13 @@ import type { ActionName } from "../action-event.ts";
 import { personRows } from "../collections/people.ts";
 import type { RunningSources } from "../collections/recorded.ts";
 import type { Credentials } from "../credentials.ts";
+import type { Enrollment, ListedIssuer } from "../enrollment.ts";
 import type { ActionLog } from "../record-action.ts";
 import type { Principal } from "../roles.ts";
 import type { AccessRow } from "../schema.ts";
 import { hashSecret, newSecret } from "../secrets.ts";
 import type { Credential } from "../store.ts";
+import { findKeys } from "./keys.ts";
 import { isAdministrator, isSameName, type Person, parseName, principalOfPerson, toPerson, toRow } from "./person.ts";
 import { findTokens } from "./tokens.ts";
 
@@ -42,6 +44,8 @@ export interface People {
   hasLeft(name: string): Promise<boolean>;
   /** The tokens that end when the person leaves. */
   tokensOf(person: Person): Promise<Credential[]>;
+  /** The enrolled keys that are withdrawn when the person leaves. */
+  keysOf(person: Person): Promise<ListedIssuer[]>;
   /**
    * Somebody of that name who has no passkey gets a new link, and these roles.
    * @param name undefined to let the person give it
@@ -54,7 +58,7 @@ export interface People {
   setRoles(who: Principal, id: string, roles: readonly string[]): Promise<Person>;
   /** Ends the passkey, and invites the person to make another. @throws POLICY_LOCK_OUT */
   reset(who: Principal, id: string, days?: number): Promise<Invited>;
-  /** Ends passkey, sessions, roles, tokens and links. Safe to repeat. @throws POLICY_LOCK_OUT */
+  /** Ends passkey, sessions, roles, tokens, enrolled keys and links. Safe to repeat. @throws POLICY_LOCK_OUT */
   leave(who: Principal, id: string): Promise<Person>;
 }
 
@@ -62,17 +66,19 @@ export interface PeopleParts {
   readonly sources: RunningSources;
   readonly actions: ActionLog;
   readonly credentials: Credentials;
+  readonly enrollment: Enrollment;
   /** On a shared database: rejects if that may be an older copy, in which somebody has not left yet. */
   readonly checkCurrent: (() => Promise<void>) | undefined;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
 }
 
-export function createPeople({ sources, actions, credentials, checkCurrent, now }: PeopleParts): People {
+export function createPeople({ sources, actions, credentials, enrollment, checkCurrent, now }: PeopleParts): People {
   const lock = createLock();
   const rows = openDerived(personRows, sources);
   const list = async (): Promise<Person[]> => (await rows.list()).map(toPerson);
   const tokensOf = (person: Person): Promise<Credential[]> => findTokens(person, credentials, actions);
+  const keysOf = (person: Person): Promise<ListedIssuer[]> => findKeys(person, enrollment, actions);
 
   async function read(id: string): Promise<Person | undefined> {
     const row = await rows.read({ id });
@@ -132,9 +138,11 @@ export function createPeople({ sources, actions, credentials, checkCurrent, now 
     return { person, secret, expiresAt };
   }
 
-  async function revokeTokens(who: Principal, person: Person): Promise<void> {
+  async function revokeHeld(who: Principal, person: Person): Promise<void> {
     for (const { id } of await tokensOf(person))
       await credentials.revoke(who, id).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
+    for (const { id } of await keysOf(person))
+      await enrollment.revoke(who, id, leftReason).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
   }
 
   return {
@@ -143,6 +151,7 @@ export function createPeople({ sources, actions, credentials, checkCurrent, now 
     isInvited,
     findInvited,
     tokensOf,
+    keysOf,
     hasLeft: async (name) => (await list()).findLast((one) => one.name === name)?.leftAt !== undefined,
     findByParty: (party) => findBy("party", party),
 
@@ -187,10 +196,10 @@ export function createPeople({ sources, actions, credentials, checkCurrent, now 
         return { ...withoutPasskey(person), roles: [], invitation: undefined, leftAt: now() };
       };
       const known = await read(id);
-      // Tokens end first, so that nobody is listed as gone while theirs work; and again, for one made meanwhile.
-      if (known?.leftAt === undefined) await revokeTokens(who, decide(await list()));
+      // Tokens and keys end first, so that nobody is listed as gone while theirs work; and again, for one made meanwhile.
+      if (known?.leftAt === undefined) await revokeHeld(who, decide(await list()));
       const person = known?.leftAt === undefined ? await change(who, "staff-left", decide) : known;
-      await revokeTokens(who, person);
+      await revokeHeld(who, person);
       return person;
     },
   };
@@ -198,6 +207,9 @@ export function createPeople({ sources, actions, credentials, checkCurrent, now 
 
 /** How long a link works. */
 const usualDays = 7;
+
+/** Everybody can read why a key was withdrawn, so this names nobody. */
+const leftReason = "Its holder has left the agency";
 
 const newId = (): string => hashSecret(newSecret()).slice(0, 16);
 

@@ -4,8 +4,8 @@ import type { ActionLog } from "../record-action.ts";
 import type { Credential } from "../store.ts";
 import { isSameName, type Person } from "./person.ts";
 
-/** Seconds after somebody has left in which a request that was under way may still record a token. */
-const underWay = 60;
+/** Seconds after somebody has left in which a request that was under way may still record a token or key. */
+export const underWay = 60;
 
 /**
  * The tokens and certificates in force that bear the person's name, and the tokens whose secrets they were shown: those

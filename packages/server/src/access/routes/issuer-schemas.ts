@@ -5,12 +5,22 @@ import { resource } from "../../http/resource.ts";
 import { issuerName, strict, text, time } from "../../http/schemas.ts";
 
 export type IssuerBody =
-  | { readonly issuer?: string; readonly key: string }
+  | { readonly issuer?: string; readonly key: string; readonly holder?: string }
   | { readonly issuer?: string; readonly certificateRoot: string };
+const holder = Type.String({
+  minLength: 1,
+  maxLength: 200,
+  description:
+    "The name of the member of staff whose key it is: it ends when they leave. Not public. Default: `issuer`",
+});
 export const issuerBody: TSchema = Type.Union(
   [
     Type.Object(
-      { issuer: Type.Optional(issuerName), key: Type.String({ maxLength: 2000, description: "COSE_Key, base64url" }) },
+      {
+        issuer: Type.Optional(issuerName),
+        key: Type.String({ maxLength: 2000, description: "COSE_Key, base64url" }),
+        holder: Type.Optional(holder),
+      },
       strict,
     ),
     Type.Object(

@@ -48,7 +48,7 @@ export async function issuerRoutes(app: FastifyInstance, { notary, access }: Acc
       const { body } = request;
       const who = principalOf(request);
       if ("key" in body)
-        return toJson(await enrollment.addKey(who, parseCoseKey(decodeBase64Url(body.key)), body.issuer));
+        return toJson(await enrollment.addKey(who, parseCoseKey(decodeBase64Url(body.key)), body.issuer, body.holder));
       return toJson(await enrollment.addRoot(who, await readRoot(body.certificateRoot), body.issuer));
     },
   });

@@ -1,4 +1,5 @@
 /** One person in the list, with what can be done about them. */
+import { thumbprintUri } from "@attestry/core";
 import type { StaffInvitation, StaffMember } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -62,13 +63,16 @@ function Needed({ context, person }: MemberProps): VNode {
   );
 }
 
+/** How the name of a key begins that was enrolled without one. */
+const keyAsName = thumbprintUri(new Uint8Array());
+
 function Acts(props: MemberProps): VNode {
   const { context, person, onInvited } = props;
   const { words, admin, staff, onChange } = context;
-  const { id, name, state, tokens } = person;
+  const { id, name, state, tokens, keys } = person;
   const [roles, setRoles] = useState(person.roles);
   const common = { words: admin, of: name || words.unnamed, onDone: onChange };
-  const { tokens: ending, issuers, ...leave } = words.leave;
+  const { tokens: ending, keys: withdrawn, issuers, ...leave } = words.leave;
   return (
     <div class="member__acts">
       <Act {...common} {...words.changeRoles} id={`roles-${id}`} danger={false} act={() => staff.setRoles(id, roles)}>
@@ -84,6 +88,12 @@ function Acts(props: MemberProps): VNode {
         <Needed {...props} />
       </Act>
       <Act {...common} {...leave} id={`leave-${id}`} act={() => staff.remove(id)}>
+        {keys.length > 0 && (
+          <p>
+            {withdrawn}{" "}
+            <Name text={keys.map((key) => (key.startsWith(keyAsName) ? admin.issuers.unnamed : key)).join(", ")} />
+          </p>
+        )}
         <p>{issuers}</p>
         {tokens.length > 0 && (
           <p>
