@@ -65,6 +65,7 @@ export async function clipFrames(
       from: from / 1000,
       to: to / 1000,
       at: at / 1000,
+      times: group.flatMap((run) => Array.from(run.times, (time) => time / 1000)),
     });
     const shown = { from: from - shiftOf(layout, from), to: to - shiftOf(layout, from) };
     const replacement = { content: given, shown };

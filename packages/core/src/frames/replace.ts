@@ -25,6 +25,8 @@ export interface Change {
   readonly to: number;
   /** The second at which the change begins in the input file. It differs from `from` if the input is itself a clip. */
   readonly at: number;
+  /** The second of the recording at which each replaced frame begins. */
+  readonly times: readonly number[];
 }
 
 /** The runs to replace, in groups of neighbours. After a changed picture, the original resumes at a key frame. */

@@ -40,6 +40,7 @@ import { findSegments } from "../../verify/segments.ts";
 import { writeNewFile } from "../clip.ts";
 import { composeRedacted, countTracks, findChanged } from "./channels.ts";
 import { redactSeconds } from "./seconds.ts";
+import { chooseChannels, findSurplus } from "./unasked.ts";
 
 export interface Release {
   readonly path: string;
@@ -109,7 +110,7 @@ type Compose = () => Promise<{ readonly source: Uint8Array; readonly clip?: Clip
 
 /** @throws USAGE when the recording's frames were not signed */
 function bySeconds(release: Release, output: Output): Compose {
-  const { path, content, proof, choice, out } = release;
+  const { path, content, proof, out } = release;
   const { frames } = proof;
   if (frames === undefined) {
     const why = `The frames of ${path} were not signed, so no second of it is original beside a changed one.`;
@@ -117,7 +118,10 @@ function bySeconds(release: Release, output: Output): Compose {
   }
   return async () => {
     const note = (text: string): void => output.note(text);
-    await using redacting = await redactSeconds({ ...release, tracks: tracksOf(frames), note }, content);
+    const tracks = tracksOf(frames);
+    const choice = chooseChannels(release.choice, tracks, note);
+    const surplus = await findSurplus({ ...release, choice }, note);
+    await using redacting = await redactSeconds({ ...release, tracks, surplus, note }, content);
     const clip = await clipRecording(proof, content, choice, redacting);
     await writeNewFile(out, clip.bytes());
     return { source: clip.proof, clip };

@@ -20,6 +20,8 @@ export interface SecondsToRedact {
   readonly edited: string | undefined;
   readonly blur: readonly Span[];
   readonly mute: readonly Span[];
+  /** Seconds that nobody asked for. They are blurred and muted in all channels, whatever the editor's video shows. */
+  readonly surplus: readonly Span[];
   /** The channels to change; default: all pictures for `blur`, all sound for `mute`. */
   readonly changed: readonly number[] | undefined;
   /** The output's path. Temporary files with the re-encoded seconds stay beside it until the result is disposed of. */
@@ -32,8 +34,9 @@ const streamTypes = { picture: "video", sound: "audio", data: "data" } as const;
 
 /** @throws USAGE, USAGE_FILE */
 export async function redactSeconds(given: SecondsToRedact, content: Content): Promise<Redacting & AsyncDisposable> {
-  const { path, tracks, edited, blur, mute, out } = given;
-  const spans = await spansOf(given);
+  const { path, tracks, edited, blur, mute, surplus, out } = given;
+  const named = await spansOf(given);
+  const isNamed = (channel: number): boolean => named.some((span) => span.channel === channel);
   const probed = await probeTracks(path);
   const sources = edited === undefined ? probed : await probeTracks(edited);
   const format = containerOf(await content.read(0, Math.min(1024, content.size))) === "transport" ? "mpegts" : "mov";
@@ -58,12 +61,12 @@ export async function redactSeconds(given: SecondsToRedact, content: Content): P
     const peers = tracks.filter((one) => one.kind === kind).map((one) => one.channel);
     const own = peers.indexOf(channel);
     // An editor may have saved only the tracks that were changed.
-    const changed = peers.filter((one) => spans.some((span) => span.channel === one));
+    const changed = peers.filter(isNamed);
     const taken = ofKind(sources).length === changed.length && edited !== undefined ? changed.indexOf(channel) : own;
     const original = ofKind(probed)[own];
     if (original === undefined)
       throw new AttestryError("USAGE_FILE", `ffmpeg cannot read channel ${channel} of ${path}.`);
-    const isEdited = edited !== undefined && (kind === "picture" || mute.length === 0);
+    const isEdited = edited !== undefined && isNamed(channel) && (kind === "picture" || mute.length === 0);
     if (isEdited && taken >= ofKind(sources).length)
       throw new AttestryError(
         "USAGE_FILE",
@@ -73,19 +76,25 @@ export async function redactSeconds(given: SecondsToRedact, content: Content): P
       checkedOnce.add(channel);
       await checkEdit({ path, track: own }, { path: edited, track: taken }, { blur, shift: from - at }, given.note);
     }
-    // The frame that is shown when a span begins may have begun before it.
-    const during = (list: readonly Span[], margin: number): string =>
-      list.map((span) => `between(t,${span.from - from - margin},${span.to - from - 0.002})`).join("+");
+    const asked = isEdited || !isNamed(channel) ? [] : { picture: blur, sound: mute, data: [] }[kind];
+    // The sound that is encoded runs a little past `to`, and its last frame may be kept.
+    const hidden = [...asked, ...surplus].filter((span) => kind === "sound" || span.from < to - rounding);
     const begins = startOf(isEdited ? sources : probed) + at;
     const filters =
       kind === "picture"
         ? [
             `trim=start=${begins - 0.002}:duration=${to - from + 1},setpts=PTS-STARTPTS`,
-            ...pictureFilters(original, isEdited ? undefined : during(blur, 0.099)),
+            ...pictureFilters(
+              original,
+              during(
+                hidden.map((span) => onScreen(span, change.times)),
+                from,
+              ),
+            ),
           ]
         : [
             `atrim=start=${begins},asetpts=PTS-STARTPTS`,
-            ...soundFilters(original, mute.length === 0 ? undefined : during(mute, 0.002)),
+            ...soundFilters(original, during(hidden, from)),
             `atrim=duration=${to - from + 1}`,
           ];
     const file = join(folder, `${channel}-${from}`);
@@ -103,7 +112,25 @@ export async function redactSeconds(given: SecondsToRedact, content: Content): P
     const handle = stack.use(await open(file, "r"));
     return contentOf(handle, (await handle.stat()).size);
   }
-  return { spans, replacement, [Symbol.asyncDispose]: () => stack.disposeAsync() };
+  const covered = tracks.flatMap(({ kind, channel }) =>
+    kind === "data" ? [] : surplus.map((span) => ({ ...span, channel })),
+  );
+  return { spans: [...named, ...covered], replacement, [Symbol.asyncDispose]: () => stack.disposeAsync() };
+}
+
+/** Signed times are rounded to milliseconds. */
+const rounding = 0.002;
+
+/** Extends a span back to the beginning of the picture that is on screen when it begins. */
+function onScreen(span: Span, times: readonly number[]): Span {
+  const latest = times.reduce((most, time) => (time <= span.from ? Math.max(most, time) : most), 0);
+  return { ...span, from: latest };
+}
+
+/** ffmpeg's condition for these spans, in a replacement that begins at `start`. Undefined if there are none. */
+function during(spans: readonly Span[], start: number): string | undefined {
+  const each = spans.map(({ from, to }) => `between(t,${from - start - rounding},${to - start - rounding})`);
+  return each.length === 0 ? undefined : each.join("+");
 }
 
 /** The timestamp in the file, in seconds, that corresponds to the recording's second 0. */
