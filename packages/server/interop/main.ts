@@ -53,8 +53,8 @@ try {
   const typescript = await typescriptTools(work);
   await checkWallets(report, typescript, work);
   await checkClients(report, typescript, python, scene);
-  await checkVendors(report, python, scene);
   await scene.notary.stop();
+  await checkVendors(report, python, join(work, "vendors"));
   process.exitCode = report.finish() ? 0 : 1;
 } finally {
   cleanUp();

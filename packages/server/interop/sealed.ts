@@ -136,7 +136,7 @@ const askPdfsig: Look = async (pdfs) => {
 
 /** A printed address makes a page taller, so only a fixed area at the top left of the first page is compared. */
 const comparePixels: Look = async ({ originals, sealed, signed }) => {
-  const area = ["-r", "36", "-gray", "-l", "1", "-W", "300", "-H", "300"];
+  const area = ["-cropbox", "-r", "36", "-gray", "-l", "1", "-W", "300", "-H", "300"];
   const pixels = async (file: string): Promise<Buffer> => {
     printed(await run(["pdftoppm", ...area, "-singlefile", file, join(originals, "../page")]));
     return readFileSync(join(originals, "../page.pgm"));

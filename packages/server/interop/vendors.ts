@@ -3,23 +3,18 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { attestry } from "./notary.ts";
+import { attestry, startNotary } from "./notary.ts";
 import { type Outcome, printed, run } from "./processes.ts";
 import type { Report } from "./report.ts";
-import type { Scene } from "./scene.ts";
 import { dependencyPlugin, generatorTools, generatorVersion, installed, javaOptions, type Toolset } from "./tools.ts";
 
 const root = join(import.meta.dirname, "../../..");
 /** Where `.ci/tools` puts .NET and PowerShell. */
 const dotnet = join(root, ".nodes/dotnet");
 
-/** This check adds entries to the log, so it must run after the checks that count entries. */
-export async function checkVendors(
-  report: Report,
-  python: Toolset,
-  { notary, work }: Pick<Scene, "notary" | "work">,
-): Promise<void> {
-  const [cwd, data] = [join(work, "vendors"), join(work, "data")];
+export async function checkVendors(report: Report, python: Toolset, cwd: string): Promise<void> {
+  const data = `${cwd}-data`;
+  const notary = await startNotary(data);
   const command = async (...args: string[]): Promise<string> =>
     printed(await run([attestry, ...args, "--data", data], { cwd, env: { ATTESTRY_SERVER: notary.url } }));
   cpSync(join(root, "examples/vendors"), cwd, { recursive: true });
@@ -97,4 +92,5 @@ export async function checkVendors(
     printed(await inFolder(["sh", "-c", sources, join(import.meta.dirname, "generated/Client.java")]));
     return use(["java", ...javaOptions, "-cp", "classes:java/lib/*", "Client"]);
   });
+  await notary.stop();
 }

@@ -34,6 +34,7 @@ export const guardScenarios: Readonly<Record<string, Scenario>> = {
     await office.must(`guard scan ${id}`);
     return {
       args: `${id} --accept rules`,
+      writesFolder: true,
       isDone: async () => JSON.stringify((await stateOf(office, id)).alarms).includes("rule-accepted"),
     };
   },

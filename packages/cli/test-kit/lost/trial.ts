@@ -34,6 +34,8 @@ export interface Trial {
   isDone(said: Json): Promise<boolean>;
   /** The data folder, if it is not the notary's. */
   readonly data?: string;
+  /** The command changes the data folder before it writes to the notary, so a failed run has done a part of the work. */
+  readonly writesFolder?: boolean;
 }
 
 /** Prepares a command that has something to do. @param id a word that no other trial has */
@@ -50,7 +52,7 @@ export async function startTrials(): Promise<(command: string, scenario: Scenari
     for (let position = 0; ; position++) {
       for (const fault of faults) {
         trial ??= await scenario(office, `n${++count}x`);
-        const { args, isDone, data = office.data }: Trial = trial;
+        const { args, isDone, data = office.data, writesFolder }: Trial = trial;
         const traffic = proxy.lose(position, fault);
         const line = `${command} ${args} --server ${proxy.url} --data ${data}`;
         const { code, values, stdout, stderr } = await runJson(line.split(/ +/), { home: office.home });
@@ -61,7 +63,7 @@ export async function startTrials(): Promise<(command: string, scenario: Scenari
         }
         const isError = code !== 0 && /"(error|problems?)":/.test(stdout) && !/FATAL_/.test(stdout);
         if (!isWhole && !isError) wrong.push(`${traffic.lost}, ${fault}: exit ${code}, ${stdout}${stderr}`);
-        if (!isError || traffic.hasWritten) trial = undefined; // otherwise the same work is still to do
+        if (!isError || traffic.hasWritten || writesFolder) trial = undefined; // otherwise the same work is still to do
       }
     }
   };
