@@ -169,7 +169,8 @@ test("a forged or ended session or enrollment code gives no access", async (t) =
   const own = newSecret();
   sql(
     "access.db",
-    `INSERT INTO sessions SELECT '${hashSecret(own)}', name, roles, provider, started_at, seen_at, seal FROM sessions;
+    `INSERT INTO sessions
+       SELECT '${hashSecret(own)}', name, roles, provider, started_at, seen_at, seal, id_token FROM sessions;
      INSERT INTO invitations SELECT '${hashSecret(own)}', name, by, kind, expires_at, seal FROM invitations`,
   );
   assert.deepEqual([await statusOf(`attestry-session=${own}`), await enroll(`atd_${own}`)], [401, 401]);
