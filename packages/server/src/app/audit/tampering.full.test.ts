@@ -71,7 +71,7 @@ const tamperings: Readonly<Record<string, readonly Tampering[]>> = {
     ["UPDATE credentials SET revoked_at = NULL", /"former" .* edited: revoked is none/],
     ["UPDATE credentials SET added_at = 1", /"clerk" .* edited: time of creation/],
     [
-      "INSERT INTO sessions VALUES ('1', 'friend', 'administrator', NULL, 1, 1, NULL)",
+      "INSERT INTO sessions VALUES ('1', 'friend', 'administrator', NULL, 1, 1, NULL, NULL)",
       /session of "friend" was inserted/,
     ],
     ["INSERT INTO invitations VALUES ('1', 'cam', 'ana', 'local', 1, NULL)", /code of "cam" was inserted/],
