@@ -4,6 +4,7 @@ import { Agent, type IncomingHttpHeaders, type IncomingMessage, type RequestOpti
 import { decodeBase64Url, encodeBase64Url } from "@attestry/core";
 import { answerHash, type Change, encodeStep, parseStep, writeApproval } from "@attestry/core/register";
 import { parseRevocationList } from "@attestry/core/revocation";
+import { parseCertificate } from "@attestry/core/timestamp";
 import type { HiddenRoute } from "../http/routes.ts";
 import type { Person } from "../register.ts";
 
@@ -183,6 +184,14 @@ export function comparable({ status, headers, body }: Answer): string {
   // A revocation list's ECDSA signature has a random length, so the signed content is compared.
   if (headers["content-type"] === "application/pkix-crl")
     return `${status} ${body.length === 0 ? "" : Buffer.from(parseRevocationList(body).raw.signed).toString("hex")}`;
+  // So have those of certificates, which the wallets' root and status lists get anew at each start.
+  if (headers["content-type"] === "application/pem-certificate-chain") {
+    const blocks = body.toString().match(/(?<=BEGIN CERTIFICATE-----)[^-]+/g) ?? [];
+    const contents = blocks.map((block) => parseCertificate(new Uint8Array(Buffer.from(block, "base64"))).raw.signed);
+    return `${status} ${Buffer.concat(contents).toString("hex")}`;
+  }
+  if (headers["content-type"] === "application/statuslist+jwt")
+    return withoutRandom(`${status} ${Buffer.from(body.toString().split(".")[1] ?? "", "base64url")}`);
   const isText = /json|text|xml/.test(headers["content-type"] ?? "");
   const text = isText
     ? body.toString().replace(/"step":"([\w-]{100,})"/g, (_, step: string) => readable(step))
