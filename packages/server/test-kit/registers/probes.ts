@@ -1,10 +1,10 @@
 /** Requests to every route of a notary's `/openapi.json`, made from its schemas, and their answers in comparable form. */
 
+import { X509Certificate } from "node:crypto";
 import { Agent, type IncomingHttpHeaders, type IncomingMessage, type RequestOptions, request } from "node:http";
 import { decodeBase64Url, encodeBase64Url } from "@attestry/core";
 import { answerHash, type Change, encodeStep, parseStep, writeApproval } from "@attestry/core/register";
 import { parseRevocationList } from "@attestry/core/revocation";
-import { parseCertificate } from "@attestry/core/timestamp";
 import type { HiddenRoute } from "../http/routes.ts";
 import type { Person } from "../register.ts";
 
@@ -184,11 +184,11 @@ export function comparable({ status, headers, body }: Answer): string {
   // A revocation list's ECDSA signature has a random length, so the signed content is compared.
   if (headers["content-type"] === "application/pkix-crl")
     return `${status} ${body.length === 0 ? "" : Buffer.from(parseRevocationList(body).raw.signed).toString("hex")}`;
-  // So have those of certificates, which the wallets' root and status lists get anew at each start.
+  // The wallets' certificates, also those in a status list, get a new serial number and signature at each start.
   if (headers["content-type"] === "application/pem-certificate-chain") {
     const blocks = body.toString().match(/(?<=BEGIN CERTIFICATE-----)[^-]+/g) ?? [];
-    const contents = blocks.map((block) => parseCertificate(new Uint8Array(Buffer.from(block, "base64"))).raw.signed);
-    return `${status} ${Buffer.concat(contents).toString("hex")}`;
+    const certificates = blocks.map((block) => new X509Certificate(Buffer.from(block, "base64")));
+    return `${status} ${certificates.map((one) => `${one.subject} ${one.validFrom} ${one.publicKey.export({ format: "jwk" }).x}`)}`;
   }
   if (headers["content-type"] === "application/statuslist+jwt")
     return withoutRandom(`${status} ${Buffer.from(body.toString().split(".")[1] ?? "", "base64url")}`);
