@@ -84,7 +84,7 @@ test("a changed document appears in the manual and its search; markup and script
     },
   ]);
   const pages = await built("# Fees\n\n## Deeds & `liens`\n\n| what | fee |\n|---|---|\n| a mortgage | 30 |");
-  assert.deepEqual(searchManual(pages, "fee mortg").slice(0, 1), [
+  assert.deepEqual(searchManual(pages, "fee mortg"), [
     { href: "/manual/fees#deeds--liens", title: "Fees › Deeds & liens", excerpt: "what fee a mortgage 30" },
   ]);
   for (const query of ["What do I pay for mortgages?", "morgage"])

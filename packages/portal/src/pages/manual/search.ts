@@ -47,7 +47,7 @@ function indexOf(pages: readonly ManualPage[]): MiniSearch {
     tokenize: (text) => text.match(/[\p{L}\p{N}]+/gu) ?? [],
   });
   for (const page of pages)
-    for (const { anchor, heading, text } of sectionsOf(page))
+    for (const { anchor, heading, text } of sectionsOf(page).filter((section) => section.text.trim() !== ""))
       index.add({
         id: pageHref(page.name, anchor),
         page: page.title,
