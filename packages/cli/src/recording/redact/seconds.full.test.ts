@@ -61,6 +61,12 @@ describe("a release", { skip: withoutFfmpeg }, () => {
     assert.equal(values[0].verdict, "verified");
   });
 
+  test("hides a single picture that widening adds", async () => {
+    await record("fast.mp4", 30, 2);
+    await release("fast.mp4", "f.mp4", "--from", "8.04s", "--to", "10s", "--blur", "8.04s-9s");
+    assert.equal(squares("f.mp4"), "_".repeat(30) + "#".repeat(30));
+  });
+
   test("blurs every picture that is on screen in a range, at one picture a second", async () => {
     await record("cctv.mp4", 1, 4);
     await release("cctv.mp4", "c.mp4", "--blur", "5.5s-8s", "--blur", "13.2s-13.9s");

@@ -119,7 +119,7 @@ export async function redactSeconds(given: SecondsToRedact, content: Content): P
 }
 
 /** Signed times are rounded to milliseconds. */
-const rounding = 0.002;
+export const rounding = 0.002;
 
 /** Extends a span back to the beginning of the picture that is on screen when it begins. */
 function onScreen(span: Span, times: readonly number[]): Span {

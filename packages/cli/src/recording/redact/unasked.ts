@@ -2,6 +2,7 @@
 import type { Content, ProofFile, Span } from "@attestry/core";
 import { type ClipChoice, clipRecording, type SignedTrack } from "@attestry/core/frames";
 import { spanText } from "@attestry/core/internal/report";
+import { rounding } from "./seconds.ts";
 
 type Note = (text: string) => void;
 
@@ -26,9 +27,6 @@ interface Asked {
   readonly mute: readonly Span[];
 }
 
-/** A frame of sound may reach this many seconds beyond a part. */
-const tolerance = 0.05;
-
 /** The seconds before and after the chosen ones that a clip has. None if whole tracks are replaced. */
 export async function findSurplus({ proof, content, choice, blur, mute }: Asked, note: Note): Promise<Span[]> {
   if (blur.length + mute.length === 0 || (choice.from ?? choice.to) === undefined) return [];
@@ -37,7 +35,7 @@ export async function findSurplus({ proof, content, choice, blur, mute }: Asked,
   const surplus = [
     { from: first, to: choice.from ?? first },
     { from: choice.to ?? last, to: last },
-  ].filter(({ from, to }) => to - from > tolerance);
+  ].filter(({ from, to }) => to - from > rounding);
   const where = surplus.map((span) => spanText(span, { unit: "seconds" })).join(", ");
   if (surplus.length > 0) note(`Blurred and muted, since you did not ask for it: ${where}.`);
   return surplus;
