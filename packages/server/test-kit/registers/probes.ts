@@ -5,6 +5,7 @@ import { Agent, type IncomingHttpHeaders, type IncomingMessage, type RequestOpti
 import { decodeBase64Url, encodeBase64Url } from "@attestry/core";
 import { answerHash, type Change, encodeStep, parseStep, writeApproval } from "@attestry/core/register";
 import { parseRevocationList } from "@attestry/core/revocation";
+import { parseCertificate } from "@attestry/core/timestamp";
 import type { HiddenRoute } from "../http/routes.ts";
 import type { Person } from "../register.ts";
 
@@ -179,25 +180,36 @@ export async function exchange(url: string, options: RequestOptions, body?: stri
 
 const agent = new Agent({ keepAlive: true });
 
+/** What a certificate says after its serial number, which is random. */
+function certified(base64: string): string {
+  const der = Buffer.from(base64, "base64");
+  const content = Buffer.from(parseCertificate(new Uint8Array(der)).raw.signed).toString("hex");
+  return content.split(new X509Certificate(der).serialNumber.toLowerCase())[1] as string;
+}
+
+/** Bodies with certificates, which have a random length. All that they say is compared in its place. */
+const signedContent: Readonly<Record<string, (text: string) => string>> = {
+  "application/pem-certificate-chain": (text) =>
+    (text.match(/(?<=BEGIN CERTIFICATE-----)[^-]+/g) ?? []).map(certified).join(),
+  "application/statuslist+jwt"(text) {
+    if (text === "") return "";
+    const [header, payload] = text.split(".", 2).map((part) => JSON.parse(Buffer.from(part, "base64url").toString()));
+    return JSON.stringify([{ ...header, x5c: header.x5c.map(certified) }, payload]);
+  },
+};
+
 /** Status, headers and body, without times and random values. Of a binary body only the length can be compared. */
 export function comparable({ status, headers, body }: Answer): string {
   // A revocation list's ECDSA signature has a random length, so the signed content is compared.
   if (headers["content-type"] === "application/pkix-crl")
     return `${status} ${body.length === 0 ? "" : Buffer.from(parseRevocationList(body).raw.signed).toString("hex")}`;
-  // The wallets' certificates, also those in a status list, get a new serial number and signature at each start.
-  if (headers["content-type"] === "application/pem-certificate-chain") {
-    const blocks = body.toString().match(/(?<=BEGIN CERTIFICATE-----)[^-]+/g) ?? [];
-    const certificates = blocks.map((block) => new X509Certificate(Buffer.from(block, "base64")));
-    return `${status} ${certificates.map((one) => `${one.subject} ${one.validFrom} ${one.publicKey.export({ format: "jwk" }).x}`)}`;
-  }
-  if (headers["content-type"] === "application/statuslist+jwt")
-    return withoutRandom(`${status} ${Buffer.from(body.toString().split(".")[1] ?? "", "base64url")}`);
+  const signed = signedContent[headers["content-type"] ?? ""];
   const isText = /json|text|xml/.test(headers["content-type"] ?? "");
   const text = isText
     ? body.toString().replace(/"step":"([\w-]{100,})"/g, (_, step: string) => readable(step))
-    : `${body.length} bytes`;
+    : (signed?.(body.toString()) ?? `${body.length} bytes`);
   const lines = Object.entries(headers)
-    .filter(([name]) => name !== "date")
+    .filter(([name]) => name !== "date" && !(signed && name === "content-length"))
     .map(([name, value]) => `${name}: ${value}`);
   return withoutRandom([status, ...lines, text].join("\n"));
 }

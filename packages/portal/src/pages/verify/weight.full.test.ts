@@ -112,7 +112,7 @@ test("garbage collection does not interrupt hashing", async (t) => {
   await Promise.all(page.workers().map((worker) => worker.evaluate(collectEvery, 10)));
   const { path, hash } = sparseFile(t, 512 * mebibyte);
   await page.locator(".file-drop input").first().setInputFiles(path);
-  await page.locator(".verdict").waitFor({ timeout: 0 }); // how long hashing takes depends on the host;
+  await page.locator(".verdict").waitFor();
   assert.equal(await page.locator(".compared .hash").textContent(), hash);
 });
 

@@ -143,11 +143,13 @@ test("every route refuses a revoked token, so that it is never told that a recor
   await createAccessClient({ url: server.url, token: server.token }).revokeToken(id);
   const { paths } = (await (await server.fetch("/openapi.json")).json()) as { paths: Record<string, object> };
   assert.ok("/v1/registers/{register}/records/{number}" in paths);
+  // OpenID4VCI gives these two no bearer token: one refuses the missing code, and the other is open to all.
+  const withoutToken: Record<string, number> = { "/wallet/token": 400, "/wallet/nonce": 200 };
   for (const [path, methods] of Object.entries(paths))
     for (const method of Object.keys(methods).filter((one) => one !== "options")) {
-      if (method === "post" && path.startsWith("/wallet/")) continue; // these take only a wallet's own tokens
       const init = { method: method.toUpperCase(), headers: { authorization: `Bearer ${token}` } };
-      assert.equal((await server.fetch(path.replace(/\{.*?\}/g, "1"), init)).status, 401, `${method} ${path}`);
+      const expected = withoutToken[path] ?? 401;
+      assert.equal((await server.fetch(path.replace(/\{.*?\}/g, "1"), init)).status, expected, `${method} ${path}`);
     }
 });
 
