@@ -24,6 +24,8 @@ test("the overview names every command, and every command's help has examples", 
   assert.equal(tour.stderr, "");
   for (const same of [["--help"], ["help"], ["-h"]]) assert.deepEqual(await run(same, { home }), tour);
   for (const { name, summary } of commands) assert.ok(tour.stdout.includes(`  ${name.padEnd(10)} ${summary}\n`), name);
+  const listed = /\nCommands:\n((?: .*\n)+)/.exec(tour.stdout)?.[1]?.match(/(?<=^ {2})\S+/gm);
+  assert.deepEqual(listed?.toSorted(), commands.map(({ name }) => name).toSorted());
   // A new process for each command, so that none can rely on modules that an earlier command has loaded.
   const helps = await runEach(
     commands.map(({ name }) => [name, "--help"]),

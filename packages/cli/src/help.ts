@@ -17,8 +17,9 @@ export function tour(commands: readonly { name: string; summary: string }[]): st
     commands,
     ({ name }) => titles.find((one) => tasks[one]?.split(" ").includes(name)) ?? titles.at(-1),
   );
+  // Scripts read the commands from the indented lines below "Commands:", so the titles are indented too.
   const list = titles.map((title) =>
-    [`${title}:`, ...(byTask.get(title) ?? []).map(({ name, summary }) => `  ${name.padEnd(10)} ${summary}`)].join(
+    [` ${title}:`, ...(byTask.get(title) ?? []).map(({ name, summary }) => `  ${name.padEnd(10)} ${summary}`)].join(
       "\n",
     ),
   );
@@ -36,7 +37,8 @@ Start here:
 Without --store the file itself never leaves this machine: only its hash, signed with your key, is registered.
 Whoever has the file and its proof can verify it, without an account and, if need be, without the notary.
 
-${list.join("\n\n")}
+Commands:
+${list.join("\n")}
 
 Each has examples: attestry COMMAND --help. Most take --json, for scripts.
 Exit codes: 0 done or verified · 1 a negative verdict · 2 wrong usage · 3 unknown: try again later

@@ -11,7 +11,7 @@ export type { MysqlSession } from "./sources/mysql/session.ts";
 export type { Drivers } from "./sources/open.ts";
 export type { PostgresConnection } from "./sources/postgres-session.ts";
 export type { SqlServerSession } from "./sources/sql-server.ts";
-export type { Change } from "./state/changes.ts";
+export { type Change, readChanges } from "./state/changes.ts";
 export { readLastScan, readScan } from "./state/scans.ts";
 export type { Proposal } from "./suggest/propose.ts";
 export { acceptProposals, suggest } from "./suggest/suggest.ts";
