@@ -6,6 +6,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import type { TestContext } from "node:test";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { SMTPServer, type SMTPServerOptions } from "smtp-server";
 import { temporaryFolder } from "./notary.ts";
 
@@ -61,7 +62,10 @@ export async function startMailServer(t: TestContext, options: SMTPServerOptions
       done(password === mailPassword ? undefined : new Error(`${password} is wrong`), { user: "notary" });
     },
     async onData(stream, { envelope }, done) {
-      const [head = "", ...rest] = (await text(stream)).split("\r\n\r\n");
+      // A sender that stops in the middle of a mail has delivered nothing.
+      const message = await text(stream).catch(fallbackIf(hasCode("ECONNECTION"), undefined));
+      if (message === undefined) return;
+      const [head = "", ...rest] = message.split("\r\n\r\n");
       const headers = head.replace(/\r\n\s+/g, " ").split("\r\n");
       const raw = rest.join("\n\n").replaceAll("=\r\n", "").replaceAll("\r\n", "\n");
       const isQuoted = headers.includes("Content-Transfer-Encoding: quoted-printable");
