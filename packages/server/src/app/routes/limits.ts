@@ -1,35 +1,18 @@
 /** The size and rate limits of every route that needs no sign-in (docs/limits.md). */
-import type { Readable } from "node:stream";
-import type { FastifyInstance } from "fastify";
-import { createMeter, type Meter, type MeterLimits } from "../../http/meter.ts";
-import type { RateLimit } from "../../http/rate-limit.ts";
 import { programLimits } from "../../programs/routes/schemas.ts";
-import type { Registers } from "../../registers/registers.ts";
-import { findKnownSender } from "../../registers/routes/access.ts";
+import { application, register, registerLimits } from "./register-limits.ts";
+import { get, KiB, type LimitTable, MiB, post, type RouteLimit, rate } from "./route-limit.ts";
 
-export interface RouteLimit extends MeterLimits {
-  /** A description for the manual. */
-  readonly what: string;
-  readonly routes: readonly string[];
-  /** The largest request body, in bytes; 0 for routes that read none. */
-  readonly body: number;
-  readonly requests: RateLimit;
-  /**
-   * `always`: the limit also applies on a notary that only its own machine can reach. `strangers`: it applies only to
-   * clients who are not signed in.
-   */
-  readonly applies?: "always" | "strangers";
-}
-
-const [KiB, MiB] = [1024, 1024 * 1024];
-const rate = (perSecond: number, burst: number): RateLimit => ({ perSecond, burst });
-const register = "/v1/registers/:register";
-const application = `${register}/applications/:application`;
-const get = (...paths: readonly string[]): string[] => paths.map((path) => `GET ${path}`);
-const post = (...paths: readonly string[]): string[] => paths.map((path) => `POST ${path}`);
-
-type Group = "read" | "lookUp" | "search" | "certificate" | "signIn" | "health" | "pages" | "batch" | "statement";
-type PostGroup =
+type Group =
+  | "read"
+  | "lookUp"
+  | "search"
+  | "certificate"
+  | "signIn"
+  | "health"
+  | "pages"
+  | "batch"
+  | "statement"
   | "verify"
   | "wallet"
   | "statusList"
@@ -38,16 +21,9 @@ type PostGroup =
   | "compare"
   | "report"
   | "small"
-  | "passkey"
-  | "apply"
-  | "sign"
-  | "object"
-  | "introduce"
-  | "follow"
-  | "document"
-  | "attach";
+  | "passkey";
 
-export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
+export const routeLimits: LimitTable<Group | keyof typeof registerLimits> = {
   read: {
     what: "reading, such as records and status proofs; every other request counts here too, except statements, health checks and the portal's files",
     routes: [
@@ -209,77 +185,7 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
     bytes: rate(32 * KiB, MiB),
     applies: "always",
   },
-  apply: {
-    what: "applications and court orders",
-    routes: post(`${register}/applications`, `${register}/orders`),
-    body: MiB,
-    requests: rate(2, 200),
-    bytes: rate(16 * KiB, 4 * MiB),
-    underWay: 16 * MiB,
-    applies: "strangers",
-  },
-  sign: {
-    what: "approvals, refusals, withdrawals, requests for more, ending a subscription",
-    routes: post(
-      ...["approvals", "refusal", "withdrawal", "requests"].map((act) => `${application}/${act}`),
-      `${register}/orders/:number/withdrawal`,
-      `${register}/rules/proposals/:proposal/approvals`,
-      `${register}/follows/:follow/end`,
-      "/v1/mail-alerts/end",
-    ),
-    body: 64 * KiB,
-    requests: rate(10, 600),
-    bytes: rate(32 * KiB, MiB),
-    underWay: 16 * MiB,
-    applies: "strangers",
-  },
-  object: {
-    what: "objections",
-    routes: post(`${application}/objections`),
-    body: 64 * KiB,
-    requests: rate(0.1, 100),
-    bytes: rate(KiB, 256 * KiB),
-    underWay: 16 * MiB,
-    applies: "strangers",
-  },
-  // Each document is rendered on the one thread that staff use too, and adds entries to the log.
-  document: {
-    what: "one's own extracts, certificates and offers for wallets",
-    routes: post(
-      ...["own-extract", "certificate", "wallet-offer"].map((kind) => `${register}/records/:number/${kind}`),
-    ),
-    body: KiB,
-    requests: rate(0.02, 10),
-    bytes: rate(KiB, 64 * KiB),
-    applies: "strangers",
-  },
-  attach: {
-    what: "adding and reading the documents of applications",
-    routes: [...post(`${application}/documents`), ...get(`${application}/documents/:sha256`)],
-    body: 20 * MiB,
-    requests: rate(1, 100),
-    bytes: rate(256 * KiB, 64 * MiB),
-    underWay: 128 * MiB,
-    applies: "strangers",
-  },
-  // Each answer stays in memory for a while, so one network can take only a small part of the room.
-  introduce: {
-    what: "answers to invitations to be named in a form",
-    routes: post("/v1/introductions/:id"),
-    body: 4 * KiB,
-    requests: rate(0.2, 50),
-    bytes: rate(KiB, 128 * KiB),
-    applies: "strangers",
-  },
-  // Each request makes the notary call an address that the client chose.
-  follow: {
-    what: "subscribing a webhook, with its challenge, or a mail address",
-    routes: post(`${register}/follows`, `${register}/mail-alerts`, "/v1/mail-alerts/confirmation"),
-    body: 16 * KiB,
-    requests: rate(0.2, 50),
-    bytes: rate(KiB, 128 * KiB),
-    applies: "strangers",
-  },
+  ...registerLimits,
 };
 
 const byRoute = new Map(Object.values(routeLimits).flatMap((limit) => limit.routes.map((route) => [route, limit])));
@@ -288,32 +194,4 @@ const byRoute = new Map(Object.values(routeLimits).flatMap((limit) => limit.rout
 export function limitOf(method: string, url = ""): RouteLimit | undefined {
   const verb = method === "HEAD" ? "GET" : method;
   return byRoute.get(`${verb} ${url}`) ?? (url.startsWith("/auth/") ? byRoute.get(`${verb} /auth/*`) : undefined);
-}
-
-/**
- * Call it after the access hook and before the routes are added. `createHttp` enforces the rate of `routeLimits.read`.
- * @param isShared Whether anybody but this machine's user can reach the notary
- */
-export function addRouteLimits(app: FastifyInstance, isShared: boolean, registers?: Registers): void {
-  app.addHook("onRoute", (route) => {
-    const body = limitOf(String(route.method), route.url)?.body;
-    if (body) route.bodyLimit ??= body; // a limit that was configured for the route takes precedence
-  });
-  const meters = new Map<RouteLimit | undefined, Meter>();
-  for (const limit of Object.values(routeLimits))
-    if (limit !== routeLimits.read && (isShared || limit.applies === "always")) meters.set(limit, createMeter(limit));
-  app.addHook("preParsing", (request, reply, body, done) => {
-    const { url, config } = request.routeOptions;
-    if (config.permission !== undefined) return done(null, body);
-    const unnamed = config.unlimited === true ? routeLimits.pages : url === undefined ? routeLimits.small : undefined;
-    const limit = limitOf(request.method, url) ?? unnamed;
-    const meter = limit?.applies === "strangers" && request.principal !== undefined ? undefined : meters.get(limit);
-    const hasPass = limit?.applies === "strangers" && request.headers["x-attestry-pass"] !== undefined;
-    if (meter === undefined || !hasPass || registers === undefined)
-      return done(null, meter?.(request, reply, body as Readable) ?? body);
-    // An official or holder is metered by key, so a stranger at the same IP address cannot use up their rate limit.
-    findKnownSender(registers, request)
-      .then((party) => meter(request, reply, body as Readable, party))
-      .then((metered) => done(null, metered), done);
-  });
 }

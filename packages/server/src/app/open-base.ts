@@ -1,0 +1,91 @@
+/** Opens what every feature builds on: the data folder, the log, notices and alarms, backups and time stamps. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { type Logger, pino } from "pino";
+import { checkNoDemo, checkNoWitness, createDataFolder, type DataFolder } from "../folder/data-folder.ts";
+import { checkRestored, whyRetired } from "../folder/folder-state.ts";
+import { adjustReserve } from "../folder/reserve.ts";
+import type { Notary, NotaryOptions } from "../notary/notary.ts";
+import { openNotices } from "../notices/notices.ts";
+import { leading } from "../peers/peers.ts";
+import { openTimeStampAuthority } from "../tsa/open.ts";
+import { readAgency } from "./agency.ts";
+import { openAlarms } from "./alarms/alarms.ts";
+import { tellStalls } from "./alarms/stalls.ts";
+import { openBackups } from "./backup/schedule.ts";
+import { parseTimeZone } from "./office.ts";
+import { openPdfSigning, type PdfSigning } from "./pdf-signing.ts";
+import type { ServerOptions } from "./server-options.ts";
+import { openNotary } from "./upgrade/notary.ts";
+import { upgradeAuthorityRoot } from "./upgrade/tsa-root.ts";
+
+export interface Base {
+  readonly folder: DataFolder;
+  readonly agency: NotaryOptions["agency"];
+  readonly notary: Notary;
+  readonly notices: Awaited<ReturnType<typeof openNotices>>;
+  readonly alarms: ReturnType<typeof openAlarms>;
+  readonly backups: ReturnType<typeof openBackups>;
+  readonly authority: ReturnType<typeof openTimeStampAuthority>;
+  readonly pdfSigning: PdfSigning | undefined;
+  /** In seconds. */
+  readonly now: () => number;
+  readonly logger: Logger;
+}
+
+/** @param opening Gets whatever must be closed */
+export async function openBase(
+  options: ServerOptions,
+  opening: AsyncDisposableStack,
+  isPublicRegister: (name: string) => boolean,
+): Promise<Base> {
+  const { logger = pino({ level: "silent" }) } = options;
+  const timeZone = options.timeZone === undefined ? undefined : parseTimeZone(options.timeZone);
+  const folder = createDataFolder(options.data);
+  checkNoWitness(folder);
+  if (options.isDemo !== true) checkNoDemo(folder);
+  const agency = options.agency ?? readAgency(folder.agency);
+  checkRestored(folder.folder);
+  await adjustReserve(folder.folder);
+  let pdfSigning: PdfSigning | undefined; // set later: PDF signing needs the time stamp authority, named after the log
+  const signPdf = async (pdf: Uint8Array): Promise<Uint8Array> => pdfSigning?.sign(pdf) ?? pdf;
+  const notary = opening.adopt(await openNotary({ ...options, agency, timeZone, signPdf }), (one) => one.close());
+  const { peers } = notary;
+  const notices = await openNotices({
+    folder,
+    origin: notary.origin,
+    timeZone,
+    peers,
+    logger,
+    times: options.noticeTimes,
+  });
+  opening.defer(notices.close);
+  const { mismatches } = notary.state;
+  const alarms = openAlarms({
+    folder,
+    mismatches,
+    notices,
+    peers,
+    isPublicRegister,
+    registry: notary.metrics.registry,
+    logger,
+  });
+  opening.defer(alarms.close);
+  const backups = openBackups({
+    plan: options.backups,
+    notary: { data: folder.folder, database: options.database, passphrase: options.passphrase },
+    isDuty: () => !options.serveOnly && whyRetired(folder.folder) === undefined && (peers?.has(leading) ?? true),
+    logger,
+  });
+  opening.defer(backups.close);
+  opening.defer(tellStalls(notary, notices, logger, backups.failure));
+  const now = (): number => Math.floor((options.clock ?? Date.now)() / 1000);
+  const { passphrase, publicUrl, pdfCertificate } = options;
+  const { origin } = notary;
+  await upgradeAuthorityRoot({ folder: folder.keys, passphrase, logger });
+  const authority = openTimeStampAuthority({ folder: folder.keys, origin, publicUrl, passphrase, now, logger });
+  pdfSigning = pdfCertificate && (await openPdfSigning(pdfCertificate, { authority, now, logger }));
+  // Notaries that join later must get the same authority, so its keys are made now, not with the first stamp.
+  if (peers !== undefined && !existsSync(join(folder.keys, "tsa-certificates.pem"))) await authority.certificates();
+  return { folder, agency, notary, notices, alarms, backups, authority, pdfSigning, now, logger };
+}

@@ -1,0 +1,136 @@
+/** Opens the features, each after those that it needs. */
+import { isAttestryError, keyThumbprint } from "@attestry/core";
+import type { Logger } from "pino";
+import { type Access, openAccess } from "../access/access.ts";
+import { openAdminToken } from "../folder/data-folder.ts";
+import { openGuards } from "../guards/guards.ts";
+import { openOrCreatePublicKey } from "../keys/file-signer.ts";
+import { readOwnKeys } from "../keys/own-keys.ts";
+import { localUserName } from "../log/issuers/issuers.ts";
+import { createOwnState } from "../log/map/own-state.ts";
+import type { Notary } from "../notary/notary.ts";
+import { openPrograms } from "../programs/programs.ts";
+import { openRegisters } from "../registers/open.ts";
+import { isLoopback } from "../system/loopback.ts";
+import { openVault } from "../vault/open.ts";
+import { createWallets } from "../wallets/wallets.ts";
+import type { AppOptions } from "./app.ts";
+import { collections } from "./collections.ts";
+import type { Base } from "./open-base.ts";
+import type { ServerOptions } from "./server-options.ts";
+import { copyAccess, findAccessUpgrade } from "./upgrade/access.ts";
+import { adoptFirstSigner } from "./upgrade/own-keys.ts";
+import { registersUpgrade } from "./upgrade/registers/index.ts";
+
+/** What the routes get of each feature. */
+export interface Features extends Pick<AppOptions, "guards" | "vault" | "registers" | "wallets"> {
+  readonly access: Access;
+  readonly programs: ReturnType<typeof openPrograms>;
+  readonly noRegisters: string | undefined;
+  /** Completes the upgrade of an earlier version's data; undefined if there is none. */
+  readonly upgradeAccess: (() => Promise<void>) | undefined;
+}
+
+/** @param opening Gets whatever must be closed */
+export async function openFeatures(
+  options: ServerOptions,
+  base: Base,
+  opening: AsyncDisposableStack,
+): Promise<Features> {
+  const { folder, agency, notary, notices, now, logger } = base;
+  const { host = "127.0.0.1", serveOnly, passphrase, publicUrl, clock, database } = options;
+  const adminToken = await openAdminToken(folder.adminToken);
+  const copied = await copyAccess(notary.storage, createOwnState(notary.state, await readOwnKeys(folder), undefined));
+  const access = await openAccess({
+    folder,
+    notary,
+    collections,
+    adminToken,
+    passphrase,
+    serveOnly,
+    now,
+    publicUrl,
+    logger,
+  });
+  opening.defer(access.close);
+  const upgradeAccess = await findAccessUpgrade({ access, notary, moved: copied, now, logger });
+  const guards = await openGuards({ path: folder.guardReports, notary, access, notices, serveOnly, now, logger });
+  opening.defer(guards.close);
+  const programs = openPrograms({
+    notary,
+    access,
+    agency: agency?.name,
+    own: options.alertNetworks ?? [],
+    now,
+    logger,
+  });
+  opening.defer(programs.close);
+  if (isLoopback(host)) await enrolLocalUser(notary, folder.issuerKey, passphrase, logger);
+  await adoptFirstSigner(notary, access.ownIssuer);
+  const vault = await openVault({
+    folder,
+    notary,
+    issuer: access.ownIssuer,
+    loggedClasses: access.loggedClasses,
+    database,
+    passphrase,
+    clock,
+    logger,
+  });
+  opening.defer(vault.close);
+  let noRegisters: string | undefined;
+  const registers = await openRegisters({
+    folder,
+    database,
+    notary,
+    issuer: access.ownIssuer,
+    earlierIssuers: vault.earlierIssuers,
+    publicUrl,
+    chosen: options.registers,
+    ledgerRegisters: options.ledgerRegisters,
+    // A notary that only serves changes no rules, so it ends no pending application.
+    endPendingApplications: options.endPendingApplications === true || options.serveOnly === true,
+    alertNetworks: options.alertNetworks,
+    mail: notices.publicMail,
+    strangerLimits: options.strangerLimits,
+    upgrade: registersUpgrade,
+    passphrase,
+    now,
+    logger,
+  }).catch((error: unknown) => {
+    if (!isAttestryError(error) || error.code !== "USAGE") throw error;
+    noRegisters = error.message; // the notary runs without registers
+    logger.error({ err: error }, "the notary keeps no registers");
+    return undefined;
+  });
+  if (registers !== undefined) opening.defer(registers.close);
+  for (const name of options.ledgerRegisters ?? []) registers?.title(name); // throws if the register does not exist
+  const wallets =
+    registers &&
+    createWallets({
+      notary,
+      registers,
+      issuer: access.ownIssuer,
+      certificate: options.pdfCertificate,
+      name: agency?.name ?? notary.origin,
+      now,
+    });
+  return { access, guards, programs, vault, registers, noRegisters, wallets, upgradeAccess };
+}
+
+async function enrolLocalUser(
+  notary: Notary,
+  path: string,
+  passphrase: string | undefined,
+  logger: Logger,
+): Promise<void> {
+  const key = await openOrCreatePublicKey(path, { passphrase });
+  const known = notary.issuers.findKey(keyThumbprint(key));
+  const name = known?.issuer ?? localUserName(notary.origin);
+  try {
+    await notary.issuers.addKey(key, name);
+  } catch (error) {
+    if (!isAttestryError(error) || !["CONFLICT_EXISTS", "FATAL_CORRUPT"].includes(error.code)) throw error;
+    logger.warn({ reason: error.message }, "the local user's key is not enrolled");
+  }
+}

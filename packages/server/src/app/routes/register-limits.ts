@@ -1,0 +1,81 @@
+/** The limits of the registers' routes that need no sign-in, and that change or issue something. */
+import { get, KiB, type LimitTable, MiB, post, rate } from "./route-limit.ts";
+
+export const register: string = "/v1/registers/:register";
+export const application: string = `${register}/applications/:application`;
+
+type Group = "apply" | "sign" | "object" | "document" | "attach" | "introduce" | "follow";
+
+export const registerLimits: LimitTable<Group> = {
+  apply: {
+    what: "applications and court orders",
+    routes: post(`${register}/applications`, `${register}/orders`),
+    body: MiB,
+    requests: rate(2, 200),
+    bytes: rate(16 * KiB, 4 * MiB),
+    underWay: 16 * MiB,
+    applies: "strangers",
+  },
+  sign: {
+    what: "approvals, refusals, withdrawals, requests for more, ending a subscription",
+    routes: post(
+      ...["approvals", "refusal", "withdrawal", "requests"].map((act) => `${application}/${act}`),
+      `${register}/orders/:number/withdrawal`,
+      `${register}/rules/proposals/:proposal/approvals`,
+      `${register}/follows/:follow/end`,
+      "/v1/mail-alerts/end",
+    ),
+    body: 64 * KiB,
+    requests: rate(10, 600),
+    bytes: rate(32 * KiB, MiB),
+    underWay: 16 * MiB,
+    applies: "strangers",
+  },
+  object: {
+    what: "objections",
+    routes: post(`${application}/objections`),
+    body: 64 * KiB,
+    requests: rate(0.1, 100),
+    bytes: rate(KiB, 256 * KiB),
+    underWay: 16 * MiB,
+    applies: "strangers",
+  },
+  // Each document is rendered on the one thread that staff use too, and adds entries to the log.
+  document: {
+    what: "one's own extracts, certificates and offers for wallets",
+    routes: post(
+      ...["own-extract", "certificate", "wallet-offer"].map((kind) => `${register}/records/:number/${kind}`),
+    ),
+    body: KiB,
+    requests: rate(0.02, 10),
+    bytes: rate(KiB, 64 * KiB),
+    applies: "strangers",
+  },
+  attach: {
+    what: "adding and reading the documents of applications",
+    routes: [...post(`${application}/documents`), ...get(`${application}/documents/:sha256`)],
+    body: 20 * MiB,
+    requests: rate(1, 100),
+    bytes: rate(256 * KiB, 64 * MiB),
+    underWay: 128 * MiB,
+    applies: "strangers",
+  },
+  // Each answer stays in memory for a while, so one network can take only a small part of the room.
+  introduce: {
+    what: "answers to invitations to be named in a form",
+    routes: post("/v1/introductions/:id"),
+    body: 4 * KiB,
+    requests: rate(0.2, 50),
+    bytes: rate(KiB, 128 * KiB),
+    applies: "strangers",
+  },
+  // Each request makes the notary call an address that the client chose.
+  follow: {
+    what: "subscribing a webhook, with its challenge, or a mail address",
+    routes: post(`${register}/follows`, `${register}/mail-alerts`, "/v1/mail-alerts/confirmation"),
+    body: 16 * KiB,
+    requests: rate(0.2, 50),
+    bytes: rate(KiB, 128 * KiB),
+    applies: "strangers",
+  },
+};

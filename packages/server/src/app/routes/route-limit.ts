@@ -1,0 +1,25 @@
+/** The limits of a group of routes, and shorthands for the tables that list them. */
+import type { MeterLimits } from "../../http/meter.ts";
+import type { RateLimit } from "../../http/rate-limit.ts";
+
+export interface RouteLimit extends MeterLimits {
+  /** A description for the manual. */
+  readonly what: string;
+  readonly routes: readonly string[];
+  /** The largest request body, in bytes; 0 for routes that read none. */
+  readonly body: number;
+  readonly requests: RateLimit;
+  /**
+   * `always`: the limit also applies on a notary that only its own machine can reach. `strangers`: it applies only to
+   * clients who are not signed in.
+   */
+  readonly applies?: "always" | "strangers";
+}
+
+export type LimitTable<Group extends string> = Readonly<Record<Group, RouteLimit>>;
+
+export const KiB: number = 1024;
+export const MiB: number = 1024 * KiB;
+export const rate = (perSecond: number, burst: number): RateLimit => ({ perSecond, burst });
+export const get = (...paths: readonly string[]): string[] => paths.map((path) => `GET ${path}`);
+export const post = (...paths: readonly string[]): string[] => paths.map((path) => `POST ${path}`);

@@ -1,0 +1,96 @@
+/** The options of a notary with its HTTP server, and what the caller gets when it runs. */
+import type { Access } from "../access/access.ts";
+import type { InvitationLink } from "../access/people/address.ts";
+import type { Tls } from "../http/tls.ts";
+import type { Notary, NotaryOptions } from "../notary/notary.ts";
+import type { OutboxTimes } from "../notices/outbox.ts";
+import type { PdfCertificate } from "../pades/index.ts";
+import type { StrangerLimits } from "../registers/state/allowance.ts";
+import type { AppOptions } from "./app.ts";
+import type { BackupPlan } from "./backup/schedule.ts";
+
+export interface ServerOptions
+  extends Omit<NotaryOptions, "agency" | "signPdf">,
+    Omit<
+      AppOptions,
+      | "notary"
+      | "adminToken"
+      | "access"
+      | "authority"
+      | "vault"
+      | "registers"
+      | "noRegisters"
+      | "auditing"
+      | "backups"
+      | "alarms"
+      | "guards"
+      | "programs"
+      | "wallets"
+      | "notices"
+      | "installation"
+      | "securityLog"
+    > {
+  /** The address to listen on. Default 127.0.0.1. */
+  readonly host?: string;
+  /** Default 8080; 0 picks a free port. */
+  readonly port?: number;
+  /** Allows keys without a passphrase on an address that others can reach. */
+  readonly noPassphrase?: boolean;
+  /** The file of sign-ins and refusals; "-" is standard error. Default: `security.log` in the data folder. */
+  readonly securityLog?: string | undefined;
+  /** The certificate with which extracts and sealed certificates get a PAdES signature. */
+  readonly pdfCertificate?: PdfCertificate | undefined;
+  /** Seconds between automatic audits; without it, audits run only on request. */
+  readonly auditEvery?: number;
+  /** Where and when the notary backs itself up. */
+  readonly backups?: BackupPlan | undefined;
+  /** How long notices are bundled, and how soon they are sent again. */
+  readonly noticeTimes?: OutboxTimes;
+  /** Private networks that the registers may send alerts to, besides the internet: IP addresses or CIDR ranges. */
+  readonly alertNetworks?: readonly string[];
+  /** Limits on the data that strangers may store in the registers; default: docs/limits.md. */
+  readonly strangerLimits?: StrangerLimits;
+  /**
+   * Which of the shipped registers the office keeps; default: all three. A register that has been used, or was made
+   * from a rule file, exists whether it is listed or not.
+   */
+  readonly registers?: readonly string[] | undefined;
+  /** Registers, such as "land", whose steps must also be accepted by the first ledger that is set up for registers. */
+  readonly ledgerRegisters?: readonly string[] | undefined;
+  /**
+   * Allows a start with a new public address, or with a register's first ledger, although that ends the pending
+   * applications.
+   */
+  readonly endPendingApplications?: boolean | undefined;
+  /** Allows starting on a data folder of `attestry demo`, which is otherwise refused. It has no other effect. */
+  readonly isDemo?: boolean;
+  /** Milliseconds that running requests have to finish when the server stops. Default 10,000. */
+  readonly stopTimeout?: number;
+}
+
+export interface RunningServer {
+  /** The server's address, such as `http://127.0.0.1:8080`. */
+  readonly url: string;
+  readonly notary: Notary;
+  /** For reading and changing declared collections. */
+  readonly access: Pick<Access, "actions" | "people" | "sources">;
+  /** Why the notary has no registers; undefined if it has them. */
+  readonly noRegisters: string | undefined;
+  /** Warnings for the operator about this start. */
+  readonly warnings: readonly string[];
+  /** Creates a link that opens the portal as the local administrator; valid once, for ten minutes. */
+  makePortalLink(): string;
+  /**
+   * Invites an administrator, who gives their own name if there is none here. A repetition replaces the link.
+   * @param invitation `address` counts if the notary has no public one; default: where it listens
+   * @throws POLICY_PASSKEY_ADDRESS; as `People.invite`
+   */
+  inviteAdministrator(invitation?: {
+    readonly name?: string | undefined;
+    readonly address?: string | undefined;
+  }): Promise<InvitationLink>;
+  /** Uses another certificate for new connections. @throws USAGE, MALFORMED_CERTIFICATE; nothing changes then */
+  replaceTls(tls: Tls): void;
+  /** Accepts no new requests, answers running ones, closes the log. */
+  close(): Promise<void>;
+}
