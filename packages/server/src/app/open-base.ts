@@ -5,11 +5,11 @@ import { type Logger, pino } from "pino";
 import { checkNoDemo, checkNoWitness, createDataFolder, type DataFolder } from "../folder/data-folder.ts";
 import { checkRestored, whyRetired } from "../folder/folder-state.ts";
 import { adjustReserve } from "../folder/reserve.ts";
-import type { Notary, NotaryOptions } from "../notary/notary.ts";
+import type { Notary } from "../notary/notary.ts";
 import { openNotices } from "../notices/notices.ts";
 import { leading } from "../peers/peers.ts";
 import { openTimeStampAuthority } from "../tsa/open.ts";
-import { readAgency } from "./agency.ts";
+import { type Agency, readAgency } from "./agency.ts";
 import { openAlarms } from "./alarms/alarms.ts";
 import { tellStalls } from "./alarms/stalls.ts";
 import { openBackups } from "./backup/schedule.ts";
@@ -21,7 +21,7 @@ import { upgradeAuthorityRoot } from "./upgrade/tsa-root.ts";
 
 export interface Base {
   readonly folder: DataFolder;
-  readonly agency: NotaryOptions["agency"];
+  readonly agency: Agency | undefined;
   readonly notary: Notary;
   readonly notices: Awaited<ReturnType<typeof openNotices>>;
   readonly alarms: ReturnType<typeof openAlarms>;
