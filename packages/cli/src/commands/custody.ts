@@ -102,7 +102,8 @@ function printEvent(checked: CheckedEvent, output: Output): void {
   const { time, action: act, who, purpose } = event ?? { ...given, time: Date.parse(given.time) / 1000 };
   const order = event !== undefined && "order" in event ? `, order ${event.order}` : "";
   const retained = event?.action === "reclassified" ? `, as ${event.recordClass}` : "";
-  const line = `${iso(time)}  ${act.padEnd(12)} by ${who}: ${purpose}${order}${retained} (entry ${given.entryIndex})`;
+  const to = event !== undefined && "recipient" in event ? `, to ${event.recipient}` : "";
+  const line = `${iso(time)}  ${act.padEnd(12)} by ${who}: ${purpose}${to}${order}${retained} (entry ${given.entryIndex})`;
   output.line(`  ${output.style(colour, symbol)} ${plain(line)}`);
   if (problem !== undefined) output.line(`      ${plain(problem)}`);
 }

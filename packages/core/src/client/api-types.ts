@@ -400,7 +400,7 @@ export interface Custody {
 
 /** What was done to an object, by whom, when and why; further members depend on the action */
 export interface CustodyEntry {
-  readonly action: "stored" | "read" | "exported" | "held" | "released" | "reclassified" | "erased";
+  readonly action: "stored" | "read" | "exported" | "held" | "released" | "reclassified" | "erased" | "disclosed" | "delivered" | "received" | "closed";
   /** An id of 26 letters and digits */
   readonly objectId: string;
   readonly who: string;

@@ -23,7 +23,15 @@ export type CustodyAct =
   | { readonly action: "held"; readonly order: string }
   | { readonly action: "released"; readonly order: string }
   | { readonly action: "reclassified"; readonly recordClass: string; readonly retainUntil: number }
-  | { readonly action: "erased"; readonly order: string };
+  | { readonly action: "erased"; readonly order: string }
+  | DisclosureAct;
+
+/** A step of a disclosure, which `order` names. It holds the object from `disclosed` until `closed`. */
+interface DisclosureAct {
+  readonly action: "disclosed" | "delivered" | "received" | "closed";
+  readonly order: string;
+  readonly recipient: string;
+}
 
 /** The fields of every event. */
 export interface CustodyFacts {
@@ -75,6 +83,7 @@ const common: Readonly<Record<keyof CustodyFacts | "action", Field>> = {
 };
 
 const order: Record<string, Field> = { order: ["order", "text"] };
+const disclosure: Record<string, Field> = { ...order, recipient: ["recipient", "text"] };
 const recordClass: Record<string, Field> = {
   recordClass: ["record-class", "text"],
   retainUntil: ["retain-until", "count"],
@@ -94,6 +103,10 @@ const ownFields: Readonly<Record<CustodyAct["action"], Readonly<Record<string, F
   released: order,
   reclassified: recordClass,
   erased: order,
+  disclosed: disclosure,
+  delivered: disclosure,
+  received: disclosure,
+  closed: disclosure,
 };
 
 /** @throws MALFORMED_REQUEST when a value is out of bounds */

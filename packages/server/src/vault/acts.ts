@@ -25,7 +25,7 @@ export interface ActParts {
   readonly unconfirmedSeconds: () => number;
 }
 
-export function createActs(parts: ActParts): Pick<Vault, "hold" | "release" | "erase" | "reclassify"> {
+export function createActs(parts: ActParts): Pick<Vault, "hold" | "release" | "erase" | "reclassify" | "note"> {
   const { recorder, lookUp, recordClasses, now } = parts;
 
   /** Records an action on an object. Does nothing if `decide` returns no action. */
@@ -40,8 +40,16 @@ export function createActs(parts: ActParts): Pick<Vault, "hold" | "release" | "e
   }
 
   return {
+    async note(id, actor, noted) {
+      await act(id, actor, (object) => {
+        if (noted.action === "closed") return object.holds.includes(noted.order) ? noted : undefined;
+        checkWhole(object);
+        return noted.action === "disclosed" && object.holds.includes(noted.order) ? undefined : noted;
+      });
+    },
+
     async hold(ref: string, order: string, actor: Actor): Promise<VaultObject> {
-      checkCustodyText(order, "order");
+      checkHoldOrder(order);
       return act(ref, actor, (object) => {
         checkWhole(object);
         return object.holds.includes(order) ? undefined : { action: "held", order };
@@ -49,7 +57,7 @@ export function createActs(parts: ActParts): Pick<Vault, "hold" | "release" | "e
     },
 
     async release(ref: string, order: string, actor: Actor): Promise<VaultObject> {
-      checkCustodyText(order, "order");
+      checkHoldOrder(order);
       return act(ref, actor, ({ holds }) => {
         if (!holds.includes(order)) throw new AttestryError("NOT_FOUND", "The object has no hold with this order.");
         return { action: "released", order };
@@ -86,6 +94,12 @@ export function createActs(parts: ActParts): Pick<Vault, "hold" | "release" | "e
       return isGone ? object : { ...object, keptByStorage: true };
     },
   };
+}
+
+function checkHoldOrder(order: string): void {
+  checkCustodyText(order, "order");
+  if (!/^Disclosure [0-9a-f]{20}$/.test(order)) return;
+  throw new AttestryError("MALFORMED_REQUEST", "A disclosure holds its exhibits until it expires or is withdrawn.");
 }
 
 function checkWhole({ state }: ProvedObject): void {

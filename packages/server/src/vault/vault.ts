@@ -4,6 +4,7 @@
  * those events.
  */
 
+import type { CustodyAct } from "@attestry/core";
 import type { Logger } from "pino";
 import type { EarlierIssuer } from "../access/hand-over.ts";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
@@ -175,6 +176,17 @@ export interface Vault extends Labels {
   ): Promise<Reading>;
   /** Reads all content for use outside the agency; recorded each time. */
   export(ref: string, actor: Actor): Promise<Reading>;
+  /**
+   * Records that the object leaves the agency in a package, or a later step of its disclosure. Repeating `disclosed` or
+   * `closed` has no effect.
+   */
+  note(
+    id: string,
+    actor: Actor,
+    act: Extract<CustodyAct, { action: "exported" } | { recipient: string }>,
+  ): Promise<void>;
+  /** Reads the bytes from `start` to before `end` without a record. Only for a package, which `note` records. */
+  readQuietly(id: string, start: number, end: number): AsyncIterable<Uint8Array>;
 
   /** Places a legal hold with an order's name; safe to repeat. */
   hold(ref: string, order: string, actor: Actor): Promise<VaultObject>;

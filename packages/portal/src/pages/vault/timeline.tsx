@@ -157,6 +157,7 @@ function Particulars({ words, event, isOneOfMany }: ParticularsProps): VNode {
   return (
     <dl class="timeline__facts">
       <Fact label={words.purpose} text={event.purpose} />
+      {"recipient" in event && <Fact label={words.recipient} text={event.recipient} />}
       {"order" in event && <Fact label={words.order} text={event.order} />}
       {"recordClass" in event && <Fact label={words.recordClass} text={event.recordClass} />}
       {"retainUntil" in event && event.retainUntil > event.time && (

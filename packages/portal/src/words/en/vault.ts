@@ -196,7 +196,12 @@ export const words = {
       released: "Hold lifted",
       reclassified: "Record class changed",
       erased: "Erased",
+      disclosed: "Packed for disclosure",
+      delivered: "Delivered",
+      received: "Receipt confirmed",
+      closed: "Disclosure ended",
     },
+    recipient: "Recipient",
     unknownAction: "Unreadable",
     statuses: { holds: "In the log", broken: "Not valid", unknown: "Not checked", waiting: "Being checked" },
     problems: {

@@ -204,7 +204,12 @@ export const words: typeof en = {
       released: "Retención levantada",
       reclassified: "Clase documental cambiada",
       erased: "Borrado",
+      disclosed: "Preparado para la entrega",
+      delivered: "Entregado",
+      received: "Recepción confirmada",
+      closed: "Entrega terminada",
     },
+    recipient: "Destinatario",
     unknownAction: "Ilegible",
     statuses: { holds: "En la bitácora", broken: "No se sostiene", unknown: "Sin comprobar", waiting: "Comprobándose" },
     problems: {

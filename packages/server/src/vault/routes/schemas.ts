@@ -159,7 +159,21 @@ export const custodyList: TSchema = resource("Custody", "An object's chain of cu
       "CustodyEntry",
       "What was done to an object, by whom, when and why; further members depend on the action",
       {
-        action: Type.String({ enum: ["stored", "read", "exported", "held", "released", "reclassified", "erased"] }),
+        action: Type.String({
+          enum: [
+            "stored",
+            "read",
+            "exported",
+            "held",
+            "released",
+            "reclassified",
+            "erased",
+            "disclosed",
+            "delivered",
+            "received",
+            "closed",
+          ],
+        }),
         objectId: id,
         who: text,
         purpose: text,

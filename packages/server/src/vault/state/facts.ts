@@ -50,8 +50,10 @@ function firstFacts(event: CustodyEvent & { action: "stored" }, storedIndex: num
 function changesBy(event: CustodyEvent, { holds }: ObjectFacts): Partial<ObjectFacts> {
   switch (event.action) {
     case "held":
+    case "disclosed":
       return { holds: [...new Set([...holds, event.order])].sort() };
     case "released":
+    case "closed":
       return { holds: holds.filter((order) => order !== event.order) };
     case "reclassified":
       return { recordClass: event.recordClass, retainUntil: event.retainUntil };
