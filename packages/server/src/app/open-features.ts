@@ -23,7 +23,7 @@ import { adoptFirstSigner } from "./upgrade/own-keys.ts";
 import { registersUpgrade } from "./upgrade/registers/index.ts";
 
 /** What the routes get of each feature. */
-export interface Features extends Pick<AppOptions, "guards" | "vault" | "registers" | "wallets"> {
+export interface Features extends Required<Pick<AppOptions, "guards" | "vault" | "registers" | "wallets">> {
   readonly access: Access;
   readonly programs: ReturnType<typeof openPrograms>;
   readonly noRegisters: string | undefined;
