@@ -26,6 +26,9 @@ import { anybody } from "../packages/server/src/registers/audience/viewer.ts";
 import { checkRecords } from "../packages/server/src/registers/audit/threads.ts";
 import { openRegisters } from "../packages/server/src/registers/open.ts";
 import type { Registers } from "../packages/server/src/registers/registers.ts";
+import { readItems } from "../packages/server/src/registers/store/item-kinds.ts";
+import { scanRecords } from "../packages/server/src/registers/store/records.ts";
+import { readSteps } from "../packages/server/src/registers/store/steps.ts";
 import { openRegisterStore } from "../packages/server/src/registers/store.ts";
 import { createIssuer } from "../packages/server/test-kit/notary.ts";
 import { type Bench, type Figure, spent } from "./figure.ts";
@@ -67,8 +70,8 @@ async function benchReplay(path: string): Promise<Figure> {
   const store = await openRegisterStore(await openStorage(dataFolder(dirname(path))), { readOnly: true });
   try {
     let signatures = 0;
-    for (const { record } of await store.scanRecords("land", "", titles))
-      for (const { step } of await store.readSteps("land", record))
+    for (const { record } of await scanRecords(store, "land", "", titles))
+      for (const { step } of await readSteps(store, "land", record))
         signatures += parseRegisteredStep(step).approvals.length;
     const [first, times] = [6, 10];
     const before = await p256VerifyRate();
@@ -208,7 +211,7 @@ async function benchEngine(
       const at = { number: 1_000_000_000 + index, time: now };
       const step = { ...about, register: "land", rules: rules.hash, record, instruments: ["1".repeat(64)], at };
       const approvals = await Promise.all(signers.map((signer) => signApproval(stepHash(step), signer)));
-      return { rules, record: (await store.readItems("record", "land", [record])).get(record), step, approvals, now };
+      return { rules, record: (await readItems(store, "record", "land", [record])).get(record), step, approvals, now };
     }),
   );
   await store.close();

@@ -28,6 +28,7 @@ import { createLikenessIndex } from "./state/likeness-index.ts";
 import { openRegisterState } from "./state/open.ts";
 import { checkNewest, type RegistersUpgrade, startRegisters } from "./state/start.ts";
 import { createWordIndex } from "./state/word-index.ts";
+import { readKey } from "./store/secrets.ts";
 import { openRegisterStore } from "./store.ts";
 
 export interface OpenRegistersOptions extends RegistersLocation {
@@ -181,7 +182,7 @@ export async function openRegisters({
   if (store.isShared)
     opening.adopt(every("reading new rules", rulesInterval, refreshRules, { logger }), ({ stop }) => void stop());
   // The operator of a second notary copies `keys/`, so the keyring must exist from the start.
-  if (store.isShared && (await store.readKey()) === undefined) await context.secrets();
+  if (store.isShared && (await readKey(store)) === undefined) await context.secrets();
   const isNamed = (file: { rules: Rules }): boolean => logSubjectOf(file.rules, "") !== closedSubject;
   const named = (): string[] =>
     rules.registers.filter((name) => [rules.current(name), ...rules.all(name)].every(isNamed));

@@ -19,6 +19,7 @@ import { proposeRenewal } from "./rules/proposals.ts";
 import { createSecretsKey } from "./secrets/key.ts";
 import type { RegisterContext, Transaction } from "./state/context.ts";
 import { openRegisterState } from "./state/open.ts";
+import { listRules } from "./store/steps.ts";
 import type { RegisterStore } from "./store.ts";
 import { openRegisterStore } from "./store.ts";
 
@@ -74,7 +75,7 @@ test("rules that two notaries bring into force at the same moment are registered
   });
   await Promise.all(notaries.map((notary) => notary.renew("land")));
   for (const notary of notaries) await notary.close();
-  const versions = (await store.listRules()).map((file) => parseRules(file.text).version);
+  const versions = (await listRules(store)).map((file) => parseRules(file.text).version);
   assert.deepEqual(versions, [first.version, first.version + 1]);
 });
 

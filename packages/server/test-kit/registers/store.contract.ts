@@ -3,6 +3,37 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { AttestryError, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { encodeErasure, encodeOrder, encodeStep, type Hash, type RecordState } from "@attestry/core/register";
+import { addMissingRows } from "../../src/db/sql/rows.ts";
+import { countRows, highestOf, selectRows } from "../../src/db/sql/select.ts";
+import { dropReceived, listApplications, listWaiting } from "../../src/registers/store/applications.ts";
+import { readItems, writeItem } from "../../src/registers/store/item-kinds.ts";
+import {
+  claimDelivery,
+  delayDelivery,
+  dropSent,
+  endDelivery,
+  listDue,
+  listNews,
+  nextDue,
+  readNews,
+} from "../../src/registers/store/news.ts";
+import {
+  addPending,
+  listPending,
+  putReceived,
+  settlePending,
+  withdrawPending,
+} from "../../src/registers/store/pending.ts";
+import {
+  findAlike,
+  findPlaces,
+  findRecords,
+  scanRecords,
+  searchRecords,
+  skipRecords,
+} from "../../src/registers/store/records.ts";
+import { findSecrets, putKey, readKey, readSecrets, replaceKey } from "../../src/registers/store/secrets.ts";
+import { listRules, readHistories, readSteps, scanEntries } from "../../src/registers/store/steps.ts";
 import type {
   Application,
   ItemChange,
@@ -99,16 +130,16 @@ async function putApplication(
   value: Application,
   secrets: readonly Secret[] = [],
 ): Promise<void> {
-  if (value.state === "received" || secrets.length > 0) await store.putReceived(value, "c2VhbA==", secrets);
+  if (value.state === "received" || secrets.length > 0) await putReceived(store, value, "c2VhbA==", secrets);
   if (value.state !== "received") await put(store, "application", String(value.number), value);
 }
 
 function put<K extends ItemKind>(store: RegisterStore, kind: K, id: string, value: ItemValues[K]): Promise<void> {
-  return store.putItems([{ kind, register, id, value } as ItemChange]);
+  return store.write((on) => writeItem(on, { kind, register, id, value } as ItemChange));
 }
 
 async function read<K extends ItemKind>(store: RegisterStore, kind: K, id: string): Promise<ItemValues[K] | undefined> {
-  return (await store.readItems(kind, register, [id])).get(id);
+  return (await readItems(store, kind, register, [id])).get(id);
 }
 
 /** @param records record numbers; an empty string stands for the whole register */
@@ -141,14 +172,14 @@ export async function useRegisters(store: RegisterStore): Promise<void> {
     await putApplication(store, sampleApplication(1, "1", { state: "received" }, "2"), [sampleSecret("a")]);
     await putApplication(store, sampleApplication(1, "1", {}, "2"));
     await putApplication(store, sampleApplication(2, "1", { state: "received" }, "2"));
-    await store.dropReceived(1_900_000_000);
-    const pending = await store.addPending([pendingStep(1, sampleRecord("1", { version: 2 })), pendingStep(2)], []);
-    await store.settle(pending.slice(0, 1), [0]);
-    await store.withdraw(pending.slice(1));
+    await dropReceived(store, 1_900_000_000);
+    const pending = await addPending(store, [pendingStep(1, sampleRecord("1", { version: 2 })), pendingStep(2)], []);
+    await settlePending(store, pending.slice(0, 1), [0]);
+    await withdrawPending(store, pending.slice(1));
     await put(store, "record", "1", sampleRecord("1", { version: 2 }));
     await put(store, "extracts", "1", [{ entry: 0, leafHash: new Uint8Array(32), register, record: "1", version: 1 }]);
     await put(store, "extracts", "1", []);
-    await store.addBlinding(new Uint8Array(32));
+    await store.writeAnytime((on) => addMissingRows(on, "blinding", ["secret"], [{ secret: new Uint8Array(32) }]));
     const objection = { register, application: 1, party, reason: "", time: 1, signed: {} as never, settled: undefined };
     await put(store, "objections", "1", [objection]);
     await put(store, "order", "17/26", {
@@ -162,14 +193,14 @@ export async function useRegisters(store: RegisterStore): Promise<void> {
     await put(store, "proposals", "", []);
     await follow(store, "f", "");
     await putApplication(store, sampleApplication(3, "1"));
-    for (const one of await store.listDue(1, 9, 3600)) {
-      await store.take(one, 2);
-      await store.delay(one, 3);
-      await store.delivered(one, 1, "seal");
+    for (const one of await listDue(store, 1, 9, 3600)) {
+      await claimDelivery(store, one, 2);
+      await delayDelivery(store, one, 3);
+      await endDelivery(store, one, 1, "seal");
     }
-    await store.dropSent(2);
+    await dropSent(store, 2);
     await put(store, "subscription", "f", undefined);
-    await store.putKey(new Uint8Array(1));
+    await putKey(store, new Uint8Array(1));
   };
   await store.withWriteLock(change, async () => {});
 }
@@ -197,8 +228,8 @@ export function testRegisterStore(
 
   /** Marks the pending entries as registered in the log, starting at that entry. */
   const settle = async (store: RegisterStore, entry: number, ...pending: NewPending[]): Promise<readonly Pending[]> => {
-    const added = await store.addPending(pending, []);
-    await store.settle(added, added.map((_, at) => entry + at)); // biome-ignore format: one line
+    const added = await addPending(store, pending, []);
+    await settlePending(store, added, added.map((_, at) => entry + at)); // biome-ignore format: one line
     return added;
   };
 
@@ -208,11 +239,11 @@ export function testRegisterStore(
       const first = ["4711", "4711a", "ÄB 1", "äb 2", "\uff11"].map((number, at) =>
         pendingStep(at + 1, sampleRecord(number)),
       );
-      const pending = await store.addPending(first, [sampleSecret("a"), sampleSecret("a")]);
-      assert.deepEqual(await store.listPending(), pending);
+      const pending = await addPending(store, first, [sampleSecret("a"), sampleSecret("a")]);
+      assert.deepEqual(await listPending(store), pending);
       assert.deepEqual(await read(store, "record", "4711"), undefined);
-      await store.settle(pending, [10, 11, 12, 13, 14]);
-      assert.deepEqual([await store.listPending(), await store.countRecords(register)], [[], 5]);
+      await settlePending(store, pending, [10, 11, 12, 13, 14]);
+      assert.deepEqual([await listPending(store), await countRows(store, "records", { register })], [[], 5]);
       assert.deepEqual(await read(store, "record", "4711"), sampleRecord("4711"));
 
       const [old, buyer] = [`party:${party}`, hash("B. Diaz")];
@@ -225,68 +256,69 @@ export function testRegisterStore(
       const change = { ...pendingStep(6, sold, sampleRecord("4712")), body: encodeUtf8("sale") };
       await settle(store, 20, change);
       assert.deepEqual(await read(store, "record", "4711"), sold);
-      assert.deepEqual(await store.findRecords(register, [`party:${buyer}`, "parcel:P-4712"], 9), ["4711", "4712"]);
-      assert.deepEqual(await store.findRecords(register, [old], 2), ["4711a", "4712"]);
-      assert.deepEqual(await store.findRecords(register, ["parcel:P-4711"], 9), []);
+      assert.deepEqual(await findRecords(store, register, [`party:${buyer}`, "parcel:P-4712"], 9), ["4711", "4712"]);
+      assert.deepEqual(await findRecords(store, register, [old], 2), ["4711a", "4712"]);
+      assert.deepEqual(await findRecords(store, register, ["parcel:P-4711"], 9), []);
       assert.deepEqual(
-        (await store.rows.find("found_by", { register, record: "4711" })).map(({ key }) => key),
+        (await selectRows(store, "found_by", { register, record: "4711" })).map(({ key }) => key),
         [`party:${buyer}`],
       );
-      assert.deepEqual(await store.findRecords("births", [old], 9), []);
+      assert.deepEqual(await findRecords(store, "births", [old], 9), []);
       assert.deepEqual(
-        (await store.readSteps(register, "4711")).map(({ number, entry }) => [number, entry]),
+        (await readSteps(store, register, "4711")).map(({ number, entry }) => [number, entry]),
         [
           [1, 10],
           [6, 20],
         ],
       );
-      const histories = await store.readHistories(register, ["4711", "4712", "none"]);
+      const histories = await readHistories(store, register, ["4711", "4712", "none"]);
       assert.deepEqual(
         ["4711", "4712", "none"].map((record) => histories.get(record)?.map(({ number }) => number) ?? []),
         [[1, 6], [6], []],
       );
       const places = ["4712", "4711a"].map((number) => sha256(encodeUtf8(`place of ${number}`)));
-      assert.deepEqual(await store.findPlaces(register, places), ["4711a", "4712"]);
+      assert.deepEqual(await findPlaces(store, register, places), ["4711a", "4712"]);
     },
   );
 
   promise("records are sorted by their numbers as text, and found by a prefix", async (store) => {
     const numbers = ["10", "9", "A1", "a1", "Ä1", "\uff11"];
     await settle(store, 0, ...numbers.map((number, at) => pendingStep(at + 1, sampleRecord(number))));
-    const scanned = await store.scanRecords(register, "", 10);
+    const scanned = await scanRecords(store, register, "", 10);
     assert.deepEqual(
       scanned.map(({ record }) => record),
       numbers,
     );
     assert.deepEqual(JSON.parse(scanned[0]?.state ?? ""), sampleRecord("10"));
-    assert.deepEqual((await store.scanRecords(register, "A1", 1))[0]?.record, "a1");
+    assert.deepEqual((await scanRecords(store, register, "A1", 1))[0]?.record, "a1");
     assert.deepEqual(
-      [await store.skipRecords(register, "", 3), await store.skipRecords(register, "", 7)],
+      [await skipRecords(store, register, "", 3), await skipRecords(store, register, "", 7)],
       ["A1", undefined],
     );
-    assert.deepEqual(await store.searchRecords(register, "A", 9), ["A1"]);
-    assert.deepEqual(await store.searchRecords(register, "P-", 2), ["10", "9"]);
-    assert.deepEqual(await store.searchRecords(register, "P-\uff11", 2), ["\uff11"]);
-    assert.deepEqual(await store.searchRecords(register, "P-%", 2), []);
+    assert.deepEqual(await searchRecords(store, register, "A", 9), ["A1"]);
+    assert.deepEqual(await searchRecords(store, register, "P-", 2), ["10", "9"]);
+    assert.deepEqual(await searchRecords(store, register, "P-\uff11", 2), ["\uff11"]);
+    assert.deepEqual(await searchRecords(store, register, "P-%", 2), []);
     const many = Array.from({ length: 2500 }, (_, at) => `none ${at}`);
-    assert.deepEqual((await store.readItems("record", register, [...many, "9"])).size, 1);
+    assert.deepEqual((await readItems(store, "record", register, [...many, "9"])).size, 1);
   });
 
   promise("steps, rule files and erasures are read by their log entries, and erased values are gone", async (store) => {
     const rules: NewPending = { ...pendingStep(1), kind: "rules", body: encodeUtf8("{ü}") };
     const erased = encodeErasure({ register, record: "1", digests: [hash("a")], order: hash("order"), time: 9 });
-    await store.addPending([], [sampleSecret("a", "name"), sampleSecret("b", "name"), sampleSecret("c")]);
-    assert.equal((await store.findSecrets([sha256(encodeUtf8("name")), new Uint8Array(32)])).length, 2);
+    await addPending(store, [], [sampleSecret("a", "name"), sampleSecret("b", "name"), sampleSecret("c")]);
+    assert.equal((await findSecrets(store, [sha256(encodeUtf8("name")), new Uint8Array(32)])).length, 2);
     await settle(store, 5, rules, pendingStep(1, sampleRecord("1")));
-    const [{ place = 0 } = {}, other] = await store.addPending(
+    const [{ place = 0 } = {}, other] = await addPending(
+      store,
       [{ ...pendingStep(0), kind: "erasure", body: erased }, pendingStep(2)],
       [],
     );
-    const [erasure] = await store.listPending();
+    const [erasure] = await listPending(store);
     assert.equal(erasure?.place, place);
-    await store.withdraw([other as Pending]);
-    await store.settle([erasure as Pending], [8]);
-    const entries = await store.scanEntries(4, 10);
+    await withdrawPending(store, [other as Pending]);
+    await settlePending(store, [erasure as Pending], [8]);
+    const entries = await scanEntries(store, 4, 10);
     assert.deepEqual(
       entries.map(({ entry, bytes }) => [entry, encodeHex(bytes)]),
       [
@@ -295,33 +327,36 @@ export function testRegisterStore(
         [8, encodeHex(erased)],
       ],
     );
-    assert.deepEqual((await store.scanEntries(5, 1)).map(({ entry }) => entry), [6]); // biome-ignore format: one line
-    assert.deepEqual({ ...(await store.listRules())[0] }, { register, text: "{ü}", entry: 5 });
-    assert.deepEqual([...(await store.readSecrets([hash("a"), hash("b")])).keys()], [hash("b")]);
+    assert.deepEqual((await scanEntries(store, 5, 1)).map(({ entry }) => entry), [6]); // biome-ignore format: one line
+    assert.deepEqual({ ...(await listRules(store))[0] }, { register, text: "{ü}", entry: 5 });
+    assert.deepEqual([...(await readSecrets(store, [hash("a"), hash("b")])).keys()], [hash("b")]);
     assert.deepEqual(
-      (await store.listErasures(register, "1")).map(({ entry }) => entry),
+      (await selectRows(store, "erasures", { register, record: "1" })).map(({ entry }) => entry),
       [8],
     );
     const key = new Uint8Array(40).fill(1);
     assert.deepEqual(
-      [await store.readKey(), await store.putKey(key), await store.putKey(new Uint8Array(40))],
+      [await readKey(store), await putKey(store, key), await putKey(store, new Uint8Array(40))],
       [undefined, key, key],
     );
   });
 
   promise("a new key replaces every secret, or none", async (store) => {
     const names = Array.from({ length: 1001 }, (_, at) => `name ${at}`);
-    const [old, wrapped] = [await store.putKey(new Uint8Array(40)), new Uint8Array(40).fill(1)];
+    const [old, wrapped] = [await putKey(store, new Uint8Array(40)), new Uint8Array(40).fill(1)];
     const of = { register, number: 1 };
-    await store.addPending([], names.map((name) => sampleSecret(name, "old"))); // biome-ignore format: one line
+    await addPending(store, [], names.map((name) => sampleSecret(name, "old"))); // biome-ignore format: one line
     await putApplication(store, sampleApplication(1, "1"), [sampleSecret("applied")]);
     await follow(store, "f", "");
-    assert.deepEqual(await store.listFollows(), ["f"]);
+    assert.deepEqual(
+      (await selectRows(store, "follows")).map(({ id }) => id),
+      ["f"],
+    );
     const stored = async (): Promise<unknown[]> => {
-      const found = await store.readSecrets([...names, "applied", "added"].map(hash), of);
+      const found = await readSecrets(store, [...names, "applied", "added"].map(hash), of);
       const marks = new Set([...found.values()].map((sealed) => String.fromCharCode(...sealed.subarray(0, 2))));
-      const byOld = await store.findSecrets([sha256(encodeUtf8("old"))]);
-      return [encodeHex((await store.readKey()) ?? new Uint8Array()), found.size, [...marks], byOld.length];
+      const byOld = await findSecrets(store, [sha256(encodeUtf8("old"))]);
+      return [encodeHex((await readKey(store)) ?? new Uint8Array()), found.size, [...marks], byOld.length];
     };
     const reseal = (digest: Uint8Array, sealed: Uint8Array): Secret => {
       const again = Uint8Array.of(...encodeUtf8("+"), ...sealed);
@@ -332,9 +367,9 @@ export function testRegisterStore(
       if (encodeHex(digest) === hash("applied")) throw new AttestryError("FATAL_CORRUPT");
       return reseal(digest, sealed);
     };
-    await assert.rejects(store.replaceKey({ wrapped, reseal: failing, added }), { code: "FATAL_CORRUPT" });
+    await assert.rejects(replaceKey(store, { wrapped, reseal: failing, added }), { code: "FATAL_CORRUPT" });
     assert.deepEqual(await stored(), [encodeHex(old), 1002, ["se"], 1001]);
-    assert.equal(await store.replaceKey({ wrapped, reseal, added }), 1002);
+    assert.equal(await replaceKey(store, { wrapped, reseal, added }), 1002);
     assert.deepEqual(await stored(), [encodeHex(wrapped), 1003, ["+s"], 0]);
   });
 
@@ -344,19 +379,19 @@ export function testRegisterStore(
       const [name, gone] = [sampleSecret("name"), sampleSecret("gone")];
       await putApplication(store, sampleApplication(1, "1", { state: "received" }, "2"), [name]);
       await putApplication(store, sampleApplication(2, "2", { state: "received" }), [gone]);
-      assert.deepEqual([await store.listWaiting(register), await store.listApplications(register, {}, 9)], [[], []]);
+      assert.deepEqual([await listWaiting(store, register), await listApplications(store, register, {}, 9)], [[], []]);
       await putApplication(store, sampleApplication(2, "2"));
       await putApplication(store, sampleApplication(1, "1", {}, "2"));
       const numbersOf = (found: readonly Application[]): number[] => found.map(({ number }) => number);
-      assert.deepEqual(numbersOf(await store.listWaiting(register)), [1, 2]);
-      assert.deepEqual(numbersOf(await store.listWaiting(register, ["2"])), [1, 2]);
-      assert.deepEqual(numbersOf(await store.listWaiting(register, ["1", "3"])), [1]);
-      assert.deepEqual(numbersOf(await store.listApplications(register, { record: "2" }, 9)), [2]);
-      assert.deepEqual(numbersOf(await store.listApplications(register, { before: 2, state: "waiting" }, 9)), [1]);
+      assert.deepEqual(numbersOf(await listWaiting(store, register)), [1, 2]);
+      assert.deepEqual(numbersOf(await listWaiting(store, register, ["2"])), [1, 2]);
+      assert.deepEqual(numbersOf(await listWaiting(store, register, ["1", "3"])), [1]);
+      assert.deepEqual(numbersOf(await listApplications(store, register, { record: "2" }, 9)), [2]);
+      assert.deepEqual(numbersOf(await listApplications(store, register, { before: 2, state: "waiting" }, 9)), [1]);
       assert.deepEqual(await read(store, "application", "1"), sampleApplication(1, "1", {}, "2"));
 
       const known = async (one: Secret, number?: number): Promise<number> =>
-        (await store.readSecrets([encodeHex(one.digest)], number === undefined ? undefined : { register, number }))
+        (await readSecrets(store, [encodeHex(one.digest)], number === undefined ? undefined : { register, number }))
           .size;
       assert.deepEqual([await known(name), await known(name, 1), await known(gone, 2)], [0, 1, 1]);
       await settle(store, 0, registering(sampleApplication(1, "1", {}, "2"), sampleRecord("1")));
@@ -364,8 +399,8 @@ export function testRegisterStore(
       assert.deepEqual([await known(name), await known(gone, 2)], [1, 0]);
       assert.deepEqual((await read(store, "application", "1"))?.state, "registered");
       await putApplication(store, sampleApplication(7, "1", { state: "received" }));
-      assert.equal(await store.lastReceived(register), 7);
-      await store.dropReceived(1_900_000_000);
+      assert.equal(await highestOf(store, "applications", "number", { register }), 7);
+      await dropReceived(store, 1_900_000_000);
       assert.equal(await read(store, "application", "7"), undefined);
     },
   );
@@ -378,7 +413,7 @@ export function testRegisterStore(
     await putApplication(store, sampleApplication(1, "1", { reason: "still" }, "2"));
     await putApplication(store, sampleApplication(2, "3", { state: "refused" }));
     await settle(store, 0, registering(sampleApplication(1, "1", {}, "2"), sampleRecord("1")));
-    const news = await store.listNews(register, {}, 9);
+    const news = await listNews(store, register, {}, 9);
     assert.deepEqual(
       news.map(({ application, state }) => [application, state]),
       [
@@ -386,40 +421,40 @@ export function testRegisterStore(
         [1, "waiting"],
       ],
     );
-    assert.deepEqual(await store.listNews(register, { record: "2" }, 9), news);
-    assert.deepEqual(await store.listNews(register, { after: news[1]?.id }, 9), news.slice(0, 1));
-    assert.deepEqual(await store.readNews(news[0]?.id ?? 0), news[0]);
+    assert.deepEqual(await listNews(store, register, { record: "2" }, 9), news);
+    assert.deepEqual(await listNews(store, register, { after: news[1]?.id }, 9), news.slice(0, 1));
+    assert.deepEqual(await readNews(store, news[0]?.id ?? 0), news[0]);
 
-    const due = await store.listDue(5, 9, 3600);
+    const due = await listDue(store, 5, 9, 3600);
     assert.deepEqual(new Set(due.map((one) => one.follow)), new Set(["f", "all"]));
     const [first] = due;
     assert.ok(first);
-    assert.deepEqual([await store.take(first, 50), await store.take(first, 50)], [true, false]);
-    assert.deepEqual([(await store.listDue(5, 9, 3600)).length, await store.nextDue()], [1, 0]);
-    await store.delay(first, 10_000);
-    assert.equal((await store.listDue(60, 9, 3600)).length, 2, "a time too far ahead counts as due");
-    await store.take({ ...first, due: 10_000 }, 60);
-    assert.equal((await store.listDue(60, 9, 3600)).find(({ id }) => id === first.id)?.attempts, 1);
-    await store.delivered(first, 60, "seal");
-    const [other, next] = await store.listDue(60, 9, 3600);
+    assert.deepEqual([await claimDelivery(store, first, 50), await claimDelivery(store, first, 50)], [true, false]);
+    assert.deepEqual([(await listDue(store, 5, 9, 3600)).length, await nextDue(store)], [1, 0]);
+    await delayDelivery(store, first, 10_000);
+    assert.equal((await listDue(store, 60, 9, 3600)).length, 2, "a time too far ahead counts as due");
+    await claimDelivery(store, { ...first, due: 10_000 }, 60);
+    assert.equal((await listDue(store, 60, 9, 3600)).find(({ id }) => id === first.id)?.attempts, 1);
+    await endDelivery(store, first, 60, "seal");
+    const [other, next] = await listDue(store, 60, 9, 3600);
     assert.deepEqual([other?.due, next?.due, next?.follow, next?.news], [0, 60, first.follow, news[0]?.id]);
-    const countSent = async (): Promise<number> => (await store.rows.find("deliveries", { sent_at: 60 })).length;
-    await store.dropSent(60);
+    const countSent = async (): Promise<number> => (await selectRows(store, "deliveries", { sent_at: 60 })).length;
+    await dropSent(store, 60);
     assert.equal(await countSent(), 1);
-    await store.dropSent(61);
+    await dropSent(store, 61);
     assert.equal(await countSent(), 0);
     await follow(store, "f", "2", "4", "5");
     await put(store, "subscription", "all", undefined);
-    assert.equal(await store.countFollows(), 1);
+    assert.equal(await countRows(store, "follows"), 1);
     assert.deepEqual(
-      [...(await store.readItems("followers", register, ["", "4"]))],
+      [...(await readItems(store, "followers", register, ["", "4"]))],
       [
         ["", []],
         ["4", ["f"]],
       ],
     );
     await putApplication(store, sampleApplication(3, "5"));
-    assert.equal((await store.listDue(60, 9, 3600)).length, 1);
+    assert.equal((await listDue(store, 60, 9, 3600)).length, 1);
   });
 
   promise("objections, orders, proposals and extracts are stored until they are settled", async (store) => {
@@ -439,14 +474,14 @@ export function testRegisterStore(
     const roundTrip = async <K extends ItemKind>(kind: K, id: string, ...values: ItemValues[K][]): Promise<void> => {
       for (const value of values) {
         const change = { kind, register, id, value } as ItemChange;
-        await store.addPending([{ ...pendingStep(0), kind: "state", changes: [change] }], []);
-        await store.settle(await store.listPending(), [0]);
-        assert.deepEqual((await store.readItems(kind, register, [id])).get(id), value);
+        await addPending(store, [{ ...pendingStep(0), kind: "state", changes: [change] }], []);
+        await settlePending(store, await listPending(store), [0]);
+        assert.deepEqual((await readItems(store, kind, register, [id])).get(id), value);
       }
     };
     await roundTrip("objections", "1", [objection], [{ ...objection, settled: "withdrawn" }], []);
     await roundTrip("order", "17/26", order, { ...order, ended: "lifted", applications: [4] });
-    assert.deepEqual([...(await store.readItems("orders", register, ["2", "3"])).values()], [["17/26"], []]);
+    assert.deepEqual([...(await readItems(store, "orders", register, ["2", "3"])).values()], [["17/26"], []]);
     await roundTrip("proposals", "", [{ ...proposal, text: "before" }], [proposal], []);
     await roundTrip("extracts", "1", [extract], [extract, { ...extract, entry: 4 }], [{ ...extract, entry: 4 }], []);
   });
@@ -469,15 +504,15 @@ export function testRegisterStore(
       const secrets = born.flatMap(({ number }, at) =>
       [["Ana", "Eva", "2026"], ["Ana", "Eva", "2025"], ["Ana", "Ida", "2024"]][at]?.map((value) => sampleSecret(number + value, value)) ?? [],
     ); // biome-ignore format: a table
-      const pending = await store.addPending(born.map((record, at) => pendingStep(at + 1, record)), secrets); // biome-ignore format: one line
-      await store.settle(pending, [0, 1, 2]);
-      assert.deepEqual(await store.findAlike(register, "1", 99), ["2"]);
-      assert.deepEqual(await store.findAlike(register, "3", 99), []);
+      const pending = await addPending(store, born.map((record, at) => pendingStep(at + 1, record)), secrets); // biome-ignore format: one line
+      await settlePending(store, pending, [0, 1, 2]);
+      assert.deepEqual(await findAlike(store, register, "1", 99), ["2"]);
+      assert.deepEqual(await findAlike(store, register, "3", 99), []);
       await putApplication(store, sampleApplication(9, "4", { state: "received" }), [
         sampleSecret("x", "Ida"),
         sampleSecret("y", "2024"),
       ]);
-      assert.deepEqual(await store.findAlike(register, "4", 9), ["3"]);
+      assert.deepEqual(await findAlike(store, register, "4", 9), ["3"]);
     },
   );
 
@@ -493,11 +528,11 @@ export function testRegisterStore(
       outcomes.map(({ status }) => status),
       ["fulfilled", "fulfilled", "rejected", "fulfilled"],
     );
-    assert.equal(await store.countFollows(), 3);
+    assert.equal(await countRows(store, "follows"), 3);
     await store.durably(async () => {});
     if (!store.isShared) return;
     const other = await fixture.open();
-    assert.equal(await other.countFollows(), 3);
+    assert.equal(await countRows(other, "follows"), 3);
     await other.close();
   });
 }

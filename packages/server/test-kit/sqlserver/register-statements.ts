@@ -1,13 +1,66 @@
 /** The SQL that Kysely generates for every call to the registers' store, with and without rows found. */
 import { encodeUtf8 } from "@attestry/core";
 import { encodeErasure, encodeOrder, encodeStep, type RecordState } from "@attestry/core/register";
+import { addMissingRows } from "../../src/db/sql/rows.ts";
+import { countRows, hasRows, highestOf, selectRows } from "../../src/db/sql/select.ts";
 import { storageOf } from "../../src/db/storage.ts";
 import { dataFolder } from "../../src/folder/data-folder.ts";
-import { type ItemKind, items } from "../../src/registers/store/item-kinds.ts";
+import type * as applications from "../../src/registers/store/applications.ts";
+import {
+  dropReceived,
+  dropUnlisted,
+  listApplications,
+  listWaiting,
+  readReceived,
+} from "../../src/registers/store/applications.ts";
+import { type ItemChange, type ItemKind, items, readItems, writeItem } from "../../src/registers/store/item-kinds.ts";
+import type * as news from "../../src/registers/store/news.ts";
+import {
+  claimDelivery,
+  delayDelivery,
+  dropSent,
+  endDelivery,
+  listDue,
+  listNews,
+  nextDue,
+  readNews,
+} from "../../src/registers/store/news.ts";
+import { addDeliveries } from "../../src/registers/store/news-rows.ts";
+import type * as queue from "../../src/registers/store/pending.ts";
+import {
+  addPending,
+  listPending,
+  listPendingIds,
+  putReceived,
+  settlePending,
+  withdrawPending,
+} from "../../src/registers/store/pending.ts";
+import type * as records from "../../src/registers/store/records.ts";
+import {
+  findAlike,
+  findPlaces,
+  findRecords,
+  scanRecords,
+  searchRecords,
+  skipRecords,
+} from "../../src/registers/store/records.ts";
 import { registersSchema } from "../../src/registers/store/schema.ts";
-import { type Application, openRegisterStore, type Pending, type StoreMethods } from "../../src/registers/store.ts";
+import type * as secrets from "../../src/registers/store/secrets.ts";
+import { findSecrets, putKey, readKey, readSecrets, replaceKey } from "../../src/registers/store/secrets.ts";
+import type * as steps from "../../src/registers/store/steps.ts";
+import {
+  listRules,
+  newestStep,
+  readHistories,
+  readSteps,
+  scanEntries,
+  scanSteps,
+} from "../../src/registers/store/steps.ts";
+import { type Application, openRegisterStore, type Pending, type RegisterStore } from "../../src/registers/store.ts";
 import type { NamedStatement } from "./named-statement.ts";
 import { recordingDatabase } from "./recorder.ts";
+
+type Query = keyof (typeof applications & typeof news & typeof queue & typeof records & typeof secrets & typeof steps);
 
 const hash = "a".repeat(64);
 const [register, record, number, time] = ["land", "1", 1, 1_800_000_000] as const;
@@ -56,7 +109,7 @@ export async function registerStatements(made: Map<string, NamedStatement>): Pro
 }
 
 /** @param isFound whether every read finds rows, so that no call may fail */
-export async function callAll(store: StoreMethods, isFound: boolean): Promise<void> {
+export async function callAll(store: RegisterStore, isFound: boolean): Promise<void> {
   const step = encodeStep({
     ...{
       register,
@@ -107,34 +160,35 @@ export async function callAll(store: StoreMethods, isFound: boolean): Promise<vo
     settled: undefined,
   };
   const delivery = { id: 1, follow: "f", news: 1, attempts: 0, due: 1 };
-  const calls: Record<keyof typeof store, () => Promise<unknown>> = {
-    listRules: () => store.listRules(),
-    countRecords: () => store.countRecords(register),
-    findRecords: () => Promise.all([["k"], ["k", "l"]].map((keys) => store.findRecords(register, keys, 5))),
-    searchRecords: () => store.searchRecords(register, "1", 5),
-    scanRecords: () => store.scanRecords(register, "", 5),
-    skipRecords: () => store.skipRecords(register, "", 5),
-    readHistories: () => store.readHistories(register, [record, "2"]),
-    readSteps: () => store.readSteps(register, record),
-    scanEntries: () => store.scanEntries(0, 5),
-    scanSteps: () => store.scanSteps(0, 5),
-    newestStep: () => store.newestStep(),
-    addPending: () => store.addPending([pending], [secret]),
-    listPending: () => store.listPending(),
-    listPendingIds: () => store.listPendingIds(),
-    settle: () => store.settle((["step", "rules", "erasure", "outdated"] as const).map((kind) => ({ ...pending, kind })), [1, 2, 3, 4]), // biome-ignore format: one line
-    withdraw: () => store.withdraw([pending]),
-    readSecrets: () => store.readSecrets([hash], { register, number }),
-    findSecrets: () => store.findSecrets([bytes, bytes]),
-    readKey: () => store.readKey(),
-    putKey: () => store.putKey(encodeUtf8("key")),
-    replaceKey: () => store.replaceKey({ wrapped: bytes, reseal: () => secret, added: [secret] }),
-    listErasures: () => store.listErasures(register, record),
-    readReceived: () => store.readReceived(register, number),
-    lastReceived: () => store.lastReceived(register),
-    putReceived: () => store.putReceived(application, "", [secret]),
-    putItems: () =>
-      store.putItems([
+  const writeAll = (changes: readonly ItemChange[]) =>
+    store.write(async (on) => {
+      for (const change of changes) await writeItem(on, change);
+    });
+  const calls: Record<Query | "plain" | "writeItem" | "readItems", () => Promise<unknown>> = {
+    listRules: () => listRules(store),
+    findRecords: () => Promise.all([["k"], ["k", "l"]].map((keys) => findRecords(store, register, keys, 5))),
+    searchRecords: () => searchRecords(store, register, "1", 5),
+    scanRecords: () => scanRecords(store, register, "", 5),
+    skipRecords: () => skipRecords(store, register, "", 5),
+    readHistories: () => readHistories(store, register, [record, "2"]),
+    readSteps: () => readSteps(store, register, record),
+    scanEntries: () => scanEntries(store, 0, 5),
+    scanSteps: () => scanSteps(store, 0, 5),
+    newestStep: () => newestStep(store),
+    addPending: () => addPending(store, [pending], [secret]),
+    listPending: () => listPending(store),
+    listPendingIds: () => listPendingIds(store),
+    settlePending: () => settlePending(store, (["step", "rules", "erasure", "outdated"] as const).map((kind) => ({ ...pending, kind })), [1, 2, 3, 4]), // biome-ignore format: one line
+    withdrawPending: () => withdrawPending(store, [pending]),
+    readSecrets: () => readSecrets(store, [hash], { register, number }),
+    findSecrets: () => findSecrets(store, [bytes, bytes]),
+    readKey: () => readKey(store),
+    putKey: () => putKey(store, encodeUtf8("key")),
+    replaceKey: () => replaceKey(store, { wrapped: bytes, reseal: () => secret, added: [secret] }),
+    readReceived: () => readReceived(store, register, number),
+    putReceived: () => putReceived(store, application, "", [secret]),
+    writeItem: () =>
+      writeAll([
         { kind: "application", register, id: "1", value: { ...application, state: "registered" } },
         { kind: "objections", register, id: "1", value: [objection] },
         {
@@ -153,42 +207,41 @@ export async function callAll(store: StoreMethods, isFound: boolean): Promise<vo
           value: [{ entry: 1, leafHash: bytes, register, record, version: 1 }],
         },
       ]),
-    async rows() {
-      await store.rows.hasAny("secrets");
-      await store.rows.find("places", { register, digest: bytes, record });
+    async plain() {
+      await countRows(store, "records", { register });
+      await highestOf(store, "applications", "number", { register });
+      await store.writeAnytime((on) => addMissingRows(on, "blinding", ["secret"], [{ secret: bytes }]));
+      await store.write((on) => addDeliveries(on, [{ follow: "f", news: 1 }]));
+      await selectRows(store, "erasures", { register, record });
+      await hasRows(store, "secrets");
+      await selectRows(store, "places", { register, digest: bytes, record });
     },
     async readItems() {
-      for (const kind of Object.keys(items) as ItemKind[]) await store.readItems(kind, register, ["1", "2"]);
+      for (const kind of Object.keys(items) as ItemKind[]) await readItems(store, kind, register, ["1", "2"]);
     },
     async listApplications() {
-      await store.listApplications(register, {}, 5);
-      await store.listApplications(register, { record, state: "waiting", before: 9 }, 5);
+      await listApplications(store, register, {}, 5);
+      await listApplications(store, register, { record, state: "waiting", before: 9 }, 5);
     },
     async listWaiting() {
-      await store.listWaiting(register);
-      await store.listWaiting(register, [record, "2"]);
+      await listWaiting(store, register);
+      await listWaiting(store, register, [record, "2"]);
     },
-    dropUnlisted: () => store.dropUnlisted(register, [1]),
-    dropReceived: () => store.dropReceived(time),
-    listBlindings: () => store.listBlindings(),
-    addBlinding: () => store.addBlinding(bytes),
+    dropUnlisted: () => dropUnlisted(store, register, [1]),
+    dropReceived: () => dropReceived(store, time),
     async listNews() {
-      await store.listNews(register, {}, 5);
-      await store.listNews(register, { record, after: 1, before: 9 }, 5);
+      await listNews(store, register, {}, 5);
+      await listNews(store, register, { record, after: 1, before: 9 }, 5);
     },
-    readNews: () => store.readNews(1),
-    listFollows: () => store.listFollows(),
-    listSealedFollows: () => store.listSealedFollows(),
-    countFollows: () => store.countFollows(),
-    queueAlerts: () => store.queueAlerts([{ follow: "f", news: 1 }]),
-    dropSent: () => store.dropSent(time),
-    listDue: () => store.listDue(time, 5, 3600),
-    nextDue: () => store.nextDue(),
-    take: () => store.take(delivery, time),
-    delay: () => store.delay(delivery, time),
-    delivered: () => store.delivered(delivery, 1).then(() => store.delivered(delivery, 1, "seal")),
-    findPlaces: () => store.findPlaces(register, [bytes]),
-    findAlike: () => store.findAlike(register, record, number),
+    readNews: () => readNews(store, 1),
+    dropSent: () => dropSent(store, time),
+    listDue: () => listDue(store, time, 5, 3600),
+    nextDue: () => nextDue(store),
+    claimDelivery: () => claimDelivery(store, delivery, time),
+    delayDelivery: () => delayDelivery(store, delivery, time),
+    endDelivery: () => endDelivery(store, delivery, 1).then(() => endDelivery(store, delivery, 1, "seal")),
+    findPlaces: () => findPlaces(store, register, [bytes]),
+    findAlike: () => findAlike(store, register, record, number),
   };
   // If nothing is found, some calls fail at the end; the statements that they ran before are still recorded.
   for (const call of Object.values(calls)) await (isFound ? call() : call().catch(() => {}));

@@ -21,6 +21,8 @@ import { createIssuers } from "../../log/issuers/issuers.ts";
 import { openIssuerStore } from "../../log/issuers/sql-store.ts";
 import { openLogIn } from "../../log/store/open.ts";
 import { peersSchema } from "../../peers/schema.ts";
+import { replaceKey } from "../../registers/store/secrets.ts";
+import { scanEntries } from "../../registers/store/steps.ts";
 import { openRegisterStore } from "../../registers/store.ts";
 import { openCatalogue } from "../../vault/catalogue/sql-catalogue.ts";
 import { newObjectId } from "../../vault/objects/object-store.ts";
@@ -104,7 +106,7 @@ test("the documented privileges are sufficient for a notary and an audit, and al
   await useRegisters(registers);
   const key = { wrapped: new Uint8Array(2), added: [] };
   await registers.withWriteLock(
-    () => registers.replaceKey({ ...key, reseal: (digest, sealed) => ({ digest, sealed, lookUp: undefined }) }),
+    () => replaceKey(registers, { ...key, reseal: (digest, sealed) => ({ digest, sealed, lookUp: undefined }) }),
     async () => {},
   );
   for (const forbidden of [
@@ -136,7 +138,7 @@ test("the documented privileges are sufficient for a notary and an audit, and al
   for (const one of [audit, ...audited]) t.after(() => one.close());
   assert.deepEqual(await audited[0].check(), []);
   assert.equal((await audited[1].readObject(stored.id))?.id, stored.id);
-  assert.equal((await audited[2].scanEntries(-1, 9)).length, 1);
+  assert.equal((await scanEntries(audited[2], -1, 9)).length, 1);
   assert.deepEqual((await collectAudit(audit)).findings, []);
   await assert.rejects(appendEntries(audit, sampleEntries(1, "forbidden")), refusal("UNAVAILABLE_STORAGE"));
 });

@@ -14,6 +14,7 @@ import { networkShareOf } from "../../folder/network-share.ts";
 import { listKeyFiles } from "../../keys/file-signer.ts";
 import { openIssuerStore } from "../../log/issuers/sql-store.ts";
 import { readNoticeConfig } from "../../notices/config.ts";
+import { readKey } from "../../registers/store/secrets.ts";
 import { openRegisterStore } from "../../registers/store.ts";
 import { openSettings } from "../../settings/file.ts";
 import { openCatalogue } from "../../vault/catalogue/sql-catalogue.ts";
@@ -190,7 +191,7 @@ export const keyringChecks: Checks<{ readonly folder: DataFolder; readonly stora
     const store = await openRegisterStore(storage, { readOnly: true }).catch((error: unknown) => {
       if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
     });
-    const wrapped = await store?.readKey().finally(store.close);
+    const wrapped = store && (await readKey(store).finally(store.close));
     if (wrapped === undefined) return [];
     const fit = fitOfKeyring(folder, wrapped);
     if (fit === "fits") return pass("The keyring has the key that encrypts names in the registers.");

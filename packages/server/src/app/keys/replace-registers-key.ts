@@ -6,6 +6,7 @@ import { dataFolder } from "../../folder/data-folder.ts";
 import { whyRetired } from "../../folder/folder-state.ts";
 import { hasLog } from "../../log/store/open.ts";
 import { replaceSecretsKey } from "../../registers/secrets/key.ts";
+import { readKey } from "../../registers/store/secrets.ts";
 import { openRegisterStore } from "../../registers/store.ts";
 import { lockKeys } from "./replace.ts";
 
@@ -33,7 +34,7 @@ export async function replaceRegistersKey({ data, database, passphrase }: Replac
     throw new AttestryError("USAGE", message);
   }
   const store = opened.adopt(await openRegisterStore(storage), (one) => one.close());
-  if ((await store.readKey()) === undefined)
+  if ((await readKey(store)) === undefined)
     throw new AttestryError("NOT_FOUND", "The registers have no key yet: no name was stored.");
   return await replaceSecretsKey({ folder, passphrase }, store).catch((error: unknown) => {
     throw lacksPrivilege(error) ? new AttestryError("USAGE", asOwner, { cause: error }) : error;

@@ -7,6 +7,7 @@ import { createHash, randomBytes } from "node:crypto";
 import { AttestryError } from "@attestry/core";
 import type { MailSubscription } from "@attestry/core/client";
 import type { Logger } from "pino";
+import { countRows } from "../../db/sql/select.ts";
 import { createRateLimiter } from "../../http/rate-limit.ts";
 import { isMailAddress } from "../../notices/config.ts";
 import type { PublicMail } from "../../notices/notices.ts";
@@ -57,7 +58,7 @@ export interface MailAlerts {
 
 export interface MailAlertParts {
   readonly context: RegisterContext;
-  readonly store: Pick<RegisterStore, "countFollows">;
+  readonly store: RegisterStore;
   readonly mail: PublicMail | undefined;
   /** The notary's public address. */
   readonly base: () => string;
@@ -110,7 +111,7 @@ export function createMailAlerts(parts: MailAlertParts): MailAlerts {
   async function checkRoom(tx: Transaction, register: string, target: string, network?: string): Promise<void> {
     const { limits } = tx.allowance;
     const followers = await tx.reader.listFollowers(register, [target]);
-    const hasRoom = followers.length < limits.followsOfRecord && (await store.countFollows()) < limits.follows;
+    const hasRoom = followers.length < limits.followsOfRecord && (await countRows(store, "follows")) < limits.follows;
     if (hasRoom && tx.allowance.admitSubscription(register, network)) return;
     throw new AttestryError(
       "POLICY_TOO_LARGE",

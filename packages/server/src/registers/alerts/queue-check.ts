@@ -3,6 +3,8 @@ import { createSealCheck } from "../../keys/seal.ts";
 import type { ReadContext, RegisterContext } from "../state/context.ts";
 import { alertsCheckedFor, findMissingAlerts, queueable } from "../state/due-alerts.ts";
 import { skipMismatch } from "../state/mismatch.ts";
+import { listNews } from "../store/news.ts";
+import { addDeliveries } from "../store/news-rows.ts";
 import type { RegisterStore } from "../store.ts";
 
 export interface QueueCheck {
@@ -40,7 +42,7 @@ export function createQueueCheck(context: RegisterContext, store: RegisterStore,
       const missing = await findMissing(tx, register, number);
       if (missing.length === 0) return;
       issuer.state.log.mismatches.report({ part: "registers", kind: "alerts", register, id: String(number) });
-      await store.queueAlerts(queueable(missing));
+      await store.write((on) => addDeliveries(on, queueable(missing)));
     });
   }
 
@@ -50,7 +52,7 @@ export function createQueueCheck(context: RegisterContext, store: RegisterStore,
    */
   async function noteRecent(register: string): Promise<void> {
     for (let before: number | undefined; ; ) {
-      const page = await store.listNews(register, { before }, pageLength);
+      const page = await listNews(store, register, { before }, pageLength);
       const recent = page.filter(({ time }) => time > now() - alertsCheckedFor);
       for (const { application } of recent) note(register, application);
       if (recent.length === 0 || page.length < pageLength) return;

@@ -2,7 +2,6 @@
 import { isIP } from "node:net";
 import { AttestryError } from "@attestry/core";
 import type { StrangerLimits } from "../state/allowance.ts";
-import type { RegisterStore } from "../store.ts";
 
 export interface WantedSubscription {
   readonly register: string;
@@ -13,7 +12,8 @@ export interface WantedSubscription {
   readonly isEntitled: boolean;
 }
 
-interface Followers extends Pick<RegisterStore, "countFollows"> {
+interface Followers {
+  countFollows(): Promise<number>;
   /**
    * The URLs that are subscribed to a record.
    * @param record empty for the whole register
@@ -28,11 +28,11 @@ interface Followers extends Pick<RegisterStore, "countFollows"> {
  * @throws CONFLICT_EXISTS when the address is subscribed already, POLICY_TOO_LARGE
  */
 export async function checkRoom(
-  store: Followers,
+  known: Followers,
   limits: StrangerLimits,
   { register, record, url, isEntitled }: WantedSubscription,
 ): Promise<void> {
-  const followers = (await store.listFollowers(register, record ?? "")).flatMap((one) => URL.parse(one) ?? []);
+  const followers = (await known.listFollowers(register, record ?? "")).flatMap((one) => URL.parse(one) ?? []);
   const own = new URL(url);
   if (followers.some((one) => addressOf(one) === addressOf(own)))
     throw new AttestryError(
@@ -40,7 +40,7 @@ export async function checkRoom(
       "That address is subscribed already. To get a new secret, end the subscription, or answer a message with 410.",
     );
   if (isEntitled || !followers.some((one) => siteOf(one) === siteOf(own))) return;
-  if (followers.length < limits.followsOfRecord && (await store.countFollows()) < limits.follows) return;
+  if (followers.length < limits.followsOfRecord && (await known.countFollows()) < limits.follows) return;
   const message = `There are too many subscriptions, and ${siteOf(own)} has one for this already. Use another site, or the feed.`;
   throw new AttestryError("POLICY_TOO_LARGE", message);
 }

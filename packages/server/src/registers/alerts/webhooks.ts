@@ -11,6 +11,7 @@ import { every } from "@attestry/core/internal/every";
 import { outbox } from "@attestry/core/internal/outbox";
 import { partiesOf } from "@attestry/core/register";
 import type { Logger } from "pino";
+import { countRows, selectRows } from "../../db/sql/select.ts";
 import type { OwnNetworks, Posted } from "../../http/public-address.ts";
 import { encodeWebhookSecret, longestPause, pauseAfter, postWebhook } from "../../http/webhook.ts";
 import { anybody, type Viewer } from "../audience/viewer.ts";
@@ -18,6 +19,7 @@ import { noRecord, type ReadContext, type RegisterContext } from "../state/conte
 import { alertsCheckedFor, followedRecordsOf, sentContent } from "../state/due-alerts.ts";
 import { newsOf } from "../state/reader.ts";
 import { followsAny, wholeRegister } from "../state/subscriptions.ts";
+import { claimDelivery, delayDelivery, dropSent, endDelivery, listDue, nextDue, readNews } from "../store/news.ts";
 import type { Delivery, NewsItem, RegisterStore, Subscription } from "../store.ts";
 import { checkSeesAllNews } from "../view/queries.ts";
 import { viewFor } from "../view/view.ts";
@@ -73,7 +75,11 @@ export function createAlerts({ context, store, own, base, mail, logger }: Alerts
   function checkRoomFor(on: ReadContext, wanted: WantedSubscription): Promise<void> {
     const listFollowers = async (register: string, record: string): Promise<string[]> =>
       (await on.reader.listSubscriptions(register, record)).map(({ url }) => url);
-    return checkRoom({ listFollowers, countFollows: store.countFollows }, context.allowance.limits, wanted);
+    return checkRoom(
+      { listFollowers, countFollows: () => countRows(store, "follows") },
+      context.allowance.limits,
+      wanted,
+    );
   }
 
   /**
@@ -112,16 +118,15 @@ export function createAlerts({ context, store, own, base, mail, logger }: Alerts
   /** If the subscription or the application is damaged, the alert stays queued until after the repair. */
   async function deliver(delivery: Delivery): Promise<void> {
     const { follow, news, attempts } = delivery;
-    const [to, row] = await Promise.all([findSubscription(follow), store.readNews(news)]);
-    // A subscription from an earlier version is not in the log yet if the log refused entries at start-up. Its alert
-    // stays queued.
-    if (to === undefined && (await store.listSealedFollows()).includes(follow)) return;
-    if (to === undefined) return store.delivered(delivery, now());
+    const [to, row] = await Promise.all([findSubscription(follow), readNews(store, news)]);
+    // A subscription with sealed rows has yet to enter the log, so its alert stays queued.
+    if (to === undefined && (await selectRows(store, "followed", { follow })).some(({ seal }) => seal)) return;
+    if (to === undefined) return endDelivery(store, delivery, now());
     const application = row && (await reader.readApplication(to.register, row.application));
     const item = row && newsOf(row, application);
     if (application === undefined || item === undefined || !followsAny(to, followedRecordsOf(application))) {
       issuer.state.log.mismatches.report({ part: "registers", kind: "subscription" });
-      return store.delivered(delivery, now());
+      return endDelivery(store, delivery, now());
     }
     const isMail = isMailbox(to.url);
     const status = await (isMail ? mail.deliver(to, application, item, stopping.signal) : notify(to, item));
@@ -130,20 +135,20 @@ export function createAlerts({ context, store, own, base, mail, logger }: Alerts
     const isGivenUp = attempts >= leastAttempts && item.time < time - retriedFor;
     // Giving up on a mail does not end the subscription, since the fault is with the notary's own mail server.
     if ((status >= 200 && status < 300) || (isMail && isGivenUp))
-      await store.delivered(delivery, time, await issuer.seal(sentContent(follow, item, time)));
+      await endDelivery(store, delivery, time, await issuer.seal(sentContent(follow, item, time)));
     else if (status === 410 || isGivenUp) await context.transact((tx) => tx.endSubscription(to.register, follow));
-    else await store.delay(delivery, time + pauseAfter(attempts));
+    else await delayDelivery(store, delivery, time + pauseAfter(attempts));
   }
 
   /** Reserves each due delivery, so that no other notary makes it. One that is due after the longest pause was edited. */
   async function* take(most: number): AsyncGenerator<Delivery> {
     void tending.run();
-    for (const delivery of await store.listDue(now(), most, longestPause + longestTry))
-      if (await store.take(delivery, now() + longestTry)) yield delivery;
+    for (const delivery of await listDue(store, now(), most, longestPause + longestTry))
+      if (await claimDelivery(store, delivery, now() + longestTry)) yield delivery;
   }
 
-  async function nextDue(): Promise<number> {
-    const next = await store.nextDue().catch(() => now() + 60); // harmless: tried again; the database is unreachable
+  async function msUntilDue(): Promise<number> {
+    const next = await nextDue(store).catch(() => now() + 60); // harmless: tried again; the database is unreachable
     return 1000 * Math.min(firstCheckAfter, Math.max(1, (next ?? Number.POSITIVE_INFINITY) - now()));
   }
 
@@ -156,11 +161,11 @@ export function createAlerts({ context, store, own, base, mail, logger }: Alerts
     await queueCheck.run();
     if (now() < droppedAt + longestPause) return;
     droppedAt = now();
-    await store.dropSent(droppedAt - 2 * alertsCheckedFor);
+    await dropSent(store, droppedAt - 2 * alertsCheckedFor);
   }
 
   const tending = every("checking the queue of alerts", firstCheckAfter * 1000, tend, { logger });
-  const box = outbox({ take, nextDue }, deliver, { name: "sending alerts", atOnce, restAfter, logger });
+  const box = outbox({ take, nextDue: msUntilDue }, deliver, { name: "sending alerts", atOnce, restAfter, logger });
   return {
     async follow(register, url, record, viewer = anybody, address) {
       checkSeesAllNews(viewFor(context, register, anybody));

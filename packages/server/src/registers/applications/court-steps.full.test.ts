@@ -23,6 +23,7 @@ import { dataFolder } from "../../folder/data-folder.ts";
 import { createNotary } from "../../notary/create-notary.ts";
 import { anybody as publicViewer } from "../audience/viewer.ts";
 import { openRegisters } from "../open.ts";
+import { listRules, readSteps } from "../store/steps.ts";
 import { openRegisterStore } from "../store.ts";
 
 const naming = (record: string): Change[] => [
@@ -63,9 +64,9 @@ test("an order freezes the title that it names, and a sale under way goes throug
   assert.deepEqual(await Array.fromAsync(auditData({ data: server.data })), []);
   // The court's signature freezes nothing that its order does not name.
   const store = await openRegisterStore(filesIn(server.data), { readOnly: true });
-  const steps = (await store.readSteps("land", "1")).map(({ step }) => parseRegisteredStep(step));
-  const files = (await store.listRules()).filter(({ register }) => register === "land");
-  const other = (await store.readSteps("court-orders", "17/26")).map(({ step }) => parseRegisteredStep(step).step)[1];
+  const steps = (await readSteps(store, "land", "1")).map(({ step }) => parseRegisteredStep(step));
+  const files = (await listRules(store)).filter(({ register }) => register === "land");
+  const other = (await readSteps(store, "court-orders", "17/26")).map(({ step }) => parseRegisteredStep(step).step)[1];
   await store.close();
   const replay = createReplay(files.map(({ text }) => parseRules(text)));
   const at = steps.findIndex(({ orders }) => orders.length > 0);

@@ -5,14 +5,15 @@
 import { isAttestryError } from "@attestry/core";
 import { checkAmendment, parseRules } from "@attestry/core/register";
 import type { Finding } from "../../log/audit/finding.ts";
+import { listRules } from "../store/steps.ts";
 import type { RegisterStore } from "../store.ts";
 
 export async function* auditAmendments(
-  store: Pick<RegisterStore, "listRules">,
+  store: RegisterStore,
   registers: Iterable<string>,
 ): AsyncGenerator<Finding, void> {
   for (const register of registers) {
-    const files = (await store.listRules()).filter((file) => file.register === register);
+    const files = (await listRules(store)).filter((file) => file.register === register);
     for (const [at, { text, entry }] of files.entries()) {
       const before = files[at - 1];
       if (before === undefined) continue;

@@ -4,6 +4,7 @@
  */
 import { isAttestryError } from "@attestry/core";
 import { parseErasure, rulesContentType } from "@attestry/core/register";
+import { countRows, hasRows, selectRows } from "../../db/sql/select.ts";
 import type { Storage } from "../../db/storage.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import { reasonOf } from "../../log/audit/scan.ts";
@@ -18,6 +19,8 @@ import { describeItem } from "../state/facts.ts";
 import { orNone } from "../state/follower.ts";
 import { createRuleFiles } from "../state/rule-files.ts";
 import type { RegistersUpgrade } from "../state/start.ts";
+import { readKey } from "../store/secrets.ts";
+import { listRules } from "../store/steps.ts";
 import { openRegisterStore, type RegisterStore } from "../store.ts";
 import { auditAmendments } from "./amendments.ts";
 import { cure, findUnstored } from "./records.ts";
@@ -89,19 +92,21 @@ async function* auditStore(
   const blinding = createBlinding({ store, state: own, path: folder.registersBlinding, readOnly: true });
   const parts = { store, own, blinding, registers: [], earlier: undefined, opens: async () => true };
   yield* auditCollections(documentCollections, createExaminer(parts));
-  const files = await store.listRules();
+  const files = await listRules(store);
   const stored = new Set(files.map(({ register }) => String(register)));
   yield* auditAmendments(store, stored);
   const records = yield* checkRecords({ location, store }, stored);
   yield* findUnstored(store);
   yield* auditCollections([histories], createExaminer(parts));
   // A missing keyring is not reported, since an auditor's copy may have none.
-  const wrapped = await store.readKey();
+  const wrapped = await readKey(store);
   if (wrapped !== undefined && fitOfKeyring(folder, wrapped) === "other") {
     const message = `${lacksKey} It is from before a replacement of that key, or one of the two was changed.`;
     yield { record: "storage", problem: "changed", at: { file: "keys/registers.keyring" }, message };
   }
-  const used = (["rules", "steps", "applications", "orders", "proposals"] as const).map(store.rows.hasAny);
+  const used = (["rules", "steps", "applications", "orders", "proposals"] as const).map((table) =>
+    hasRows(store, table),
+  );
   if (!(await Promise.all(used)).includes(true)) return undefined;
 
   const counts = await count(store);
@@ -154,9 +159,8 @@ async function* auditItems(on: Examiner): Audit<void> {
   yield* reportDamaged();
 }
 
-async function count({ tables: { db } }: RegisterStore): Promise<Pick<RegistersAuditSummary, "steps" | "erased">> {
-  const query = db.selectFrom("steps").select(({ fn }) => fn.countAll<number>().as("steps"));
-  const erasures = await db.selectFrom("erasures").select("body").execute();
+async function count(store: RegisterStore): Promise<Pick<RegistersAuditSummary, "steps" | "erased">> {
+  const erasures = await selectRows(store, "erasures");
   const erased = erasures.flatMap(({ body }) => orNone(() => [...parseErasure(body).digests])).length;
-  return { steps: (await query.executeTakeFirstOrThrow()).steps, erased };
+  return { steps: await countRows(store, "steps"), erased };
 }

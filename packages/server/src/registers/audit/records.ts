@@ -5,11 +5,14 @@ import { isDeepStrictEqual } from "node:util";
 import { isAttestryError } from "@attestry/core";
 import { createReplay, parseRules, type Rules } from "@attestry/core/register";
 import type { JoinBuilder } from "kysely";
+import { selectRows } from "../../db/sql/select.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import { relatedSteps } from "../records/related-steps.ts";
 import { type HistoryStep, parseHistoryStep } from "../state/history.ts";
+import { scanRecords } from "../store/records.ts";
 import type { RegisterTables } from "../store/schema.ts";
-import type { RegisterStore } from "../store.ts";
+import { listRules, readHistories, readSteps } from "../store/steps.ts";
+import type { RegisterStore, StoredStep } from "../store.ts";
 
 /** A range of a register's record numbers: those after `after`, up to `to` or, without `to`, up to the end. */
 export interface RecordRange {
@@ -45,14 +48,14 @@ export function createRangeCheck(store: RegisterStore): CheckRange {
     return files;
   }
 
-  async function check(ahead: RecordStore, register: string, record: string, state: string): Promise<Finding[]> {
+  async function check(ahead: ReadSteps, register: string, record: string, state: string): Promise<Finding[]> {
     const of = { register, number: record };
     let problem = await checkRecord(ahead, of, state, await rulesOf(register));
     const mayHaveChanged = problem !== undefined && parseStored(state) !== undefined;
-    const now = mayHaveChanged ? (await store.rows.find("records", { register, record }))[0]?.state : undefined;
+    const now = mayHaveChanged ? (await selectRows(store, "records", { register, record }))[0]?.state : undefined;
     if (now !== undefined && now !== state) {
       known.delete(register); // the record changed while its steps were read, perhaps under newer rules
-      problem = await checkRecord(store, of, now, await rulesOf(register));
+      problem = await checkRecord((...query) => readSteps(store, ...query), of, now, await rulesOf(register));
     }
     return problem === undefined ? [] : [{ record: "record", at: { register, record }, ...problem }];
   }
@@ -61,7 +64,7 @@ export function createRangeCheck(store: RegisterStore): CheckRange {
     const findings: Finding[] = [];
     let records = 0;
     for (let last = after; ; ) {
-      const scanned = await store.scanRecords(register, last, rangeLength);
+      const scanned = await scanRecords(store, register, last, rangeLength);
       // The end of the range is found with ===, not <, since the database may sort differently from JavaScript.
       const at = scanned.findIndex(({ record }) => record === to);
       const page = at < 0 ? scanned : scanned.slice(0, at + 1);
@@ -78,16 +81,16 @@ export function createRangeCheck(store: RegisterStore): CheckRange {
   };
 }
 
-type RecordStore = Pick<RegisterStore, "readSteps">;
+type ReadSteps = (register: string, record: string) => Promise<readonly StoredStep[]>;
 
 /** Prefetches the steps of these records, because each round trip to a database is slow. */
-async function lookAhead(store: RegisterStore, register: string, records: readonly string[]): Promise<RecordStore> {
-  const histories = await store.readHistories(register, records);
-  return { readSteps: async (of, record) => [...(histories.get(record) ?? (await store.readSteps(of, record)))] };
+async function lookAhead(store: RegisterStore, register: string, records: readonly string[]): Promise<ReadSteps> {
+  const histories = await readHistories(store, register, records);
+  return async (of, record) => histories.get(record) ?? readSteps(store, of, record);
 }
 
 /** The replay starts from the records, so by itself it would miss one that was deleted. */
-export async function* findUnstored({ tables: { db } }: RegisterStore): AsyncGenerator<Finding> {
+export async function* findUnstored({ db }: RegisterStore): AsyncGenerator<Finding> {
   const stored = (on: JoinBuilder<RegisterTables, "touched" | "records">) =>
     on.onRef("records.register", "=", "touched.register").onRef("records.record", "=", "touched.record");
   const query = db.selectFrom("touched").leftJoin("records", stored).where("records.record", "is", null);
@@ -98,22 +101,22 @@ export async function* findUnstored({ tables: { db } }: RegisterStore): AsyncGen
 }
 
 async function readRules(store: RegisterStore, register: string): Promise<RulesInForce> {
-  const rules = (await store.listRules()).filter((file) => file.register === register);
+  const rules = (await listRules(store)).filter((file) => file.register === register);
   return { files: rules.map(({ text }) => parseRules(text)), begins: rules.map(({ entry }) => entry) };
 }
 
 async function checkRecord(
-  store: RecordStore,
+  read: ReadSteps,
   of: { readonly register: string; readonly number: string },
   stored: string,
   { files, begins }: RulesInForce,
 ): Promise<Pick<Finding, "problem" | "message"> | undefined> {
   const name = `Record ${of.number} of the register "${of.register}"`;
   const replay = createReplay(files);
-  const readSteps = async (register: string, record: string): Promise<HistoryStep[]> =>
-    (await store.readSteps(register, record)).map(parseHistoryStep);
+  const readHistory = async (register: string, record: string): Promise<HistoryStep[]> =>
+    (await read(register, record)).map(parseHistoryStep);
   try {
-    for (const { registered, parsed, entry } of await relatedSteps({ readSteps }, of)) {
+    for (const { registered, parsed, entry } of await relatedSteps({ readSteps: readHistory }, of)) {
       const inForce = files[begins.findLastIndex((begin) => begin < entry)];
       if (inForce === undefined)
         return { problem: "changed", message: `${name} has a step from before the register had rules.` };

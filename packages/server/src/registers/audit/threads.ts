@@ -3,6 +3,7 @@
 import { availableParallelism } from "node:os";
 import { createPool } from "@attestry/files/internal/threads";
 import type { Finding } from "../../log/audit/finding.ts";
+import { skipRecords } from "../store/records.ts";
 import type { RegisterStore } from "../store.ts";
 import { type CheckedRange, type CheckRange, createRangeCheck, type RecordRange, rangeLength } from "./records.ts";
 
@@ -52,7 +53,7 @@ async function* joined<T>(first: readonly T[], rest: AsyncIterable<T>): AsyncGen
 async function* rangesOf(store: RegisterStore, registers: Iterable<string>): AsyncGenerator<RecordRange, undefined> {
   for (const register of registers) {
     for (let after = ""; ; ) {
-      const to = await store.skipRecords(register, after, rangeLength);
+      const to = await skipRecords(store, register, after, rangeLength);
       yield { register, after, to };
       if (to === undefined) break;
       after = to;

@@ -27,6 +27,7 @@ import { outdatedContentType } from "../state/changes.ts";
 import type { Tally } from "../state/facts.ts";
 import { parseHistoryStep } from "../state/history.ts";
 import type { RuleFiles } from "../state/rule-files.ts";
+import { scanEntries } from "../store/steps.ts";
 import { parcelsOpenedBy, type RegisterStore } from "../store.ts";
 import { createScratch, type Scratch } from "./scratch.ts";
 
@@ -42,7 +43,7 @@ export interface Derived extends Disposable {
 export interface ReplayParts {
   readonly state: OwnState;
   readonly rules: RuleFiles;
-  readonly store: Pick<RegisterStore, "scanEntries">;
+  readonly store: RegisterStore;
   /** Called after each run of entries, with the index of the next one. */
   readonly onProgress?: (index: number) => void;
 }
@@ -123,7 +124,9 @@ export async function deriveRegisters({ state, rules, store, onProgress }: Repla
   for await (const { from, entries } of state.log.scan(0)) {
     let stored: Map<number, Uint8Array> | undefined; // most runs of entries have nothing of registers
     const bytesOf = async (index: number, { digest }: Statement): Promise<Uint8Array | undefined> => {
-      stored ??= new Map((await store.scanEntries(from - 1, entries.length)).map(({ entry, bytes }) => [entry, bytes]));
+      stored ??= new Map(
+        (await scanEntries(store, from - 1, entries.length)).map(({ entry, bytes }) => [entry, bytes]),
+      );
       const bytes = stored.get(index);
       return bytes instanceof Uint8Array && equalBytes(sha256(bytes), digest) ? bytes : undefined;
     };

@@ -1,4 +1,6 @@
 /** The events of applications, and the alerts about them, as collections. The log does not prove their ids. */
+
+import { selectRows } from "../../db/sql/select.ts";
 import { once } from "../../log/state/collection.ts";
 import { type Dependent, doubtful, unaccounted } from "../../log/state/item-collections.ts";
 import { findByIds } from "../../log/state/items.ts";
@@ -7,6 +9,7 @@ import { eventsOf, findMissingAlerts, followedRecordsOf, isQueuedOrSent, queueab
 import { describeItem } from "../state/facts.ts";
 import { newsOf } from "../state/reader.ts";
 import { subscriptionReader } from "../state/subscriptions.ts";
+import { readNews } from "../store/news.ts";
 import { nextId, queued } from "../store/news-rows.ts";
 import type { RegisterTables } from "../store/schema.ts";
 import type { NewsItem, Application as StoredApplication } from "../store.ts";
@@ -28,7 +31,7 @@ const givenIds = once((_: Examiner) => ({ news: new Map<string, number>(), deliv
 /** The id for a restored row. The repair stores none of a table before it has compared all. */
 async function idFor(on: Examiner, table: "news" | "deliveries", row: object): Promise<number> {
   const [given, key] = [givenIds(on)[table], JSON.stringify(row)];
-  if (!given.has(key)) given.set(key, (await nextId(on.store.tables, table)) + given.size);
+  if (!given.has(key)) given.set(key, (await nextId(on.store, table)) + given.size);
   return given.get(key) as number;
 }
 
@@ -38,7 +41,7 @@ export const news: Dependent<News, Examiner> = {
   async findMissing({ kind, register, values }, { store }) {
     const events = applicationsIn(kind, values).flatMap(eventsOf);
     const numbers = [...new Set(events.map(({ application }) => application))];
-    const rows = (await findByIds(store.tables, { table: "news", id: "application" }, register, numbers)) as News[];
+    const rows = (await findByIds(store, { table: "news", id: "application" }, register, numbers)) as News[];
     const stored = new Set(rows.map(({ application, state }) => `${application} ${state}`));
     return events.flatMap(({ application, state }) =>
       stored.has(`${application} ${state}`) ? [] : { register, application, state },
@@ -52,7 +55,7 @@ export const news: Dependent<News, Examiner> = {
     if (application === undefined || told === undefined) return stray;
     const name = `an event of ${describe(application)}`;
     if (stored === undefined) return { is: "present", row: { ...told, id: await idFor(on, "news", wanted) }, name };
-    const alike = await on.store.rows.find("news", { register, application: number, state });
+    const alike = await selectRows(on.store, "news", { register, application: number, state });
     return alike.some(({ id }) => id < stored.id) ? stray : { is: "present", row: told, name, finding: unaccounted };
   },
 };
@@ -72,7 +75,7 @@ export const deliveries: Dependent<RegisterTables["deliveries"], Examiner> = {
     return missing;
   },
   async expect({ follow = "", news = 0 }, { stored }, on) {
-    const event = await on.store.readNews(news);
+    const event = await readNews(on.store, news);
     const application = event && (await on.application(event.register, event.application));
     if (event === undefined || application === undefined) return stray;
     if (stored !== undefined && !(await isQueuedOrSent(stored, event, on.isSealed))) return stray;

@@ -11,6 +11,7 @@ import {
 } from "@attestry/core/register";
 import { readPages } from "../../db/sql/compare.ts";
 import type { AnyTables, Sql } from "../../db/sql/schema.ts";
+import { hasRows, selectRows } from "../../db/sql/select.ts";
 import type { Collection } from "../../log/state/collection.ts";
 import { type Documents, documents } from "../../log/state/documents.ts";
 import { collectionsOf, patient, type Surveyed, surveyed, unaccounted } from "../../log/state/item-collections.ts";
@@ -19,6 +20,7 @@ import { orNone } from "../state/follower.ts";
 import { isLogged, parseHistoryStep } from "../state/history.ts";
 import { items } from "../store/item-kinds.ts";
 import { type RegisterTables, registersSchema } from "../store/schema.ts";
+import { readKey } from "../store/secrets.ts";
 import { deliveries, news } from "./alerts.ts";
 import { declare } from "./declare.ts";
 import type { Examiner } from "./examiner.ts";
@@ -74,7 +76,7 @@ function touchedBy(rows: readonly object[]): Touched[] {
 async function areTouched(rows: readonly Partial<Touched>[], { store }: Examiner): Promise<boolean[]> {
   const right = new Set<string>();
   for (const [register, own] of Map.groupBy(rows, (row) => String(row.register))) {
-    const found = await findByIds(store.tables, { table: "steps", id: "number" }, register, own.map((row) => row.number)); // biome-ignore format: one line
+    const found = await findByIds(store, { table: "steps", id: "number" }, register, own.map((row) => row.number)); // biome-ignore format: one line
     for (const row of touchedBy(found)) right.add(textOf(row));
   }
   return rows.map((row) => right.has(textOf(row)));
@@ -88,16 +90,16 @@ const touched: Of<"touched"> = {
     `step ${number} in the history of record ${record} of the register "${register}"`,
   async expect(wanted, _copies, on) {
     const { register = "", number = 0 } = wanted;
-    const [step] = await on.store.rows.find("steps", { register, number });
+    const [step] = await selectRows(on.store, "steps", { register, number });
     if (step !== undefined && !(await isLogged(on.own, step.entry, stepContentType, step.step))) return { is: "any" };
     if ((await areTouched([wanted], on))[0]) return { is: "present", row: wanted };
     return { is: "absent", finding: unaccounted, mayBeNeeded: true };
   },
   async *required({ store }) {
-    for await (const page of readPages(store.tables as unknown as Sql<AnyTables>, steps))
+    for await (const page of readPages(store as unknown as Sql<AnyTables>, steps))
       for (const [register, wanted] of Map.groupBy(touchedBy(page), (row) => row.register)) {
         const records = [...new Set(wanted.map(({ record }) => record))];
-        const stored = new Set((await findByIds(store.tables, { table: "touched", id: "record" }, register, records)).map(textOf)); // biome-ignore format: one line
+        const stored = new Set((await findByIds(store, { table: "touched", id: "record" }, register, records)).map(textOf)); // biome-ignore format: one line
         yield* wanted.filter((row) => !stored.has(textOf(row)));
       }
   },
@@ -123,11 +125,11 @@ const secretsKey: Of<"secrets_key"> = {
   ...{ trust: "logged", record: "storage" },
   name: () => "the key of the registers' names",
   async *required({ store }) {
-    if ((await store.rows.hasAny("secrets")) || (await store.readKey()) !== undefined) yield { id: 1 };
+    if ((await hasRows(store, "secrets")) || (await readKey(store)) !== undefined) yield { id: 1 };
   },
   async expect({ id }, { stored }, { store, backup, opens }) {
     if (id !== 1) return { is: "absent", finding: unaccounted, mayBeNeeded: true };
-    for (const wrapped of [stored?.wrapped, await store.readKey(), await backup?.readKey()])
+    for (const wrapped of [stored?.wrapped, await readKey(store), backup && (await readKey(backup))])
       if (wrapped !== undefined && (await opens(wrapped))) return { is: "present", row: { id, wrapped } };
     return { is: "lost", finding: stored && { problem: "changed", says: "is damaged" } };
   },

@@ -2,6 +2,7 @@
 import { equalBytes, sha256 } from "@attestry/core";
 import { readPages } from "../../db/sql/compare.ts";
 import type { AnyTables, Sql } from "../../db/sql/schema.ts";
+import { highestOf } from "../../db/sql/select.ts";
 import { createSealCheck, type IsSealed } from "../../keys/seal.ts";
 import type { Fact, OwnState } from "../../log/map/own-state.ts";
 import type { TablesOf } from "../../log/state/collection.ts";
@@ -17,6 +18,8 @@ import { othersSettle } from "../state/log-writer.ts";
 import { createProver, type Prover } from "../state/prover.ts";
 import type { EarlierForms } from "../state/start.ts";
 import { fromApplicationRow } from "../store/application-rows.ts";
+import { readItems } from "../store/item-kinds.ts";
+import { listPending } from "../store/pending.ts";
 import type { RegisterTables } from "../store/schema.ts";
 import type { ItemKind, ItemValues, RegisterStore } from "../store.ts";
 
@@ -76,7 +79,7 @@ export function createExaminer(parts: ExaminerParts): Examiner {
   async function awaitsRows({ index }: Fact): Promise<boolean> {
     if (index === undefined) return false;
     const { signature } = (await own.log.entry(index)).statement;
-    return (await store.listPending()).some(({ statement }) => Buffer.from(statement).includes(Buffer.from(signature)));
+    return (await listPending(store)).some(({ statement }) => Buffer.from(statement).includes(Buffer.from(signature)));
   }
 
   /** The value of an item whose rows do not match the log, from another copy that does. */
@@ -84,7 +87,7 @@ export function createExaminer(parts: ExaminerParts): Examiner {
     const [fact] = (await prover.facts([nameOf(item)])) as [Fact];
     if (await awaitsRows(fact)) return doubtful;
     damaged.set(fact.name, item);
-    const older = (await backup?.readItems(item.kind, item.register, [item.id]))?.get(item.id);
+    const older = backup && (await readItems(backup, item.kind, item.register, [item.id])).get(item.id);
     const copy = fits(fact, older) ? older : await parts.derive?.(item);
     copies.set(fact.name, fits(fact, copy) ? copy : doubtful);
     return copies.get(fact.name);
@@ -93,7 +96,7 @@ export function createExaminer(parts: ExaminerParts): Examiner {
   /** The applications that have a valid seal, each with that seal. */
   async function readSealed(register: string, ids: readonly string[]): Promise<Map<string, unknown>> {
     const sealed = new Map<string, unknown>();
-    const rows = await findByIds(store.tables, { table: "applications", id: "number", isNumber: true }, register, ids);
+    const rows = await findByIds(store, { table: "applications", id: "number", isNumber: true }, register, ids);
     for (const row of rows as RegisterTables["applications"][]) {
       const value = fromApplicationRow(row);
       if (row.seal && (await isSealed(receivedContent(value), String(row.seal))))
@@ -118,7 +121,7 @@ export function createExaminer(parts: ExaminerParts): Examiner {
   }
 
   const items = examine as Examiner["items"];
-  const tablesOf = ({ tables }: RegisterStore) => (async () => tables) as TablesOf; // all collections have one schema
+  const tablesOf = (tables: RegisterStore) => (async () => tables) as TablesOf; // all collections have one schema
 
   return {
     ...parts,
@@ -126,23 +129,26 @@ export function createExaminer(parts: ExaminerParts): Examiner {
     tables: tablesOf(store),
     older: backup && tablesOf(backup),
     awaitsUpgrade: async (table, row) => (await earlier?.has(table, row, prover)) === true,
-    isPending: async (digest) => (await store.listPending()).some(({ body }) => equalBytes(sha256(body), digest)),
+    isPending: async (digest) => (await listPending(store)).some(({ body }) => equalBytes(sha256(body), digest)),
     async application(register, number) {
       const found = (await items("application", register, [String(number)])).get(String(number));
       return found === undefined || found === doubtful ? found : parseApplication(found);
     },
     async listRegisters() {
       // A register can be followed before the log has its rules.
-      const followed = await store.tables.db.selectFrom("followed").select("register").distinct().execute();
+      const followed = await store.db.selectFrom("followed").select("register").distinct().execute();
       return [...new Set([...parts.registers, ...followed.map(({ register }) => String(register))])];
     },
     async *listIds(register) {
       // The records are those of the steps, which are compared with the log before.
       const touched = { table: "touched", key: ["record", "number"], where: { register } } as const;
-      for await (const page of readPages(store.tables as unknown as Sql<AnyTables>, touched))
+      for await (const page of readPages(store as unknown as Sql<AnyTables>, touched))
         yield ["record", page.map((row) => String(row["record"]))];
       const { lastNumber } = parseTally((await prover.facts([tallyName(register)]))[0] as Fact);
-      const last = Math.max(lastNumber, Math.min(await store.lastReceived(register), lastNumber + 100_000));
+      const last = Math.max(
+        lastNumber,
+        Math.min(await highestOf(store, "applications", "number", { register }), lastNumber + 100_000),
+      );
       for (let from = 1; from <= last; from += pageLength)
         yield [
           "application",

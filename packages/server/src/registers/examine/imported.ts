@@ -7,6 +7,7 @@ import { isAttestryError } from "@attestry/core";
 import { type Hash, type RecordState, stepContentType } from "@attestry/core/register";
 import { isLogged, parseHistoryStep } from "../state/history.ts";
 import { importedBy, takeOver } from "../state/imported.ts";
+import { readSteps } from "../store/steps.ts";
 import type { Examiner } from "./examiner.ts";
 
 /**
@@ -14,7 +15,7 @@ import type { Examiner } from "./examiner.ts";
  * record was not imported, or if its import step is damaged.
  */
 export async function listImported(on: Examiner, { register, number }: RecordState): Promise<Hash[]> {
-  const [row] = await on.store.readSteps(register, number);
+  const [row] = await readSteps(on.store, register, number);
   if (row === undefined) return [];
   try {
     const { name, record, change, at } = parseHistoryStep(row).parsed;

@@ -5,6 +5,7 @@
 import { decodeHex, encodeHex, equalBytes } from "@attestry/core";
 import type { Hash, RecordState } from "@attestry/core/register";
 import { nameFieldOf } from "@attestry/core/register";
+import { selectRows } from "../../db/sql/select.ts";
 import type { Expected } from "../../log/state/collection.ts";
 import { type Dependent, doubtful, type ItemPage, unaccounted } from "../../log/state/item-collections.ts";
 import type { ItemId } from "../../log/state/item-facts.ts";
@@ -19,6 +20,7 @@ import {
   valueName,
 } from "../state/facts.ts";
 import type { RegisterTables } from "../store/schema.ts";
+import { readSecrets } from "../store/secrets.ts";
 import type { Application } from "../store.ts";
 import { declare } from "./declare.ts";
 import type { Examiner } from "./examiner.ts";
@@ -48,7 +50,7 @@ function isIntact({ secrets }: Examiner, { digest, sealed, look_up }: Secret): b
 
 /** The copy with the search key that its value has. */
 function withSearchKey({ secrets, store }: Examiner, { digest, sealed, look_up }: Secret): Secret {
-  const none = store.tables.dialect.noBytes;
+  const none = store.dialect.noBytes;
   try {
     const lookUp = secrets ? secrets.sealAs(digest, secrets.unseal(digest, sealed)).lookUp : look_up;
     return { digest, sealed, look_up: lookUp ?? none };
@@ -72,7 +74,7 @@ async function areCurrent(rows: readonly Secret[], on: Examiner): Promise<boolea
 
 /** The hashes that have no stored value, with what the log says of each. */
 async function findAbsent(on: Examiner, hashes: readonly Hash[], of?: Application): Promise<Map<Hash, ValueMark>> {
-  const stored = await on.store.readSecrets(hashes, of);
+  const stored = await readSecrets(on.store, hashes, of);
   const absent = [...new Set(hashes)].filter((hash) => !stored.has(hash));
   const marks = (await on.prover.facts(absent.map(valueName))).map(parseValueMark);
   return new Map(absent.map((hash, at) => [hash, marks[at] as ValueMark]));
@@ -132,8 +134,11 @@ function collection(table: "secrets" | "applied_secrets"): Dependent<Row, Examin
   /** An intact copy of the value, from either table or from the backup. */
   async function findCopy({ digest, register, number }: Row, on: Examiner): Promise<Expected<Row> | undefined> {
     const copies: Secret[] = [];
-    for (const { rows } of [on.store, on.backup ?? []].flat())
-      copies.push(...(await rows.find("secrets", { digest })), ...(await rows.find("applied_secrets", { digest })));
+    for (const store of [on.store, on.backup ?? []].flat())
+      copies.push(
+        ...(await selectRows(store, "secrets", { digest })),
+        ...(await selectRows(store, "applied_secrets", { digest })),
+      );
     const candidates = copies.map((copy) => withSearchKey(on, copy));
     const row = candidates[(await areRight(candidates, on)).indexOf(true)];
     return row && { is: "present", row: { ...row, ...(isOpen && { register, number }) } as Row };

@@ -73,17 +73,16 @@ export async function repairRegisters(parts: RepairRegistersParts): Promise<Regi
     }
   }
 
-  const openSecrets = (from: typeof store) =>
-    openExistingSecrets({ folder, passphrase }, from).catch((error: unknown) => {
+  const openSecrets = (wrapped?: Uint8Array) =>
+    openExistingSecrets({ folder, passphrase }, store, wrapped).catch((error: unknown) => {
       if (isAttestryError(error) && !/^(USAGE|UNAVAILABLE_STORAGE)/.test(error.code)) return undefined;
       throw error;
     });
-  const listBlindings = async () => [...(await store.listBlindings()), ...((await backup?.listBlindings()) ?? [])];
   const blindingPath = folder.registersBlinding;
   const basis: ExaminerParts = {
     ...{ store, backup, own, registers: [], earlier: undefined },
-    blinding: createBlinding({ store: { ...store, listBlindings }, state: own, path: blindingPath }),
-    opens: async (wrapped) => (await openSecrets({ ...store, readKey: async () => wrapped })) !== undefined,
+    blinding: createBlinding({ store, backup, state: own, path: blindingPath }),
+    opens: async (wrapped) => (await openSecrets(wrapped)) !== undefined,
   };
   // The registers cannot be opened without these.
   const mendBasis = () => mend([...documentCollections, histories, ...keyCollections], basis);
@@ -120,7 +119,7 @@ export async function repairRegisters(parts: RepairRegistersParts): Promise<Regi
   };
 
   await state.transact(async () => {
-    const [secrets, earlier] = [await openSecrets(store), await upgrade?.inspect(store, own, rules)];
+    const [secrets, earlier] = [await openSecrets(), await upgrade?.inspect(store, own, rules)];
     const mendItems = () =>
       mend(itemTables.collections, { ...basis, blinding, registers: [...rules.keys()], secrets, earlier, derive });
     const lossesOf = ({ damaged, incomplete }: Examiner) =>

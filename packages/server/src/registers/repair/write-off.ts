@@ -4,10 +4,12 @@
  * Anything that a court ordered can never be written off.
  */
 import { recordsOf } from "@attestry/core/register";
+import { selectRows } from "../../db/sql/select.ts";
 import { doubtful } from "../../log/state/item-collections.ts";
 import { type ItemId, nameOf } from "../../log/state/item-facts.ts";
 import type { Examiner } from "../examine/examiner.ts";
 import { isDecided, isPending, parseApplication } from "../state/application.ts";
+import { listWaiting } from "../store/applications.ts";
 import { parcelsOpenedBy } from "../store.ts";
 
 /** Logs the next values of items, by their facts' names. It writes no rows. */
@@ -32,7 +34,7 @@ export async function listLosses(on: Examiner, register: string, lacks: readonly
   const ordered = await listOrdered(
     on,
     register,
-    (await on.store.rows.find("orders", { register })).map(({ number }) => number),
+    (await selectRows(on.store, "orders", { register })).map(({ number }) => number),
   );
   for (const item of lacks) {
     const { kind, id } = item;
@@ -86,7 +88,7 @@ export async function writeOff(
 
 /** Rebuilds the lists of pending applications on records and parcels, omitting those being written off. */
 async function deriveLists(on: Examiner, register: string, lacks: readonly ItemId[], ended: readonly ItemId[]) {
-  const numbers = (await on.store.listWaiting(register)).map(({ number }) => String(number));
+  const numbers = (await listWaiting(on.store, register)).map(({ number }) => String(number));
   const pending = [...(await on.items("application", register, numbers)).values()]
     .flatMap((row) => (row === undefined || row === doubtful ? [] : parseApplication(row)))
     .filter(isPending);
@@ -129,10 +131,10 @@ async function deriveFollowers(
 ): Promise<{ item: ItemId; value: string[] }[]> {
   const records = new Set(lacks.flatMap((item) => (item.kind === "followers" ? item.id : [])));
   for (const item of lacks.filter(({ kind }) => kind === "subscription"))
-    for (const { record } of await on.store.rows.find("followed", { register, follow: item.id })) records.add(record);
+    for (const { record } of await selectRows(on.store, "followed", { register, follow: item.id })) records.add(record);
   const lists = [];
   for (const id of records) {
-    const stored = (await on.store.rows.find("followed", { register, record: id })).map(({ follow }) => follow);
+    const stored = (await selectRows(on.store, "followed", { register, record: id })).map(({ follow }) => follow);
     const remaining = [...(await on.items("subscription", register, stored)).values()].flatMap((one) =>
       one === undefined || one === doubtful ? [] : one.id,
     );

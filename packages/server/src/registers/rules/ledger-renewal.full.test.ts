@@ -32,6 +32,8 @@ import { createNotary } from "../../notary/create-notary.ts";
 import { anybody } from "../audience/viewer.ts";
 import { openRegisters } from "../open.ts";
 import type { Registers } from "../registers.ts";
+import { readItems } from "../store/item-kinds.ts";
+import { listRules } from "../store/steps.ts";
 import { openRegisterStore } from "../store.ts";
 
 const settled = async (): Promise<void> => {};
@@ -132,8 +134,8 @@ const officersOf = (registers: Registers): readonly string[] =>
 /** Checks that register and ledger agree on the title, and that the audit finds nothing. */
 async function checkAgreement({ data, ledger }: Stage, version: number): Promise<void> {
   const store = await openRegisterStore(filesIn(data), { readOnly: true });
-  const record = (await store.readItems("record", "land", ["1"])).get("1");
-  const text = (await store.listRules()).findLast(({ register }) => register === "land")?.text ?? "";
+  const record = (await readItems(store, "record", "land", ["1"])).get("1");
+  const text = (await listRules(store)).findLast(({ register }) => register === "land")?.text ?? "";
   await store.close();
   assert.ok(record);
   assert.equal(record.version, version);

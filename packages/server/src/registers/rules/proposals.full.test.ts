@@ -10,6 +10,7 @@ import { openNotaryIssuer } from "../../access/notary-issuer.ts";
 import { auditData } from "../../app/audit/data-folder.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
 import { createNotary } from "../../notary/create-notary.ts";
+import { addPending, settlePending } from "../store/pending.ts";
 import { openRegisterStore } from "../store.ts";
 
 test("a pending sale survives the replacement of an officer, and only a current officer can approve it", async (t) => {
@@ -82,7 +83,7 @@ test("the audit reports rules that the notary changed without the office holders
     after: [],
     changes: [],
   } as const;
-  await store.settle(await store.addPending([pending], []), [(await issuer.submit(statement)).index]);
+  await settlePending(store, await addPending(store, [pending], []), [(await issuer.submit(statement)).index]);
   await store.close();
   await notary.close();
   const found = await Array.fromAsync(auditData({ data }));

@@ -1,11 +1,13 @@
 /** The key that encrypts names and values: stored with them, and wrapped by the newest key of `keys/registers.keyring`. */
 import { existsSync } from "node:fs";
 import { AttestryError, equalBytes } from "@attestry/core";
+import { hasRows, selectRows } from "../../db/sql/select.ts";
 import type { DataFolder } from "../../folder/data-folder.ts";
 import { newDataKey } from "../../vault/format/stream.ts";
 import { wrapperIdOf } from "../../vault/keys/key-wrapper.ts";
 import type { Keyring } from "../../vault/keys/local-keyring.ts";
 import { openLocalKeyring } from "../../vault/open-keys.ts";
+import { putKey, readKey, replaceKey } from "../store/secrets.ts";
 import type { RegisterStore } from "../store.ts";
 import { createSecrets, type KeyedSecrets, type Secrets } from "./secrets.ts";
 
@@ -48,7 +50,7 @@ export function createSecretsKey(location: RegistersLocation, store: RegisterSto
     },
     async checkCurrent() {
       const own = (await opening?.catch(() => undefined))?.wrapped; // harmless: awaited elsewhere
-      if (own === undefined || equalBytes(own, (await store.readKey()) ?? own)) return;
+      if (own === undefined || equalBytes(own, (await readKey(store)) ?? own)) return;
       const message =
         "The key of the registers was replaced. Copy the newest folder keys/ here, and restart the notary.";
       replaced = new AttestryError("UNAVAILABLE_KEYS", message);
@@ -69,9 +71,10 @@ export async function replaceSecretsKey(location: RegistersLocation, store: Regi
     const dataKey = newDataKey();
     const next = createSecrets(store, dataKey);
     const added = [];
-    for (const id of await store.listFollows()) added.push(next.sealFollowSecret(id, await old.followSecret(id)));
+    for (const { id } of await selectRows(store, "follows"))
+      added.push(next.sealFollowSecret(id, await old.followSecret(id)));
     await keyring.addKey();
-    const count = await store.replaceKey({
+    const count = await replaceKey(store, {
       wrapped: await keyring.wrap(dataKey, context),
       reseal: (digest, sealed) => next.sealAs(digest, old.unseal(digest, sealed)),
       added,
@@ -85,10 +88,15 @@ export async function replaceSecretsKey(location: RegistersLocation, store: Regi
 }
 
 /** Opens the key. It has its own keyring, because the vault's keyring drops keys that the vault no longer needs. */
-async function open({ folder, passphrase }: RegistersLocation, store: RegisterStore): Promise<Opened> {
+async function open(
+  { folder, passphrase }: RegistersLocation,
+  store: RegisterStore,
+  copy?: Uint8Array,
+): Promise<Opened> {
   const path = folder.registersKeyring;
-  const hasValues = await hasSecrets(store); // read first, since another notary may store a key and values meanwhile
-  const stored = await store.readKey();
+  // Read first, since another notary may store a key and values meanwhile.
+  const hasValues = (await hasRows(store, "secrets")) || (await hasRows(store, "applied_secrets"));
+  const stored = copy ?? (await readKey(store));
   if (stored === undefined && hasValues) {
     const message = "The key of the registers' names is missing from the database. Run attestry repair --from BACKUP.";
     throw new AttestryError("UNAVAILABLE_KEYS", message); // a new key would make the old names look forged
@@ -100,23 +108,21 @@ async function open({ folder, passphrase }: RegistersLocation, store: RegisterSt
   }
   const own = { ...folder, vaultKeyring: path, vaultPassphrase: folder.registersPassphrase };
   const keyring = await openLocalKeyring(own, passphrase);
-  const wrapped = stored ?? (await store.putKey(await keyring.wrap(newDataKey(), context)));
+  const wrapped = stored ?? (await putKey(store, await keyring.wrap(newDataKey(), context)));
   if (!keyring.keys.some(({ id }) => id === wrapperIdOf(wrapped)))
     throw new AttestryError("UNAVAILABLE_KEYS", `The registers' keyring lacks the key of their names. ${cure}`);
   return { keyring, wrapped, secrets: createSecrets(store, await keyring.unwrap(wrapped, context)) };
 }
 
-async function hasSecrets({ rows }: RegisterStore): Promise<boolean> {
-  return (await rows.hasAny("secrets")) || rows.hasAny("applied_secrets");
-}
-
 /**
  * For programs that only read. If no key is stored, returns undefined and creates none.
+ * @param copy a wrapped key to use in place of the stored one
  * @throws as `SecretsKey.secrets`
  */
 export async function openExistingSecrets(
   location: RegistersLocation,
   store: RegisterStore,
+  copy?: Uint8Array,
 ): Promise<KeyedSecrets | undefined> {
-  return (await store.readKey()) === undefined ? undefined : (await open(location, store)).secrets;
+  return (copy ?? (await readKey(store))) === undefined ? undefined : (await open(location, store, copy)).secrets;
 }

@@ -8,6 +8,7 @@ import { decodeHex, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import type { Hash, RecordState } from "@attestry/core/register";
 import { createPool } from "@attestry/files/internal/threads";
 import { type Packed, unpack } from "../../system/packed.ts";
+import { readSecrets } from "../store/secrets.ts";
 import type { Application, RegisterStore, Secret } from "../store.ts";
 import { createSealer, deriveKey, type NewValue, type Opening, type Sealed, type Sealer } from "./sealer.ts";
 
@@ -68,7 +69,7 @@ export function createSecrets(store: RegisterStore, dataKey: Uint8Array): KeyedS
   const unseal: KeyedSecrets["unseal"] = (digest, sealed) => sealer.unseal(digest, sealed, store.location);
 
   const open: Secrets["open"] = async (digests, of) => {
-    const found = await store.readSecrets([...new Set(digests)], of);
+    const found = await readSecrets(store, [...new Set(digests)], of);
     return (hash) => {
       const sealed = found.get(hash);
       return sealed && unseal(decodeHex(hash), sealed);

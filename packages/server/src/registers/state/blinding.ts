@@ -7,6 +7,8 @@ import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { equalBytes, sha256 } from "@attestry/core";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
+import { addMissingRows } from "../../db/sql/rows.ts";
+import { selectRows } from "../../db/sql/select.ts";
 import type { Facts, OwnState } from "../../log/map/own-state.ts";
 import { replacePrivateFile } from "../../system/private-file.ts";
 import type { RegisterStore } from "../store.ts";
@@ -24,7 +26,9 @@ export interface Blinding {
 }
 
 export interface BlindingParts {
-  readonly store: Pick<RegisterStore, "listBlindings" | "addBlinding">;
+  readonly store: RegisterStore;
+  /** A backup's copy, which may have the secret too. */
+  readonly backup?: RegisterStore | undefined;
   readonly state: OwnState;
   /** The file of the second copy. */
   readonly path: string;
@@ -32,7 +36,7 @@ export interface BlindingParts {
   readonly readOnly?: boolean;
 }
 
-export function createBlinding({ store, state, path, readOnly = false }: BlindingParts): Blinding {
+export function createBlinding({ store, backup, state, path, readOnly = false }: BlindingParts): Blinding {
   let known: Facts | undefined;
   let found: Uint8Array | undefined;
   let making: Promise<void> | undefined;
@@ -43,7 +47,9 @@ export function createBlinding({ store, state, path, readOnly = false }: Blindin
     if (index === undefined) return undefined;
     const { digest } = (await state.log.entry(index)).statement;
     const filed = Uint8Array.from(Buffer.from(await readFile(path, "utf8").catch(() => ""), "hex")); // harmless: cache
-    const secret = [filed, ...(await store.listBlindings())].find((one) => equalBytes(sha256(one), digest));
+    const rows = await Promise.all([store, backup ?? []].flat().map((copy) => selectRows(copy, "blinding")));
+    const copies = [filed, ...rows.flat().map(({ secret }) => secret)];
+    const secret = copies.find((one) => one instanceof Uint8Array && equalBytes(sha256(one), digest));
     if (secret === undefined) throw state.log.mismatches.report({ part: "registers", kind: "blinding" });
     // A failed write is ignored: the file is only a backup copy, and the registers work without it.
     if (secret !== filed && !readOnly)
@@ -55,7 +61,7 @@ export function createBlinding({ store, state, path, readOnly = false }: Blindin
 
   async function make(issuer: Pick<NotaryIssuer, "register">): Promise<void> {
     const secret = new Uint8Array(randomBytes(32));
-    await store.addBlinding(secret);
+    await store.writeAnytime((on) => addMissingRows(on, "blinding", ["secret"], [{ secret }]));
     const also = [sealedSubscriptionsSubject];
     await issuer.register(secret, { contentType: stateContentType, subject: blindingSubject, also });
   }

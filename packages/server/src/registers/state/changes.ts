@@ -11,7 +11,8 @@ import {
   valuesIn,
 } from "@attestry/core/register";
 import type { ItemId } from "../../log/state/item-facts.ts";
-import { type Extract, parcelsOpenedBy, type Secret } from "../store.ts";
+import { readSecrets } from "../store/secrets.ts";
+import { type Extract, parcelsOpenedBy, type RegisterStore, type Secret } from "../store.ts";
 import { type Application, encodeApplication, isPending } from "./application.ts";
 import type { NewEntry } from "./entries.ts";
 import type { ValueMark } from "./facts.ts";
@@ -37,8 +38,7 @@ export interface NewStep {
 export interface Drafting {
   readonly draft: Draft;
   readonly prover: Prover;
-  /** Which of these hashes have a stored value. */
-  readonly findStored: (hashes: readonly string[], of: Application) => Promise<ReadonlyMap<string, unknown>>;
+  readonly store: RegisterStore;
   /** The subject under which the log has a record's steps. */
   readonly subjectOf: (register: string, record: string) => string;
 }
@@ -147,7 +147,7 @@ export function sharedHashes(steps: readonly NewStep[], secrets: readonly Secret
 
 /** Records the `ValueMark` of each value that the step supplies, and of each that it names without supplying it. */
 async function draftValues(
-  { draft, prover, findStored }: Drafting,
+  { draft, prover, store }: Drafting,
   { register, after, application }: NewStep,
   before: readonly RecordState[],
   given: ReadonlyMap<string, Uint8Array | undefined>,
@@ -158,7 +158,7 @@ async function draftValues(
   if (application === undefined)
     return markValues(prover, draft, names, (_, mark) => (mark === "erased" ? "stored" : mark), given);
   const { supplied, number } = application;
-  const stored = await findStored([...supplied, ...added], application);
+  const stored = await readSecrets(store, [...supplied, ...added], application);
   if (supplied.some((hash) => !stored.has(hash)))
     throw prover.refusal({ kind: "application-value", register, id: String(number) });
   const withheld = [...added].filter((hash) => !stored.has(hash));

@@ -4,6 +4,7 @@
  * notary as sent. So deleting or editing rows can repeat an alert, but not drop it unnoticed.
  */
 import { recordsOf } from "@attestry/core/register";
+import { selectRows } from "../../db/sql/select.ts";
 import type { IsSealed, SealedContent } from "../../keys/seal.ts";
 import type { RegisterTables } from "../store/schema.ts";
 import { partyTargetsOf } from "../store/values.ts";
@@ -18,7 +19,7 @@ export const alertsCheckedFor: number = 7 * 24 * 3600;
 type Alert = Pick<Delivery, "follow" | "news">;
 
 export interface AlertSources extends SubscriptionReader {
-  readonly store: Pick<RegisterStore, "rows">;
+  readonly store: RegisterStore;
   readonly isSealed: IsSealed;
 }
 
@@ -66,9 +67,9 @@ export async function findMissingAlerts(
   if (followers.length === 0) return [];
   const missing = [];
   for (const event of events) {
-    const [row] = await store.rows.find("news", { register, application: number, state: event.state });
+    const [row] = await selectRows(store, "news", { register, application: number, state: event.state });
     const served = new Set<string>();
-    for (const delivery of row === undefined ? [] : await store.rows.find("deliveries", { news: row.id }))
+    for (const delivery of row === undefined ? [] : await selectRows(store, "deliveries", { news: row.id }))
       if (await isQueuedOrSent(delivery, event, isSealed)) served.add(delivery.follow);
     for (const { id, followed } of await readSubscriptions(register, followers.filter((id) => !served.has(id)))) // biome-ignore format: one line
       if (followed.some(({ record, afterNumber }) => records.includes(record) && number > afterNumber))

@@ -5,6 +5,9 @@
 import { setImmediate } from "node:timers/promises";
 import { createLock, type Lock } from "@attestry/core/lock";
 import { type RecordState, recordsOf } from "@attestry/core/register";
+import { readItems } from "../store/item-kinds.ts";
+import { scanRecords } from "../store/records.ts";
+import { newestStep, scanSteps } from "../store/steps.ts";
 import type { RegisterStore } from "../store.ts";
 import { parseHistoryStep } from "./history.ts";
 
@@ -52,19 +55,19 @@ export function createFollower<Index>(
 
   /** Adds one page, and returns whether there may be more. */
   async function advance(register: string, own: Followed<Index>): Promise<boolean> {
-    own.entry ??= (await store.newestStep())?.entry ?? -1;
+    own.entry ??= (await newestStep(store))?.entry ?? -1;
     if (own.scanned !== undefined) {
-      const rows = await store.scanRecords(register, own.scanned, pageLength);
+      const rows = await scanRecords(store, register, own.scanned, pageLength);
       const records = rows.flatMap(({ record, state }) => orNone(() => [{ ...JSON.parse(state), number: record }]));
       if (records.length > 0) await add(own.index, records, register);
       own.scanned = rows.length < pageLength ? undefined : rows.at(-1)?.record;
       return true;
     }
-    const steps = await store.scanSteps(own.entry, pageLength);
+    const steps = await scanSteps(store, own.entry, pageLength);
     const touched = steps.flatMap((step) =>
       step.register === register ? orNone(() => recordsOf(parseHistoryStep(step).parsed)) : [],
     );
-    const changed = await store.readItems("record", register, [...new Set(touched)]);
+    const changed = await readItems(store, "record", register, [...new Set(touched)]);
     if (changed.size > 0) await add(own.index, [...changed.values()], register);
     own.entry = steps.at(-1)?.entry ?? own.entry;
     return steps.length === pageLength;

@@ -10,7 +10,9 @@ import {
   type Step,
   stepContentType,
 } from "@attestry/core/register";
+import { selectRows } from "../../db/sql/select.ts";
 import type { OwnState, Proved } from "../../log/map/own-state.ts";
+import { readSteps } from "../store/steps.ts";
 import type { RegisterStore, StoredStep } from "../store.ts";
 import type { Prover } from "./prover.ts";
 
@@ -36,7 +38,7 @@ export function proveSteps(
 ): Promise<Proved<HistoryStep>[]> {
   const { register, number, version, changed } = record;
   return prover.confirm({ kind: "history", register, id: number }, async () => {
-    const stored = (await store.readSteps(register, number)).slice(0, version); // the record may have more steps by now
+    const stored = (await readSteps(store, register, number)).slice(0, version); // the record may have more steps by now
     const steps: HistoryStep[] = [];
     for (const row of stored) {
       if (row.entry === steps.at(-1)?.entry || !(await isLogged(prover.state, row.entry, stepContentType, row.step)))
@@ -70,7 +72,7 @@ export async function proveErasures(
   const bodies = item?.value ?? [];
   if (bodies.length === 0) return [];
   return prover.confirm({ kind: "erasures", register, id: record }, async () => {
-    const rows = await store.listErasures(register, record);
+    const rows = (await selectRows(store, "erasures", { register, record })).sort((a, b) => a.entry - b.entry);
     const erasures = bodies.map((body, at) => ({ body, entry: rows[at]?.entry ?? -1 }));
     const logged = erasures.map(({ body, entry }) => isLogged(prover.state, entry, erasureContentType, body));
     return (await Promise.all(logged)).includes(false) ? undefined : erasures;

@@ -6,6 +6,7 @@ import { AttestryError, isAttestryError } from "@attestry/core";
 import { pause } from "@attestry/core/retry";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import { openJournal } from "../../log/state/journal.ts";
+import { listPending, listPendingIds, settlePending, withdrawPending } from "../store/pending.ts";
 import type { Pending, RegisterStore, Secret } from "../store.ts";
 import type { Blinding } from "./blinding.ts";
 import type { NewEntry } from "./entries.ts";
@@ -60,7 +61,7 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
     apply,
     withdraw(refused) {
       staging.forgetTallies();
-      return store.withdraw(refused);
+      return withdrawPending(store, refused);
     },
   });
   let working: Promise<void> | undefined;
@@ -111,14 +112,14 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
   async function apply(taken: readonly Pending[], indexes: readonly number[]): Promise<void> {
     try {
       // The entries stay queued until their rows are durable: a full disk may refuse the rows only at the commit.
-      await store.durably(() => store.settle(taken, indexes));
+      await store.durably(() => settlePending(store, taken, indexes));
     } catch (error) {
       if (isAttestryError(error) && (error.code.startsWith("UNAVAILABLE_") || error.code === "FATAL_CORRUPT"))
         throw error;
       if (taken.length > 1) for (const [at, one] of taken.entries()) await apply([one], indexes.slice(at, at + 1));
       else {
         issuer.state.log.mismatches.report({ part: "registers", kind: "rows", id: String(indexes[0]) });
-        await store.withdraw(taken);
+        await withdrawPending(store, taken);
       }
     }
   }
@@ -126,7 +127,7 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
   async function hasLoggedPending(): Promise<boolean> {
     // An embedded store does not list entries whose rows await a commit, although that commit may fail.
     const queued = store.isShared ? [] : queue.map(({ pending }) => pending);
-    for (const pending of [...queued, ...(await store.listPending())])
+    for (const pending of [...queued, ...(await listPending(store))])
       if ((await journal.find(pending)) !== undefined) return true;
     return false;
   }
@@ -134,7 +135,7 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
   async function settle(): Promise<void> {
     if (!isStuck) return;
     settling ??= (async () => {
-      if (!isRead) for (const pending of await journal.leftOver(await store.listPending())) void enqueue(pending);
+      if (!isRead) for (const pending of await journal.leftOver(await listPending(store))) void enqueue(pending);
       isRead = true;
       await work();
     })().finally(() => {
@@ -185,11 +186,11 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
 
 /** Waits a few seconds for the currently pending entries to be settled, and returns whether they were. */
 export async function othersSettle(store: RegisterStore): Promise<boolean> {
-  let awaited = await store.listPendingIds();
+  let awaited = await listPendingIds(store);
   for (const end = performance.now() + longestWait; awaited.size > 0; ) {
     if (performance.now() > end) return false;
     await pause(lookInterval);
-    awaited = awaited.intersection(await store.listPendingIds());
+    awaited = awaited.intersection(await listPendingIds(store));
   }
   return true;
 }

@@ -5,6 +5,7 @@ import type { Step } from "@attestry/core/register";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { ReadSet } from "../../log/state/item-prover.ts";
 import type { SecretsKey } from "../secrets/key.ts";
+import { listRules } from "../store/steps.ts";
 import type { RegisterStore } from "../store.ts";
 import { type Blinding, createBlinding } from "./blinding.ts";
 import { lockKeysOf, type ReadContext, type Transaction } from "./context.ts";
@@ -56,7 +57,7 @@ export async function openRegisterState(parts: RegisterStateParts): Promise<Regi
   const { state } = issuer;
   const blinding = createBlinding({ store, state, path: parts.blindingPath });
   const readFiles = createRuleFiles(state, store);
-  const ruleFiles = await readFiles((await store.listRules()).map(({ register }) => String(register)));
+  const ruleFiles = await readFiles((await listRules(store)).map(({ register }) => String(register)));
   const refusal = (register: string): AttestryError =>
     state.log.mismatches.report({ part: "registers", kind: "rules", register });
   const book = { readFiles, refusal, isShared: store.isShared, chosen: parts.chosen };
@@ -89,6 +90,7 @@ export async function openRegisterState(parts: RegisterStateParts): Promise<Regi
     rules,
     numbering: createNumbering(),
     marking: createKeyedLock(),
+    dropped: { until: 0 },
     onApplication: parts.onApplication,
     now,
   };

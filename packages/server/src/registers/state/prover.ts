@@ -2,6 +2,7 @@
 import type { OwnState } from "../../log/map/own-state.ts";
 import type { ItemDraft } from "../../log/state/item-draft.ts";
 import { createItemProver, type ItemProver, type ReadSet } from "../../log/state/item-prover.ts";
+import { readItems } from "../store/item-kinds.ts";
 import type { ItemValues, RegisterStore } from "../store.ts";
 import type { Blinding } from "./blinding.ts";
 import { storedItem } from "./facts.ts";
@@ -16,6 +17,6 @@ interface Parts extends Pick<Prover, "settled"> {
 }
 
 export function createProver({ store, state, blinding, settled }: Parts, seen?: ReadSet): Prover {
-  const parts = { state, settled, read: store.readItems, findFacts: blinding.find, storedItem };
-  return createItemProver<ItemValues>(parts, seen);
+  const parts = { state, settled, findFacts: blinding.find, storedItem };
+  return createItemProver<ItemValues>({ ...parts, read: (...query) => readItems(store, ...query) }, seen);
 }

@@ -5,10 +5,15 @@
  */
 import { encodeHex } from "@attestry/core";
 import { type Hash, type RecordState, recordsOf } from "@attestry/core/register";
+import { countRows } from "../../db/sql/select.ts";
 import { createSealCheck } from "../../keys/seal.ts";
 import type { Incomplete, Listing } from "../../log/map/incomplete.ts";
 import type { Fact, Proved } from "../../log/map/own-state.ts";
 import type { Secrets } from "../secrets/secrets.ts";
+import { type ApplicationFilter, listApplications, listWaiting, readReceived } from "../store/applications.ts";
+import { listNews, type NewsFilter } from "../store/news.ts";
+import { findAlike, findPlaces, findRecords, scanRecords, searchRecords } from "../store/records.ts";
+import { findSecrets } from "../store/secrets.ts";
 import {
   type ItemKind,
   type ItemValues,
@@ -34,11 +39,11 @@ import { type SubscriptionReader, subscriptionReader } from "./subscriptions.ts"
  */
 export interface RegisterReader extends SubscriptionReader {
   /** The numbers of records with one of these holders (`party:ID`) or parcels (`parcel:NUMBER`), sorted. */
-  findRecords(...query: Parameters<RegisterStore["findRecords"]>): Promise<Incomplete<string>>;
+  findRecords(register: string, keys: readonly string[], limit: number): Promise<Incomplete<string>>;
   /** The numbers of records that the stored index suggests as duplicates. */
-  findAlike(...query: Parameters<RegisterStore["findAlike"]>): Promise<Incomplete<string>>;
+  findAlike(register: string, record: string, application: number): Promise<Incomplete<string>>;
   /** Newest first. */
-  listNews(...query: Parameters<RegisterStore["listNews"]>): Promise<Incomplete<NewsItem>>;
+  listNews(register: string, which: NewsFilter, limit: number): Promise<Incomplete<NewsItem>>;
   /**
    * The register's records that satisfy `isMeant`. It reads them all and compares their number with the log's, so call
    * it only where a search is not enough, and while no step is registered.
@@ -83,7 +88,11 @@ export interface RegisterReader extends SubscriptionReader {
   /** Whether an unsigned application has that number, even one that has expired. */
   isReceived(register: string, number: number): Promise<boolean>;
   /** Newest first, without those that no party has signed. `waiting` includes those submitted to a ledger. */
-  listApplications(...query: Parameters<RegisterStore["listApplications"]>): Promise<Incomplete<Proved<Application>>>;
+  listApplications(
+    register: string,
+    filter: ApplicationFilter,
+    limit: number,
+  ): Promise<Incomplete<Proved<Application>>>;
   /** The pending applications that touch any of these records, oldest first. */
   listWaiting(register: string, records: readonly string[]): Promise<Proved<Application>[]>;
   /**
@@ -139,7 +148,7 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
 
   /** Reads the unsigned row before the logged one, so an application that is signed in between is still found. */
   async function readApplication(register: string, number: number): Promise<Proved<Application> | undefined> {
-    const received = await store.readReceived(register, number);
+    const received = await readReceived(store, register, number);
     const logged = await one("application", register, number);
     if (logged !== undefined || received === undefined) return parsed(logged ? [logged] : [])[0];
     const { application, seal } = received;
@@ -166,8 +175,8 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
     return { atLeast: records.filter(isMeant).map(({ number }) => number) };
   }
 
-  async function scanRecords(register: string, after: string, limit: number): Promise<RecordPage> {
-    const numbers = (await store.scanRecords(register, after, limit)).map(({ record }) => record);
+  async function readPage(register: string, after: string, limit: number): Promise<RecordPage> {
+    const numbers = (await scanRecords(store, register, after, limit)).map(({ record }) => record);
     const records = await prover.fitting("record", register, numbers);
     const whole = new Set(records.map(({ number }) => number));
     const damaged = numbers.filter((number) => !whole.has(number));
@@ -177,7 +186,7 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
 
   async function countMissing(register: string): Promise<number> {
     for (let before: number | undefined; ; ) {
-      const [stored, { records }] = [await store.countRecords(register), await tally(register)];
+      const [stored, { records }] = [await countRows(store, "records", { register }), await tally(register)];
       if (stored >= records) return 0;
       if (records === before) {
         prover.refusal({ kind: "records", register });
@@ -193,12 +202,12 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
     readRecord: (register, record) => one("record", register, record),
     readRecords: (register, records) => all("record", register, records),
     readIntact: (register, records) => prover.fitting("record", register, records),
-    scanRecords,
+    scanRecords: readPage,
     countMissing,
     async filterRecords(register, isMeant) {
       const [found, checked] = [[] as Proved<RecordState>[], new Set<string>()];
       for (let after: string | undefined = ""; after !== undefined; ) {
-        const { records, next }: RecordPage = await scanRecords(register, after, pageLength);
+        const { records, next }: RecordPage = await readPage(register, after, pageLength);
         for (const { number } of records) checked.add(number);
         found.push(...records.filter(isMeant));
         after = next;
@@ -218,14 +227,16 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
 
     readApplication,
     async isReceived(register, number) {
-      const received = await store.readReceived(register, number);
+      const received = await readReceived(store, register, number);
       return received !== undefined && isSealed(received.application, received.seal);
     },
     async listApplications(register, filter, limit) {
       const { record, state } = filter;
       const found: Proved<Application>[] = [];
       for (let { before } = filter; found.length < limit; ) {
-        const numbers = (await store.listApplications(register, { ...filter, before }, limit)).map((row) => row.number);
+        const numbers = (await listApplications(store, register, { ...filter, before }, limit)).map(
+          (row) => row.number,
+        );
         const isMeant = (one: Application): boolean =>
           (one.state !== "received" || state === "received") &&
           (record ?? one.record) === one.record &&
@@ -241,7 +252,7 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
     async findWaiting(register, isThorough = false) {
       const numbers = isThorough
         ? Array.from({ length: (await tally(register)).lastNumber }, (_, at) => at + 1)
-        : (await store.listWaiting(register)).map(({ number }) => number);
+        : (await listWaiting(store, register)).map(({ number }) => number);
       const found: Proved<Application>[] = [];
       for (let at = 0; at < numbers.length; at += pageLength)
         found.push(...waitingOf(await fitting(register, numbers.slice(at, at + pageLength))));
@@ -255,20 +266,20 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
     ...subscriptionReader(prover),
 
     findRecords: (register, keys, limit) =>
-      matching(register, store.findRecords(register, keys, limit), (record) =>
+      matching(register, findRecords(store, register, keys, limit), (record) =>
         keysOf(record).some((key) => keys.includes(key)),
       ),
     async searchRecords(register, begins, limit) {
-      const records = await prover.fitting("record", register, await store.searchRecords(register, begins, limit));
+      const records = await prover.fitting("record", register, await searchRecords(store, register, begins, limit));
       const isMeant = ({ number }: { readonly number: string }): boolean => number.startsWith(begins);
       return { atLeast: records.filter((record) => [record, ...record.parcels].some(isMeant)) };
     },
     async suggest(register, lookUps, mostValues, mostHeld) {
-      const digests = await store.findSecrets(lookUps, mostValues);
+      const digests = await findSecrets(store, lookUps, mostValues);
       const hashes = digests.map(encodeHex);
       const [filed, held] = await Promise.all([
-        store.findPlaces(register, digests),
-        mostHeld === 0 ? [] : store.findRecords(register, hashes.map((party) => `party:${party}`), mostHeld),
+        findPlaces(store, register, digests),
+        mostHeld === 0 ? [] : findRecords(store, register, hashes.map((party) => `party:${party}`), mostHeld),
       ]); // biome-ignore format: one line for each
       return {
         hashes: new Set(hashes),
@@ -276,13 +287,13 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
       };
     },
     async findOutlines(register, cells) {
-      const digests = await store.findSecrets(cells.map((await secrets()).lookUpOfCell));
-      const numbers = (await store.findPlaces(register, digests)).slice(0, maxPlaces);
+      const digests = await findSecrets(store, cells.map((await secrets()).lookUpOfCell));
+      const numbers = (await findPlaces(store, register, digests)).slice(0, maxPlaces);
       return { atLeast: await prover.fitting("record", register, numbers) };
     },
-    findAlike: (register, ...query) => matching(register, store.findAlike(register, ...query)),
+    findAlike: (register, ...query) => matching(register, findAlike(store, register, ...query)),
     async listNews(register, which, limit) {
-      const rows = await store.listNews(register, which, limit);
+      const rows = await listNews(store, register, which, limit);
       const applications = await fitting(register, rows.map(({ application }) => application)); // biome-ignore format: one line
       const atLeast = rows.flatMap(
         (row) =>

@@ -3,6 +3,8 @@ import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { alsoKind } from "@attestry/core/map";
 import { parseRules, type Rules, rulesContentType, rulesSubject, shippedRules } from "@attestry/core/register";
 import type { OwnState } from "../../log/map/own-state.ts";
+import { listPending } from "../store/pending.ts";
+import { listRules } from "../store/steps.ts";
 import type { RegisterStore } from "../store.ts";
 import { registersSubject } from "./facts.ts";
 
@@ -19,7 +21,7 @@ export type RuleFiles = ReadonlyMap<string, readonly LoggedRules[] | "damaged">;
 /** Returns a function that reads the rule files that the log has now. Texts that were checked once are not read again. */
 export function createRuleFiles(
   state: OwnState,
-  store: Pick<RegisterStore, "listRules" | "listPending">,
+  store: RegisterStore,
 ): (more?: readonly string[]) => Promise<RuleFiles> {
   const files = new Map<number, LoggedRules>();
   const names = new Set(shippedRules.keys());
@@ -28,9 +30,9 @@ export function createRuleFiles(
   /** Reads pending texts first: a text moves from the table of pending entries to the table of rules, never back. */
   async function readTexts(): Promise<Map<string, string>> {
     const texts: string[] = [];
-    for (const { kind, body } of await store.listPending())
+    for (const { kind, body } of await listPending(store))
       if (kind === "rules") texts.push(Buffer.from(body).toString());
-    for (const { text } of await store.listRules()) texts.push(String(text));
+    for (const { text } of await listRules(store)) texts.push(String(text));
     return new Map(texts.map((text) => [encodeHex(sha256(encodeUtf8(text))), text]));
   }
 

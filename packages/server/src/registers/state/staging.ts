@@ -4,6 +4,7 @@
  */
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { Fact } from "../../log/map/own-state.ts";
+import { addPending } from "../store/pending.ts";
 import type { Pending, RegisterStore, Secret } from "../store.ts";
 import type { Blinding } from "./blinding.ts";
 import { type NewEntry, signEntries } from "./entries.ts";
@@ -20,7 +21,7 @@ export interface Staging {
 }
 
 export interface StagingParts {
-  readonly store: Pick<RegisterStore, "addPending">;
+  readonly store: RegisterStore;
   readonly issuer: NotaryIssuer;
   readonly blinding: Blinding;
 }
@@ -72,7 +73,7 @@ export function createStaging({ store, issuer, blinding }: StagingParts): Stagin
     const results = await Promise.allSettled(counted.map((entries) => signEntries(issuer, entries)));
     const signed = results.filter((result) => result.status === "fulfilled").map(({ value }) => value);
     if (signed.length < writes.length) return requeueSigned(writes, results);
-    const added = await store.addPending(signed.flat(), writes.flatMap(({ secrets }) => secrets)); // biome-ignore format: one line
+    const added = await addPending(store, signed.flat(), writes.flatMap(({ secrets }) => secrets)); // biome-ignore format: one line
     for (const [register, fact] of next) tallies.set(register, fact);
     const rest = [...added];
     for (const [at, own] of signed.entries()) writes[at]?.done.resolve(rest.splice(0, own.length));

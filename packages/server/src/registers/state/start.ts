@@ -3,6 +3,7 @@ import { AttestryError, isAttestryError } from "@attestry/core";
 import type { Logger } from "pino";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { AnyRow } from "../../db/sql/compare.ts";
+import { hasRows } from "../../db/sql/select.ts";
 import type { IsSealed } from "../../keys/seal.ts";
 import type { OwnState } from "../../log/map/own-state.ts";
 import type { RegisterStore } from "../store.ts";
@@ -41,7 +42,7 @@ export async function startRegisters(
   const { store, issuer, logger } = parts;
   for (const [register, files] of state.ruleFiles)
     if (files === "damaged") issuer.state.log.mismatches.report({ part: "registers", kind: "rules", register });
-  if (!(await store.rows.hasAny("rules"))) checkRuleFiles(state, store);
+  if (!(await hasRows(store, "rules"))) checkRuleFiles(state, store);
   // A log that currently refuses entries must not keep the notary from starting.
   await state
     .transact(async () => {})

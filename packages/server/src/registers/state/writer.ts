@@ -15,11 +15,14 @@ import {
   rulesSubject,
 } from "@attestry/core/register";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
+import { highestOf } from "../../db/sql/select.ts";
 import type { Fact } from "../../log/map/own-state.ts";
 import { createDraft } from "../../log/state/item-draft.ts";
 import type { ItemId } from "../../log/state/item-facts.ts";
 import type { ReadSet } from "../../log/state/item-prover.ts";
+import { dropReceived, dropUnlisted } from "../store/applications.ts";
 import { hasOwnRows } from "../store/item-kinds.ts";
+import { putReceived } from "../store/pending.ts";
 import {
   byTime,
   type Extract,
@@ -118,6 +121,8 @@ export interface WriterParts {
   readonly numbering: Numbering;
   /** Locks by hash of a name or value, since steps on different records may supply the same one. */
   readonly marking: KeyedLock<string>;
+  /** The time up to which unsigned applications have been deleted. */
+  readonly dropped: { until: number };
   /** Called after each change of an application has been logged and stored. */
   readonly onApplication: ((register: string, number: number) => void) | undefined;
   /** Whole seconds of Unix time. */
@@ -182,7 +187,7 @@ export function createWriter(parts: WriterParts, { prover, seen, reader }: Readi
    * is authentic, so that a forged row cannot use up all numbers.
    */
   async function nextNumber(register: string): Promise<number> {
-    const stored = await store.lastReceived(register);
+    const stored = await highestOf(store, "applications", "number", { register });
     for (let number = (await reader.isReceived(register, stored)) ? stored + 1 : 1; ; ) {
       // Read before `lastNumber`, so that an application which enters the log meanwhile is not missed.
       const isReceived = await reader.isReceived(register, number);
@@ -223,7 +228,7 @@ export function createWriter(parts: WriterParts, { prover, seen, reader }: Readi
       const [logged] = await prover.items("application", register, [String(number)]);
       if (next.state === "received" && logged?.value === undefined) {
         const row = encodeApplication(next);
-        await store.putReceived(row, await issuer.seal(receivedContent(row)), secrets);
+        await putReceived(store, row, await issuer.seal(receivedContent(row)), secrets);
       } else await writeState(register, (draft) => draftApplication(draft, next), number);
       return next;
     },
@@ -232,8 +237,12 @@ export function createWriter(parts: WriterParts, { prover, seen, reader }: Readi
       await writeState(next.register, (draft) => draftApplication(draft, next), next.number);
       return next;
     },
-    dropUnsigned: (before) => store.dropReceived(before),
-    dropUnlisted: (register, numbers) => store.dropUnlisted(register, numbers),
+    async dropUnsigned(before) {
+      if (before < parts.dropped.until + 60) return;
+      parts.dropped.until = before;
+      await dropReceived(store, before);
+    },
+    dropUnlisted: (register, numbers) => dropUnlisted(store, register, numbers),
     putObjection(objection) {
       const { register, application, party } = objection;
       const next = (all: readonly Objection[] = []): Objection[] =>
@@ -256,10 +265,7 @@ export function createWriter(parts: WriterParts, { prover, seen, reader }: Readi
         application: application && withTimes(transition(application, status)),
       }));
       await marking.run(sharedHashes(steps, secrets), () =>
-        write(
-          (draft) => draftSteps({ draft, prover, subjectOf, findStored: store.readSecrets }, closed, secrets),
-          secrets,
-        ),
+        write((draft) => draftSteps({ draft, prover, subjectOf, store }, closed, secrets), secrets),
       );
     },
     async erase(body) {

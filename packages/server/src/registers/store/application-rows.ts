@@ -1,6 +1,7 @@
 /** An application's row, and what is written with it. */
 import { isAttestryError } from "@attestry/core";
 import { parseStep, type Step } from "@attestry/core/register";
+import { deleteRows } from "../../db/sql/select.ts";
 import { fromJson, type RegisterSql } from "./context.ts";
 import { requestEventsOf } from "./events.ts";
 import { addNews } from "./news-rows.ts";
@@ -41,7 +42,7 @@ export async function afterApplication(on: RegisterSql, application: Application
   const applied = on.db.selectFrom("applied_secrets").select(["digest", "sealed", "look_up"]);
   if (state === "registered")
     await putSecrets(on, await applied.where("register", "=", register).where("number", "=", number).execute());
-  await on.db.deleteFrom("applied_secrets").where("register", "=", register).where("number", "=", number).execute();
+  await deleteRows(on, "applied_secrets", { register, number });
 }
 
 /** For each id, the numbers of the applications whose steps name it. A step that cannot be read names nothing. */

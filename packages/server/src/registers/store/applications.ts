@@ -1,8 +1,9 @@
 /** Applications, with the values that came with them. */
 import { take } from "../../db/sql/dialect.ts";
 import { inPieces } from "../../db/sql/rows.ts";
+import { deleteRows } from "../../db/sql/select.ts";
 import { fromApplicationRow as fromRow } from "./application-rows.ts";
-import type { RegisterSql, StoreContext } from "./context.ts";
+import type { RegisterSql, RegisterStore } from "./context.ts";
 import type { Application } from "./values.ts";
 
 /** The states of applications that have priority over later ones. */
@@ -17,12 +18,6 @@ export async function readReceived(
   const query = db.selectFrom("applications").selectAll().where("register", "=", register).where("number", "=", number);
   const row = await query.where("seal", "<>", "").executeTakeFirst();
   return row && { application: fromRow(row), seal: row.seal };
-}
-
-/** The highest number among the register's applications; 0 for none. */
-export async function lastReceived({ db }: RegisterSql, register: string): Promise<number> {
-  const query = db.selectFrom("applications").select(({ fn }) => fn.max("number").as("last"));
-  return (await query.where("register", "=", register).executeTakeFirst())?.last ?? 0;
 }
 
 export interface ApplicationFilter {
@@ -78,30 +73,25 @@ export async function listWaiting(
   return [...new Map(rows.map((row) => [row.number, row])).values()].sort((a, b) => a.number - b.number).map(fromRow);
 }
 
-/** Deletes unsigned applications from before that time, with their secrets. Runs at most once a minute. */
-export async function dropReceived(store: StoreContext, before: number): Promise<void> {
-  if (before < store.droppedUntil + 60) return;
-  store.droppedUntil = before;
-  await store.write(async ({ db }) => {
-    const old = db.selectFrom("applications").select(["register", "number"]).where("state", "=", "received");
-    for (const { register, number } of await old.where("time", "<", before).where("seal", "<>", "").execute())
-      for (const table of ["applications", "applied_secrets", "also_about"] as const)
-        await db.deleteFrom(table).where("register", "=", register).where("number", "=", number).execute();
-  });
+/** Deletes unsigned applications from before that time, with their secrets. */
+export function dropReceived({ write }: RegisterStore, before: number): Promise<number> {
+  return write((on) => drop(on, [unlisted(on).where("state", "=", "received").where("time", "<", before)]));
 }
 
 /** Deletes those of these applications that are not in the log, with their secrets. Returns how many. */
-export function dropUnlisted({ write }: StoreContext, register: string, numbers: readonly number[]): Promise<number> {
-  return write(async ({ db, dialect }) => {
-    const received = db.selectFrom("applications").select("number").where("seal", "<>", "");
-    let count = 0;
-    for (const some of inPieces(dialect, numbers)) {
-      const rows = await received.where("register", "=", register).where("number", "in", some).execute();
-      const found = rows.map(({ number }) => number);
-      for (const table of found.length === 0 ? [] : (["applications", "applied_secrets", "also_about"] as const))
-        await db.deleteFrom(table).where("register", "=", register).where("number", "in", found).execute();
-      count += found.length;
-    }
-    return count;
+export function dropUnlisted({ write }: RegisterStore, register: string, numbers: readonly number[]): Promise<number> {
+  return write((on) => {
+    const own = unlisted(on).where("register", "=", register);
+    return drop(on, inPieces(on.dialect, numbers).map((some) => own.where("number", "in", some))); // biome-ignore format: one line
   });
+}
+
+const unlisted = ({ db }: RegisterSql) =>
+  db.selectFrom("applications").select(["register", "number"]).where("seal", "<>", "");
+
+async function drop(on: RegisterSql, queries: readonly ReturnType<typeof unlisted>[]): Promise<number> {
+  const keys = (await Array.fromAsync(queries, (query) => query.execute())).flat();
+  for (const key of keys)
+    for (const table of ["applications", "applied_secrets", "also_about"] as const) await deleteRows(on, table, key);
+  return keys.length;
 }

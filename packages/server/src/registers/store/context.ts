@@ -1,4 +1,4 @@
-/** The context of each function of the store. */
+/** The handle that the registers' queries run on. */
 import type { Write } from "../../db/shared/write-group.ts";
 import type { Sql, Tables } from "../../db/sql/schema.ts";
 import type { RegisterTables } from "./schema.ts";
@@ -6,7 +6,20 @@ import type { RegisterTables } from "./schema.ts";
 /** The tables, or a transaction on them. */
 export type RegisterSql = Sql<RegisterTables>;
 
-export interface StoreContext extends RegisterSql, Pick<Tables<RegisterTables>, "durably"> {
+/**
+ * The registers' open tables. Records and applications are changed only within `withWriteLock`. Every query throws
+ * UNAVAILABLE_STORAGE, FATAL_CORRUPT, and nothing that it reads is checked yet.
+ */
+export interface RegisterStore extends Tables<RegisterTables> {
+  /** For messages: "registers.db". */
+  readonly location: string;
+  /** Whether other notaries may use the store too. */
+  readonly isShared: boolean;
+  /**
+   * Runs a change while no other notary makes one; several changes of this notary may run at the same time.
+   * @param catchUp runs first when another notary may have written since this notary's last change
+   */
+  withWriteLock<T>(change: () => Promise<T>, catchUp: () => Promise<void>): Promise<T>;
   /**
    * One transaction, under the write lock. Its writes are readable once this resolves, and durable once `durably`
    * resolves.
@@ -16,8 +29,6 @@ export interface StoreContext extends RegisterSql, Pick<Tables<RegisterTables>, 
   readonly writeBulk: Write<RegisterTables>;
   /** One durable transaction, for data unrelated to records and applications; allowed at any time. */
   readonly writeAnytime: Write<RegisterTables>;
-  /** The time up to which unsigned applications have been deleted. */
-  droppedUntil: number;
 }
 
 /**

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { filesIn } from "../../../test-kit/storage.ts";
 import { openRegisterStore } from "../store.ts";
+import { listApplications, listWaiting } from "./applications.ts";
 
 test("an application that was on its way to the ledger at the upgrade becomes submitted, and keeps its priority", async (t) => {
   const data = temporaryFolder(t);
@@ -19,7 +20,7 @@ test("an application that was on its way to the ledger at the upgrade becomes su
 
   const store = await openRegisterStore(filesIn(data));
   t.after(() => store.close());
-  const all = await store.listApplications("land", {}, 10);
+  const all = await listApplications(store, "land", {}, 10);
   assert.deepEqual(
     all.map(({ number, state, reasonCode }) => [number, state, reasonCode]),
     [
@@ -29,8 +30,8 @@ test("an application that was on its way to the ledger at the upgrade becomes su
     ],
   );
   const pending = [
-    await store.listWaiting("land", ["1"]),
-    await store.listApplications("land", { state: "waiting" }, 10),
+    await listWaiting(store, "land", ["1"]),
+    await listApplications(store, "land", { state: "waiting" }, 10),
   ];
   assert.deepEqual(
     pending.map((list) => list.length),

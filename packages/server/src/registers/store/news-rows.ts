@@ -2,6 +2,7 @@
 import { parseStep } from "@attestry/core/register";
 import { take } from "../../db/sql/dialect.ts";
 import { inPieces, insertRows } from "../../db/sql/rows.ts";
+import { highestOf } from "../../db/sql/select.ts";
 import type { RegisterSql } from "./context.ts";
 import { timeOfEvent } from "./events.ts";
 import type { Application, Delivery, NewsItem } from "./values.ts";
@@ -45,7 +46,6 @@ export async function addDeliveries(
 }
 
 /** The table's next free id. Writes run one after the other, so no other write can take the same id. */
-export async function nextId({ db }: RegisterSql, table: "news" | "deliveries"): Promise<number> {
-  const query = db.selectFrom(table).select(({ fn }) => fn.max("id").as("last"));
-  return ((await query.executeTakeFirst())?.last ?? 0) + 1;
+export async function nextId(on: RegisterSql, table: "news" | "deliveries"): Promise<number> {
+  return (await highestOf(on, table, "id")) + 1;
 }

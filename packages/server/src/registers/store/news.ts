@@ -1,7 +1,7 @@
 /** Events of applications, their subscribers, and the queue of deliveries. */
-import { take as first } from "../../db/sql/dialect.ts";
-import type { RegisterSql, StoreContext } from "./context.ts";
-import { addDeliveries } from "./news-rows.ts";
+import { take } from "../../db/sql/dialect.ts";
+import { deleteRows, selectRows } from "../../db/sql/select.ts";
+import type { RegisterSql, RegisterStore } from "./context.ts";
 import type { Delivery, NewsItem } from "./values.ts";
 
 export interface NewsFilter {
@@ -32,35 +32,11 @@ export async function listNews(
       .where("record", "=", record);
     query = query.where((is) => is.or([is("record", "=", record), is("application", "in", also)]));
   }
-  return (await first(dialect, query.orderBy("id", "desc"), limit).execute()) as NewsItem[];
+  return (await take(dialect, query.orderBy("id", "desc"), limit).execute()) as NewsItem[];
 }
 
-export async function readNews({ db }: RegisterSql, id: number): Promise<NewsItem | undefined> {
-  return (await db.selectFrom("news").selectAll().where("id", "=", id).executeTakeFirst()) as NewsItem | undefined;
-}
-
-/** The ids of all subscriptions. */
-export async function listFollows({ db }: RegisterSql): Promise<string[]> {
-  return (await db.selectFrom("follows").select("id").execute()).map(({ id }) => id);
-}
-
-/** The ids of the subscriptions that an earlier version sealed. */
-export async function listSealedFollows({ db }: RegisterSql): Promise<string[]> {
-  const query = db.selectFrom("followed").select("follow").distinct().where("seal", "<>", "");
-  return (await query.execute()).map(({ follow }) => follow);
-}
-
-export async function countFollows({ db }: RegisterSql): Promise<number> {
-  const query = db.selectFrom("follows").select(({ fn }) => fn.countAll<number>().as("count"));
-  return (await query.executeTakeFirstOrThrow()).count;
-}
-
-/** Adds alerts to the queue. Call it under the write lock. */
-export function queueAlerts(
-  { write }: StoreContext,
-  alerts: readonly Pick<Delivery, "follow" | "news">[],
-): Promise<void> {
-  return write((on) => addDeliveries(on, alerts));
+export async function readNews(on: RegisterSql, id: number): Promise<NewsItem | undefined> {
+  return (await selectRows(on, "news", { id }))[0] as NewsItem | undefined;
 }
 
 /**
@@ -71,7 +47,7 @@ export function listDue(on: RegisterSql, now: number, limit: number, longestPaus
   const due = oldestOfEach(on)
     .select(["id", "follow", "news", "due", "attempts"])
     .where((is) => is.or([is("due", "<=", now), is("due", ">", now + longestPause)]));
-  return first(on.dialect, due.orderBy("due").orderBy("id"), limit).execute();
+  return take(on.dialect, due.orderBy("due").orderBy("id"), limit).execute();
 }
 
 /** When the next delivery is due: seconds of Unix time. */
@@ -87,14 +63,14 @@ function oldestOfEach({ db }: RegisterSql) {
 }
 
 /** Claims the delivery until that time. Returns false if it is already claimed. */
-export function take({ writeAnytime }: StoreContext, { id, due }: Delivery, until: number): Promise<boolean> {
+export function claimDelivery({ writeAnytime }: RegisterStore, { id, due }: Delivery, until: number): Promise<boolean> {
   return writeAnytime(async ({ db }) => {
     const claim = db.updateTable("deliveries").set({ due: until }).where("id", "=", id).where("due", "=", due);
     return (await claim.executeTakeFirst()).numUpdatedRows > 0n;
   });
 }
 
-export function delay({ writeAnytime }: StoreContext, delivery: Delivery, until: number): Promise<void> {
+export function delayDelivery({ writeAnytime }: RegisterStore, delivery: Delivery, until: number): Promise<void> {
   return writeAnytime(async ({ db }) => {
     const update = db.updateTable("deliveries").set((row) => ({ due: until, attempts: row("attempts", "+", 1) }));
     await update.where((is) => is.and(identityOf(delivery))).execute();
@@ -109,25 +85,16 @@ const identityOf = ({ id, follow, news }: Delivery) => ({ id, follow, news });
  * slow subscribers cannot hold up the rest.
  * @param seal The notary's seal, which confirms that the alert was just sent. Without one the row is deleted.
  */
-export function delivered(
-  { writeAnytime }: StoreContext,
+export function endDelivery(
+  { writeAnytime }: RegisterStore,
   delivery: Delivery,
   now: number,
   seal?: string,
 ): Promise<void> {
-  return writeAnytime(async ({ db }) => {
-    const own = identityOf(delivery);
-    if (seal === undefined)
-      await db
-        .deleteFrom("deliveries")
-        .where((is) => is.and(own))
-        .execute();
-    else
-      await db
-        .updateTable("deliveries")
-        .set({ sent_at: now, seal })
-        .where((is) => is.and(own))
-        .execute();
+  return writeAnytime(async (on) => {
+    const [{ db }, own] = [on, identityOf(delivery)];
+    const sent = db.updateTable("deliveries").set({ sent_at: now, seal: seal ?? "" });
+    await (seal === undefined ? deleteRows(on, "deliveries", own) : sent.where((is) => is.and(own)).execute());
     const next = db.selectFrom("deliveries").select(({ fn }) => fn.min("id").as("id"));
     await db
       .updateTable("deliveries")
@@ -139,7 +106,7 @@ export function delivered(
 }
 
 /** Deletes the rows of the alerts that were sent before that time. */
-export function dropSent({ writeAnytime }: StoreContext, before: number): Promise<void> {
+export function dropSent({ writeAnytime }: RegisterStore, before: number): Promise<void> {
   return writeAnytime(async ({ db }) => {
     await db.deleteFrom("deliveries").where("sent_at", ">", 0).where("sent_at", "<", before).execute();
   });

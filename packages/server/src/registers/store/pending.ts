@@ -1,9 +1,10 @@
 /** Pending entries: they wait to enter the log, and take effect once they are in it. */
 import { decodeBase64, encodeBase64 } from "@attestry/core";
 import { inPieces, insertRows, putRows } from "../../db/sql/rows.ts";
-import type { RegisterSql, StoreContext } from "./context.ts";
+import { highestOf } from "../../db/sql/select.ts";
+import type { RegisterSql, RegisterStore } from "./context.ts";
 import { applyLogged, type NewPending, type Pending } from "./effects.ts";
-import { type ItemChange, writeItem } from "./item-kinds.ts";
+import { writeItem } from "./item-kinds.ts";
 import { putSecrets, toSecretRow } from "./secret-rows.ts";
 import type { Application, Secret } from "./values.ts";
 
@@ -11,21 +12,20 @@ import type { Application, Secret } from "./values.ts";
 const fewestInBulk = 400;
 
 /** Chooses the bulk writer for many steps that change only their records, as in an import; otherwise the usual one. */
-function writerFor({ write, writeBulk }: StoreContext, pending: readonly NewPending[]): StoreContext["write"] {
+function writerFor({ write, writeBulk }: RegisterStore, pending: readonly NewPending[]): RegisterStore["write"] {
   const isPlain = ({ kind, changes }: NewPending): boolean => kind === "step" && changes.length === 0;
   return pending.length >= fewestInBulk && pending.every(isPlain) ? writeBulk : write;
 }
 
 /** Stores entries as pending, with the values behind their hashes. */
 export function addPending(
-  store: StoreContext,
+  store: RegisterStore,
   pending: readonly NewPending[],
   secrets: readonly Secret[],
 ): Promise<readonly Pending[]> {
   const write = writerFor(store, pending);
   return write(async (on) => {
-    const query = on.db.selectFrom("pending").select(({ fn }) => fn.max("place").as("last"));
-    const last = (await query.executeTakeFirst())?.last ?? 0;
+    const last = await highestOf(on, "pending", "place");
     await putSecrets(on, secrets.map((secret) => toSecretRow(on, secret))); // biome-ignore format: one line
     const added = pending.map((one, at): Pending => ({ ...one, place: last + 1 + at }));
     const rows = added.map(({ place, kind, register, number, statement, body, ...effects }) => {
@@ -50,7 +50,11 @@ export async function listPendingIds({ db }: RegisterSql): Promise<Set<string>> 
 /**
  * Marks the pending entries as registered at those indexes of the log: they take effect, and erasures are carried out.
  */
-export function settle(store: StoreContext, pending: readonly Pending[], entries: readonly number[]): Promise<void> {
+export function settlePending(
+  store: RegisterStore,
+  pending: readonly Pending[],
+  entries: readonly number[],
+): Promise<void> {
   const logged = pending.map((one, at) => ({ ...one, entry: entries[at] as number }));
   const write = writerFor(store, pending);
   return write(async (on) => {
@@ -60,13 +64,13 @@ export function settle(store: StoreContext, pending: readonly Pending[], entries
 }
 
 /** Discards pending entries that the log refuses. */
-export function withdraw({ write }: StoreContext, pending: readonly Pending[]): Promise<void> {
+export function withdrawPending({ write }: RegisterStore, pending: readonly Pending[]): Promise<void> {
   return write((on) => remove(on, pending));
 }
 
 /** Inserts or replaces an application that is not in the log. @param secrets the values behind its step's hashes */
 export function putReceived(
-  { write }: StoreContext,
+  { write }: RegisterStore,
   application: Application,
   seal: string,
   secrets: readonly Secret[],
@@ -77,13 +81,6 @@ export function putReceived(
     await writeItem(on, { kind: "application", register, id: String(number), value });
     const applied = secrets.map((secret) => ({ register, number, ...toSecretRow(on, secret) }));
     await putRows(on, "applied_secrets", ["register", "number", "digest"], applied);
-  });
-}
-
-/** Replaces the rows of items by values that the log already vouches for. */
-export function putItems({ write }: StoreContext, changes: readonly ItemChange[]): Promise<void> {
-  return write(async (on) => {
-    for (const change of changes) await writeItem(on, change);
   });
 }
 

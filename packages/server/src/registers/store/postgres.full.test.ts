@@ -8,6 +8,7 @@ import { testRegisterStore } from "../../../test-kit/registers/store.contract.ts
 import { openIn } from "../../../test-kit/storage.ts";
 import type { RegisterStore } from "../store.ts";
 import { openRegisterStore } from "../store.ts";
+import { readItems, writeItem } from "./item-kinds.ts";
 
 const postgres = postgresForTests();
 
@@ -43,10 +44,10 @@ test("notaries write one at a time, and one that lost the lock writes nothing", 
     }, caughtUp(name));
   const proposal = { register: "land", id: "a", text: "", approvals: [], time: 1 };
   const listProposals = async (store: RegisterStore) =>
-    (await store.readItems("proposals", "land", [""])).get("") ?? [];
+    (await readItems(store, "proposals", "land", [""])).get("") ?? [];
   const propose = async (store: typeof one, next: typeof proposal): Promise<void> => {
     const value = [...(await listProposals(store)), next];
-    await store.putItems([{ kind: "proposals", register: "land", id: "", value }]);
+    await store.write((on) => writeItem(on, { kind: "proposals", register: "land", id: "", value }));
   };
   const begun = Promise.withResolvers<void>();
   const first = locked(one, "one", async () => {

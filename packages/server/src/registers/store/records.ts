@@ -5,11 +5,6 @@ import { inPieces } from "../../db/sql/rows.ts";
 import type { RegisterSql } from "./context.ts";
 import type { StoredRecord } from "./values.ts";
 
-export async function countRecords({ db }: RegisterSql, register: string): Promise<number> {
-  const query = db.selectFrom("records").select(({ fn }) => fn.countAll<number>().as("count"));
-  return (await query.where("register", "=", register).executeTakeFirstOrThrow()).count;
-}
-
 /** The numbers of the records with one of these holders (`party:ID`) or parcels (`parcel:NUMBER`), sorted. */
 export async function findRecords(
   { db, dialect }: RegisterSql,

@@ -2,8 +2,8 @@
 import { decodeHex, encodeHex } from "@attestry/core";
 import type { Hash } from "@attestry/core/register";
 import { take } from "../../db/sql/dialect.ts";
-import { addMissingRows, inPieces, putRows } from "../../db/sql/rows.ts";
-import type { RegisterSql, StoreContext } from "./context.ts";
+import { inPieces, putRows } from "../../db/sql/rows.ts";
+import type { RegisterSql, RegisterStore } from "./context.ts";
 import { putSecrets, toSecretRow } from "./secret-rows.ts";
 import type { NewKey } from "./values.ts";
 
@@ -54,7 +54,7 @@ export async function readKey({ db }: RegisterSql): Promise<Uint8Array | undefin
 }
 
 /** Stores the key unless one exists, and returns the stored one. */
-export function putKey({ writeAnytime }: StoreContext, wrapped: Uint8Array): Promise<Uint8Array> {
+export function putKey({ writeAnytime }: RegisterStore, wrapped: Uint8Array): Promise<Uint8Array> {
   return writeAnytime(async (on) => {
     const known = await readKey(on);
     if (known === undefined) await on.db.insertInto("secrets_key").values({ id: 1, wrapped }).execute();
@@ -67,7 +67,7 @@ export function putKey({ writeAnytime }: StoreContext, wrapped: Uint8Array): Pro
  * @returns how many secrets it encrypted again
  * @throws what `reseal` throws
  */
-export function replaceKey({ write }: StoreContext, key: NewKey): Promise<number> {
+export function replaceKey({ write }: RegisterStore, key: NewKey): Promise<number> {
   return write(async (on) => {
     await on.db.updateTable("secrets_key").set({ wrapped: key.wrapped }).execute();
     const count = (await resealPermanent(on, key)) + (await resealApplied(on, key));
@@ -107,14 +107,4 @@ async function resealApplied(on: RegisterSql, { reseal }: NewKey): Promise<numbe
     count += rows.length;
   }
   return count;
-}
-
-/** All stored blinding secrets (see `state/blinding.ts`). The log says which one is in use. */
-export async function listBlindings({ db }: RegisterSql): Promise<Uint8Array[]> {
-  const rows = await db.selectFrom("blinding").select("secret").execute();
-  return rows.map(({ secret }) => secret).filter((secret) => secret instanceof Uint8Array);
-}
-
-export function addBlinding({ writeAnytime }: StoreContext, secret: Uint8Array): Promise<void> {
-  return writeAnytime((on) => addMissingRows(on, "blinding", ["secret"], [{ secret }]));
 }

@@ -61,13 +61,3 @@ export function scanSteps({ db, dialect }: RegisterSql, after: number, limit: nu
 export function newestStep({ db, dialect }: RegisterSql): Promise<LoggedStep | undefined> {
   return take(dialect, db.selectFrom("steps").selectAll().orderBy("entry", "desc"), 1).executeTakeFirst();
 }
-
-/** A record's erasures, oldest first: each as from `encodeErasure`, with its log entry. */
-export function listErasures(
-  { db }: RegisterSql,
-  register: string,
-  record: string,
-): Promise<{ readonly body: Uint8Array; readonly entry: number }[]> {
-  const query = db.selectFrom("erasures").select(["body", "entry"]).where("register", "=", register);
-  return query.where("record", "=", record).orderBy("entry").execute();
-}

@@ -26,6 +26,7 @@ import type { RegisterLogWriter } from "../../../registers/state/log-writer.ts";
 import type { LoggedRules, RuleFiles } from "../../../registers/state/rule-files.ts";
 import type { StartParts } from "../../../registers/state/start.ts";
 import { hasOwnRows } from "../../../registers/store/item-kinds.ts";
+import { readSecrets } from "../../../registers/store/secrets.ts";
 import type { ItemChange } from "../../../registers/store.ts";
 import { checkCasework } from "./casework.ts";
 
@@ -137,7 +138,7 @@ async function adoptRecords(
   }
   // The log never recorded which values were supplied, so a value that is missing now counts as withheld.
   const hashes = records.flatMap(({ state }) => (state === undefined ? [] : hashesWithValues(state)));
-  const stored = await store.readSecrets(hashes);
+  const stored = await readSecrets(store, hashes);
   for (const hash of hashes)
     if (!stored.has(hash)) firsts.push({ name: valueName(hash), value: encodeValueMark("withheld") });
   await logWriter.write(outdated);

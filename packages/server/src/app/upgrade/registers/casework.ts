@@ -16,6 +16,7 @@ import {
   type WrittenApproval,
 } from "@attestry/core/register";
 import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
+import { selectRows } from "../../../db/sql/select.ts";
 import type { ItemId } from "../../../log/state/item-facts.ts";
 import type { Scratch } from "../../../registers/derive/scratch.ts";
 import {
@@ -29,6 +30,8 @@ import {
 } from "../../../registers/state/application.ts";
 import { storedItem } from "../../../registers/state/facts.ts";
 import type { LoggedRules } from "../../../registers/state/rule-files.ts";
+import { readItems } from "../../../registers/store/item-kinds.ts";
+import { putReceived } from "../../../registers/store/pending.ts";
 import {
   type ItemChange,
   parcelsOpenedBy,
@@ -53,17 +56,17 @@ const pageLength = 200;
 export async function* checkCasework(parts: CaseworkParts): AsyncGenerator<ItemChange[]> {
   const { store, issuer, register } = parts;
   const lists = { line: new Map<string, number[]>(), claims: new Map<string, number[]>() };
-  const query = store.tables.db.selectFrom("applications").select("number").where("register", "=", register);
+  const query = store.db.selectFrom("applications").select("number").where("register", "=", register);
   const ids = (await query.orderBy("number").execute()).map(({ number }) => String(number));
   for (let at = 0; at < ids.length; at += pageLength) {
-    const rows = (await store.readItems("application", register, ids.slice(at, at + pageLength))).values();
+    const rows = (await readItems(store, "application", register, ids.slice(at, at + pageLength))).values();
     const changes: ItemChange[] = [];
     for (const row of rows) {
       const application = await checkApplication(parts, row);
       if (application === undefined) continue;
       const { number, step, state } = application;
       const [id, value] = [String(number), encodeApplication(application)];
-      if (state === "received") await store.putReceived(value, await issuer.seal(receivedContent(value)), []);
+      if (state === "received") await putReceived(store, value, await issuer.seal(receivedContent(value)), []);
       else changes.push({ kind: "application", register, id, value });
       const objections = await checkObjections(parts, application);
       if (objections.length > 0) changes.push({ kind: "objections", register, id, value: objections });
@@ -91,10 +94,10 @@ async function checkApplication(parts: CaseworkParts, row: StoredApplication): P
     return at.number === row.number && at.time === row.time && record === row.record && own === register && parsed;
   });
   if (stored === undefined) return undefined;
-  const news = await store.rows.find("news", { register, application: row.number });
+  const news = await selectRows(store, "news", { register, application: row.number });
   const times = new Map(news.map(({ state, time }) => [state, time]));
   const hashes = [...hashesIn(stored.step.change)];
-  const applied = isDecided(stored) ? [] : await store.rows.find("applied_secrets", { register, number: row.number });
+  const applied = isDecided(stored) ? [] : await selectRows(store, "applied_secrets", { register, number: row.number });
   const supplied = applied
     .map(({ digest }) => encodeHex(digest))
     .filter((hash) => hashes.includes(hash))
@@ -118,7 +121,7 @@ async function checkApplication(parts: CaseworkParts, row: StoredApplication): P
 async function checkObjections(parts: CaseworkParts, application: Application) {
   const { register, number } = application;
   const valid = [];
-  const stored = await parts.store.readItems("objections", register, [String(number)]);
+  const stored = await readItems(parts.store, "objections", register, [String(number)]);
   for (const objection of stored.get(String(number)) ?? []) {
     const hash = (): Hash => answerHash({ kind: "objection", about: hashOf(application), reason: objection.reason });
     const item = { kind: "objections", register, id: String(number) } as const;
@@ -131,8 +134,8 @@ async function checkOrders(parts: CaseworkParts): Promise<ItemChange[]> {
   const { store, register } = parts;
   const changes: ItemChange[] = [];
   const byRecord = new Map<string, string[]>();
-  const numbers = (await store.rows.find("orders", { register })).map(({ number }) => number).sort();
-  for (const [id, value] of await store.readItems("order", register, numbers)) {
+  const numbers = (await selectRows(store, "orders", { register })).map(({ number }) => number).sort();
+  for (const [id, value] of await readItems(store, "order", register, numbers)) {
     const order = await orReport(parts, { kind: "order", register, id }, async () => {
       const parsed = parseOrder(value.body);
       const isOwn = parsed.number === id && parsed.register === register;
@@ -152,7 +155,7 @@ async function checkOrders(parts: CaseworkParts): Promise<ItemChange[]> {
 async function checkProposals(parts: CaseworkParts): Promise<ItemChange[]> {
   const { store, register, files } = parts;
   const item = { kind: "proposals", register, id: "" } as const;
-  const stored = (await store.readItems("proposals", register, [""])).get("") ?? [];
+  const stored = (await readItems(store, "proposals", register, [""])).get("") ?? [];
   const value = [];
   for (const proposal of stored) {
     const { id, text, approvals } = proposal;

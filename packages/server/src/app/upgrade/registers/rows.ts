@@ -3,11 +3,13 @@ import { concatBytes, encodeUtf8, equalBytes, type PublicKey, verifySignature } 
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { recordSubject } from "@attestry/core/register";
 import type { AnyRow } from "../../../db/sql/compare.ts";
+import { deleteRows, selectRows } from "../../../db/sql/select.ts";
 import type { IsSealed } from "../../../keys/seal.ts";
 import type { OwnState } from "../../../log/map/own-state.ts";
 import { receivedContent } from "../../../registers/state/application.ts";
 import type { StartParts } from "../../../registers/state/start.ts";
 import { fromApplicationRow } from "../../../registers/store/application-rows.ts";
+import { putReceived } from "../../../registers/store/pending.ts";
 import type { RegisterTables } from "../../../registers/store/schema.ts";
 
 /** Version 0.2.0 sealed unsigned applications in a format of their own. It is in base64 with padding. */
@@ -23,11 +25,12 @@ export function createEarlierSealCheck(keys: readonly PublicKey[]): IsSealed {
 /** Replaces each valid seal of that format. Call it under the write lock. */
 export async function renewSeals({ store, issuer }: StartParts): Promise<void> {
   const isSealed = createEarlierSealCheck(issuer.state.keys);
-  const received = store.tables.db.selectFrom("applications").selectAll().where("state", "=", "received");
+  const received = store.db.selectFrom("applications").selectAll().where("state", "=", "received");
   for (const row of await received.where("seal", "like", "%=").execute()) {
     const application = fromApplicationRow(row);
     const content = receivedContent(application);
-    if (await isSealed(content, String(row.seal))) await store.putReceived(application, await issuer.seal(content), []);
+    if (await isSealed(content, String(row.seal)))
+      await putReceived(store, application, await issuer.seal(content), []);
   }
 }
 
@@ -44,7 +47,7 @@ export async function isOutdatedExtract(state: OwnState, row: AnyRow): Promise<b
 
 /** Call it under the write lock. */
 export async function removeOutdatedExtracts({ store, issuer }: StartParts): Promise<void> {
-  for (const row of await store.rows.find("extracts", { is_outdated: 1 }))
+  for (const row of await selectRows(store, "extracts", { is_outdated: 1 }))
     if (await isOutdatedExtract(issuer.state, row))
-      await store.tables.transaction(({ db }) => db.deleteFrom("extracts").where("entry", "=", row.entry).execute());
+      await store.transaction((on) => deleteRows(on, "extracts", { entry: row.entry }));
 }

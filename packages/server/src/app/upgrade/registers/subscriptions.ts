@@ -7,6 +7,7 @@ import { encodeUtf8 } from "@attestry/core";
 import { alsoKind } from "@attestry/core/map";
 import type { NotaryIssuer } from "../../../access/notary-issuer.ts";
 import { putRows } from "../../../db/sql/rows.ts";
+import { selectRows } from "../../../db/sql/select.ts";
 import { createSealCheck, type SealedContent } from "../../../keys/seal.ts";
 import type { OwnState } from "../../../log/map/own-state.ts";
 import { nameOf } from "../../../log/state/item-facts.ts";
@@ -15,6 +16,7 @@ import { sealedSubscriptionsSubject, stateContentType } from "../../../registers
 import type { Prover } from "../../../registers/state/prover.ts";
 import type { Following } from "../../../registers/state/subscriptions.ts";
 import type { RegisterWriter } from "../../../registers/state/writer.ts";
+import { writeItem } from "../../../registers/store/item-kinds.ts";
 import type { RegisterTables } from "../../../registers/store/schema.ts";
 import type { Follow, RegisterStore } from "../../../registers/store.ts";
 
@@ -49,15 +51,14 @@ export async function sealSubscriptions(
   hasRegisters: boolean,
 ): Promise<void> {
   if (await areSealed(issuer.state)) return;
-  for (const id of await store.listFollows()) {
-    const [follow] = await store.rows.find("follows", { id });
-    const rows = (await store.rows.find("followed", { follow: id })).filter(({ seal }) => seal === "");
-    if (follow === undefined || rows.length === 0) continue;
+  for (const follow of await selectRows(store, "follows")) {
+    const { id } = follow;
+    const rows = (await selectRows(store, "followed", { follow: id })).filter(({ seal }) => seal === "");
+    if (rows.length === 0) continue;
     const sealed = async (row: Followed) => ({ ...row, seal: await issuer.seal(sealedContent(follow, row)) });
     const next = await Promise.all(rows.map(sealed));
-    if (hasRegisters)
-      await store.tables.transaction((on) => putRows(on, "followed", ["register", "record", "follow"], next));
-    else await store.putItems([{ kind: "subscription", register: "", id, value: undefined }]);
+    if (hasRegisters) await store.transaction((on) => putRows(on, "followed", ["register", "record", "follow"], next));
+    else await store.write((on) => writeItem(on, { kind: "subscription", register: "", id, value: undefined }));
   }
   // If there is no blinding secret yet, no entry is needed here: the secret's entry will have the same subject.
   if ((await issuer.state.indexesOf(stateContentType, blindingSubject)).length === 0) return;
@@ -74,11 +75,11 @@ export async function readEarlierSubscription(
   { store, state, prover }: Sources,
   id: string,
 ): Promise<(Following & { readonly register: string }) | undefined> {
-  const [follow] = await store.rows.find("follows", { id });
+  const [follow] = await selectRows(store, "follows", { id });
   if (follow === undefined) return undefined;
   const [isSealed, needsSeal] = [createSealCheck(state.keys), await areSealed(state)];
   const rows: Followed[] = [];
-  for (const row of await store.rows.find("followed", { follow: id }))
+  for (const row of await selectRows(store, "followed", { follow: id }))
     if (!needsSeal || (await isSealed(sealedContent(follow, row), row.seal))) rows.push(row);
   const register = rows[0]?.register;
   if (register === undefined) return undefined;
@@ -90,7 +91,8 @@ export async function readEarlierSubscription(
  * Puts the sealed subscriptions in the log. Call it in a transaction that locks all registers, after they are adopted.
  */
 export async function logSubscriptions(sources: Sources, tx: Pick<RegisterWriter, "addFollowing">): Promise<void> {
-  const ids = await sources.store.listSealedFollows();
+  const sealed = sources.store.db.selectFrom("followed").select("follow").distinct().where("seal", "<>", "");
+  const ids = (await sealed.execute()).map(({ follow }) => follow);
   for (let at = 0; at < ids.length; at += pageLength) {
     const page = [];
     for (const id of ids.slice(at, at + pageLength)) page.push(await readEarlierSubscription(sources, id));

@@ -1,0 +1,53 @@
+/** The plain statements on any table, by the values of its columns, so that a feature writes only its real queries. */
+import type { ExpressionBuilder, Kysely } from "kysely";
+import { take } from "./dialect.ts";
+import type { AnyTables, Sql } from "./schema.ts";
+
+type Name<DB> = keyof DB & string;
+type Values<DB, T extends Name<DB>> = Partial<DB[T]>;
+
+const loose = <DB>({ db }: Sql<DB>): Kysely<AnyTables> => db as unknown as Kysely<AnyTables>;
+
+const having = (values: object) => (is: ExpressionBuilder<AnyTables, string>) =>
+  is.and(Object.entries(values).map(([column, value]) => is(column, "=", value)));
+
+function from<DB>(on: Sql<DB>, table: string, values: object | undefined) {
+  const all = loose(on).selectFrom(table);
+  return values === undefined ? all : all.where(having(values));
+}
+
+/** The rows with these values, or all, in any order. */
+export function selectRows<DB, T extends Name<DB>>(on: Sql<DB>, table: T, values?: Values<DB, T>): Promise<DB[T][]> {
+  return from(on, table, values).selectAll().execute() as Promise<DB[T][]>;
+}
+
+export async function hasRows<DB>(on: Sql<DB>, table: Name<DB>): Promise<boolean> {
+  return (await take(on.dialect, from(on, table, undefined).selectAll(), 1).execute()).length > 0;
+}
+
+export async function countRows<DB, T extends Name<DB>>(
+  on: Sql<DB>,
+  table: T,
+  values?: Values<DB, T>,
+): Promise<number> {
+  const query = from(on, table, values).select(({ fn }) => fn.countAll<number>().as("count"));
+  return (await query.executeTakeFirstOrThrow()).count;
+}
+
+/** The highest number in a column; 0 if no row has these values. */
+export async function highestOf<DB, T extends Name<DB>>(
+  on: Sql<DB>,
+  table: T,
+  column: keyof DB[T] & string,
+  values?: Values<DB, T>,
+): Promise<number> {
+  const query = from(on, table, values).select(({ fn }) => fn.max<number | null>(column as string).as("last"));
+  return (await query.executeTakeFirst())?.last ?? 0;
+}
+
+export async function deleteRows<DB, T extends Name<DB>>(on: Sql<DB>, table: T, values: Values<DB, T>): Promise<void> {
+  await loose(on)
+    .deleteFrom(table as string)
+    .where(having(values))
+    .execute();
+}
