@@ -1,6 +1,8 @@
 /** Names in many scripts, and an extract that has them. */
 import type { RegisterRecord } from "@attestry/core/client";
+import { parseProfile } from "@attestry/core/register";
 import type { ExtractOptions } from "../src/documents/extract.ts";
+import { templates } from "../src/registers/state/templates.ts";
 
 export const builtInNames: readonly string[] = [
   "Nguyễn Thị Hồng",
@@ -51,11 +53,12 @@ export function extractOf(names: readonly string[], more: Partial<RegisterRecord
   const holders = names.map((name, at) => ({ name, party: `party ${at}`, share: `1/${names.length}` }));
   const lists = { holders, entries: [], parcels: [], fields: [], steps: [] };
   // An extract reads no other member of the record.
-  const record = { register: "land", number: "4711", version: 1, ...lists, ...more } as RegisterRecord;
+  const record = { register: "land", number: "4711", version: 1, state: "open", ...lists, ...more } as RegisterRecord;
   const agency = { name: "Kent County Register of Deeds & Births", seal: { type: "image/png", bytes: seal } };
   const base = "https://notary.example.gov";
   return {
     record,
+    profile: parseProfile(templates().get(record.register)?.profile ?? ""),
     agency,
     base,
     title: "Land",

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Change, isByName, parseRules } from "@attestry/core/register";
-import { landRules } from "../../../core/src/register/rules/land.ts";
+import { landRules } from "../../../core/src/register/rules/shipped.ts";
 import { readChange } from "./change.ts";
 
 test("a share is sold with a mortgage for the buyer, and each has their own name", () => {

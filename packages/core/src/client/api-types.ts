@@ -558,7 +558,7 @@ export interface ExtractStatus {
   readonly number: string;
   readonly version: number;
   /** unknown: the notary is behind its log or the register's ledger, or cannot reach that ledger */
-  readonly standing: "current" | "outdated" | "revoked" | "unknown";
+  readonly standing: "current" | "outdated" | "revoked" | "expired" | "unknown";
   /** ISO 8601 */
   readonly issuedAt: string;
   readonly entryIndex: number;
@@ -891,6 +891,17 @@ export interface RegisterParcel {
   readonly area?: number | undefined;
 }
 
+/** How a register is presented */
+export interface RegisterProfile {
+  readonly register: string;
+  /** 0 until an administrator has set one */
+  readonly version: number;
+  /** 32 bytes, lower-case hexadecimal */
+  readonly hash: string;
+  /** A profile (docs/format/register.md) */
+  readonly text: string;
+}
+
 /** A record as it is now; names and values are there for those who may see them */
 export interface RegisterRecord {
   readonly register: string;
@@ -899,6 +910,8 @@ export interface RegisterRecord {
   /** Extracts of this version or later are still current */
   readonly since: number;
   readonly state: string;
+  /** If `state` is expired: the state from which steps start */
+  readonly expiredFrom?: string;
   readonly holders: readonly RegisterHolder[];
   readonly entries: readonly RegisterEntry[];
   readonly parcels: readonly RegisterParcel[];
@@ -972,6 +985,15 @@ export interface RegisterSummary {
   readonly decidedBy: string;
   /** Whether the notary sends alerts by mail */
   readonly mailsAlerts?: boolean;
+}
+
+/** A register that comes with Attestry, to start one from */
+export interface RegisterTemplate {
+  readonly name: string;
+  /** A rule file (docs/format/register.md) */
+  readonly rules: string;
+  /** A profile (docs/format/register.md) */
+  readonly profile: string;
 }
 
 /** A value that a hash in a step stands for; `salt` has 16 bytes, base64url */
@@ -1172,7 +1194,7 @@ export interface VaultObject {
 /** Whether extracts of one version of a record are still current */
 export interface VersionStatus {
   /** unknown: the notary is behind its log or the register's ledger, or cannot reach that ledger */
-  readonly standing: "current" | "outdated" | "revoked" | "unknown";
+  readonly standing: "current" | "outdated" | "revoked" | "expired" | "unknown";
   readonly since: readonly {
     readonly version: number;
     readonly name: string;

@@ -24,7 +24,7 @@ export { recordStateOf } from "./record-state.ts";
 export { maxDocumentBytes } from "./register-casework-client.ts";
 export { createRegisterClient, type RegisterClient, type RegisterClientOptions } from "./register-client.ts";
 export { createRegisterDataClient, type RegisterDataClient } from "./register-data-client.ts";
-export type { NewCourtOrder, SignedAnswer } from "./register-resources.ts";
+export type { CertificateDraft, NewCourtOrder, SignedAnswer } from "./register-resources.ts";
 export type { HistorySpan, NotaryStatus } from "./resources.ts";
 export {
   createStaffClient,

@@ -14,7 +14,7 @@ export function recordStateOf(record: RegisterRecord): RecordState {
     version,
     since: version,
     base: 0, // the notary decides whether an older application still applies
-    state,
+    state: record.expiredFrom ?? state,
     holders: holders.map(({ party, joint, share }) => {
       const [above = 1, below = 1] = share.split("/").map(Number);
       return { party, share: [above, below], ...(joint !== undefined && { joint }) };

@@ -20,9 +20,11 @@ import type {
   NewsQuery,
   OldRecord,
   RegisterNews,
+  RegisterProfile,
   RegisterRecord,
   RegisterRules,
   RegisterSummary,
+  RegisterTemplate,
   RegisterValue,
   RulesChange,
   RulesProposal,
@@ -31,7 +33,7 @@ import type {
 import { createSend, type HttpOptions, type Send } from "./http.ts";
 import { getJson, postJson } from "./notary-client.ts";
 import { type CaseworkClient, createCaseworkClient } from "./register-casework-client.ts";
-import type { NewCourtOrder, SignedAnswer } from "./register-resources.ts";
+import type { CertificateDraft, NewCourtOrder, SignedAnswer } from "./register-resources.ts";
 
 export interface RegisterClient extends CaseworkClient {
   registers(): Promise<readonly RegisterSummary[]>;
@@ -81,8 +83,17 @@ export interface RegisterClient extends CaseworkClient {
   endOrder(register: string, number: string, withdrawal: SignedAnswer): Promise<CourtOrder>;
   /** Lists the proposed changes of rules and office holders that await approvals. */
   proposals(register: string): Promise<readonly RulesProposal[]>;
-  /** Proposes the next version of a rule file, or the first one of a new register. */
-  proposeRules(register: string, text: string): Promise<RulesChange>;
+  /**
+   * Proposes the next version of a rule file, or the first one of a new register.
+   * @param profile is checked against those rules, and used at once
+   */
+  proposeRules(register: string, text: string, profile?: string): Promise<RulesChange>;
+  profile(register: string): Promise<RegisterProfile>;
+  /** Replaces the profile. It needs no approvals, and pending applications go on. */
+  proposeProfile(register: string, text: string): Promise<RegisterProfile>;
+  templates(): Promise<readonly RegisterTemplate[]>;
+  /** A specimen of a certificate, as a PDF. Nothing is stored. */
+  previewCertificate(draft: CertificateDraft): Promise<Uint8Array>;
   /**
    * Proposes new holders for these offices, replacing the current ones.
    * @param names the officials' names as certificates print them, by their keys; these names are public
@@ -143,10 +154,10 @@ export interface RegisterClient extends CaseworkClient {
    */
   ownExtract(register: string, number: string, language?: "en" | "es"): Promise<Uint8Array>;
   /**
-   * A birth certificate as a sealed PDF. It is available while the record's last step is `certify`, to that step's
-   * signers and to staff.
+   * A certificate as a sealed PDF. The rule file says when it is available, and to whom.
+   * @param kind default: the first that the caller may get
    */
-  certificate(register: string, number: string, language?: "en" | "es"): Promise<Uint8Array>;
+  certificate(register: string, number: string, language?: "en" | "es", kind?: string): Promise<Uint8Array>;
   /** An address that a wallet opens to fetch a credential, for whoever may get one of those two. It works once. */
   walletOffer(register: string, number: string): Promise<{ readonly offer: string; readonly expiresAt: string }>;
 }
@@ -177,9 +188,11 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
   const recordAt = (register: string, number: string): string => at(register, `/records/${encodeURIComponent(number)}`);
   const casework = createCaseworkClient(send);
   const document =
-    (kind: string): RegisterClient["certificate"] =>
-    async (register, number, language = "en") =>
-      decodeBase64((await postJson<{ pdf: string }>(send, `${recordAt(register, number)}/${kind}`, { language })).pdf);
+    (path: string): RegisterClient["certificate"] =>
+    async (register, number, language = "en", kind) =>
+      decodeBase64(
+        (await postJson<{ pdf: string }>(send, `${recordAt(register, number)}/${path}`, { language, kind })).pdf,
+      );
   return {
     ...casework,
     ownRecords: (register) => getJson(send, at(register, "/own-records"), ["records"]),
@@ -232,7 +245,13 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
       postJson(send, `${orderAt(register, number)}/withdrawal`, answered(withdrawal)),
     proposals: async (register) =>
       (await getJson<{ proposals: RulesProposal[] }>(send, at(register, "/rules/proposals"), ["proposals"])).proposals,
-    proposeRules: (register, text) => postJson(send, at(register, "/rules/proposals"), { text }),
+    proposeRules: (register, text, profile) => postJson(send, at(register, "/rules/proposals"), { text, profile }),
+    profile: (register) => getJson(send, at(register, "/profile"), ["hash", "text"]),
+    proposeProfile: (register, text) => postJson(send, at(register, "/profile"), { text }),
+    templates: async () =>
+      (await getJson<{ templates: RegisterTemplate[] }>(send, "/v1/register-templates", ["templates"])).templates,
+    previewCertificate: async (draft) =>
+      decodeBase64((await postJson<{ pdf: string }>(send, "/v1/register-previews", draft)).pdf),
     proposeOfficials: (register, officials, names) => postJson(send, at(register, "/offices"), { officials, names }),
     approveRules: (register, id, approval) =>
       postJson(send, at(register, `/rules/proposals/${id}/approvals`), writeApproval(approval)),

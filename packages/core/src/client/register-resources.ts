@@ -18,3 +18,14 @@ export interface NewCourtOrder {
    */
   readonly steps: readonly { readonly step: Uint8Array; readonly values?: readonly RegisterValue[] }[];
 }
+
+/** The texts of a rule file and a profile, for the preview of a certificate. */
+export interface CertificateDraft {
+  readonly rules: string;
+  readonly profile?: string | undefined;
+  /** Default: the first certificate of the rules. */
+  readonly kind?: string | undefined;
+  readonly language?: "en" | "es" | undefined;
+  /** By field, in place of the samples. */
+  readonly values?: Readonly<Record<string, string>> | undefined;
+}

@@ -127,6 +127,8 @@ export function compareRules(before: Rules, next: Rules): RulesDifference[] {
     "states",
     "held",
     "revoked",
+    "valid",
+    "expires",
     "days",
     "holidays",
     "apart",
@@ -134,6 +136,7 @@ export function compareRules(before: Rules, next: Rules): RulesDifference[] {
     "fields",
     "numbers",
     "visibility",
+    "certificates",
   ] as const;
   const members = plain.filter((member) => JSON.stringify(before[member]) !== JSON.stringify(next[member]));
   return [...people, ...parts, ...members.map((name): RulesDifference => ({ about: "file", name, how: "changed" }))];

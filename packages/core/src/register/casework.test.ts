@@ -5,8 +5,7 @@ import { isAsAsked } from "./asked.ts";
 import { type FieldRule, findFieldProblem } from "./field-rules.ts";
 import { proposeNumbers, withNumbers } from "./numbers.ts";
 import { parseRules } from "./rule-file.ts";
-import { birthRules } from "./rules/births.ts";
-import { landRules } from "./rules/land.ts";
+import { birthRules, landRules } from "./rules/shipped.ts";
 import { withAdditions } from "./rules-update.ts";
 import type { Step } from "./step.ts";
 

@@ -6,7 +6,7 @@ import { listMissing } from "./needs.ts";
 import type { SealedOrder } from "./order.ts";
 import { type Party, partyByName, type RecordState } from "./record.ts";
 import { appoint, parseRules } from "./rule-file.ts";
-import { landRules } from "./rules/land.ts";
+import { landRules } from "./rules/shipped.ts";
 import type { StepRule } from "./rules.ts";
 import type { Share } from "./share.ts";
 import { type Change, changeHash, type Step } from "./step.ts";

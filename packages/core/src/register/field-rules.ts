@@ -8,7 +8,7 @@ import { checkJson, object, orUndefined, v } from "../schema.ts";
 import { dayAt } from "../time-zone.ts";
 import { flag, named, names, numberFrom, refuseRules, rulesRefusal } from "./rules-json.ts";
 
-const types = ["text", "date", "number", "choice"] as const;
+const types = ["text", "date", "time", "number", "choice"] as const;
 
 export interface FieldRule {
   readonly type: (typeof types)[number];
@@ -16,13 +16,13 @@ export interface FieldRule {
   readonly of: readonly string[];
   /** The states that a record cannot enter without this field. */
   readonly required: readonly string[];
-  /** Whether a date must not be in the future. */
+  /** Whether a date or a time must not be in the future. */
   readonly past: boolean;
   /** An application is flagged as late if it arrives more than this many days after the date in the field. */
   readonly late: number | undefined;
 }
 
-export type FieldProblem = "date" | "future" | "number" | "choice" | "empty";
+export type FieldProblem = "date" | "time" | "future" | "number" | "choice" | "empty";
 
 const fieldRule = v.pipe(
   object({
@@ -34,7 +34,7 @@ const fieldRule = v.pipe(
   }),
   v.check(({ type, of }) => (type === "choice") === of.length > 0, `a choice, and nothing else, lists values in "of"`),
   v.check(
-    ({ type, past, late }) => type === "date" || (!past && late === undefined),
+    ({ type, past, late }) => type === "date" || ((!past || type === "time") && late === undefined),
     `"past" and "late" are for dates`,
   ),
 );
@@ -53,6 +53,14 @@ export function parseFieldRules(value: unknown, states: readonly string[]): Read
 export function isDay(text: string): boolean {
   return /^\d{4}-\d\d-\d\d$/.test(text) && new Date(`${text}T00:00:00Z`).toJSON()?.startsWith(text) === true;
 }
+
+/** Whether the text is a local time with its offset from UTC (RFC 3339 §5.6), like 2026-12-25T14:05:00-08:00. */
+function isTime(text: string): boolean {
+  return isDay(text.slice(0, 10)) && /^.{10}T([01]\d|2[0-3])(:[0-5]\d){2}(Z|[+-](0\d|1[0-4]):[0-5]\d)$/.test(text);
+}
+
+/** Seconds by which a sender's clock may be ahead. */
+const clockSkew = 300;
 
 /** Case is ignored, and an initial is enough if only one value has it: other systems write "Female" or "F". */
 function isChoice(of: readonly string[], value: string): boolean {
@@ -77,6 +85,10 @@ export function findFieldProblem(
   if (type === "choice") return isChoice(of, value) ? undefined : "choice";
   if (type === "number") return /^-?\d{1,15}(\.\d{1,15})?$/.test(value) ? undefined : "number";
   if (type === "text") return value.trim() === "" ? "empty" : undefined;
+  if (type === "time") {
+    if (!isTime(value)) return "time";
+    return past && Date.parse(value) / 1000 > now + clockSkew ? "future" : undefined;
+  }
   if (!isDay(value)) return "date";
   return past && value > (zone === undefined ? dayAt(now + earliestZone, "UTC") : dayAt(now, zone))
     ? "future"
@@ -87,6 +99,7 @@ export function findFieldProblem(
 export function describeFieldProblem({ of }: FieldRule, problem: FieldProblem): string {
   return {
     date: "is not a day of the calendar; write it like 2026-11-02",
+    time: "is not a time with its offset from UTC; write it like 2026-11-02T14:05:00-08:00",
     future: "is in the future",
     number: "is not a number; write it like 3250 or 3.25",
     choice: `must be one of ${of.join(", ")}`,

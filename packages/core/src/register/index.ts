@@ -1,6 +1,5 @@
 /**
- * `@attestry/core/register`: rule files, the rules engine, and the records and proofs of registers of land, births and
- * court orders.
+ * `@attestry/core/register`: rule files, profiles, the rules engine, and the records and proofs of registers.
  */
 
 export { entryNumber } from "./abi/entry-number.ts";
@@ -27,7 +26,7 @@ export {
 } from "./approval.ts";
 export { type AskedFor, isAsAsked } from "./asked.ts";
 export { askedParties, outcomeOn } from "./asked-parties.ts";
-export { isCertifyStep } from "./certify.ts";
+export { certifiedBy } from "./certificates.ts";
 export { type LedgerReason, NotTaken } from "./contract/not-taken.ts";
 export { type LedgerStep, ledgerStep } from "./contract/sending.ts";
 export { type LedgerStepContext, takeStep } from "./contract/take.ts";
@@ -43,7 +42,7 @@ export {
 export { current, versionStatus, versionStatus as standing } from "./current.ts";
 export { deadline } from "./days.ts";
 export { describeVacancies, findVacancies, locksItself, stepsToEnd } from "./dead-ends.ts";
-export { isDeclared } from "./declared.ts";
+export { isCertifyStep, isDeclared } from "./declared.ts";
 export { type Decision, decide, objectionMessage, type Preview, preview, type Question } from "./engine.ts";
 export { type Erasure, encodeErasure, erasureContentType, parseErasure } from "./erasure.ts";
 export { fieldDigest } from "./field.ts";
@@ -91,6 +90,20 @@ export { checkPass, encodePass, passHash, passSeconds } from "./pass.ts";
 export { type Assertion, isPasskeyApproval, type PasskeyApproval, passkeyApproval, passkeyKeys } from "./passkey.ts";
 export { type Application, embeddedEngine, type RegisterEngine } from "./port.ts";
 export { recordsOf } from "./priority.ts";
+export { type Privacy, privacyOf } from "./privacy.ts";
+export { type Bill, feesFor, type Service, stampLines } from "./profile/counter.ts";
+export {
+  choiceLabel,
+  fieldsOf,
+  hintOf,
+  inLanguage,
+  labelOf,
+  readable,
+  searchedFields,
+  type TermGroup,
+} from "./profile/labels.ts";
+export { checkProfile, parseProfile } from "./profile/parse.ts";
+export * from "./profile/profile.ts";
 export { type RefusalReason, refusals, type WaitReason, waits } from "./reasons.ts";
 export * from "./record.ts";
 export {
@@ -104,11 +117,16 @@ export {
 export { createReplay, type Replay } from "./replay.ts";
 export { isRepresented, mayNameTaker, representingOffices } from "./representation.ts";
 export { appoint, newVersion, parseRules, withNames } from "./rule-file.ts";
-export { birthRules } from "./rules/births.ts";
-export { courtOrderRules } from "./rules/court-orders.ts";
-export { landRules } from "./rules/land.ts";
-export { shippedRules } from "./rules/shipped.ts";
-export { allows, type EntryRule, hidesLink, type Need, type Rules, type StepRule } from "./rules.ts";
+export { birthRules, courtOrderRules, landRules, shippedRules } from "./rules/shipped.ts";
+export {
+  allows,
+  type CertificateRule,
+  type EntryRule,
+  hidesLink,
+  type Need,
+  type Rules,
+  type StepRule,
+} from "./rules.ts";
 export { withAdditions } from "./rules-update.ts";
 export type { Share } from "./share.ts";
 export {
@@ -125,6 +143,7 @@ export {
 export { closedSubject, logSubjectOf } from "./subject.ts";
 export { inOrder, type Successor, succeed } from "./succeed.ts";
 export { decideUnexamined, notifiedRecord } from "./unexamined.ts";
+export { canExpire, expiredState, type Force, forceOf, isPast } from "./validity.ts";
 export { hashesIn, type NamedValue, parcelsIn, partiesIn, valuesIn } from "./verbs.ts";
 export {
   coversDecisions,

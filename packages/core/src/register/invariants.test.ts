@@ -12,7 +12,7 @@ import { type Approval, partyOf } from "./approval.ts";
 import { decide } from "./engine.ts";
 import type { RegisterEngine } from "./port.ts";
 import { charges, type Party, type RecordState } from "./record.ts";
-import { landRules } from "./rules/land.ts";
+import { landRules } from "./rules/shipped.ts";
 
 /** An engine that does not check signatures. Other tests cover them, and they would take most of the time here. */
 const trusting: RegisterEngine = {

@@ -7,14 +7,16 @@ import { encodeHex, encodeUtf8 } from "../bytes.ts";
 import { type CborValue, encodeCbor } from "../cose/cbor.ts";
 import { sha256 } from "../crypto/index.ts";
 import { list, object, orUndefined, parseJson, textThat, v, wholeNumber } from "../schema.ts";
+import { checkCertificates, parseCertificates } from "./certificates.ts";
 import { parseFieldRules } from "./field-rules.ts";
 import type { LedgerAddress } from "./ledger-address.ts";
 import { parseNumbers, usualNumbers } from "./numbers.ts";
 import type { Hash, Party } from "./record.ts";
-import { defaultVisibility } from "./rules/visibility.ts";
+import { defaultCertificates, defaultVisibility } from "./rules/defaults.ts";
 import { checkNames, type Rules } from "./rules.ts";
 import { checkRules } from "./rules-check.ts";
 import { flag, label, name, named, names, numberFrom, refuseRules, rulesRefusal } from "./rules-json.ts";
+import { checkValidity } from "./validity.ts";
 import { checkVisibility, parseVisibility } from "./visibility.ts";
 
 /**
@@ -100,6 +102,8 @@ const ruleFile = object({
   states: names,
   held: names,
   revoked: names,
+  valid: names,
+  expires: orUndefined(name),
   days: v.nullish(numberFrom(1), 20),
   holidays: names,
   officials: named(list(textThat(/^[0-9a-f]{64}$/, "a key's thumbprint: 64 lower-case hexadecimal digits"))),
@@ -119,6 +123,7 @@ const ruleFile = object({
   fields: v.optional(v.unknown()),
   numbers: v.optional(v.unknown()),
   visibility: v.optional(v.unknown()),
+  certificates: v.optional(v.unknown()),
 });
 
 /** Whether the text is the origin of a web page, as browsers write it. */
@@ -130,12 +135,12 @@ function isOrigin(text: string): boolean {
 
 function parseRuleFile(text: string): Rules {
   if (text.length > maxLength) refuseRules("the file", `it is longer than ${maxLength} characters`);
-  const { visibility: given, ...file } = parseJson(text, ruleFile, rulesRefusal);
+  const { visibility: given, certificates: stated, ...file } = parseJson(text, ruleFile, rulesRefusal);
   const { approvals: _, ...draft } = JSON.parse(text) as Record<string, unknown>;
   const { version: __, officials: ___, names: ____, ...terms } = draft;
   const { page: _page, ledger: _ledger, ...ownRules } = terms;
   for (const step of Object.values(file.steps)) step.days ??= file.days;
-  const parsed: Omit<Rules, "visibility"> = {
+  const parsed: Omit<Rules, "visibility" | "certificates"> = {
     hash: encodeHex(sha256(encodeUtf8(text))),
     draft: hashOfJson(draft),
     terms: hashOfJson(terms),
@@ -146,10 +151,13 @@ function parseRuleFile(text: string): Rules {
     numbers: parseNumbers(file.numbers ?? usualNumbers),
   };
   const visibility = parseVisibility(given ?? defaultVisibility(parsed));
-  const rules: Rules = { ...parsed, visibility };
+  const certificates = parseCertificates(stated ?? defaultCertificates(parsed));
+  const rules: Rules = { ...parsed, visibility, certificates };
   checkRules(rules);
+  checkValidity(rules);
   // The defaults may name steps and offices that this file does not have.
   if (given !== undefined) checkVisibility(visibility, rules);
+  if (stated !== undefined) checkCertificates(rules);
   return rules;
 }
 

@@ -18,7 +18,7 @@ export interface Rules {
   readonly terms: Hash;
   /** A hash like `terms` that also leaves out `page` and `ledger`, which the notary sets. */
   readonly ownRules: Hash;
-  /** The register's name, such as "land". */
+  /** The register's name, as addresses have it. */
   readonly register: string;
   readonly version: number;
   readonly title: string;
@@ -34,6 +34,10 @@ export interface Rules {
   readonly held: readonly string[];
   /** States in which every extract of the record has the status "revoked", whatever its version. */
   readonly revoked: readonly string[];
+  /** States in which a record is in force. If there are none, `forceOf` derives them. */
+  readonly valid: readonly string[];
+  /** The field with a record's last day in force. A record without that field does not expire. */
+  readonly expires: string | undefined;
   /** Working days to collect the approvals, unless a step sets its own. */
   readonly days: number;
   /** Non-working days besides Saturdays and Sundays: "2026-12-25". */
@@ -59,6 +63,21 @@ export interface Rules {
   readonly numbers: string;
   /** Who sees what. A file without this member gets restrictive defaults. */
   readonly visibility: Visibility;
+  /** By their kinds. */
+  readonly certificates: Readonly<Record<string, CertificateRule>>;
+}
+
+export const certificateAudiences = ["staff", "signers", "parties", "anybody"] as const;
+
+export interface CertificateRule {
+  /** It is issued while one of these is the record's last step. If there are none, at any time. */
+  readonly steps: readonly string[];
+  /** The fields that it prints. */
+  readonly fields: readonly string[];
+  /** Whose names it prints: "holders", and kinds of entries. */
+  readonly parties: readonly string[];
+  /** Who gets it, besides staff who may see whole records: the step's signers, the record's parties, or anybody. */
+  readonly for: (typeof certificateAudiences)[number];
 }
 
 /** The effects of one kind of entry. */

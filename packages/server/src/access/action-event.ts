@@ -44,6 +44,7 @@ export type ActionName =
   | "objection-set-aside"
   | "trust-published"
   | "officials-appointed"
+  | "profile-changed"
   | "rules-proposed";
 
 export const actionContentType = "application/vnd.attestry.action+cbor";

@@ -26,6 +26,7 @@ export interface AccessTables {
     seal: string | null;
   };
   programs: { name: string; salt: string; key: string };
+  profiles: { register: string; version: number; text: string };
   webhooks: { program: string; id: string; url: string; events: string; since: number };
   webhook_progress: {
     id: string;
@@ -165,6 +166,10 @@ async function addPeople({ createTable, addColumn }: Migrator): Promise<void> {
   await addColumn("sessions", "id_token", "long");
 }
 
+async function addProfiles({ createTable }: Migrator): Promise<void> {
+  await createTable("profiles", { columns: { register: "name", version: "integer", text: "long" }, key: ["register"] });
+}
+
 const may = ["UPDATE", "DELETE"] as const;
 
 export const accessSchema: Schema<AccessTables> = {
@@ -181,6 +186,7 @@ export const accessSchema: Schema<AccessTables> = {
     webhooks: { may, sharedName: "access_webhook", isOptional: true },
     webhook_progress: { may, sharedName: "access_webhook_progress", isOptional: true },
     people: { may: ["UPDATE"], sharedName: "access_person", isOptional: true },
+    profiles: { may, sharedName: "access_profile", isOptional: true, sharedColumns: { text: "content" } },
   },
   migrations: [
     { up: createTables },
@@ -189,5 +195,6 @@ export const accessSchema: Schema<AccessTables> = {
     { up: allowSameNames, isOptionalForReaders: true },
     { up: addPrograms, isOptionalForReaders: true },
     { up: addPeople, isOptionalForReaders: true },
+    { up: addProfiles, isOptionalForReaders: true },
   ],
 };

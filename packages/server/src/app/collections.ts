@@ -7,11 +7,13 @@ import type { AccessSources } from "../access/collections/recorded.ts";
 import type { Collection } from "../log/state/collection.ts";
 import { peerCollections } from "../peers/collections.ts";
 import { programRows, progressRows, webhookRows } from "../programs/collections.ts";
+import { profileRows } from "../registers/state/profile.ts";
 
 export const collections: readonly Collection<object, AccessSources>[] = [
   ...accessCollections,
   programRows,
   webhookRows,
   progressRows,
+  profileRows,
   ...peerCollections,
 ];

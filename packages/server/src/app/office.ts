@@ -1,6 +1,7 @@
 /** What an office chooses for itself: its time zone, and which registers it keeps. */
 import { AttestryError } from "@attestry/core";
-import { type Rules, shippedRules } from "@attestry/core/register";
+import type { Rules } from "@attestry/core/register";
+import { templates } from "../registers/state/templates.ts";
 
 /** What every page of the portal needs to know of the office. It is public. */
 export interface Office {
@@ -44,9 +45,9 @@ function lookUpZone(timeZone: string): string | undefined {
 /** Names of shipped registers, each once. "none", alone, stands for the empty list. @throws USAGE */
 export function parseRegisters(names: readonly string[]): string[] {
   if (names.length === 1 && names[0] === "none") return [];
-  const unknown = names.find((name) => !shippedRules.has(name));
+  const unknown = names.find((name) => !templates().has(name));
   if (unknown === undefined) return [...new Set(names)];
-  const choices = `Choose among ${[...shippedRules.keys()].join(", ")}, or "none" alone.`;
+  const choices = `Choose among ${[...templates().keys()].join(", ")}, or "none" alone.`;
   const own = "A register that was made from a rule file need not be listed.";
   throw new AttestryError("USAGE", `Attestry ships no register "${unknown}". ${choices} ${own}`);
 }

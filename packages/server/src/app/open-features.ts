@@ -84,6 +84,7 @@ export async function openFeatures(
     database,
     notary,
     issuer: access.ownIssuer,
+    access,
     earlierIssuers: vault.earlierIssuers,
     publicUrl,
     chosen: options.registers,

@@ -3,8 +3,7 @@
  * (docs/format/paper.md).
  */
 import type { RegisterRecord } from "@attestry/core/client";
-import type { PaperFacts, PaperRow, PaperSection } from "@attestry/core/register";
-import { extractWords } from "./extract-words.ts";
+import type { PaperFacts, PaperRow, PaperSection, Profile } from "@attestry/core/register";
 import type { CertificateLanguage } from "./words.ts";
 
 /**
@@ -28,9 +27,9 @@ export function roomAfter(link: string): number {
   return maxCodeLength - Buffer.byteLength(link) - 1;
 }
 
-/** Sorts the record's fields: those that have a label come first, in the order of the labels. */
-export function orderedFields({ fields }: RegisterRecord): RegisterRecord["fields"] {
-  const names = Object.keys(extractWords.en.fields.labels);
+/** Sorts the record's fields: those that the profile lists come first, in its order. */
+export function orderedFields({ fields }: Pick<RegisterRecord, "fields">, profile: Profile): RegisterRecord["fields"] {
+  const names = Object.keys(profile.fields);
   const place = (name: string): number => (names.includes(name) ? names.indexOf(name) : names.length);
   return fields.toSorted((a, b) => place(a.name) - place(b.name));
 }
@@ -39,9 +38,9 @@ export function orderedFields({ fields }: RegisterRecord): RegisterRecord["field
  * The facts for the QR code: only those that the extract prints, in the same order. An outline is left out, since
  * nobody compares coordinates by eye.
  */
-export function paperFactsOf(record: RegisterRecord, issuedAt: number): PaperFacts {
+export function paperFactsOf(record: RegisterRecord, profile: Profile, issuedAt: number): PaperFacts {
   const { register, number, version, state, holders, entries, parcels } = record;
-  const fields = orderedFields(record).filter(({ name }) => name !== "outline" && name !== "geometry");
+  const fields = orderedFields(record, profile).filter(({ name }) => name !== "outline" && name !== "geometry");
   return {
     register,
     record: number,

@@ -2,8 +2,6 @@
 import type { CertificateLanguage } from "./words.ts";
 
 export interface ExtractWords {
-  /** Titles, by the register's name. A register that is not listed gets the title in its rule file. */
-  readonly registers: Readonly<Record<string, string>>;
   readonly title: (register: string) => string;
   readonly subtitle: (number: string) => string;
   readonly version: (version: number) => string;
@@ -11,8 +9,6 @@ export interface ExtractWords {
   readonly holds: { readonly heading: string; readonly text: (time: string) => string };
   readonly closed: { readonly heading: string; readonly text: (time: string) => string };
   readonly provisional: {
-    /** Keyed by the names of the states in the shipped rule files. */
-    readonly states: Readonly<Record<string, string>>;
     readonly heading: (state: string) => string;
     readonly text: (time: string) => string;
   };
@@ -27,7 +23,6 @@ export interface ExtractWords {
   readonly checkHere: string;
   readonly qrAlt: (url: string) => string;
   readonly holders: {
-    readonly heading: string;
     readonly unnamed: string;
     readonly joint: string;
     /** In place of the key of a holder who has none. */
@@ -35,23 +30,19 @@ export interface ExtractWords {
     readonly none: string;
   };
   readonly entries: {
-    readonly heading: string;
     readonly none: string;
-    /** Keyed by the kinds in the shipped rule files. Other kinds are printed as their rule file names them. */
-    readonly kinds: Readonly<Record<string, string>>;
     readonly rank: (rank: number) => string;
     readonly amount: (amount: number) => string;
     readonly until: (time: string) => string;
   };
-  readonly parcels: { readonly heading: string; readonly area: (area: number) => string };
+  readonly parcels: { readonly area: (area: number) => string };
   readonly fields: {
-    readonly heading: string;
     readonly kept: string;
-    readonly labels: Readonly<Record<string, string>>;
   };
-  /** The headings of registers whose records have no holders, by the register's name. */
-  readonly layouts: Readonly<Record<string, { readonly fields: string; readonly entries: string }>>;
   readonly history: { readonly heading: string; readonly step: (about: StepWords) => string };
+  /** Who acted for the parties without a key, and on what. */
+  readonly represented: (who: string, ground: string) => string;
+  readonly grounds: Readonly<Record<string, string>>;
   readonly rests: { readonly heading: string; readonly text: string; readonly onLedger: string };
   readonly steps: { readonly heading: string; readonly list: (link: string) => readonly string[] };
   readonly footer: (origin: string, record: string, time: string) => string;
@@ -67,8 +58,7 @@ export interface StepWords {
 }
 
 const en: ExtractWords = {
-  registers: { land: "land register", births: "register of births", "court-orders": "register of court orders" },
-  title: (register) => `Extract from the ${register}`,
+  title: (register) => `Extract: ${register}`,
   subtitle: (number) => `Record ${number}`,
   version: (version) => `Version ${version}`,
   intro:
@@ -80,10 +70,9 @@ const en: ExtractWords = {
   },
   closed: {
     heading: "Not in force",
-    text: (time) => `The record was no longer in force on ${time}. It is shown as it was last.`,
+    text: (time) => `The record was not in force on ${time}. It is shown as it was then.`,
   },
   provisional: {
-    states: { notified: "notified, not registered", declared: "declared, not registered", made: "made, not sealed" },
     heading: (state) => `Provisional: ${state}`,
     text: (time) => `So the register read on ${time}. Ask the office before you rely on this record.`,
   },
@@ -103,48 +92,28 @@ const en: ExtractWords = {
   checkHere: "Scan to check this paper",
   qrAlt: (url) => `QR code that leads to ${url}`,
   holders: {
-    heading: "Holders",
     unnamed: "Name not shown",
     joint: "held jointly",
     byName: "known by name only",
     none: "The record has no holders.",
   },
   entries: {
-    heading: "Charges, restrictions and notices",
     none: "There are none.",
-    kinds: {},
     rank: (rank) => `rank ${rank}`,
     amount: (amount) => `amount ${amount.toLocaleString("en-US")}, in the smallest unit of the currency`,
     until: (time) => `until ${time}`,
   },
-  parcels: { heading: "Parcels", area: (area) => `${area.toLocaleString("en-US")} m²` },
+  parcels: { area: (area) => `${area.toLocaleString("en-US")} m²` },
   fields: {
-    heading: "Particulars",
     kept: "Not shown here",
-    labels: {
-      name: "Name",
-      sex: "Sex",
-      "date-of-birth": "Date of birth",
-      "place-of-birth": "Place of birth",
-      mother: "Mother",
-      father: "Father",
-      parent: "Parent",
-      place: "Place",
-      address: "Address",
-      text: "Text",
-      effect: "Effect",
-      note: "Note",
-    },
-  },
-  layouts: {
-    births: { fields: "The birth", entries: "Entitled persons and notices" },
-    "court-orders": { fields: "The order", entries: "Parties, service and stays" },
   },
   history: {
     heading: "History",
     step: ({ name, application, lodged, registered, entry }) =>
       `${name}: application ${application} of ${lodged}, recorded ${registered}, entry ${entry} of the log`,
   },
+  represented: (who, ground) => `${who} acted for those without a passkey, on ${ground}.`,
+  grounds: { "signed paper": "a signed paper", "power of attorney": "a power of attorney" },
   rests: {
     heading: "Who decided",
     text: "Each step was decided by the rules engine of this notary alone; no ledger takes part. Whoever controls the notary's keys could have registered a step that the rules allow its keeper and officers. What parties must approve is shown by their own signatures.",
@@ -165,12 +134,7 @@ const en: ExtractWords = {
 };
 
 const es: ExtractWords = {
-  registers: {
-    land: "registro de la propiedad",
-    births: "registro de nacimientos",
-    "court-orders": "registro de resoluciones",
-  },
-  title: (register) => `Extracto del ${register}`,
+  title: (register) => `Extracto: ${register}`,
   subtitle: (number) => `Inscripción ${number}`,
   version: (version) => `Versión ${version}`,
   intro:
@@ -182,15 +146,9 @@ const es: ExtractWords = {
   },
   closed: {
     heading: "No vigente",
-    text: (time) => `La inscripción ya no estaba vigente el ${time}. Se muestra como constaba por última vez.`,
+    text: (time) => `La inscripción no estaba vigente el ${time}. Se muestra como constaba entonces.`,
   },
   provisional: {
-    states: {
-      notified: "comunicada, no inscrita",
-      declared: "declarada, no inscrita",
-      made: "dictada, no sellada",
-      stayed: "suspendida",
-    },
     heading: (state) => `Provisional: ${state}`,
     text: (time) =>
       `Así constaba en el registro el ${time}. Consulte a la oficina antes de confiar en esta inscripción.`,
@@ -211,54 +169,28 @@ const es: ExtractWords = {
   checkHere: "Escanee para comprobarlo",
   qrAlt: (url) => `Código QR que lleva a ${url}`,
   holders: {
-    heading: "Titulares",
     unnamed: "No se muestra el nombre",
     joint: "en común indiviso",
     byName: "consta solo por su nombre",
     none: "La inscripción no tiene titulares.",
   },
   entries: {
-    heading: "Cargas, restricciones y anotaciones",
     none: "No hay ninguna.",
-    kinds: {
-      mortgage: "hipoteca",
-      easement: "servidumbre",
-      lease: "arrendamiento",
-      notice: "anotación",
-      restriction: "restricción",
-    },
     rank: (rank) => `rango ${rank}`,
     amount: (amount) => `importe ${amount.toLocaleString("es-US")}, en la unidad menor de la moneda`,
     until: (time) => `hasta el ${time}`,
   },
-  parcels: { heading: "Parcelas", area: (area) => `${area.toLocaleString("es-US")} m²` },
+  parcels: { area: (area) => `${area.toLocaleString("es-US")} m²` },
   fields: {
-    heading: "Datos",
     kept: "No se muestra aquí",
-    labels: {
-      name: "Nombre",
-      sex: "Sexo",
-      "date-of-birth": "Fecha de nacimiento",
-      "place-of-birth": "Lugar de nacimiento",
-      mother: "Madre",
-      father: "Padre",
-      parent: "Progenitor",
-      place: "Lugar",
-      address: "Dirección",
-      text: "Texto",
-      effect: "Efecto",
-      note: "Nota",
-    },
-  },
-  layouts: {
-    births: { fields: "El nacimiento", entries: "Personas legitimadas y anotaciones" },
-    "court-orders": { fields: "La resolución", entries: "Partes, notificaciones y suspensiones" },
   },
   history: {
     heading: "Historial",
     step: ({ name, application, lodged, registered, entry }) =>
       `${name}: solicitud ${application} del ${lodged}, inscrita el ${registered}, asiento ${entry} de la bitácora pública`,
   },
+  represented: (who, ground) => `${who} actuó por quienes no tienen llave de acceso, con ${ground}.`,
+  grounds: { "signed paper": "un documento firmado", "power of attorney": "un poder" },
   rests: {
     heading: "Quién decidió",
     text: "Cada paso lo decidió únicamente el motor de reglas de este servicio; no interviene ninguna cadena de bloques. Quien controle las claves del servicio habría podido inscribir un paso que las reglas permiten a su encargado y a sus funcionarios. Lo que deben aprobar las partes lo muestran sus propias firmas.",

@@ -4,8 +4,8 @@ import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { test } from "node:test";
 import { builtInNames, extractOf, furtherNames } from "../../test-kit/names.ts";
-import { createBirthCertificate } from "./birth-certificate.ts";
 import { createExtract } from "./extract.ts";
+import { createRecordCertificate } from "./record-certificate.ts";
 import { openFontsAddOn } from "./type/add-on.ts";
 import { createDocument } from "./type/document.ts";
 
@@ -41,11 +41,11 @@ test("a seal that cannot be printed is left out", { skip }, async () => {
 test("a birth is shown by its labeled fields, without the sections of a land title", { skip }, async () => {
   const fields = ["mother", "date-of-birth", "name", "own"].map((name) => ({ name, digest: "", value: "x" }));
   const text = textOf(await createExtract(extractOf([], { register: "births", fields })));
-  assert.match(text, /The birth.*Name.*Date of birth.*Mother.*own.*History/s);
+  assert.match(text, /The birth.*Child’s full name.*Date of birth.*Mother.*Own.*History/s);
   assert.doesNotMatch(text, /Holders|Charges/);
 });
 
-test("steps are named in words, with who acted for whom; a step of an office's own keeps its name", {
+test("steps are named in words, with who acted for whom; a step of an office's own is named by its rule file", {
   skip,
 }, async () => {
   const at = "2026-05-04T10:00:00Z";
@@ -66,9 +66,9 @@ test("steps are named in words, with who acted for whom; a step of an office's o
     "First registration: application 7",
     "Dealing by power of attorney: application 7",
     "The conveyancer acted for those without a passkey, on a power of attorney.",
-    "re-survey: application 7",
-    "bailiff acted for those without a passkey, on a decree.",
-    "constructor: application 7",
+    "Re survey: application 7",
+    "Bailiff acted for those without a passkey, on a decree.",
+    "Constructor: application 7",
   ])
     assert.ok(land.includes(text), text);
   assert.match(await printed("land", "es"), /Acto mediante poder: .*El gestor actuó por .* con un poder\./);
@@ -88,7 +88,13 @@ test("a holder who is known by name only has no key", { skip }, async () => {
 test("a child's name on a certificate is never half bold", { skip }, async () => {
   const fields = [{ name: "name", digest: "", value: "Nguyễn Thị Hoa" }];
   const certifier = { office: "clerk", party: "1".repeat(64), name: undefined, at: 0 };
-  const pdf = await createBirthCertificate({ ...extractOf([], { fields }), certifier, registeredAt: undefined });
+  const pdf = await createRecordCertificate({
+    ...extractOf([], { register: "births", fields }),
+    kind: "certificate",
+    types: {},
+    certifier,
+    registeredAt: undefined,
+  });
   const xml = poppler("pdftohtml", pdf, "-xml", "-i", "-stdout", "-", "unused");
   assert.deepEqual([/<b>Birth Certificate/.test(xml), /Hoa/.test(xml), /<b>[^<]*Hoa/.test(xml)], [true, true, false]);
 });

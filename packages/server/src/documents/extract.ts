@@ -1,20 +1,27 @@
 /** The pages of an extract from a register: the record's content, its history, and how to verify it. */
 import type { ApplicationSummary, RegisterRecord } from "@attestry/core/client";
-import { formatMoney, isByName, type Money } from "@attestry/core/register";
+import {
+  choiceLabel,
+  type Force,
+  formatMoney,
+  inLanguage,
+  isByName,
+  labelOf,
+  type Money,
+  type Profile,
+  type TermGroup,
+} from "@attestry/core/register";
 import { encode } from "uqr";
 import { extractLink, orderedFields } from "./extract-code.ts";
 import { type ExtractWords, extractWords } from "./extract-words.ts";
 import type { Letterhead, Opening } from "./opening.ts";
 import { createSheet, type Row, type Sheet } from "./sheet.ts";
-import { sayRepresented, sayStep } from "./step-words.ts";
 import { spellDate, spellTime, type TimeStyle } from "./words.ts";
-
-/** The legal force of a record. It is `provisional` for a birth that is only declared, or an order that is stayed. */
-export type Force = "full" | "provisional" | "none";
 
 export interface ExtractOptions extends TimeStyle {
   /** The record, with only the names that the extract's reader may see. */
   readonly record: RegisterRecord;
+  readonly profile: Profile;
   /** The register's title, as its rule file has it. */
   readonly title: string;
   readonly force: Force;
@@ -33,6 +40,7 @@ export interface ExtractOptions extends TimeStyle {
 
 interface Text {
   readonly words: ExtractWords;
+  readonly label: (group: TermGroup, name: string) => string;
   readonly time: (iso: string) => string;
   readonly date: (iso: string) => string;
   readonly money: (money: Money) => string;
@@ -40,18 +48,20 @@ interface Text {
 
 /** @throws UNAVAILABLE_FONT */
 export async function createExtract(options: ExtractOptions): Promise<Uint8Array> {
-  const { record, language, base, now, origin } = options;
+  const { record, profile, language, base, now, origin } = options;
   const words = extractWords[language];
   const seconds = (iso: string): number => Math.floor(Date.parse(iso) / 1000);
   const text: Text = {
     words,
+    label: (group, name) => labelOf(profile, group, name, language),
     time: (iso) => spellTime(seconds(iso), options),
     date: (iso) => spellDate(seconds(iso), options),
     money: (sum) => formatMoney(sum, language, false).replaceAll(/\s/g, " "), // the page's own font has neither narrow spaces nor "€"
   };
   const name = `${record.register}/${record.number}`;
   const link = extractLink(base, record, language);
-  const title = words.title(words.registers[record.register] ?? options.title);
+  const title =
+    inLanguage(profile.extract, language) ?? words.title(inLanguage(profile.title, language) ?? options.title);
   const sheet = await createSheet({
     title: `${title}, ${words.subtitle(record.number)}`,
     language,
@@ -61,12 +71,9 @@ export async function createExtract(options: ExtractOptions): Promise<Uint8Array
   });
   sheet.banner(title, words.subtitle(record.number), words.version(record.version));
   sheet.opening(openingOf(options, text, link));
-  writeRecord(sheet, record, text);
+  writeRecord(sheet, options, text);
   const pending = options.pending?.map(({ application, name, lodgedAt }) =>
-    row(
-      words.pending.label,
-      `${sayStep(record.register, name, language)}: ${words.pending.one(application, text.date(lodgedAt))}`,
-    ),
+    row(words.pending.label, `${text.label("steps", name)}: ${words.pending.one(application, text.date(lodgedAt))}`),
   );
   if (pending !== undefined)
     sheet.section(words.pending.heading, (section) =>
@@ -81,17 +88,18 @@ export async function createExtract(options: ExtractOptions): Promise<Uint8Array
 }
 
 function openingOf(
-  { record, force, pending = [], now, language, timeZone, fragment }: ExtractOptions,
-  { words, date }: Text,
+  { record, profile, force, pending = [], now, language, timeZone, fragment }: ExtractOptions,
+  { words, label, date }: Text,
   link: string,
 ): Opening {
   const at = spellTime(now, { language, timeZone });
   const { holds, closed, provisional } = words;
-  const state = provisional.states[record.state] ?? record.state;
+  const state = label("states", record.state);
+  const reason = inLanguage(new Map(Object.entries(profile.states)).get(record.state)?.provisional, language);
   const verdicts = {
     full: { tone: "good", heading: holds.heading, text: holds.text(at) },
-    provisional: { tone: "warn", heading: provisional.heading(state), text: provisional.text(at) },
-    none: { tone: "bad", heading: closed.heading, text: closed.text(at) },
+    provisional: { tone: "warn", heading: provisional.heading(reason ?? state), text: provisional.text(at) },
+    none: { tone: "bad", heading: `${closed.heading}: ${state}`, text: closed.text(at) },
   } as const;
   const boxes: Opening["boxes"][number][] = [verdicts[force]];
   if (pending.length > 0)
@@ -111,29 +119,26 @@ const row = (label: string, value: string, note?: string): Row => ({
   ...(note !== undefined && { note }),
 });
 
-/** Writes a record's sections. A land title lists its holders; a birth or a court order has fields but no holders. */
-function writeRecord(sheet: Sheet, record: RegisterRecord, text: Text): void {
-  const { words } = text;
-  const layout = Object.hasOwn(words.layouts, record.register) ? words.layouts[record.register] : undefined;
-  const section = (heading: string, rows: readonly Row[], none?: string): void => {
-    if (rows.length > 0) sheet.section(heading, (inside) => inside.rows(rows));
-    else if (none !== undefined) sheet.section(heading, (inside) => inside.paragraph(none));
-  };
-  const fields = fieldRows(record, text);
-  if (layout !== undefined) section(layout.fields, fields);
-  section(words.holders.heading, holderRows(record, text), layout === undefined ? words.holders.none : undefined);
-  section(
-    layout?.entries ?? words.entries.heading,
-    entryRows(record, text),
-    layout === undefined ? words.entries.none : undefined,
+/** Writes the record's parts in the profile's order. A part that the profile leaves out is printed unless it is empty. */
+function writeRecord(sheet: Sheet, { record, profile, language }: ExtractOptions, text: Text): void {
+  const { words, label } = text;
+  const fields = orderedFields(record, profile).map(({ name, value }) =>
+    row(label("fields", name), value === undefined ? words.fields.kept : choiceLabel(profile, name, value, language)),
   );
-  section(words.parcels.heading, parcelRows(record, text));
-  if (layout === undefined) section(words.fields.heading, fields);
-}
-
-function fieldRows(record: RegisterRecord, { words }: Text): Row[] {
-  const labels = new Map(Object.entries(words.fields.labels));
-  return orderedFields(record).map(({ name, value }) => row(labels.get(name) ?? name, value ?? words.fields.kept));
+  const parts = new Map<string, readonly [readonly Row[], string?]>([
+    ["holders", [holderRows(record, text), words.holders.none]],
+    ["entries", [entryRows(record, text), words.entries.none]],
+    ["parcels", [parcelRows(record, text)]],
+    ["fields", [fields]],
+  ]);
+  const listed = Object.keys(profile.parts);
+  for (const part of new Set([...listed, ...parts.keys()])) {
+    const [rows = [], none] = parts.get(part) ?? [];
+    // Whoever reads of holders must be told that nothing burdens them.
+    const saysNone = none !== undefined && (listed.includes("holders") || record.holders.length > 0);
+    if (rows.length > 0) sheet.section(label("parts", part), (inside) => inside.rows(rows));
+    else if (saysNone) sheet.section(label("parts", part), (inside) => inside.paragraph(none));
+  }
 }
 
 function holderRows({ holders }: RegisterRecord, { words: { holders: said } }: Text): Row[] {
@@ -143,14 +148,14 @@ function holderRows({ holders }: RegisterRecord, { words: { holders: said } }: T
   });
 }
 
-function entryRows({ entries }: RegisterRecord, { words: { entries: said }, time, money }: Text): Row[] {
+function entryRows({ entries }: RegisterRecord, { words: { entries: said }, label: say, time, money }: Text): Row[] {
   return entries.map(({ id, kind, name, rank, amount, currency, until }) => {
     const facts = [
       ...(rank === undefined ? [] : [said.rank(rank)]),
       ...(amount === undefined ? [] : [currency === undefined ? said.amount(amount) : money({ amount, currency })]),
       ...(until === undefined ? [] : [said.until(time(until))]),
     ];
-    const label = (Object.hasOwn(said.kinds, kind) && said.kinds[kind]) || kind;
+    const label = say("entries", kind);
     return row(`${label} ${id}`, name ?? facts.shift() ?? label, facts.length === 0 ? undefined : facts.join(" · "));
   });
 }
@@ -159,13 +164,18 @@ function parcelRows({ parcels }: RegisterRecord, { words }: Text): Row[] {
   return parcels.map(({ number, area }) => row(number, area === undefined ? number : words.parcels.area(area)));
 }
 
-function historyRows({ record: { register, steps }, language }: ExtractOptions, { words, date }: Text): Row[] {
+function historyRows({ record: { steps } }: ExtractOptions, { words, label, date }: Text): Row[] {
+  const grounds = new Map(Object.entries(words.grounds));
   return steps.map(({ version, name, application, lodgedAt, registeredAt, entryIndex, represented }) => {
     const about = { application, lodged: date(lodgedAt), registered: date(registeredAt), entry: entryIndex };
     return row(
       words.version(version),
-      words.history.step({ ...about, name: sayStep(register, name, language) }),
-      represented && sayRepresented(represented, language),
+      words.history.step({ ...about, name: label("steps", name) }),
+      represented &&
+        words.represented(
+          label("offices", represented.office ?? "clerk"),
+          grounds.get(represented.ground) ?? represented.ground,
+        ),
     );
   });
 }

@@ -5,12 +5,12 @@
 
 import { AttestryError } from "@attestry/core";
 import { createPool } from "@attestry/files/internal/threads";
-import type { BirthCertificateOptions } from "./birth-certificate.ts";
 import type { CertificateOptions } from "./certificate.ts";
 import type { ExtractOptions } from "./extract.ts";
+import type { RecordCertificateOptions } from "./record-certificate.ts";
 
-/** What the thread renders: an entry's certificate, an extract from a register, or a birth certificate. */
-export type PrintOrder = CertificateOptions | ExtractOptions | BirthCertificateOptions;
+/** What the thread renders: an entry's certificate, an extract from a register, or a record's certificate. */
+export type PrintOrder = CertificateOptions | ExtractOptions | RecordCertificateOptions;
 
 export interface Printer {
   /**

@@ -299,7 +299,8 @@ async function compose(
     },
     timeZone,
     signPdf,
-    extract: (order) => printer.print({ ...order, agency, timeZone }).then(signPdf),
+    extract: (order) =>
+      printer.print({ ...order, agency, timeZone }).then((pdf) => ("isSpecimen" in order ? pdf : signPdf(pdf))),
     startAnchoring: anchoring.start,
     anchors: anchoring.list,
     async newestCosigned() {

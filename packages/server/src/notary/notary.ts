@@ -7,10 +7,10 @@ import type { Logger } from "pino";
 import type { AnchoringStatus, AnchorSummary } from "../anchoring/anchoring.ts";
 import type { LedgerConfig } from "../anchoring/ledger-config.ts";
 import type { Storage } from "../db/storage.ts";
-import type { BirthCertificateOptions } from "../documents/birth-certificate.ts";
 import type { CertificateOptions } from "../documents/certificate.ts";
 import type { ExtractOptions } from "../documents/extract.ts";
 import type { Letterhead } from "../documents/opening.ts";
+import type { RecordCertificateOptions } from "../documents/record-certificate.ts";
 import type { Origin } from "../log/admission.ts";
 import type { LedgerDoubts } from "../log/currency.ts";
 import type { EntitlementOptions } from "../log/entitlement.ts";
@@ -196,8 +196,8 @@ export interface Notary
   ): Promise<Uint8Array>;
   /** The PDF with the agency's signature; unchanged if the notary has no certificate for that. @throws UNAVAILABLE_KEYS */
   signPdf(pdf: Uint8Array): Promise<Uint8Array>;
-  /** An extract from a register or a birth certificate, a PDF. @throws PUSHBACK when too many wait; as `signPdf` */
-  extract(options: ExtractOptions | BirthCertificateOptions): Promise<Uint8Array>;
+  /** An extract from a register or a record's certificate, a PDF. @throws PUSHBACK when too many wait; as `signPdf` */
+  extract(options: ExtractOptions | RecordCertificateOptions): Promise<Uint8Array>;
   /** Starts anchoring, in the background. */
   startAnchoring(): void;
   /** Anchors and time stamps, the newest first. */

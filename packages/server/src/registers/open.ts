@@ -26,6 +26,7 @@ import { isDecided, isPending } from "./state/application.ts";
 import type { ReadContext, RegisterContext, Transaction } from "./state/context.ts";
 import { createLikenessIndex } from "./state/likeness-index.ts";
 import { openRegisterState } from "./state/open.ts";
+import { openProfiles } from "./state/profile.ts";
 import { checkNewest, type RegistersUpgrade, startRegisters } from "./state/start.ts";
 import { createWordIndex } from "./state/word-index.ts";
 import { readKey } from "./store/secrets.ts";
@@ -36,10 +37,12 @@ export interface OpenRegistersOptions extends RegistersLocation {
   readonly database?: string | undefined;
   readonly notary: Notary;
   readonly issuer: NotaryIssuer;
+  /** Records the changes of profiles. */
+  readonly access?: Parameters<typeof openProfiles>[0];
   readonly earlierIssuers?: readonly EarlierIssuer[] | undefined;
   /** The notary's public address: the origin of its pages. */
   readonly publicUrl?: string | undefined;
-  /** The shipped registers that the office has chosen; default: all. */
+  /** The templates that the office has chosen; default: those of `shippedRules`. */
   readonly chosen?: readonly string[] | undefined;
   /** Registers that `connectLedger` will be asked to put on a ledger. */
   readonly ledgerRegisters?: readonly string[] | undefined;
@@ -73,6 +76,7 @@ export async function openRegisters({
   database,
   notary,
   issuer,
+  access,
   earlierIssuers = [],
   publicUrl,
   chosen,
@@ -140,6 +144,7 @@ export async function openRegisters({
     likenesses,
     ledgers,
     rules,
+    profiles: openProfiles(access),
     issuer,
     earlierIssuers,
     notaryParty,

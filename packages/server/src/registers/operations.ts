@@ -1,7 +1,17 @@
 /** Implements `Registers`: each operation runs in its own module, and its result passes through the viewer's `View`. */
 import { AttestryError } from "@attestry/core";
 import type { CourtOrder } from "@attestry/core/client";
-import { type AnswerKind, answerHash, checkPass, isPublicRegister, readApproval } from "@attestry/core/register";
+import {
+  type AnswerKind,
+  answerHash,
+  checkPass,
+  checkProfile,
+  expiredState,
+  isPublicRegister,
+  parseProfile,
+  parseRules,
+  readApproval,
+} from "@attestry/core/register";
 import type { Alerts } from "./alerts/webhooks.ts";
 import type { Outcome } from "./applications/advance.ts";
 import { object, refuseAsParty, setAside, withdraw } from "./applications/answers.ts";
@@ -164,7 +174,8 @@ export function createRegisters(
       const own = view(register, viewer);
       const record = await own.readRecord(number);
       const found = record && (await own.found(record));
-      const isOpen = record !== undefined && found?.state === record.state && version <= record.version;
+      const isOpen =
+        record !== undefined && [record.state, expiredState].includes(found?.state ?? "") && version <= record.version;
       const about = { register, number, version };
       if (record !== undefined && (isOpen || (await findExtractOfVersion(context, about)) !== undefined)) {
         const entryIndex = paper === undefined ? undefined : await findExtractOfVersion(context, about, paper);
@@ -189,7 +200,20 @@ export function createRegisters(
       return { register, version: rules.version, hash: rules.hash, text };
     },
     proposals: (register) => listProposals(context, register),
-    proposeRules: (register, text, announce) => proposeRules(context, register, text, announce),
+    async proposeRules(register, text, announce, profile) {
+      if (profile !== undefined) checkProfile(parseProfile(profile.text), parseRules(text));
+      // The profile comes first, so that a crash leaves no new register without its words.
+      return proposeRules(context, register, text, async () => {
+        if (profile !== undefined) await context.profiles.put(profile.who, register, profile.text);
+        await announce();
+      });
+    },
+    profile: async (register) => context.profiles.read(book.current(register).rules.register),
+    async proposeProfile(register, text, who) {
+      checkProfile(parseProfile(text), book.current(register).rules);
+      await context.profiles.put(who, register, text);
+      return context.profiles.read(register);
+    },
     proposeOfficials: (...appointment) => proposeOfficials(context, ...appointment),
     approveRules: (register, id, approval) => approveRules(context, register, id, approval),
   };

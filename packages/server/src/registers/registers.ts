@@ -10,6 +10,7 @@ import type {
   ExtractStatus,
   MappedRecord,
   RegisterNews,
+  RegisterProfile,
   RegisterRecord,
   RegisterRules,
   RegisterSummary,
@@ -19,6 +20,7 @@ import type {
   VersionStatus,
 } from "@attestry/core/client";
 import type { Party, Rules, WrittenApproval } from "@attestry/core/register";
+import type { Principal } from "../access/roles.ts";
 import type { RegisterHost } from "../anchoring/ledger-config.ts";
 import type { MailAlerts } from "./alerts/mail.ts";
 import type { Alerts } from "./alerts/webhooks.ts";
@@ -155,8 +157,17 @@ export interface Registers extends OwnRecords {
   rules(register: string): RegisterRules;
   /** Rule changes that await approval. */
   proposals(register: string): Promise<RulesProposal[]>;
-  /** @throws MALFORMED_RULES, POLICY_TOO_LARGE */
-  proposeRules(register: string, text: string, announce: Announce): Promise<RulesChange>;
+  /** @param profile is checked against the proposed rules, and used at once @throws MALFORMED_RULES, POLICY_TOO_LARGE */
+  proposeRules(
+    register: string,
+    text: string,
+    announce: Announce,
+    profile?: { readonly text: string; readonly who: Principal },
+  ): Promise<RulesChange>;
+  /** Profiles are public. */
+  profile(register: string): Promise<RegisterProfile>;
+  /** @throws MALFORMED_RULES if it does not fit the rules in force */
+  proposeProfile(register: string, text: string, who: Principal): Promise<RegisterProfile>;
   /** Proposes a rule file that differs from the current one only in who holds these offices. */
   proposeOfficials(
     register: string,

@@ -180,6 +180,7 @@ export const words = {
     fieldWrong: {
       empty: "Fill this in.",
       date: "This is not a day of the calendar.",
+      time: "Write the time like 2026-11-02T14:05:00-08:00.",
       future: "This day is in the future.",
       number: "Write a number, like 3250 or 3.25.",
       choice: "Choose one of the options.",

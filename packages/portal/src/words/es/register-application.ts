@@ -186,6 +186,7 @@ export const words: typeof en = {
     fieldWrong: {
       empty: "Rellene este dato.",
       date: "Ese día no existe en el calendario.",
+      time: "Escriba la hora así: 2026-11-02T14:05:00-08:00.",
       future: "Ese día todavía no ha llegado.",
       number: "Escriba un número, como 3250 o 3.25.",
       choice: "Elija una de las opciones.",

@@ -39,6 +39,7 @@ export const routeLimits: LimitTable<Group | keyof typeof registerLimits> = {
       ),
       ...get("/log/checkpoint", "/log/tile/*", "/log/tile/:level/:index"),
       ...get("/v1/registers", "/v1/extracts/:sha256", `${register}/rules`, `${register}/rules/proposals`),
+      ...get(`${register}/profile`, "/v1/register-templates"),
       ...get(`${register}/records/:number`, `${register}/orders/:number`, application),
       ...get(`${application}/documents`, `${register}/records/:number/extracts/:version`),
     ],

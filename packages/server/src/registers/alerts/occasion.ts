@@ -1,5 +1,5 @@
 /** Decides whether an application's event is worth a mail to a subscriber, and which one. */
-import { isCertifyStep, isDeclared, isGranted, type Rules, recordsOf, type Step } from "@attestry/core/register";
+import { certifiedBy, isDeclared, isGranted, type Rules, recordsOf, type Step } from "@attestry/core/register";
 import { signersOf } from "../applications/approvals.ts";
 import { canApprove } from "../applications/describe.ts";
 import { isAskedForMore } from "../applications/documents.ts";
@@ -54,8 +54,9 @@ export async function findAlert(
   return isInHistory ? { occasion: "registered", hasPage: false } : undefined;
 }
 
-function registeredAs({ register, steps }: Rules, { name }: Step): Occasion {
-  if (isCertifyStep(register, name)) return "ready";
+function registeredAs(rules: Rules, { name }: Step): Occasion {
+  const { register, steps } = rules;
+  if (certifiedBy(rules, name).length > 0) return "ready";
   return isDeclared({ register, state: steps[name]?.to ?? "" }) ? "accepted" : "registered";
 }
 

@@ -1,12 +1,12 @@
 /**
- * Birth certificates. A certificate is issued for the record's version that results from the step `certify`. Unlike an
- * extract it has no history, because that would tell every reader which corrections were made.
+ * Certificates, as a rule file defines them. Unlike an extract a certificate has no history, because that would tell
+ * every reader which corrections were made.
  */
 import { AttestryError, defaultSubject, sealPdf, sha256 } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";
 import {
-  type Grants,
-  isCertifyStep,
+  type CertificateRule,
+  forceOf,
   type Party,
   partiesOf,
   partyOf,
@@ -16,51 +16,61 @@ import {
   type Step,
   signPaper,
 } from "@attestry/core/register";
-import type { Certifier } from "../../documents/birth-certificate.ts";
-import { birthWords } from "../../documents/birth-words.ts";
 import { extractLink, paperFactsOf, roomAfter } from "../../documents/extract-code.ts";
+import type { Certifier } from "../../documents/record-certificate.ts";
 import { describeRecord } from "../records/describe.ts";
 import { checkCurrentOnLedger } from "../records/ledger-check.ts";
 import type { ReadContext, RegisterContext } from "../state/context.ts";
 import type { HistoryStep } from "../state/history.ts";
+import { readProfile } from "../state/profile.ts";
 import { checkInForce, type IssueExtractOptions } from "./extracts.ts";
 
-/** The grants for the fields that a certificate prints. */
-export const certifiedFields: Grants = ["name", ...Object.keys(birthWords.en.facts)].map((field) => `field ${field}`);
-
-/** The step by which an official certified a record. */
+/** A certificate that can be issued of a record as it is now. */
 export interface Certification {
+  readonly kind: string;
+  readonly rule: CertificateRule;
   readonly record: RecordState;
+  /** The record's last step. */
   readonly step: HistoryStep;
   /**
-   * The step's signers who are parties of the record, or hold an office that the step needs. Being the applicant is not
-   * enough, since anybody can apply.
+   * The keys that the rule gives it to. A step's signers count if they are parties of the record, or hold an office that
+   * the step needs. Being the applicant is not enough, since anybody can apply.
    */
-  readonly signers: readonly Party[];
-  readonly certifier: Certifier;
+  readonly recipients: readonly Party[];
+  /** Undefined if the rule needs no step. */
+  readonly certifier: Certifier | undefined;
   /** Seconds of Unix time; undefined for an imported record. */
   readonly registeredAt: number | undefined;
 }
 
-/** Undefined unless the record is a birth, and its last step is `certify` with an official's approval. */
-export async function findCertification(
+/** In the order of the rule file. One that needs a step is ready if that is the last, and an official approved it. */
+export async function findCertifications(
   { reader, rules: book }: ReadContext,
   record: RecordState,
-): Promise<Certification | undefined> {
-  const steps = await reader.readSteps(record.register, record.number);
-  const step = steps[record.version - 1];
-  if (step === undefined || !isCertifyStep(record.register, step.parsed.name)) return undefined;
+): Promise<Certification[]> {
   const current = book.current(record.register);
+  const kinds = Object.entries(current.rules.certificates);
+  const steps = kinds.length === 0 ? [] : await reader.readSteps(record.register, record.number);
+  const step = steps[record.version - 1];
+  if (step === undefined) return [];
   const { rules } = book.all(record.register).findLast(({ entry }) => Number(entry) < step.entry) ?? current;
   const offices = rules.steps[step.parsed.name]?.needs.flat() ?? [];
-  const known = new Set([...partiesOf(record), ...offices.flatMap((office) => rules.officials[office] ?? [])]);
+  const parties = [...partiesOf(record)];
+  const known = new Set([...parties, ...offices.flatMap((office) => rules.officials[office] ?? [])]);
   const signers = step.registered.approvals.map(({ key }) => partyOf(key)).filter((party) => known.has(party));
   const official = findOfficial(rules, signers, step.parsed);
-  if (official === undefined) return undefined;
-  const name = rules.names[official.party] ?? current.rules.names[official.party];
-  const registration = steps.find(({ parsed }) => rules.steps[parsed.name]?.to === record.state);
-  const registeredAt = registration?.parsed.name === "take-over" ? undefined : registration?.registered.entered;
-  return { record, step, signers, certifier: { ...official, name, at: step.registered.entered }, registeredAt };
+  const name = official && (rules.names[official.party] ?? current.rules.names[official.party]);
+  const registration = steps.find(({ parsed }) => forceOf(rules, rules.steps[parsed.name]?.to ?? "") === "full");
+  const { parsed, registered } = registration ?? steps[0] ?? step;
+  const registeredAt = parsed.name === "take-over" ? undefined : registered.entered;
+  return kinds.flatMap(([kind, rule]) => {
+    const isByStep = rule.steps.length > 0;
+    if (isByStep && (official === undefined || !rule.steps.includes(step.parsed.name))) return [];
+    const certifier = isByStep && official ? { ...official, name, at: step.registered.entered } : undefined;
+    const own = isByStep ? signers : [];
+    const recipients = { staff: [], signers: own, parties: [...own, ...parties], anybody: [...own, ...parties] };
+    return { kind, rule, record, step, recipients: recipients[rule.for], certifier, registeredAt };
+  });
 }
 
 /**
@@ -78,6 +88,33 @@ function findOfficial(
   return found.find(({ party }) => party !== applicant) ?? found[0];
 }
 
+/** Says that the rules have no certificate, or none of that kind. */
+export function lacksCertificate({ register, certificates }: Rules, kind: string | undefined): string {
+  const kinds = Object.keys(certificates);
+  return kinds.length === 0
+    ? `The register "${register}" has no certificates. Its rule file can define them under "certificates".`
+    : `The register "${register}" has no certificate "${kind}". It has ${kinds.join(", ")}.`;
+}
+
+/** The record's state, and the fields and names that the rule certifies. */
+export async function describeCertified(
+  context: ReadContext,
+  stored: RecordState,
+  { fields: certified, parties }: Pick<CertificateRule, "fields" | "parties">,
+): Promise<RegisterRecord> {
+  const record = await describeRecord(context, stored, parties.length === 0 ? ["state"] : ["state", "holders", "entries", "names"]); // biome-ignore format: one line
+  const own = stored.fields.filter(({ name }) => certified.includes(name));
+  const digests = own.map(({ digest }) => digest);
+  const opened = await (await context.secrets()).open(digests, undefined, [stored]);
+  // A step can put the hash of a private value into a certified field, so the field that it was stored for counts.
+  const fields = own.map((field) => {
+    const opening = opened(field.digest);
+    return opening !== undefined && certified.includes(opening.field) ? { ...field, value: opening.value } : field;
+  });
+  const holders = parties.includes("holders") ? record.holders : [];
+  return { ...record, fields, holders, entries: record.entries.filter(({ kind }) => parties.includes(kind)) };
+}
+
 /**
  * Issues the certificate as a sealed PDF. Like an extract it has two log entries, which a later step supersedes. The
  * entry for the pages, whose proof is embedded in the PDF, does not claim to be an extract, so it verifies without a
@@ -87,18 +124,18 @@ function findOfficial(
  */
 export async function issueCertificate(
   context: RegisterContext,
-  { record: stored, step, certifier, registeredAt }: Certification,
+  { kind, rule, record: stored, step, certifier, registeredAt }: Certification,
   { notary, language, base }: IssueExtractOptions,
 ): Promise<Uint8Array> {
   const { register, number, version } = stored;
   const { rules } = context.rules.current(register);
-  checkInForce(rules, stored);
-  const record: RegisterRecord = await describeRecord(context, stored, ["state", ...certifiedFields]);
+  const [record, profile] = [await describeCertified(context, stored, rule), await readProfile(context, register)];
+  checkInForce(rules, record, "certificates");
   const now = context.now();
   const room = roomAfter(extractLink(base, record, language));
-  const { fragment, digest } = await signPaper(paperFactsOf(record, now), context.issuer.signer, room);
-  const { title } = rules;
-  const pages = await notary.extract({ record, title, language, base, fragment, now, certifier, registeredAt });
+  const { fragment, digest } = await signPaper(paperFactsOf(record, profile, now), context.issuer.signer, room);
+  const layout = { profile, kind, title: rules.title, types: rules.fields, language };
+  const pages = await notary.extract({ ...layout, record, base, fragment, now, certifier, registeredAt });
   return context.transact(async (tx) => {
     if ((await tx.reader.readRecord(register, number))?.version !== version)
       throw new AttestryError("CONFLICT_EXISTS", `${number} has just changed. Apply for a new certificate.`);

@@ -18,11 +18,12 @@ import {
 import type { ExtractStatus, RegisterRecord } from "@attestry/core/client";
 import { extractKind } from "@attestry/core/map";
 import {
-  courtRegister,
   encodeHistory,
+  forceOf,
   type History,
   hashesIn,
   headOf,
+  isGranted,
   isPublicRegister,
   ledgerRecord,
   type RecordState,
@@ -32,7 +33,6 @@ import {
   signPaper,
   versionStatus,
 } from "@attestry/core/register";
-import type { Force } from "../../documents/extract.ts";
 import { extractLink, paperFactsOf, roomAfter } from "../../documents/extract-code.ts";
 import type { CertificateLanguage } from "../../documents/words.ts";
 import { findNewest } from "../../log/search.ts";
@@ -133,7 +133,7 @@ export async function findExtractOfVersion(
 }
 
 async function print(
-  { reader, rules, issuer, now }: ReadContext,
+  { reader, rules, profiles, issuer, now }: ReadContext,
   record: RegisterRecord,
   { notary, language, base }: IssueExtractOptions,
 ): Promise<Printed> {
@@ -146,11 +146,12 @@ async function print(
     name: step.name,
     lodgedAt: isoTime(time),
   }));
-  const issuedAt = now();
+  const [issuedAt, profile] = [now(), await profiles.parsed(record.register)];
   const room = roomAfter(extractLink(base, record, language));
-  const { fragment, digest } = await signPaper(paperFactsOf(record, issuedAt), issuer.signer, room);
+  const { fragment, digest } = await signPaper(paperFactsOf(record, profile, issuedAt), issuer.signer, room);
   const pdf = await notary.extract({
     record,
+    profile,
     title,
     force: forceOf(current, record.state),
     pending,
@@ -163,22 +164,17 @@ async function print(
   return { pdf, shown: record, paper: digest };
 }
 
-/** @throws POLICY_FORBIDDEN for a record that is closed, revoked or ended, and for a birth that is not registered yet */
-export function checkInForce(rules: Rules, { number, state }: Pick<RegisterRecord, "number" | "state">): void {
+/** @param record as it is shown @throws POLICY_FORBIDDEN for a record that has ended or expired, or is not in force yet */
+export function checkInForce(
+  rules: Rules,
+  { number, state }: Pick<RegisterRecord, "number" | "state">,
+  papers = "credentials",
+): void {
   const force = forceOf(rules, state);
-  // A court order takes effect as soon as it is made, and its credential shows its state.
-  if (force === "full" || (force === "provisional" && rules.register === courtRegister)) return;
-  throw new AttestryError("POLICY_FORBIDDEN", `${number} is ${state}: no credentials are issued for it.`);
-}
-
-/**
- * A record is in full force in the states that have holders. If the rules have no such states, it is in full force in
- * the state that imported records get.
- */
-function forceOf({ held, revoked, states, steps }: Rules, state: string): Force {
-  if (held.length > 0) return held.includes(state) ? "full" : "none";
-  if (revoked.includes(state) || state === states.at(-1)) return "none";
-  return state === (steps["take-over"]?.to ?? state) ? "full" : "provisional";
+  // A credential shows the state. Where that is public, such as a court order's stay, whoever relies on it knows it.
+  const isKnown = papers === "credentials" && isGranted(rules.visibility.public, "state", state);
+  if (force === "full" || (force === "provisional" && isKnown)) return;
+  throw new AttestryError("POLICY_FORBIDDEN", `${number} is ${state}: no ${papers} are issued for it.`);
 }
 
 /**

@@ -2,6 +2,7 @@
 import type { RegisterRecord, RegisterStep } from "@attestry/core/client";
 import {
   current,
+  expiredState,
   type Grants,
   isGranted,
   isNameField,
@@ -19,6 +20,7 @@ import { isPlaceField, outlinesOf } from "../fields/places.ts";
 import type { Secrets } from "../secrets/secrets.ts";
 import { noRecord, type ReadContext } from "../state/context.ts";
 import type { HistoryStep } from "../state/history.ts";
+import { hasExpired } from "./expiry.ts";
 import { describeFreezes } from "./freezes.ts";
 import { decidedByOf, describeLedgerStatus } from "./ledger-status.ts";
 
@@ -64,7 +66,7 @@ export async function describeRecord(
     number,
     version: record.version,
     since: record.since,
-    state: showState(record, grants),
+    ...(await showState(context, record, grants)),
     holders: granted("holders", record.holders).map(({ party, share, joint }) => ({
       ...named(nameOf(party)),
       share: share.join("/"),
@@ -92,8 +94,14 @@ export async function describeRecord(
   };
 }
 
-export function showState({ state }: RecordState, grants: Grants): string {
-  return isGranted(grants, "state", state) ? state : "undisclosed";
+export async function showState(
+  context: ReadContext,
+  record: RecordState,
+  grants: Grants,
+): Promise<Pick<RegisterRecord, "state" | "expiredFrom">> {
+  const { state } = record;
+  if (!isGranted(grants, "state", state)) return { state: "undisclosed" };
+  return (await hasExpired(context, record)) ? { state: expiredState, expiredFrom: state } : { state };
 }
 
 /** The court's order behind the step that added an entry. */

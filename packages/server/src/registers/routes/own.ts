@@ -7,8 +7,8 @@ import { addressOf } from "../../notary/routes/certificates.ts";
 import type { Registers } from "../registers.ts";
 import { tags, viewerOf } from "./access.ts";
 import type { RegisterRouteContext } from "./context.ts";
-import { type ExtractBody, extractBody, searchAnswer } from "./schemas.ts";
-import { type RecordParams, type RegisterParams, recordParams, registerParams } from "./values.ts";
+import { type ExtractBody, extractBody, language, searchAnswer } from "./schemas.ts";
+import { name, type RecordParams, type RegisterParams, recordParams, registerParams, strict } from "./values.ts";
 
 const pdfAnswer = Type.Object({ pdf: Type.String() }, { description: "A sealed PDF, base64" });
 
@@ -23,9 +23,12 @@ const documents = [
   {
     path: "certificate",
     operation: "certificate",
-    summary: "Issue a birth certificate",
-    description:
-      "While the record's last step is `certify`: to those who signed it (header `x-attestry-pass`), and to registrars and auditors.",
+    summary: "Issue a certificate",
+    body: Type.Object(
+      { language, kind: Type.Optional({ ...name, description: "Default: the first that the caller may get" }) },
+      strict,
+    ),
+    description: "When and to whom the rule file says (header `x-attestry-pass`), and to registrars and auditors.",
   },
 ] as const;
 
@@ -42,13 +45,17 @@ export function addOwnRecords(app: FastifyInstance, registers: Registers, { publ
   });
 
   for (const { path, operation, ...about } of documents)
-    app.post<{ Params: RecordParams; Body: ExtractBody }>(`/v1/registers/:register/records/:number/${path}`, {
-      schema: { tags, ...about, params: recordParams, body: extractBody, response: { 200: pdfAnswer, ...failures } },
-      async handler(request) {
-        const { register, number } = request.params;
-        const options = { language: request.body.language ?? "en", base: publicUrl ?? addressOf(request) };
-        const pdf = await registers[operation](register, number, options, await viewerOf(registers, request));
-        return { pdf: encodeBase64(pdf) };
+    app.post<{ Params: RecordParams; Body: ExtractBody & { readonly kind?: string } }>(
+      `/v1/registers/:register/records/:number/${path}`,
+      {
+        schema: { tags, body: extractBody, ...about, params: recordParams, response: { 200: pdfAnswer, ...failures } },
+        async handler(request) {
+          const { register, number } = request.params;
+          const { language = "en", kind } = request.body;
+          const options = { language, kind, base: publicUrl ?? addressOf(request) };
+          const pdf = await registers[operation](register, number, options, await viewerOf(registers, request));
+          return { pdf: encodeBase64(pdf) };
+        },
       },
-    });
+    );
 }

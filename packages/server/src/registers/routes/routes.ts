@@ -16,6 +16,7 @@ import { addMailAlerts } from "./mail.ts";
 import { addRegisterNews } from "./news.ts";
 import { addRegisterOrders } from "./orders.ts";
 import { addOwnRecords } from "./own.ts";
+import { addRegisterProfiles } from "./profiles.ts";
 import { addRegisterRecords } from "./records.ts";
 import { addRegisterRules } from "./rules.ts";
 
@@ -35,6 +36,7 @@ export async function registerRoutes(app: FastifyInstance, context: RegisterRout
   addRegisterOrders(app, registers);
   addRegisterDuties(app, registers, context);
   addRegisterRules(app, registers, context);
+  addRegisterProfiles(app, registers, context);
   addRegisterData(app, registers, context);
 }
 

@@ -6,6 +6,7 @@ import { AttestryError } from "@attestry/core";
 import { compareRules, type Party, parseRules } from "@attestry/core/register";
 import type { FastifyInstance } from "fastify";
 import { type TSchema, Type } from "typebox";
+import { principalOf } from "../../access/hook.ts";
 import type { People } from "../../access/people/people.ts";
 import { resource } from "../../http/resource.ts";
 import { failures } from "../../http/schemas.ts";
@@ -42,7 +43,13 @@ const officialsBody = Type.Object(
   { officials: Type.Record(name, parties, { minProperties: 1 }), names: Type.Optional(names) },
   strict,
 );
-const textBody = Type.Object({ text: Type.String({ description: "The rule file (docs/format/register.md)" }) }, strict);
+const textBody = Type.Object(
+  {
+    text: Type.String({ description: "The rule file (docs/format/register.md)" }),
+    profile: Type.Optional(Type.String({ description: "A profile for these rules; it is used at once" })),
+  },
+  strict,
+);
 
 const proposal = resource(
   "RulesProposal",
@@ -84,24 +91,33 @@ export function addRegisterRules(app: FastifyInstance, registers: Registers, { a
     handler: async ({ params }) => ({ proposals: await registers.proposals(params.register) }),
   });
 
-  app.post<{ Params: RegisterParams; Body: { readonly text: string } }>("/v1/registers/:register/rules/proposals", {
-    bodyLimit: 2 * 1024 * 1024,
-    config,
-    schema: {
-      tags,
-      summary: "Propose a rule file, or create a register from one",
-      description: waits,
-      security,
-      params: registerParams,
-      body: textBody,
-      response: answers,
+  app.post<{ Params: RegisterParams; Body: { readonly text: string; readonly profile?: string } }>(
+    "/v1/registers/:register/rules/proposals",
+    {
+      bodyLimit: 2 * 1024 * 1024,
+      config,
+      schema: {
+        tags,
+        summary: "Propose a rule file, or create a register from one",
+        description: waits,
+        security,
+        params: registerParams,
+        body: textBody,
+        response: answers,
+      },
+      async handler(request) {
+        const { register } = request.params;
+        const announce = announcement(access, request, "rules-proposed", { register });
+        const { text, profile } = request.body;
+        return registers.proposeRules(
+          register,
+          text,
+          announce,
+          profile === undefined ? undefined : { text: profile, who: principalOf(request) },
+        );
+      },
     },
-    async handler(request) {
-      const { register } = request.params;
-      const announce = announcement(access, request, "rules-proposed", { register });
-      return registers.proposeRules(register, request.body.text, announce);
-    },
-  });
+  );
 
   app.post<{ Params: ProposalParams; Body: StoredApproval }>(
     "/v1/registers/:register/rules/proposals/:proposal/approvals",

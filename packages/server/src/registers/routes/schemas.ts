@@ -50,10 +50,8 @@ export const importAnswer: TSchema = resource("ImportAnswer", "What became of im
 export interface ExtractBody {
   readonly language?: "en" | "es";
 }
-export const extractBody: TSchema = Type.Object(
-  { language: Type.Optional(Type.Union([Type.Literal("en"), Type.Literal("es")], { default: "en" })) },
-  strict,
-);
+export const language: TSchema = Type.Optional(Type.Union([Type.Literal("en"), Type.Literal("es")], { default: "en" }));
+export const extractBody: TSchema = Type.Object({ language }, strict);
 export const extractAnswer: TSchema = Type.Object(
   { pdf: Type.String(), proof: Type.String() },
   { description: "The extract and its proof file, base64" },
@@ -64,7 +62,7 @@ export interface ExtractParams {
 }
 export const extractParams: TSchema = Type.Object({ sha256: hash }, strict);
 const standing = Type.Union(
-  ["current", "outdated", "revoked", "unknown"].map((standing) => Type.Literal(standing)),
+  ["current", "outdated", "revoked", "expired", "unknown"].map((standing) => Type.Literal(standing)),
   {
     description: "unknown: the notary is behind its log or the register's ledger, or cannot reach that ledger",
   },
@@ -181,6 +179,7 @@ export const recordSchema: TSchema = resource(
     version: positive,
     since: Type.Integer({ minimum: 1, description: "Extracts of this version or later are still current" }),
     state: Type.String(),
+    expiredFrom: Type.Optional(Type.String({ description: "If `state` is expired: the state from which steps start" })),
     holders: Type.Array(
       resource("RegisterHolder", "A holder of a record", {
         name: Type.Optional(Type.String({ description: "For readers with a role that allows it" })),

@@ -6,6 +6,7 @@ import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { RegisterLedgers } from "../ledger/ledgers.ts";
 import type { Allowance } from "./allowance.ts";
 import type { LikenessIndex } from "./likeness-index.ts";
+import type { Profiles } from "./profile.ts";
 import type { RegisterReader } from "./reader.ts";
 import type { RuleBook } from "./rule-book.ts";
 import type { CheckedSecrets } from "./values.ts";
@@ -18,6 +19,7 @@ export interface ReadContext {
   readonly words: WordIndex;
   readonly likenesses: LikenessIndex;
   readonly rules: RuleBook;
+  readonly profiles: Profiles;
   readonly ledgers: RegisterLedgers;
   /** The remaining storage quota of strangers (people with no office and no right in the record). */
   readonly allowance: Allowance;

@@ -17,7 +17,8 @@ import {
   shippedRules,
 } from "@attestry/core/register";
 import type { RuleFiles } from "./rule-files.ts";
-import { statesVisibility, withoutUsualVisibility } from "./usual-visibility.ts";
+import { templates } from "./templates.ts";
+import { withoutUsualMembers } from "./usual-members.ts";
 
 export interface RuleFile {
   readonly rules: Rules;
@@ -63,7 +64,7 @@ export interface RuleBookParts {
   readonly readFiles: (more?: readonly string[]) => Promise<RuleFiles>;
   readonly refusal: (register: string) => AttestryError;
   readonly isShared: boolean;
-  /** The shipped registers that the office has chosen; default: all. One that the log knows exists without that. */
+  /** The templates that the office has chosen; default: `shippedRules`. One that the log knows exists without that. */
   readonly chosen?: readonly string[] | undefined;
 }
 
@@ -91,7 +92,7 @@ export async function openRuleBook(
   keeper: Party,
   page?: string | undefined,
 ): Promise<RuleBook & RuleWriter> {
-  const offered = new Map([...shippedRules].filter(([register]) => chosen.includes(register)));
+  const offered = new Map([...templates()].filter(([register]) => chosen.includes(register)));
   const shipped = new Map<string, RuleFile>();
   const ledgers = new Map<string, LedgerAddress>();
   const frozenPages = new Set<string>();
@@ -113,12 +114,12 @@ export async function openRuleBook(
   function current(register: string): RuleFile {
     const found = all(register).at(-1) ?? shipped.get(register);
     if (found !== undefined) return found;
-    const text = offered.get(register);
+    const text = offered.get(register)?.rules;
     if (text === undefined) {
       const others = names().length === 0 ? "This office keeps none." : `There are ${names().join(", ")}.`;
       throw new AttestryError("NOT_FOUND", `There is no register "${register}". ${others}`);
     }
-    const appointed = appoint(withoutUsualVisibility(text), { keeper: [keeper] }, page, ledgers.get(register));
+    const appointed = appoint(withoutUsualMembers(text), { keeper: [keeper] }, page, ledgers.get(register));
     const file = { rules: parseRules(appointed), text: appointed, entry: undefined };
     shipped.set(register, file);
     return file;
@@ -131,7 +132,7 @@ export async function openRuleBook(
   }
 
   const names = (): string[] =>
-    [...new Set([...shippedRules.keys(), ...files.keys()])].filter((name) => offered.has(name) || files.has(name));
+    [...new Set([...templates().keys(), ...files.keys()])].filter((name) => offered.has(name) || files.has(name));
 
   async function put(register: string, text: string, write: WriteRules): Promise<RuleFile> {
     const known = all(register).length;
@@ -186,7 +187,7 @@ export async function openRuleBook(
       const isNew = all(register).length === 0 && !offered.has(register);
       const version = isNew ? 1 : current(register).rules.version + 1;
       return newVersion(
-        isNew || statesVisibility(current(register).text) ? text : withoutUsualVisibility(text),
+        isNew ? text : withoutUsualMembers(text, current(register).text),
         version,
         { keeper: [keeper] },
         isNew ? page : pageFor(current(register).rules),

@@ -17,9 +17,8 @@ import { readRights } from "../audience/damage.ts";
 import { entriesByOthers } from "../audience/granted-alone.ts";
 import { isBackedBy, isExaminer, isRecordParty, ownGrants } from "../audience/grants.ts";
 import type { Viewer } from "../audience/viewer.ts";
-import { certifiedFields } from "../extracts/certificates.ts";
+import { describeCertified } from "../extracts/certificates.ts";
 import { isName } from "../fields/words.ts";
-import { describeRecord } from "../records/describe.ts";
 import { openGivenNames } from "../records/given-names.ts";
 import { openTexts } from "../records/texts.ts";
 import { type Application, isDecided, isPending } from "../state/application.ts";
@@ -119,9 +118,9 @@ function mayKnowNames({ visibility }: Rules, { grants, isParty }: Relation): boo
 }
 
 /**
- * The facts that a birth's certificate would show, and who is entitled to it, for an official who decides a pending step
+ * The facts that the record's certificates would show, and who is entitled to it, for an official who decides a pending step
  * on it. Another official or a party of the record must have signed the step. Otherwise one official could read any
- * birth by applying for a step.
+ * record by applying for a step.
  */
 export async function showBirth(
   context: ReadContext,
@@ -130,14 +129,19 @@ export async function showBirth(
   relation: Relation,
 ): Promise<Pick<ApplicationState, "facts" | "names"> | undefined> {
   const [{ step, approvals }, { viewer }] = [application, relation];
-  if (step.register !== "births" || !isPending(application)) return undefined;
+  const certificates = Object.values(rules.certificates).filter(({ steps }) => steps.length > 0);
+  if (certificates.length === 0 || !isPending(application)) return undefined;
   if (!mayKnowNames(rules, relation) || !isExaminer(rules, viewer, step)) return undefined;
   const record = await context.reader.readRecord(step.register, step.record);
   const others = signersOf(approvals).filter((party) => !viewer.parties.includes(party));
   if (record === undefined) return undefined;
   const entries = await entriesByOthers(context, rules, viewer.parties, record);
   if (!isBackedBy(rules, others, step, [{ ...record, entries }])) return undefined;
-  const { fields } = await describeRecord(context, record, certifiedFields);
+  // What every certificate prints: a fact that only some have, such as a cause of death, is not for every official.
+  const common = certificates
+    .map(({ fields }) => fields)
+    .reduce((all, one) => all.filter((field) => one.includes(field)));
+  const { fields } = await describeCertified(context, record, { fields: common, parties: [] });
   const facts = fields.flatMap(({ name, value }) => (value === undefined ? [] : { name, value }));
   const names = Array.from(await openGivenNames(context, record, []), ([party, name]) => ({ party, name }));
   return { facts, ...(names.length > 0 && { names }) };

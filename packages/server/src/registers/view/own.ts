@@ -1,20 +1,28 @@
 /** The services for a person without an account: the list of their own records, an extract, a certificate, a credential. */
+import { isDeepStrictEqual } from "node:util";
 import { AttestryError } from "@attestry/core";
 import type { FoundRecord, RegisterRecord } from "@attestry/core/client";
-import { isPublicRegister, nameFieldOf, type Party, type RecordState } from "@attestry/core/register";
+import { isPublicRegister, nameFieldOf, type Party, type RecordState, type Rules } from "@attestry/core/register";
+import { publicGrants } from "../audience/confidential.ts";
 import { isRecordParty, ownGrants, seesAllRecords } from "../audience/grants.ts";
 import type { Viewer } from "../audience/viewer.ts";
-import { certifiedFields, findCertification, issueCertificate } from "../extracts/certificates.ts";
+import {
+  type Certification,
+  describeCertified,
+  findCertifications,
+  issueCertificate,
+  lacksCertificate,
+} from "../extracts/certificates.ts";
 import { registerCredential } from "../extracts/credentials.ts";
 import { checkInForce, type IssueExtractOptions, issueExtract } from "../extracts/extracts.ts";
-import { describeRecord, openNames } from "../records/describe.ts";
+import { openNames } from "../records/describe.ts";
 import { checkCurrentOnLedger } from "../records/ledger-check.ts";
 import { findOwnRecords } from "../records/own.ts";
 import { noRecord, type ReadContext, type RegisterContext } from "../state/context.ts";
 import { skipMismatch } from "../state/mismatch.ts";
 import { coversRecord, type Shown, viewFor } from "./view.ts";
 
-type DocumentOptions = Pick<IssueExtractOptions, "language" | "base">;
+type DocumentOptions = Pick<IssueExtractOptions, "language" | "base"> & { readonly kind?: string | undefined };
 type Issue = (register: string, number: string, options: DocumentOptions, viewer: Viewer) => Promise<Shown<Uint8Array>>;
 
 export interface OwnRecords {
@@ -29,7 +37,7 @@ export interface OwnRecords {
    */
   ownExtract: Issue;
   /**
-   * @throws POLICY_FORBIDDEN unless the record's last step is `certify`, and the viewer signed it or may see everything
+   * @throws POLICY_FORBIDDEN unless one is ready, and the rule file gives it to the viewer or they may see everything
    */
   certificate: Issue;
   /**
@@ -70,12 +78,10 @@ export function createOwnRecords(context: RegisterContext, notary: IssueExtractO
   async function describeForWallet(register: string, number: string, party: Party) {
     const viewer: Viewer = { roles: [], parties: [party] };
     const { view, record } = await open(register, number, viewer);
-    const isCertificate = (await findCertification(context, record))?.signers.includes(party) === true;
-    const shown = await (isCertificate
-      ? describeRecord(context, record, ["state", ...certifiedFields])
-      : describeOwn(register, number, viewer));
-    checkInForce(view.rules, record);
-    return { shown, isCertificate };
+    const { rule } = (await findCertifications(context, record)).find((one) => one.recipients.includes(party)) ?? {};
+    const shown = await (rule ? describeCertified(context, record, rule) : describeOwn(register, number, viewer));
+    checkInForce(view.rules, shown);
+    return { shown, isCertificate: rule !== undefined };
   }
 
   return {
@@ -102,7 +108,7 @@ export function createOwnRecords(context: RegisterContext, notary: IssueExtractO
 
     async checkOwnCredential(register, number, viewer) {
       const { record } = await open(register, number, viewer);
-      const signers = (await findCertification(context, record))?.signers ?? [];
+      const signers = (await findCertifications(context, record)).flatMap(({ recipients }) => recipients);
       const isParty = (party: Party): boolean => isRecordParty({ parties: [party] }, [record]);
       const party = viewer.parties.find((one) => signers.includes(one)) ?? viewer.parties.find(isParty);
       if (party === undefined) throw noRight(number);
@@ -121,18 +127,31 @@ export function createOwnRecords(context: RegisterContext, notary: IssueExtractO
       });
     },
 
-    async certificate(register, number, options, viewer) {
+    async certificate(register, number, { kind, ...options }, viewer) {
       const { view, record } = await open(register, number, viewer);
-      const certification = await findCertification(context, record);
-      if (certification !== undefined) {
-        const issue = (): Promise<Uint8Array> => issueCertificate(context, certification, { ...options, notary });
-        if (viewer.roles.length > 0) return view.everything(issue);
-        if (viewer.parties.some((party) => certification.signers.includes(party))) return view.ownDocument(issue);
-      }
-      const message = `No certificate of ${number} is ready for you. Apply for the step "certify" of a birth, and wait for the office's approval.`;
-      throw new AttestryError("POLICY_FORBIDDEN", message);
+      const { rules } = view;
+      if (kind === undefined ? Object.keys(rules.certificates).length === 0 : !(kind in rules.certificates))
+        throw new AttestryError("POLICY_FORBIDDEN", lacksCertificate(rules, kind));
+      const ready = (await findCertifications(context, record)).filter((one) => (kind ?? one.kind) === one.kind);
+      const issue = (one: Certification) => () => issueCertificate(context, one, { ...options, notary });
+      // The public's grants are fewer on a confidential record.
+      const isOpen = isDeepStrictEqual(await publicGrants(context, record), rules.visibility.public);
+      const own = ready.find(
+        ({ rule, recipients }) =>
+          (rule.for === "anybody" && isOpen) || viewer.parties.some((party) => recipients.includes(party)),
+      );
+      if (own !== undefined) return view.ownDocument(issue(own));
+      if (ready[0] !== undefined && viewer.roles.length > 0) return view.everything(issue(ready[0]));
+      throw notReady(rules, number, kind);
     },
   };
+}
+
+function notReady({ certificates }: Rules, number: string, kind: string | undefined): AttestryError {
+  const [step] = Object.entries(certificates).flatMap(([one, { steps }]) => ((kind ?? one) === one ? steps : []));
+  const cure =
+    step === undefined ? "Ask the office." : `Apply for the step "${step}", and wait for the office's approval.`;
+  return new AttestryError("POLICY_FORBIDDEN", `No certificate of ${number} is ready for you. ${cure}`);
 }
 
 function noRight(number: string): AttestryError {

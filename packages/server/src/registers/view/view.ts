@@ -29,6 +29,7 @@ import { mayKnowLinked } from "../audience/links.ts";
 import type { Viewer } from "../audience/viewer.ts";
 import { noOrder, readOrder } from "../orders/orders.ts";
 import { describeRecord, openOutline, showState } from "../records/describe.ts";
+import { hasExpired } from "../records/expiry.ts";
 import { compareWithLedger, isConfirmed } from "../records/ledger-check.ts";
 import { decidedByOf } from "../records/ledger-status.ts";
 import type { Application } from "../state/application.ts";
@@ -204,20 +205,22 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
       if (granted === undefined) return undefined;
       const parcels = isGranted(granted, "parcels") ? record.parcels : [];
       const about = withTexts ? await showTexts(context, record, granted) : [];
-      const state = showState(record, granted);
+      const { state } = await showState(context, record, granted);
       return shown({ number: record.number, state, parcels, ...(about.length > 0 && { about }) });
     },
     async mapped(record) {
       const granted = await grantsOn(record);
       if (granted === undefined) return undefined;
       const outline = await openOutline(context, record, granted);
-      return shown({ number: record.number, state: showState(record, granted), ...(outline && { outline }) });
+      const { state } = await showState(context, record, granted);
+      return shown({ number: record.number, state, ...(outline && { outline }) });
     },
     async extract(record, version) {
       const granted = await grantsOn(record);
       const { steps = [] } = granted === undefined ? {} : await describeRecord(context, record, granted);
       const since = steps.filter((step) => step.version > version);
-      const own = versionStatus(record, version, rules);
+      const status = versionStatus(record, version, rules);
+      const own = status === "current" && (await hasExpired(context, record)) ? "expired" : status;
       const isInDoubt = own === "current" && !isConfirmed((await compareWithLedger(context, record))?.state);
       return shown({
         standing: isInDoubt ? "unknown" : own,

@@ -1,0 +1,55 @@
+/** Which certificates a register issues, of what, and to whom: the member `certificates` of a rule file. */
+import { checkJson, object, v } from "../schema.ts";
+import { allows, type CertificateRule, certificateAudiences, type Rules } from "./rules.ts";
+import { named, names, refuseRules, rulesRefusal } from "./rules-json.ts";
+import { isGranted } from "./visibility.ts";
+
+const certificateRule = object({ steps: names, fields: names, parties: names, for: v.picklist(certificateAudiences) });
+
+/** @throws MALFORMED_RULES */
+export function parseCertificates(value: unknown): Rules["certificates"] {
+  return checkJson({ certificates: value }, object({ certificates: named(certificateRule) }), rulesRefusal)
+    .certificates;
+}
+
+/** @throws MALFORMED_RULES */
+export function checkCertificates(rules: Rules): void {
+  for (const [kind, certificate] of Object.entries(rules.certificates)) {
+    const at = `certificates.${kind}`;
+    const { steps, fields, parties, for: audience } = certificate;
+    for (const step of steps) {
+      const { needs } = rules.steps[step] ?? refuseRules(`${at}.steps`, `"${step}" is not a step of this file`);
+      if (!needs.some((need) => need.every((word) => word in rules.officials)))
+        refuseRules(`${at}.steps`, `an official certifies, so "${step}" must need an office`);
+    }
+    const unset = fields.find((field) => !isFieldOf(rules, field));
+    if (unset !== undefined) refuseRules(`${at}.fields`, `no step sets "${unset}"`);
+    const unknown = parties.find((kind) => kind !== "holders" && !(kind in rules.entries));
+    if (unknown !== undefined) refuseRules(`${at}.parties`, `"${unknown}" is not "holders" or a kind of entry`);
+    if (audience === "signers" && steps.length === 0)
+      refuseRules(at, `it is for those who sign a step, so "steps" must name one`);
+    if (audience === "anybody") checkPublic(certificate, rules, at);
+  }
+}
+
+/** `visibility` alone says what is public, so that nobody has to look for that in a second place. */
+function checkPublic({ fields, parties }: CertificateRule, { visibility }: Rules, at: string): void {
+  const [hidden] = [
+    ...(["record", "state"] as const).filter((part) => !isGranted(visibility.public, part)),
+    ...fields.filter((field) => !isGranted(visibility.public, "field", field)).map((field) => `field ${field}`),
+    ...parties
+      .flatMap((kind) => ["names", kind === "holders" ? "holders" : "entries"] as const)
+      .filter((part) => !isGranted(visibility.public, part)),
+  ];
+  if (hidden !== undefined) refuseRules(at, `it is for anybody, so visibility.public must list "${hidden}"`);
+}
+
+/** Whether a record may have the field: the rules declare it, or a step may set it. */
+export function isFieldOf({ fields, steps }: Rules, field: string): boolean {
+  return field in fields || Object.values(steps).some((step) => allows(step, "set", field));
+}
+
+/** The kinds of certificate that are issued for the version of a record that this step makes. */
+export function certifiedBy({ certificates }: Pick<Rules, "certificates">, step: string): string[] {
+  return Object.entries(certificates).flatMap(([kind, { steps }]) => (steps.includes(step) ? kind : []));
+}

@@ -1,0 +1,73 @@
+/** A profile's words for the names in a rule file. A name that it leaves out is shown in a readable form. */
+import { isFieldOf } from "../certificates.ts";
+import { allows, type Rules } from "../rules.ts";
+import type { Profile, Wording } from "./profile.ts";
+
+export type TermGroup = "parts" | "states" | "steps" | "entries" | "offices" | "fields";
+
+/** The names that mean the same in every register. */
+const common: Readonly<Record<string, Wording>> = {
+  "parts holders": { en: "Holders", es: "Titulares" },
+  "parts entries": { en: "Entries", es: "Anotaciones" },
+  "parts parcels": { en: "Parcels", es: "Parcelas" },
+  "parts fields": { en: "Particulars", es: "Datos" },
+  "states expired": { en: "Expired", es: "Vencida" },
+  "states undisclosed": { en: "Not disclosed", es: "No se muestra" },
+  "steps change": { en: "Change", es: "Cambio" },
+  "steps take-over": { en: "Import from an older register", es: "Traslado de un registro anterior" },
+  "offices keeper": { en: "The register’s keeper", es: "Quien lleva el registro" },
+};
+
+/** A language that the text lacks gets English. */
+export function inLanguage(wording: Wording, language: string): string;
+export function inLanguage(wording: Wording | undefined, language: string): string | undefined;
+export function inLanguage(wording: Wording | undefined, language: string): string | undefined {
+  return (language === "es" ? wording?.es : undefined) ?? wording?.en;
+}
+
+/** Also for a profile that was copied to another thread, whose tables have a prototype again. */
+function own<T>(table: Readonly<Record<string, T>> | undefined, name: string): T | undefined {
+  return table !== undefined && Object.hasOwn(table, name) ? table[name] : undefined;
+}
+
+/** "date-of-death" is "Date of death". */
+export function readable(name: string): string {
+  return name.charAt(0).toUpperCase() + name.slice(1).replaceAll("-", " ");
+}
+
+export function labelOf(profile: Profile | undefined, group: TermGroup, name: string, language: string): string {
+  return inLanguage(own(profile?.[group], name)?.label ?? common[`${group} ${name}`], language) ?? readable(name);
+}
+
+export function hintOf(
+  profile: Profile | undefined,
+  group: TermGroup,
+  name: string,
+  language: string,
+): string | undefined {
+  return inLanguage(own(profile?.[group], name)?.hint, language);
+}
+
+/** A field's value in words. Imported choices may be in capitals, or initials. Any other value stays as it is. */
+export function choiceLabel(profile: Profile | undefined, field: string, value: string, language: string): string {
+  const { choices = {} } = own(profile?.fields, field) ?? {};
+  const given = value.toLowerCase();
+  const [only, other] = Object.entries(choices).filter(([choice]) => choice[0] === given);
+  return inLanguage(own(choices, given) ?? (other === undefined ? only?.[1] : undefined), language) ?? value;
+}
+
+/** The register's fields in the profile's order, or those that the form of one step asks for. */
+export function fieldsOf(rules: Rules, profile: Profile | undefined, step?: string): string[] {
+  const all = [...new Set([...Object.keys(profile?.fields ?? {}), ...Object.keys(rules.fields)])];
+  if (step === undefined) return all.filter((field) => isFieldOf(rules, field));
+  const rule = rules.steps[step];
+  if (rule === undefined) return [];
+  const named = rule.change.flatMap((one) => /^set (?!name$|ranks$)(.+)$/.exec(one)?.[1] ?? []);
+  const asked = own(profile?.steps, step)?.fields ?? new Set([...all, ...named]);
+  return [...asked].filter((field) => allows(rule, "set", field));
+}
+
+/** The fields whose words find a record. */
+export function searchedFields({ fields }: Profile): string[] {
+  return Object.entries(fields).flatMap(([field, { search }]) => (search ? field : []));
+}

@@ -1,0 +1,154 @@
+/** Reads a profile's JSON, and checks it against a rule file. Each error names the place and the cure. */
+import { AttestryError } from "../../errors.ts";
+import { list, object, parseJson, type Refusal, type Schema, textThat, v, wholeNumber } from "../../schema.ts";
+import { isAllSeen } from "../../unseen.ts";
+import { isFieldOf } from "../certificates.ts";
+import { currencies } from "../money.ts";
+import { allows, type Rules } from "../rules.ts";
+import { flag, name, named, names, numberFrom } from "../rules-json.ts";
+import { expiredState } from "../validity.ts";
+import { isGranted } from "../visibility.ts";
+import { type Profile, recordParts, stampFacts, type Wording } from "./profile.ts";
+
+const maxLength = 64 * 1024;
+
+const refusal: Refusal = (jsonPath, what) => {
+  const place = jsonPath || "the file";
+  return new AttestryError("MALFORMED_RULES", `The profile cannot be used: ${place}: ${what}.`, { data: { place } });
+};
+
+/** One text for all languages, or an object with a text for each. */
+function wordingOf(most: number): Schema<Wording> {
+  const text = textThat(
+    (given) => given.trim() !== "" && given.length <= most && isAllSeen(given),
+    `text of 1 to ${most} visible characters`,
+  );
+  const inEach = object({ en: text, es: v.optional(text) });
+  const forAll = v.pipe(
+    text,
+    v.transform((en) => ({ en })),
+  );
+  return v.lazy((given) => (typeof given === "object" ? inEach : forAll));
+}
+
+const short = wordingOf(128);
+const [label, sentence] = [v.optional(short), v.optional(wordingOf(512))];
+const term = { label, hint: sentence };
+
+const fee = object({
+  label: short,
+  for: names,
+  amount: wholeNumber(0, 100_000_000),
+  per: v.optional(v.picklist(["page", "name"])),
+  after: v.optional(numberFrom(0), 0),
+  when: named(names),
+});
+
+const profileFile: Schema<Profile> = object({
+  register: name,
+  title: label,
+  record: label,
+  extract: label,
+  parts: named(object(term)),
+  shares: flag,
+  states: named(object({ ...term, next: v.optional(name), provisional: label })),
+  steps: named(object({ ...term, fields: v.optional(v.array(name)), offered: flag })),
+  entries: named(object(term)),
+  offices: named(object({ ...term, post: label })),
+  fields: named(object({ ...term, choices: named(short), search: flag, long: flag })),
+  certificates: named(object({ title: label, intro: sentence, headline: names, unnamed: label, labels: named(short) })),
+  stamp: v.optional(
+    object({
+      corner: v.optional(v.picklist(["top-right", "top-left"]), "top-right"),
+      width: v.optional(wholeNumber(72, 540), 216),
+      height: v.optional(wholeNumber(36, 288), 108),
+      lines: v.pipe(v.array(short), v.minLength(1, "it has no line"), v.maxLength(12, "it has more than 12 lines")),
+      laterPages: label,
+    }),
+  ),
+  fees: v.optional(
+    object({
+      currency: textThat((code) => currencies().includes(code), "the code of a currency, like USD"),
+      items: list(fee),
+    }),
+  ),
+});
+
+/** @throws MALFORMED_RULES */
+export function parseProfile(text: string): Profile {
+  if (text.length > maxLength) throw refusal("", `it is longer than ${maxLength} characters`);
+  return parseJson(text, profileFile, refusal);
+}
+
+/** Refuses the first of these names that fails the test. @param what completes "… is not" */
+function checkNames(place: string, given: readonly string[], isKnown: (name: string) => unknown, what: string): void {
+  const unknown = given.find((one) => !isKnown(one));
+  if (unknown !== undefined) throw refusal(place, `"${unknown}" is not ${what}`);
+}
+
+/**
+ * Checks that the profile names only what the rules have. The rules may change later: readers then skip what is gone.
+ * @throws MALFORMED_RULES
+ */
+export function checkProfile(profile: Profile, rules: Rules): void {
+  if (profile.register !== rules.register)
+    throw refusal("register", `it is for "${profile.register}", and the rules are for "${rules.register}"`);
+  const states = rules.expires === undefined ? rules.states : [...rules.states, expiredState];
+  const known = {
+    parts: recordParts as readonly string[],
+    states,
+    steps: Object.keys(rules.steps),
+    entries: Object.keys(rules.entries),
+    offices: Object.keys(rules.officials),
+    certificates: Object.keys(rules.certificates),
+  };
+  for (const [group, all] of Object.entries(known) as [keyof typeof known, readonly string[]][]) {
+    const what = `among the ${group} of the rules: ${all.join(", ") || "they have none"}`;
+    checkNames(group, Object.keys(profile[group]), (one) => all.includes(one), what);
+  }
+  checkNames("fields", Object.keys(profile.fields), (one) => isFieldOf(rules, one), "a field that a step may set");
+  for (const [field, { choices }] of Object.entries(profile.fields)) {
+    const isChoice = (one: string): unknown => rules.fields[field]?.of.includes(one);
+    checkNames(`fields.${field}.choices`, Object.keys(choices), isChoice, "a value that the rules list for it");
+  }
+  for (const [state, { next }] of Object.entries(profile.states)) {
+    const follows = (step: string): unknown => rules.steps[step]?.from.includes(state);
+    checkNames(`states.${state}.next`, next === undefined ? [] : [next], follows, "a step from this state");
+  }
+  for (const [step, rule] of Object.entries(rules.steps)) {
+    const { fields } = profile.steps[step] ?? {};
+    if (fields === undefined) continue;
+    const at = `steps.${step}.fields`;
+    checkNames(at, fields, (one) => allows(rule, "set", one), "a field that the step may set");
+    const required = Object.entries(rules.fields).filter(([, one]) => one.required.includes(rule.to ?? ""));
+    const opening = rule.from.includes("none") ? required.map(([field]) => field) : [];
+    checkNames(at, opening, (one) => fields.includes(one), "listed, but the rules require it");
+  }
+  for (const [kind, { headline, labels }] of Object.entries(profile.certificates)) {
+    const isPrinted = (one: string): unknown => rules.certificates[kind]?.fields.includes(one);
+    checkNames(`certificates.${kind}`, [...headline, ...Object.keys(labels)], isPrinted, "a field that the rules let it print"); // biome-ignore format: one line
+  }
+  checkStamp(profile, rules);
+  checkFees(profile, rules);
+}
+
+/** A stamp is on a document that anybody may get. */
+function checkStamp({ stamp }: Profile, rules: Rules): void {
+  const texts = [...(stamp?.lines ?? []), stamp?.laterPages].flatMap((line) => Object.values(line ?? {}));
+  const named = texts.flatMap((text) => Array.from(String(text).matchAll(/\{([^{}]*)\}/g), ([, fact = ""]) => fact));
+  const isPublic = (fact: string): boolean =>
+    stampFacts.some((one) => one === fact) ||
+    (fact in rules.fields && isGranted(rules.visibility.public, "field", fact));
+  checkNames("stamp", named, isPublic, `a public field of the rules, or one of ${stampFacts.join(", ")}`);
+}
+
+function checkFees({ fees }: Profile, { steps, certificates, fields }: Rules): void {
+  for (const [index, item] of (fees?.items ?? []).entries()) {
+    const at = `fees.items[${index}]`;
+    if (item.for.length === 0) throw refusal(`${at}.for`, "name the steps or certificates that it is charged for");
+    if (item.after > 0 && item.per === undefined) throw refusal(at, `"after" needs "per"`);
+    checkNames(`${at}.for`, item.for, (one) => one in steps || one in certificates, "a step or a certificate");
+    for (const [field, values] of Object.entries(item.when))
+      checkNames(`${at}.when.${field}`, values, (one) => fields[field]?.of.includes(one), "a choice of that field");
+  }
+}

@@ -1,0 +1,111 @@
+/**
+ * A register's profile: how its rules are presented (docs/format/register.md). No decision and no view depends on a
+ * profile, so it cannot change what is valid, or who sees what.
+ */
+
+/** A text in each language that has one. */
+export interface Wording {
+  readonly en: string;
+  readonly es?: string | undefined;
+}
+
+/** What a name of the rule file is called, and a sentence that helps with it. */
+export interface Term {
+  readonly label?: Wording | undefined;
+  readonly hint?: Wording | undefined;
+}
+
+/** By the names in the rule file, in the order in which they are shown. */
+type Terms<More = object> = Readonly<Record<string, Term & More>>;
+
+export const recordParts = ["holders", "entries", "parcels", "fields"] as const;
+
+export interface Profile {
+  readonly register: string;
+  /** Default: the rule file's. */
+  readonly title?: Wording | undefined;
+  /** What one record is called: "Licence". */
+  readonly record?: Wording | undefined;
+  /** The title of an extract. */
+  readonly extract?: Wording | undefined;
+  /** The headings of `recordParts`. A form asks for parcels only if they are listed. */
+  readonly parts: Terms;
+  /** Whether a form asks how much of the whole each holder has. */
+  readonly shares: boolean;
+  readonly states: Terms<{
+    /** The step that the office takes next. Records in this state are on its work list. */
+    readonly next?: string | undefined;
+    /** Follows "Provisional:" on an extract. Default: the label. */
+    readonly provisional?: Wording | undefined;
+  }>;
+  readonly steps: Terms<{
+    /** The fields that its form asks for. Default: all that it may set. */
+    readonly fields?: readonly string[] | undefined;
+    /** Whether the front page offers it to the public. */
+    readonly offered: boolean;
+  }>;
+  readonly entries: Terms;
+  readonly offices: Terms<{
+    /** The title after an official's name on a certificate. Default: the label. */
+    readonly post?: Wording | undefined;
+  }>;
+  readonly fields: Terms<{
+    /** By the values that the rule file allows. */
+    readonly choices: Readonly<Record<string, Wording>>;
+    /** Whether its words find the record, for those who may see the field. */
+    readonly search: boolean;
+    /** Whether a form gives it several lines. */
+    readonly long: boolean;
+  }>;
+  /** By the kinds in the rule file. */
+  readonly certificates: Readonly<Record<string, CertificateLayout>>;
+  readonly stamp?: StampLayout | undefined;
+  readonly fees?: FeeTable | undefined;
+}
+
+export interface CertificateLayout {
+  readonly title?: Wording | undefined;
+  /** The sentence above the headline. */
+  readonly intro?: Wording | undefined;
+  /** The fields that are printed large. The others follow in the order of `Profile.fields`. */
+  readonly headline: readonly string[];
+  /** In place of a headline whose fields have no values. */
+  readonly unnamed?: Wording | undefined;
+  /** For fields that have another label here than in a form. */
+  readonly labels: Readonly<Record<string, Wording>>;
+}
+
+/** What a stamp's lines may name in braces, besides public fields. */
+export const stampFacts = ["agency", "number", "time", "pages", "page", "fee"] as const;
+
+/** The stamp on a recorded document. */
+export interface StampLayout {
+  readonly corner: "top-right" | "top-left";
+  /** Points; 72 are an inch. */
+  readonly width: number;
+  readonly height: number;
+  /** On the first page: "Recorded {time}". */
+  readonly lines: readonly Wording[];
+  /** One line on each further page. */
+  readonly laterPages?: Wording | undefined;
+}
+
+export interface FeeTable {
+  /** ISO 4217. */
+  readonly currency: string;
+  readonly items: readonly Fee[];
+}
+
+export interface Fee {
+  readonly label: Wording;
+  /** The steps and kinds of certificate that it is charged for. */
+  readonly for: readonly string[];
+  /** In the smallest unit of the currency. */
+  readonly amount: number;
+  /** Undefined if it is charged once. */
+  readonly per?: "page" | "name" | undefined;
+  /** How many pages or names are free of it. */
+  readonly after: number;
+  /** It is charged only if each of these fields has one of the listed values. */
+  readonly when: Readonly<Record<string, readonly string[]>>;
+}

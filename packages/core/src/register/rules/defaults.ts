@@ -1,0 +1,42 @@
+/**
+ * What a rule file means if it lacks the member `visibility` or `certificates`. Rule files from before those members are
+ * in logs for good, so `defaults.json` has what they meant, by register.
+ */
+import { hidesLink, type Rules } from "../rules.ts";
+import defaults from "./defaults.json" with { type: "json" };
+
+interface Defaults {
+  readonly visibility: { readonly officers: readonly string[]; readonly public?: readonly string[] };
+  readonly certified?: readonly string[];
+}
+
+const defaultsOf = (register: string): Defaults | undefined =>
+  new Map<string, Defaults>(Object.entries(defaults)).get(register);
+
+const withoutValues = ["all but values"];
+
+/** In a register that `defaults.json` does not list, nothing is public. */
+export function defaultVisibility({
+  register,
+  officials,
+  steps,
+}: Pick<Rules, "register" | "officials" | "steps">): object {
+  const { visibility } = defaultsOf(register) ?? {};
+  // If a step that hides a link was added to the rule file, the register is not public, whatever its name.
+  const isAltered = visibility?.public !== undefined && Object.values(steps).some(hidesLink);
+  if (visibility !== undefined && !isAltered) return visibility;
+  return {
+    recordParties: withoutValues,
+    offices: Object.fromEntries(Object.keys(officials).map((office) => [office, withoutValues])),
+    officers: ["all"],
+    auditors: ["all"],
+    applicationParties: ["field", "names"],
+  };
+}
+
+/** The steps called `certify` or `certify-…` give their signers a certificate of the declared fields. */
+export function defaultCertificates({ register, steps, fields }: Pick<Rules, "register" | "steps" | "fields">): object {
+  const certifying = Object.keys(steps).filter((step) => /^certify(-|$)/.test(step));
+  const certified = defaultsOf(register)?.certified ?? Object.keys(fields);
+  return certifying.length === 0 ? {} : { certificate: { steps: certifying, fields: certified, for: "signers" } };
+}

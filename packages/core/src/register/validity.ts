@@ -1,0 +1,56 @@
+/** Whether a record is in force: the members `valid` and `expires` of a rule file. */
+import { isDay } from "./field-rules.ts";
+import type { Rules } from "./rules.ts";
+import { refuseRules } from "./rules-json.ts";
+
+/** The state that a record is shown with after its last day. */
+export const expiredState = "expired";
+
+/** The legal force of a record. It is `provisional` for a birth that is only declared, or an order that is stayed. */
+export type Force = "full" | "provisional" | "none";
+
+/**
+ * Without `valid`, a record is in full force in the states that have holders. If the rules have no such states, it is in
+ * full force in the state that imported records get.
+ * @param state as the record is shown, so possibly `expiredState`
+ */
+export function forceOf(rules: Rules, state: string): Force {
+  const { valid, held, revoked, states, steps } = rules;
+  if (revoked.includes(state) || !states.includes(state)) return "none";
+  if (valid.length > 0) return valid.includes(state) ? "full" : "none";
+  if (held.length > 0) return held.includes(state) ? "full" : "none";
+  if (state === states.at(-1) && isEnding(rules, state)) return "none";
+  return state === (steps["take-over"]?.to ?? state) ? "full" : "provisional";
+}
+
+/** A record is neither opened nor certified in the state in which it ends. */
+function isEnding({ steps, certificates }: Rules, state: string): boolean {
+  const certifying = Object.values(certificates).flatMap((one) => one.steps);
+  if (certifying.some((step) => steps[step]?.from.includes(state))) return false;
+  return !Object.values(steps).some(({ from, to }) => to === state && from.includes("none"));
+}
+
+/** Whether a record in this state expires after the day in the field `Rules.expires`. */
+export function canExpire(rules: Rules, state: string): boolean {
+  return rules.expires !== undefined && forceOf(rules, state) !== "none";
+}
+
+/**
+ * @param lastDay the value of the field `Rules.expires`. One that cannot be read, or was erased, counts as past.
+ * @param today in the agency's time zone, like 2026-12-25
+ */
+export function isPast(lastDay: string, today: string): boolean {
+  return !isDay(lastDay) || lastDay < today;
+}
+
+/** @throws MALFORMED_RULES */
+export function checkValidity({ valid, expires, states, revoked, fields }: Rules): void {
+  const unknown = valid.find((state) => !states.includes(state));
+  if (unknown !== undefined) refuseRules("valid", `"${unknown}" is not a state of this file`);
+  const both = valid.find((state) => revoked.includes(state));
+  if (both !== undefined) refuseRules("valid", `"${both}" is listed in "revoked" as well`);
+  if (expires === undefined) return;
+  if (fields[expires]?.type !== "date") refuseRules("expires", `"${expires}" is not a field of the type "date"`);
+  if (states.includes(expiredState))
+    refuseRules("states", `"${expiredState}" is what a record is after the day in "${expires}"; take it out`);
+}

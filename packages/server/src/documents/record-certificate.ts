@@ -1,0 +1,168 @@
+/** The certificate of a record: a framed page with its facts as the profile lays them out, and who certifies them. */
+import { choiceLabel, inLanguage, isDay, labelOf, type Rules } from "@attestry/core/register";
+import { encode } from "uqr";
+import type { ExtractOptions } from "./extract.ts";
+import { extractLink, orderedFields } from "./extract-code.ts";
+import { drawLetterhead, drawOpening, rosette } from "./opening.ts";
+import { collect, colour, createWriter, type Document, openDocument, page, type Writer, width } from "./paper.ts";
+import { recordCertificateWords } from "./record-certificate-words.ts";
+import { ownCharacters } from "./type/typesetter.ts";
+import { spellDate, spellTime } from "./words.ts";
+
+export interface RecordCertificateOptions
+  extends Pick<ExtractOptions, "profile" | "title" | "language" | "base" | "fragment" | "now" | "agency" | "timeZone"> {
+  /** With only what the certificate may print. */
+  readonly record: Pick<ExtractOptions["record"], "register" | "number" | "version" | "fields"> & {
+    readonly holders: readonly { readonly name?: string }[];
+    readonly entries: readonly { readonly kind: string; readonly name?: string }[];
+  };
+  /** As the rule file names the certificate. */
+  readonly kind: string;
+  readonly types: Rules["fields"];
+  /** When the record was registered: seconds of Unix time. Undefined for a record from an older register. */
+  readonly registeredAt: number | undefined;
+  readonly certifier: Certifier | undefined;
+  /** A preview, which says so and is not signed. */
+  readonly isSpecimen?: boolean;
+}
+
+/** The official who approved the certificate. */
+export interface Certifier {
+  /** As the rule file has it: "clerk". */
+  readonly office: string;
+  readonly name: string | undefined;
+  readonly party: string;
+  /** Seconds of Unix time. */
+  readonly at: number;
+}
+
+/** @throws UNAVAILABLE_FONT */
+export async function createRecordCertificate(options: RecordCertificateOptions): Promise<Uint8Array> {
+  const { record, profile, language, base, fragment, agency, certifier, registeredAt, isSpecimen } = options;
+  const words = recordCertificateWords[language];
+  const layout = new Map(Object.entries(profile.certificates)).get(options.kind);
+  const register = inLanguage(profile.title, language) ?? options.title;
+  const [office, title] = [agency?.name ?? register, inLanguage(layout?.title, language) ?? words.title];
+  const doc = await openDocument({
+    title: `${title}, ${words.number(record.number)}`,
+    language,
+    subject: `${record.register}/${record.number}`,
+    author: office,
+    at: new Date(options.now * 1000),
+  });
+  const root = doc.struct("Document");
+  doc.addStructure(root);
+  const write = createWriter(doc);
+  drawFrame(write);
+  const line = (tag: string, text: string, size: number, tone: string = colour.ink, gap = 4): void => {
+    // The fonts for other characters have no bold form, and a name must not be half bold.
+    const isBold = tag !== "P" && ownCharacters.test(text);
+    write.room(doc.font(isBold ? "bold" : "regular").fontSize(size).heightOfString(text, { width })); // biome-ignore format: one line
+    write.add(root, tag, () => doc.fillColor(tone).text(text, page.left, doc.y, { width, align: "center" }));
+    doc.y += gap;
+  };
+  const { headline, facts } = factsOf(options, layout);
+
+  doc.y = page.top + 10;
+  if (agency?.seal === undefined) line("P", office, 14, colour.navy, 10);
+  else drawLetterhead(write, root, agency);
+  line("H1", title, title.length > 28 ? 22 : 30, colour.navy, 2);
+  const isNamed = layout?.title !== undefined || office === register;
+  line("P", [...(isNamed ? [] : [register]), words.number(record.number)].join(" · "), 10.5, colour.quiet, 8);
+  drawRule(write);
+  line("P", inLanguage(layout?.intro, language) ?? words.certifies, 10.5, colour.ink, 6);
+  for (const text of headline) line("H2", text, 22, colour.ink, headline.length > 1 ? 5 : 10);
+  const isLong = facts.length + headline.length > 8;
+  for (const [label, value] of facts) {
+    if (!isLong) line("P", label, 8.5, colour.quiet, 0);
+    line("P", isLong ? `${label}: ${value}` : value, isLong ? 11 : 13, colour.ink, isLong ? 4 : 7);
+  }
+  const date = (seconds: number): string => spellDate(seconds, options);
+  line("P", registeredAt === undefined ? words.takenOver : words.registered(date(registeredAt)), 9.5, colour.quiet, 6);
+
+  doc.y = Math.max(doc.y, page.height - page.bottom - 215);
+  write.room(205);
+  drawRule(write);
+  const link = extractLink(base, record, language);
+  const officer = certifier && [certifier.name ?? [], postOf(options, certifier.office)].flat().join(", ");
+  const text =
+    certifier === undefined
+      ? words.issued(office, date(options.now))
+      : words.signed(officer ?? "", office, date(certifier.at), certifier.party.slice(0, 16));
+  drawOpening(write, root, {
+    intro: words.proof,
+    boxes: [
+      isSpecimen ? { tone: "bad", heading: words.specimen, text } : { tone: "good", heading: words.certified, text },
+    ],
+    qr: encode(fragment === undefined ? link : `${link}#${fragment}`, { ecc: "M", border: 0 }).data,
+    qrAlt: words.qrAlt(link),
+    caption: words.checkHere,
+    link,
+  });
+  root.end();
+  return collect(doc);
+}
+
+function postOf({ profile, language }: RecordCertificateOptions, office: string): string {
+  const { post } = new Map(Object.entries(profile.offices)).get(office) ?? {};
+  return inLanguage(post, language) ?? labelOf(profile, "offices", office, language);
+}
+
+/** The lines in large type, and the other facts with their labels. */
+function factsOf(
+  options: RecordCertificateOptions,
+  layout: RecordCertificateOptions["profile"]["certificates"][string] | undefined,
+): { readonly headline: string[]; readonly facts: [string, string][] } {
+  const { record, profile, language } = options;
+  const { headline: large = [], labels = {}, unnamed } = layout ?? {};
+  const labelled = new Map(Object.entries(labels));
+  const values = new Map(
+    orderedFields(record, profile).flatMap(({ name, value }) =>
+      value === undefined ? [] : [[name, spellValue(options, name, value)] as const],
+    ),
+  );
+  const headline = large.flatMap((field) => values.get(field) ?? []);
+  const names = (label: string, parties: readonly { readonly name?: string }[]): [string, string][] => {
+    const known = parties.flatMap(({ name }) => name ?? []);
+    return known.length === 0 ? [] : [[label, known.join("; ")]];
+  };
+  const byKind = [...Map.groupBy(record.entries, ({ kind }) => kind)];
+  return {
+    headline: headline.length === 0 && unnamed !== undefined ? [inLanguage(unnamed, language)] : headline,
+    facts: [
+      ...names(labelOf(profile, "parts", "holders", language), record.holders),
+      ...byKind.flatMap(([kind, entries]) => names(labelOf(profile, "entries", kind, language), entries)),
+      ...[...values]
+        .filter(([field]) => !large.includes(field))
+        .map(([field, value]): [string, string] => [
+          inLanguage(labelled.get(field), language) ?? labelOf(profile, "fields", field, language),
+          value,
+        ]),
+    ],
+  };
+}
+
+/** Days, times and choices in words. An older register's value in another form stays as it is. */
+function spellValue(options: RecordCertificateOptions, field: string, value: string): string {
+  const { type } = new Map(Object.entries(options.types)).get(field) ?? {};
+  if (type !== "text" && isDay(value)) return spellDate(Date.parse(value) / 1000, { language: options.language });
+  if (type === "time" && /^\d{4}-\d\d-\d\dT/.test(value) && !Number.isNaN(Date.parse(value)))
+    return spellTime(Math.floor(Date.parse(value) / 1000), options);
+  return choiceLabel(options.profile, field, value, options.language);
+}
+
+/** A double border, with a guilloche behind the text. */
+function drawFrame({ doc, artifact }: Writer): void {
+  const border = (inset: number): Document => doc.rect(inset, inset, page.width - 2 * inset, page.height - 2 * inset);
+  artifact(() => {
+    doc.path(rosette(page.width / 2, 330, 170)).lineWidth(0.4).stroke("#e4ebf4"); // biome-ignore format: one line
+    border(24).lineWidth(3).stroke(colour.navy);
+    border(30).lineWidth(0.6).stroke(colour.navyLine);
+  });
+}
+
+function drawRule({ doc, artifact }: Writer): void {
+  const y = doc.y;
+  artifact(() => doc.moveTo(page.left, y).lineTo(page.left + width, y).lineWidth(0.6).stroke(colour.navyLine)); // biome-ignore format: one line
+  doc.y = y + 12;
+}

@@ -1,0 +1,42 @@
+/** A specimen of a certificate, for rules and a profile that are not in force. */
+import { AttestryError } from "@attestry/core";
+import type { CertificateDraft } from "@attestry/core/client";
+import { clockAt, dayAt } from "@attestry/core/internal/time-zone";
+import { checkProfile, labelOf, parseProfile, parseRules } from "@attestry/core/register";
+import type { Notary } from "../../notary/notary.ts";
+import { lacksCertificate } from "./certificates.ts";
+
+/** @throws MALFORMED_RULES, PUSHBACK, UNAVAILABLE_FONT */
+export function previewCertificate(
+  notary: Pick<Notary, "extract" | "timeZone">,
+  { kind: asked, language = "en", values = {}, ...texts }: CertificateDraft,
+  base: string,
+): Promise<Uint8Array> {
+  const rules = parseRules(texts.rules);
+  const profile = parseProfile(texts.profile ?? JSON.stringify({ register: rules.register }));
+  checkProfile(profile, rules);
+  const kind = asked ?? Object.keys(rules.certificates)[0] ?? "";
+  const rule = rules.certificates[kind];
+  if (rule === undefined) throw new AttestryError("MALFORMED_RULES", lacksCertificate(rules, asked));
+  const now = Math.floor(Date.now() / 1000);
+  const today = dayAt(now, notary.timeZone ?? "UTC");
+  const sample = (group: "fields" | "parts" | "entries", name: string): string =>
+    `[${labelOf(profile, group, name, language)}]`;
+  const fields = rule.fields.map((name) => {
+    const { type = "text", of = [] } = rules.fields[name] ?? {};
+    const samples = { text: sample("fields", name), date: today, time: `${clockAt(now, "UTC")}Z`, number: "123", choice: of[0] ?? "" }; // biome-ignore format: one line
+    return { name, digest: "", value: Object.hasOwn(values, name) ? String(values[name]) : samples[type] };
+  });
+  const record = {
+    register: rules.register,
+    number: rules.numbers.replaceAll("{year}", today.slice(0, 4)).replaceAll("{application}", "0"),
+    version: 1,
+    fields,
+    holders: rule.parties.includes("holders") ? [{ name: sample("parts", "holders") }] : [],
+    entries: rule.parties.flatMap((one) => (one === "holders" ? [] : { kind: one, name: sample("entries", one) })),
+  };
+  const office = rules.steps[rule.steps[0] ?? ""]?.needs.flat().find((word) => word in rules.officials);
+  const certifier = office === undefined ? undefined : { office, name: undefined, party: "0".repeat(64), at: now };
+  const about = { title: rules.title, language, base, now, registeredAt: now };
+  return notary.extract({ ...about, record, profile, kind, types: rules.fields, certifier, isSpecimen: true });
+}

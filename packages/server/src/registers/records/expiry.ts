@@ -1,0 +1,19 @@
+/** A record's last day in force, where its rule file names a field for that. */
+import { dayAt } from "@attestry/core/internal/time-zone";
+import { canExpire, isPast, type RecordState } from "@attestry/core/register";
+import type { ReadContext } from "../state/context.ts";
+
+/** Undefined if the record does not expire; empty if the value is erased, or was never supplied. */
+export async function lastDayOf(context: ReadContext, record: RecordState): Promise<string | undefined> {
+  const { rules } = context.rules.current(record.register);
+  const field = canExpire(rules, record.state) && record.fields.find(({ name }) => name === rules.expires);
+  if (!field) return undefined;
+  const opening = (await (await context.secrets()).open([field.digest], undefined, [record]))(field.digest);
+  return opening?.field === field.name ? opening.value : "";
+}
+
+/** Whether the record's last day has ended in the agency's time zone. */
+export async function hasExpired(context: ReadContext, record: RecordState): Promise<boolean> {
+  const lastDay = await lastDayOf(context, record);
+  return lastDay !== undefined && isPast(lastDay, dayAt(context.now(), context.timeZone ?? "UTC"));
+}

@@ -1,0 +1,69 @@
+/** The registers' profiles. An administrative action carries each version, so the log vouches for the one in use. */
+import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
+import type { RegisterProfile } from "@attestry/core/client";
+import { type Profile, parseProfile } from "@attestry/core/register";
+import type { Access } from "../../access/access.ts";
+import type { Principal } from "../../access/roles.ts";
+import { type AccessRow, accessSchema } from "../../access/schema.ts";
+import { type DerivedCollection, derived, openDerived } from "../../log/state/derived.ts";
+import { templates } from "./templates.ts";
+
+export const profileRows: DerivedCollection<AccessRow<"profiles">> = derived({
+  schema: accessSchema,
+  table: "profiles",
+  key: ["register"],
+  record: "storage",
+  name: ({ register }) => `the profile of the register ${JSON.stringify(register)}`,
+});
+
+export interface Profiles {
+  /** Until one is set, a register has version 0: that of the template with its name, or an empty one. */
+  read(register: string): Promise<RegisterProfile>;
+  parsed(register: string): Promise<Profile>;
+  /**
+   * Durable when it resolves. The text that is in use already makes no new version.
+   * @throws CONFLICT_EXISTS if another change came first
+   */
+  put(who: Principal, register: string, text: string): Promise<void>;
+}
+
+const hashOf = (text: string): string => encodeHex(sha256(encodeUtf8(text)));
+
+/** Reading throws UNAVAILABLE_MISMATCH for a row that is not the log's. @param access without it, none can be set */
+export function openProfiles(access: Pick<Access, "sources" | "actions"> | undefined): Profiles {
+  const rows = access && openDerived(profileRows, access.sources);
+  const recent = new Map<string, { readonly text: string; readonly profile: Profile }>();
+
+  async function read(register: string): Promise<{ readonly version: number; readonly text: string }> {
+    const usual = (): string => templates().get(register)?.profile ?? `${JSON.stringify({ register })}\n`;
+    return (await rows?.read({ register })) ?? { version: 0, text: usual() };
+  }
+
+  return {
+    async read(register) {
+      const { version, text } = await read(register);
+      return { register, version, hash: hashOf(text), text };
+    },
+    async parsed(register) {
+      const { text } = await read(register);
+      const known = recent.get(register);
+      const profile = known?.text === text ? known.profile : parseProfile(text);
+      recent.set(register, { text, profile });
+      return profile;
+    },
+    async put(who, register, text) {
+      if (access === undefined || rows === undefined) throw new TypeError("Profiles need the record of actions.");
+      const before = await read(register);
+      if (before.version > 0 && before.text === text) return;
+      const version = before.version + 1;
+      const facts = { register, version, sha256: hashOf(text) };
+      const change = await rows.put({ register, version, text });
+      await access.actions.perform(who, { action: "profile-changed", facts, ...change });
+    },
+  };
+}
+
+/** The profile in use. It may name steps or fields that the rules no longer have. @throws UNAVAILABLE_MISMATCH */
+export function readProfile({ profiles }: { readonly profiles: Profiles }, register: string): Promise<Profile> {
+  return profiles.parsed(register);
+}

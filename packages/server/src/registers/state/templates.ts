@@ -1,0 +1,19 @@
+/** The registers that come with Attestry: each folder of `templates/` has a profile, and a rule file unless `core` has it. */
+import { readdirSync, readFileSync } from "node:fs";
+import type { RegisterTemplate } from "@attestry/core/client";
+import { shippedRules } from "@attestry/core/register";
+
+const folder = new URL("../../../templates/", import.meta.url);
+let all: ReadonlyMap<string, RegisterTemplate> | undefined;
+
+/** By name; first those that an office keeps by default. */
+export function templates(): ReadonlyMap<string, RegisterTemplate> {
+  if (all !== undefined) return all;
+  const found = readdirSync(folder, { withFileTypes: true }).flatMap((one) => (one.isDirectory() ? one.name : []));
+  const read = (name: string): RegisterTemplate => {
+    const text = (file: string): string => readFileSync(new URL(`${name}/${file}`, folder), "utf8");
+    return { name, rules: shippedRules.get(name) ?? text("rules.json"), profile: text("profile.json") };
+  };
+  all = new Map([...shippedRules.keys(), ...found.sort()].map((name) => [name, read(name)]));
+  return all;
+}

@@ -1,0 +1,19 @@
+/**
+ * A verifier refuses every extract whose rule file has a member that it does not know. So a member that only states the
+ * default is left out, unless the register's rules have stated it before.
+ */
+import { isDeepStrictEqual } from "node:util";
+import { isPublicRegister, parseRules } from "@attestry/core/register";
+
+/** @param before the rule file in force, if there is one @throws MALFORMED_RULES */
+export function withoutUsualMembers(text: string, before = "{}"): string {
+  const rules = parseRules(text);
+  // The verifiers from before `visibility` need to read only public registers.
+  const members = isPublicRegister(rules) ? (["certificates", "visibility"] as const) : (["certificates"] as const);
+  return members.reduce((kept, member) => {
+    if (member in JSON.parse(before) || !(member in JSON.parse(kept))) return kept;
+    const plain = JSON.stringify({ ...JSON.parse(kept), [member]: undefined });
+    const isNeeded = member === "visibility" && "certificates" in JSON.parse(kept);
+    return !isNeeded && isDeepStrictEqual(parseRules(plain)[member], rules[member]) ? plain : kept;
+  }, text);
+}
