@@ -10,16 +10,16 @@ import type { DocumentSources } from "../../log/state/documents.ts";
 import { doubtful, type ItemSources } from "../../log/state/item-collections.ts";
 import { fits, type ItemId, nameOf } from "../../log/state/item-facts.ts";
 import { findByIds } from "../../log/state/items.ts";
+import { othersSettle } from "../../log/state/queue.ts";
 import type { KeyedSecrets } from "../secrets/secrets.ts";
 import { type Application, parseApplication, receivedContent } from "../state/application.ts";
 import type { Blinding } from "../state/blinding.ts";
 import { parseTally, tallyName } from "../state/facts.ts";
-import { othersSettle } from "../state/log-writer.ts";
 import { createProver, type Prover } from "../state/prover.ts";
 import type { EarlierForms } from "../state/start.ts";
 import { fromApplicationRow } from "../store/application-rows.ts";
 import { readItems } from "../store/item-kinds.ts";
-import { listPending } from "../store/pending.ts";
+import { listPending, listPendingIds } from "../store/pending.ts";
 import type { RegisterTables } from "../store/schema.ts";
 import type { ItemKind, ItemValues, RegisterStore } from "../store.ts";
 
@@ -71,7 +71,7 @@ export function createExaminer(parts: ExaminerParts): Examiner {
     (await isSealedNow(...seal)) || (await earlier?.isSealed(...seal)) === true;
   let isStopped = false;
   const settled = async (): Promise<void> => {
-    if (!isStopped) isStopped = !(await othersSettle(store)); // if the notary is stopped, wait only once
+    if (!isStopped) isStopped = !(await othersSettle(() => listPendingIds(store))); // if the notary is stopped, wait only once
     await own.log.refresh();
   };
   const prover = createProver({ store, state: own, blinding, settled });

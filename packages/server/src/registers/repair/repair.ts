@@ -115,7 +115,7 @@ export async function repairRegisters(parts: RepairRegistersParts): Promise<Regi
     const facts = await blinding.open(issuer);
     const known = await facts.read([...next.keys()]);
     const stated = known.map((fact) => facts.next(fact, digestOf(next.get(fact.name))));
-    await logWriter.write([stateEntry(register, { changes: [], facts: stated })]);
+    await logWriter.write({ entries: [stateEntry(register, { changes: [], facts: stated })] });
   };
 
   await state.transact(async () => {

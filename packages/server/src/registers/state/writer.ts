@@ -146,7 +146,7 @@ export function createWriter(parts: WriterParts, { prover, seen, reader }: Readi
   ): Promise<number | undefined> {
     const draft = createDraft(prover, seen, await blinding.open(issuer), hasOwnRows);
     const entries = await make(draft);
-    const index = await logWriter.write(entries, secrets);
+    const index = entries.length === 0 ? undefined : await logWriter.write({ entries, secrets });
     draft.commit();
     for (const { register, application, isPlain } of entries)
       if (application !== undefined && !isPlain) parts.onApplication?.(register, application);

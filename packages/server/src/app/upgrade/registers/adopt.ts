@@ -141,7 +141,7 @@ async function adoptRecords(
   const stored = await readSecrets(store, hashes);
   for (const hash of hashes)
     if (!stored.has(hash)) firsts.push({ name: valueName(hash), value: encodeValueMark("withheld") });
-  await logWriter.write(outdated);
+  if (outdated.length > 0) await logWriter.write({ entries: outdated });
   await stateFirst(parts, register, firsts);
   // A record that was opened by a split, and has no step of its own, is not the subject of any entry. So entries that
   // name these records are added; otherwise the log would prove that they do not exist.
@@ -150,7 +150,7 @@ async function adoptRecords(
     const entry = stateEntry(register, { changes: [], facts: [] });
     return { ...entry, about: { ...entry.about, also: unnamed.slice(at * namedAtOnce, (at + 1) * namedAtOnce) } };
   });
-  await logWriter.write(entries);
+  if (entries.length > 0) await logWriter.write({ entries });
 }
 
 /** The most records that one entry names, since a subject can take 2 kB and an entry is limited to 64 kB. */
@@ -173,5 +173,5 @@ async function stateFirst(
   if (unstated.length === 0) return;
   const changes = unstated.flatMap(({ change }) => change ?? []);
   const stated = unstated.map(({ name, value }) => facts.next({ name, version: 0 }, value));
-  await logWriter.write([stateEntry(register, { changes, facts: stated })]);
+  await logWriter.write({ entries: [stateEntry(register, { changes, facts: stated })] });
 }

@@ -1,0 +1,172 @@
+/**
+ * A journal for events that build on each other, many at a time. Writes are signed and stored as pending in batches, and
+ * registered in batches, so that concurrent ones share a sync and a signed head. An event that the log does not take
+ * stays in the queue, so that none overtakes it.
+ */
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { pause } from "@attestry/core/retry";
+import { type Attempt, batched } from "../../system/batched.ts";
+import { type JournalParts, openJournal, type Pending } from "./journal.ts";
+
+export interface Queue<Write> {
+  /**
+   * Resolves to the last entry's index, once all of the write's events are in the log and have their rows. Wait for
+   * this before changing the same item again.
+   * @throws PUSHBACK, UNAVAILABLE_*, FATAL_*, after which the next `settle` resumes what is pending;
+   *   POLICY_ISSUER_REVOKED; CONFLICT_EXISTS when something else changed one of the items first
+   */
+  write(write: Write): Promise<number | undefined>;
+  /** Finishes the events that were left pending, so that the next decision sees them. @throws as `write` */
+  settle(): Promise<void>;
+  /** Makes the next `settle` read the pending events again, as after another notary's write. No write may be running. */
+  lookAgain(): void;
+  /** Resolves when everything that is in the log by now has its rows. @throws UNAVAILABLE_STORAGE when that takes long */
+  settled(): Promise<void>;
+}
+
+export interface QueueParts<Write, P extends Pending> extends JournalParts<P> {
+  /** The feature's name in alarms and errors. */
+  readonly part: string;
+  /** Signs the writes' events, and stores them as pending in this order. */
+  stage(writes: readonly Write[], attempt: Attempt): Promise<readonly (readonly P[])[]>;
+  /** As `Tables.durably`. */
+  durably<T>(act: () => Promise<T>): Promise<T>;
+  /** The stored pending events, oldest first. */
+  list(): Promise<readonly P[]>;
+  /** Called when a staged event may never reach the log. */
+  onDoubt(): void;
+  /** Called before any caller hears of the batch. It is repeated if it fails. */
+  onSettled(batch: readonly P[]): Promise<void>;
+  /** Set if other notaries write too. */
+  readonly shared?: SharedQueue | undefined;
+}
+
+export interface SharedQueue {
+  /** An id for each pending event. None is ever reused. */
+  listIds(): Promise<Set<string>>;
+  /** Called when events stay pending, so that a notary must take the write lock and finish them. */
+  onLeftOver(): void;
+}
+
+/** The most statements that are submitted to the log at once. */
+const batchLength = 2048;
+/** Milliseconds that a reader waits for another notary to write its rows, and between two polls. */
+const [longestWait, lookInterval] = [3000, 10];
+
+export function openQueue<Write, P extends Pending>(parts: QueueParts<Write, P>): Queue<Write> {
+  const { part, durably, onDoubt, shared } = parts;
+  const withdraw = (refused: readonly P[]): Promise<void> => {
+    onDoubt();
+    return parts.withdraw(refused);
+  };
+  const journal = openJournal<P>({ ...parts, apply, withdraw });
+  const stage = batched(parts.stage);
+  const queue: P[] = [];
+  const results = new WeakMap<P, number | AttestryError | undefined>();
+  let working: Promise<void> | undefined;
+  let reading: Promise<void> | undefined;
+  /** Whether the log failed to accept a batch, or the previous run's pending events have not been finished yet. */
+  let isStuck = true;
+
+  /** An event whose rows cannot be written at all is given up, so that it blocks no other. It shows as a mismatch. */
+  async function apply(taken: readonly P[], indexes: readonly number[]): Promise<void> {
+    try {
+      // The events stay queued until their rows are durable: a full disk may refuse the rows only at the commit.
+      await durably(() => parts.apply(taken, indexes));
+    } catch (error) {
+      if (isAttestryError(error) && /^(UNAVAILABLE_|FATAL_CORRUPT)/.test(error.code)) throw error;
+      if (taken.length > 1) for (const [at, one] of taken.entries()) await apply([one], indexes.slice(at, at + 1));
+      else {
+        parts.issuer.state.log.mismatches.report({ part, kind: "rows", id: String(indexes[0]) });
+        await parts.withdraw(taken);
+      }
+    }
+  }
+
+  async function settleBatch(): Promise<void> {
+    await undefined; // the other writes that were staged together join first
+    const batch = queue.slice(0, batchLength);
+    try {
+      const settled = await journal.settle(batch);
+      await parts.onSettled(batch);
+      for (const [at, pending] of batch.entries()) results.set(pending, settled[at]);
+      queue.splice(0, batch.length);
+    } catch (error) {
+      isStuck = true;
+      throw error;
+    } finally {
+      working = undefined;
+    }
+  }
+
+  /** Works until that event has left the queue, or else all have. @throws when the log is not accepting entries */
+  async function work(until?: P): Promise<void> {
+    while (queue.length > 0 && !(until && results.has(until))) {
+      working ??= settleBatch();
+      await working;
+    }
+  }
+
+  async function readLeftOver(): Promise<void> {
+    for (const pending of await journal.leftOver(await parts.list())) queue.push(pending);
+  }
+
+  async function settle(): Promise<void> {
+    if (!isStuck) return;
+    reading ??= readLeftOver().catch((error: unknown) => {
+      reading = undefined;
+      throw error;
+    });
+    await reading;
+    await work();
+    isStuck = false;
+  }
+
+  /** Waits for what is pending, and returns whether it was finished. */
+  async function finishPending(): Promise<boolean> {
+    // harmless: tried again
+    if (shared === undefined) return settle().then(() => true, () => false); // biome-ignore format: one line
+    if (await othersSettle(shared.listIds)) return true;
+    shared.onLeftOver();
+    return false;
+  }
+
+  return {
+    async write(write) {
+      const own = await durably(() => stage(write)).catch((error: unknown) => {
+        onDoubt();
+        throw error;
+      });
+      for (const pending of own) queue.push(pending);
+      await work(own.at(-1));
+      const indexes = own.map((pending) => results.get(pending) ?? new AttestryError("UNAVAILABLE_STORAGE"));
+      for (const index of indexes) if (typeof index !== "number") throw index;
+      return indexes.at(-1) as number | undefined;
+    },
+    settle,
+    lookAgain() {
+      queue.length = 0; // their callers already have the error
+      onDoubt();
+      [isStuck, reading] = [true, undefined];
+    },
+    async settled() {
+      if (working !== undefined) await work(queue.at(-1)).catch(() => {}); // harmless: awaited elsewhere
+      if (await finishPending()) return;
+      // An embedded store does not list events whose rows await a commit, although that commit may fail.
+      for (const pending of [...(shared ? [] : queue), ...(await parts.list())])
+        if ((await journal.find(pending)) !== undefined)
+          throw new AttestryError("UNAVAILABLE_STORAGE", `A change of the ${part} is still being stored. Try again.`);
+    },
+  };
+}
+
+/** Waits a few seconds for the events that are pending now to be settled, and returns whether they were. */
+export async function othersSettle(listIds: SharedQueue["listIds"]): Promise<boolean> {
+  let awaited = await listIds();
+  for (const end = performance.now() + longestWait; awaited.size > 0; ) {
+    if (performance.now() > end) return false;
+    await pause(lookInterval);
+    awaited = awaited.intersection(await listIds());
+  }
+  return true;
+}

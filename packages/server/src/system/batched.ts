@@ -1,0 +1,46 @@
+/** Lets concurrent calls share their work: while one batch runs, the next one gathers. */
+
+export interface Attempt {
+  /** Set it before the step that may take effect although it fails. The batch is then not run again. */
+  isCommitting: boolean;
+}
+
+interface Call<In, Out> extends PromiseWithResolvers<Out> {
+  readonly item: In;
+}
+
+/**
+ * Runs the items, and resolves the calls, in the order of the calls. If a batch fails before it commits, each of its
+ * items is run alone, so that a failing one does not fail the others.
+ * @param run resolves to a result for each item
+ */
+export function batched<In, Out>(
+  run: (items: readonly In[], attempt: Attempt) => Promise<readonly Out[]>,
+  most: number = Number.POSITIVE_INFINITY,
+): (item: In) => Promise<Out> {
+  const queue: Call<In, Out>[] = [];
+  let isWorking = false;
+
+  async function work(): Promise<void> {
+    isWorking = true;
+    while (queue.length > 0) await runTogether(queue.splice(0, most));
+    isWorking = false;
+  }
+
+  async function runTogether(calls: readonly Call<In, Out>[]): Promise<void> {
+    const [items, attempt] = [calls.map(({ item }) => item), { isCommitting: false }];
+    try {
+      for (const [at, result] of (await run(items, attempt)).entries()) calls[at]?.resolve(result);
+    } catch (error) {
+      if (attempt.isCommitting || calls.length === 1) for (const { reject } of calls) reject(error);
+      else for (const call of calls) await runTogether([call]);
+    }
+  }
+
+  return (item) => {
+    const call = { ...Promise.withResolvers<Out>(), item };
+    queue.push(call);
+    if (!isWorking) void work();
+    return call.promise;
+  };
+}
