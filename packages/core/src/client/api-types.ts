@@ -335,6 +335,15 @@ export interface BackupState {
   };
 }
 
+/** A case. While it is open, its exhibits cannot be erased */
+export interface Case {
+  readonly number: string;
+  readonly isOpen: boolean;
+  /** ISO 8601 */
+  readonly openedAt?: string;
+  readonly notes?: Notes;
+}
+
 /** What an office needs before it goes live */
 export interface Checklist {
   readonly items: readonly ChecklistItem[];
@@ -457,6 +466,8 @@ export interface DeviceState {
   readonly lastSeen?: string;
   /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
   readonly revokedAt?: string;
+  /** The class of everything that it stores */
+  readonly recordClass?: string;
   readonly report?: DeviceReport;
   /** Seconds by which its clock was ahead of the notary's; negative if behind */
   readonly clockAhead?: number;
@@ -741,6 +752,13 @@ export interface NewsQuery {
   readonly before?: number;
 }
 
+/** What staff write about an exhibit or a case. It is encrypted, and never reaches the log */
+export interface Notes {
+  readonly title?: string;
+  readonly officer?: string;
+  readonly notes?: string;
+}
+
 /** What tells objects apart in a list; it is private, and nothing of it is signed */
 export interface ObjectLabel {
   readonly file?: {
@@ -753,6 +771,7 @@ export interface ObjectLabel {
     /** A JPEG picture, base64 */
     readonly thumbnail?: string | undefined;
   } | undefined;
+  readonly notes?: Notes;
   readonly cases?: readonly string[];
 }
 
@@ -1040,7 +1059,7 @@ export interface StaffMember {
   readonly name: string;
   /** `expired`: no passkey, and no link that works */
   readonly state: "invited" | "expired" | "active" | "left";
-  /** Such as "creator", or "registrar:land" for one register */
+  /** Such as "creator", "registrar:land" for one register, or "reader:2026-1187" for one case */
   readonly roles: readonly string[];
   /** The thumbprint of their passkey */
   readonly party?: string;
@@ -1187,6 +1206,24 @@ export interface VaultObject {
   readonly holds: readonly string[];
   /** ISO 8601 */
   readonly erasedAt?: string;
+  /** The other objects of its exhibit. Holds, classes, cases and erasure cover them all */
+  readonly parts?: readonly {
+    /** An id of 26 letters and digits */
+    readonly id: string;
+    readonly subject: string;
+    readonly role: "proof" | "sidecar";
+  }[];
+  /** The recording whose proof or sidecar this is */
+  readonly partOf?: string;
+  readonly cases?: readonly {
+    readonly number: string;
+    readonly isOpen: boolean;
+  }[];
+  /** The recording that this is a release of */
+  readonly source?: string;
+  readonly releases?: readonly string[];
+  /** Its disposal is approved, and it will be erased then */
+  readonly disposalAt?: string;
   /** After an erasure: the storage keeps the ciphertext until its own policy ends */
   readonly keptByStorage?: true;
 }

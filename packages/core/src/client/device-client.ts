@@ -8,7 +8,9 @@ import { getJson, postJson } from "./notary-client.ts";
 
 export interface DeviceClient {
   /** Makes a code for a new device (role administrator). @throws CONFLICT_EXISTS when the name is in use */
-  invite(name: string): Promise<DeviceCode>;
+  invite(name: string, recordClass?: string): Promise<DeviceCode>;
+  /** Sets the record class of what the device stores from now on (role administrator). */
+  setClass(name: string, recordClass: string): Promise<DeviceState>;
   /** Enrolls this device's key. It needs no token. @throws POLICY_UNAUTHORISED when the code was used or has expired */
   enrol(code: string, key: PublicKey): Promise<EnrolledDevice>;
   /** Reports the device's health. It needs the device's own token. */
@@ -21,7 +23,8 @@ export interface DeviceClient {
 export function createDeviceClient(options: HttpOptions): DeviceClient {
   const send = createSend(options);
   return {
-    invite: (name) => postJson<DeviceCode>(send, "/v1/devices/codes", { name }),
+    invite: (name, recordClass) => postJson<DeviceCode>(send, "/v1/devices/codes", { name, recordClass }),
+    setClass: (name, recordClass) => postJson<DeviceState>(send, "/v1/devices/class", { name, recordClass }),
     enrol: (code, key) =>
       postJson<EnrolledDevice>(send, "/v1/devices", { code, key: encodeBase64Url(encodeCoseKey(key)) }),
     async report(report) {

@@ -34,6 +34,7 @@ export {
   signInHash,
 } from "./staff-client.ts";
 export {
+  type CaseQuery,
   createVaultClient,
   type NewUpload,
   type ObjectQuery,

@@ -4,7 +4,7 @@
  */
 import { decodeHex, encodeBase64, encodeHex, encodeUtf8 } from "../bytes.ts";
 import { AttestryError, isAttestryError } from "../errors.ts";
-import type { Custody, ObjectLabel, RecordClass, VaultKeys, VaultObject } from "./api-types.ts";
+import type { Case, Custody, Notes, ObjectLabel, RecordClass, VaultKeys, VaultObject } from "./api-types.ts";
 import { createSend, createStreamingSend, type HttpOptions } from "./http.ts";
 import { getJson, postJson } from "./notary-client.ts";
 
@@ -34,7 +34,17 @@ export interface ObjectQuery {
    * file's date, or else from when it was stored.
    */
   readonly day?: string;
-  /** The time zone of `day`, like `America/Denver`. Default: UTC. */
+  /** The first and the last of a range of such days. */
+  readonly from?: string;
+  readonly to?: string;
+  /** Words of the record number, file name, title, officer or notes. */
+  readonly text?: string;
+  readonly officer?: string;
+  /** `due`: the retention is over, and nothing keeps the exhibit. `approved`: it will be erased at `disposalAt`. */
+  readonly disposal?: "due" | "approved";
+  /** Leaves out the proofs and sidecars of recordings. */
+  readonly withoutParts?: boolean;
+  /** The time zone of the days, like `America/Denver`. Default: UTC. */
   readonly timeZone?: string;
   /**
    * Only objects that are filed under this case number. Upper and lower case, punctuation and leading zeros are
@@ -44,6 +54,15 @@ export interface ObjectQuery {
   /** Leaves out the proofs that are stored beside recordings. */
   readonly withoutProofs?: boolean;
   readonly limit?: number;
+  /** The value of `next` in the previous page. */
+  readonly cursor?: string;
+}
+
+export interface CaseQuery {
+  readonly number?: string;
+  /** Words of the number, title, officer or notes. */
+  readonly text?: string;
+  readonly isOpen?: boolean;
   /** The value of `next` in the previous page. */
   readonly cursor?: string;
 }
@@ -67,9 +86,18 @@ export interface VaultClient {
   label(ref: string): Promise<ObjectLabel>;
   /** Adds a preview to a label that has none (role custodian). */
   addPreview(ref: string, preview: NonNullable<ObjectLabel["preview"]>): Promise<ObjectLabel>;
-  /** Files an object under a case, in its label (role custodian). Safe to repeat. */
+  /** Files an exhibit in a case, which is made unless it exists (role custodian). Safe to repeat. */
   addCase(ref: string, number: string): Promise<ObjectLabel>;
   removeCase(ref: string, number: string): Promise<ObjectLabel>;
+  /** Replaces those of the title, officer and notes that are given (role custodian). An empty text removes one. */
+  setNotes(ref: string, notes: Notes): Promise<ObjectLabel>;
+  /** Newest first. */
+  cases(query?: CaseQuery): Promise<{ readonly cases: readonly Case[]; readonly next?: string }>;
+  /** Makes or describes a case; with `isOpen`, closes or reopens one that exists (role custodian). */
+  setCase(number: string, change?: { isOpen?: boolean; notes?: Notes; purpose?: string }): Promise<Case>;
+  /** The notary erases the exhibit seven days later (role custodian). @throws POLICY_RETAINED */
+  approveDisposal(ref: string, purpose: string): Promise<VaultObject>;
+  stopDisposal(ref: string, purpose: string): Promise<VaultObject>;
   /** Turns a complete upload into an object, with a signed statement about its content. Safe to repeat. */
   commit(id: string, statement: Uint8Array, purpose: string): Promise<VaultObject>;
   find(query: ObjectQuery): Promise<{ readonly objects: readonly VaultObject[]; readonly next?: string }>;
@@ -140,30 +168,18 @@ export function createVaultClient(options: HttpOptions): VaultClient {
     addPreview: (ref, preview) => postJson(send, at(ref, "/preview"), preview),
     addCase: (ref, number) => postJson(send, at(ref, "/cases"), { number }),
     removeCase: (ref, number) => postJson(send, at(ref, "/cases"), { number, remove: true }),
+    setNotes: (ref, notes) => postJson(send, at(ref, "/notes"), notes),
+    cases: (query = {}) => getJson(send, `/v1/cases?${encodeQuery(query)}`, ["cases"]),
+    setCase: (number, change) => postJson(send, "/v1/cases", { number, ...change }),
+    approveDisposal: (ref, purpose) => act(ref, "disposal", { purpose }),
+    stopDisposal: (ref, purpose) => postJson(send, at(ref, "/disposal"), { purpose, takeBack: true }),
     async commit(id, statement, purpose): Promise<VaultObject> {
       const path = `/v1/uploads/${id}/commit?${new URLSearchParams({ purpose })}`;
       const answer = await send({ path, method: "POST", body: statement, contentType: "application/cose" });
       return JSON.parse(new TextDecoder().decode(answer)) as VaultObject;
     },
-    find({
-      hash,
-      subject,
-      recordClass,
-      state,
-      device,
-      day,
-      timeZone,
-      case: number,
-      withoutProofs,
-      limit = 50,
-      cursor,
-    }) {
-      const query = new URLSearchParams({ limit: String(limit) });
-      const members = { subject, recordClass, state, cursor, hash: hash && encodeHex(hash) };
-      for (const [name, value] of Object.entries({ ...members, device, day, timeZone, case: number, withoutProofs }))
-        if (value !== undefined) query.set(name, String(value));
-      return getJson(send, `/v1/objects?${query}`, ["objects"]);
-    },
+    find: ({ hash, limit = 50, ...terms }) =>
+      getJson(send, `/v1/objects?${encodeQuery({ limit, hash: hash && encodeHex(hash), ...terms })}`, ["objects"]),
     object: (ref) => getJson(send, at(ref), ["id", "hash"]),
     read: async (ref, purpose) => bodyOf(await open({ path: at(ref, `/content?${new URLSearchParams({ purpose })}`) })),
     async export(ref, purpose): Promise<AsyncIterable<Uint8Array>> {
@@ -183,6 +199,11 @@ export function createVaultClient(options: HttpOptions): VaultClient {
     rotate: (options = {}) => postJson(send, "/v1/vault/keys/rotate", options),
     sweep: () => postJson(send, "/v1/vault/sweep", {}),
   };
+}
+
+function encodeQuery(terms: object): URLSearchParams {
+  const given = Object.entries(terms).filter(([, value]) => value !== undefined);
+  return new URLSearchParams(given.map(([name, value]) => [name, String(value)]));
 }
 
 function toState({ headers }: Response): UploadState {

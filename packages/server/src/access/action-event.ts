@@ -31,6 +31,7 @@ export type ActionName =
   | "vault-swept"
   | "class-added"
   | "class-changed"
+  | "device-class-set"
   | "audit-started"
   | "audit-ended"
   | "guard-added"

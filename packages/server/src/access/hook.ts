@@ -7,7 +7,7 @@ import { AttestryError, type ErrorCode, isAttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { logRefusals } from "../http/security-hook.ts";
 import type { Identify } from "./identify.ts";
-import { can, inRegister, type Permission, type Principal } from "./roles.ts";
+import { can, casesFor, inRegister, type Permission, type Principal } from "./roles.ts";
 
 declare module "fastify" {
   interface FastifyContextConfig {
@@ -16,6 +16,8 @@ declare module "fastify" {
      * open, but still refuse an invalid bearer token.
      */
     permission?: Permission;
+    /** The route also admits those who have the permission only in some cases, and keeps them to those itself. */
+    inCase?: boolean;
     /** The route checks bearer tokens of another kind itself, and has no principal. */
     hasOwnTokens?: boolean;
   }
@@ -85,6 +87,7 @@ function isArrival({ method, headers }: FastifyRequest, error: unknown): boolean
 const hasToken = ({ headers }: FastifyRequest): boolean => /^Bearer(\s|$)/i.test(headers.authorization ?? "");
 
 function checkPermission(request: FastifyRequest, permission: Permission): void {
+  if (request.routeOptions.config.inCase && casesFor(principalOf(request), permission).length > 0) return;
   if (!can(principalOf(request), permission)) throw new AttestryError("POLICY_FORBIDDEN");
 }
 

@@ -91,6 +91,17 @@ export interface Principal {
   readonly roles: ReadonlySet<Role>;
   /** Roles that count only in one register. */
   readonly limited?: readonly { readonly role: Role; readonly register: string }[];
+  /** Roles that count only for the exhibits of one case, by its folded number. */
+  readonly cases?: readonly { readonly role: Role; readonly number: string }[];
+}
+
+/** A role that is limited to a case neither adds records nor destroys them. */
+const neverInCase: readonly Permission[] = ["object:store", "object:erase"];
+
+/** The folded numbers of the cases in which a limited role gives the principal that permission. */
+export function casesFor({ cases = [] }: Principal, permission: Permission): string[] {
+  if (neverInCase.includes(permission)) return [];
+  return cases.filter(({ role }) => allowed[role].has(permission)).map(({ number }) => number);
 }
 
 /** The principal with the roles that count in a request about that register. */

@@ -39,6 +39,7 @@ import { registerRoutes } from "../registers/routes/routes.ts";
 import { staffRoutes } from "../staff/routes.ts";
 import type { OpenedAuthority } from "../tsa/open.ts";
 import { timeStampRoutes } from "../tsa/route.ts";
+import { caseRoutes } from "../vault/routes/cases.ts";
 import { labelRoutes } from "../vault/routes/labels.ts";
 import { objectRoutes } from "../vault/routes/objects.ts";
 import { uploadRoutes } from "../vault/routes/uploads.ts";
@@ -137,6 +138,7 @@ const groups = [
   objectRoutes,
   uploadRoutes,
   labelRoutes,
+  caseRoutes,
   vaultRoutes,
   registerRoutes,
   walletRoutes,

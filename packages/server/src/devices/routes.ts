@@ -1,13 +1,16 @@
 /** Recording devices: enrollment codes, status reports, and the device list. */
-import { decodeBase64Url, parseCoseKey } from "@attestry/core";
+import { AttestryError, decodeBase64Url, parseCoseKey } from "@attestry/core";
 import { type DeviceReport, type DeviceState, tokenName } from "@attestry/core/client";
-import type { FastifyInstance } from "fastify";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
 import { principalOf } from "../access/hook.ts";
-import type { AccessRouteContext } from "../access/routes/context.ts";
 import { resource } from "../http/resource.ts";
 import { failures } from "../http/schemas.ts";
 import { isoTime } from "../system/iso-time.ts";
+import { readDeviceClass, stateDeviceClass } from "../vault/device-class.ts";
+import { retainUntil } from "../vault/retention.ts";
+import type { VaultRouteContext } from "../vault/routes/context.ts";
 import { createDevices, type Device } from "./devices.ts";
 
 const tags = ["devices"];
@@ -15,6 +18,11 @@ const security = [{ administrator: [] }];
 const strict = { additionalProperties: false } as const;
 const name = Type.String({ pattern: tokenName.pattern, description: tokenName.description });
 const time = Type.String({ maxLength: 40, description: "ISO 8601, e.g. 2026-11-22T10:00:00Z" });
+const recordClass = Type.String({
+  minLength: 1,
+  maxLength: 512,
+  description: "The class of everything that it stores",
+});
 const count = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
 
 const reportSchema = resource(
@@ -39,6 +47,7 @@ const deviceSchema = resource(
   "A device, with its last report. Without a shared database, a restart forgets reports",
   {
     ...{ name, enrolledAt: time, lastSeen: Type.Optional(time), revokedAt: Type.Optional(time) },
+    recordClass: Type.Optional(recordClass),
     report: Type.Optional(reportSchema),
     clockAhead: Type.Optional(
       Type.Integer({ description: "Seconds by which its clock was ahead of the notary's; negative if behind" }),
@@ -55,11 +64,25 @@ const enrolledSchema = resource("EnrolledDevice", "The token lets the device sto
   token: Type.String(),
 });
 
-export async function deviceRoutes(app: FastifyInstance, { access, notary }: AccessRouteContext): Promise<void> {
+export async function deviceRoutes(app: FastifyInstance, { access, notary, vault }: VaultRouteContext): Promise<void> {
   if (access === undefined) return;
   const { issuers, peers } = notary;
   const devices = createDevices({ access, issuers, notes: peers?.notes, now: () => Math.floor(Date.now() / 1000) });
   app.addHook("onSend", async (_request, reply) => void reply.header("cache-control", "no-store"));
+  const classes = () => vault?.recordClasses() ?? new Map();
+
+  const setClass = async (request: FastifyRequest, name: string, recordClass: string | undefined): Promise<void> => {
+    if (recordClass !== undefined) retainUntil(classes(), recordClass, 0); // refuses a class that does not exist
+    const fact = await stateDeviceClass(access.ownIssuer.state, name, recordClass);
+    const facts = { name, ...(recordClass !== undefined && { recordClass }) };
+    if (fact) await access.actions.perform(principalOf(request), { action: "device-class-set", facts, states: [fact] });
+  };
+  const show = async (device: Device): Promise<DeviceState> => {
+    const own = readDeviceClass(access.ownIssuer.state, device.credential.name, classes());
+    // The administrator needs this list to give the device another class.
+    const recordClass = await own.catch(fallbackIf(hasCode("UNAVAILABLE_MISMATCH"), undefined));
+    return { ...toJson(device), ...(recordClass !== undefined && { recordClass }) };
+  };
 
   app.get("/v1/devices", {
     config: { permission: "device:read" },
@@ -69,21 +92,41 @@ export async function deviceRoutes(app: FastifyInstance, { access, notary }: Acc
       security,
       response: { 200: Type.Object({ devices: Type.Array(deviceSchema) }), ...failures },
     },
-    handler: async () => ({ devices: (await devices.list()).map(toJson) }),
+    handler: async () => ({ devices: await Array.fromAsync(await devices.list(), show) }),
   });
 
-  app.post<{ Body: { readonly name: string } }>("/v1/devices/codes", {
+  app.post<{ Body: { readonly name: string; readonly recordClass?: string } }>("/v1/devices/codes", {
     config: { permission: "access:manage" },
     schema: {
       tags,
       summary: "Create a one-time enrollment code for a device, valid for a day",
       security,
-      body: Type.Object({ name }, strict),
+      body: Type.Object({ name, recordClass: Type.Optional(recordClass) }, strict),
       response: { 200: codeSchema, ...failures },
     },
     async handler(request) {
       const { code, expiresAt } = await devices.invite(principalOf(request), request.body.name);
+      await setClass(request, request.body.name, request.body.recordClass);
       return { name: request.body.name, code, expiresAt: isoTime(expiresAt) };
+    },
+  });
+
+  app.post<{ Body: { readonly name: string; readonly recordClass: string } }>("/v1/devices/class", {
+    config: { permission: "vault:manage" },
+    schema: {
+      tags,
+      operationId: "setDeviceClass",
+      summary: "Give a device the record class of what it stores from now on",
+      security,
+      body: Type.Object({ name, recordClass }, strict),
+      response: { 200: deviceSchema, ...failures },
+    },
+    async handler(request) {
+      const { name, recordClass } = request.body;
+      const device = (await devices.list()).findLast(({ credential }) => credential.name === name);
+      if (device === undefined) throw new AttestryError("NOT_FOUND", `No device is enrolled as "${name}".`);
+      await setClass(request, name, recordClass);
+      return show(device);
     },
   });
 

@@ -10,7 +10,7 @@ const oneOf = (values: readonly string[], description: string): TSchema =>
   );
 const roles = Type.Array(Type.String({ maxLength: 80 }), {
   maxItems: 64,
-  description: 'Such as "creator", or "registrar:land" for one register',
+  description: 'Such as "creator", "registrar:land" for one register, or "reader:2026-1187" for one case',
 });
 const days = Type.Optional(
   Type.Integer({ minimum: 1, maximum: 30, description: "How long the link works; default 7" }),

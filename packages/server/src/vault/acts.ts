@@ -1,21 +1,27 @@
 /**
- * Changes the state of objects: holds, record classes and erasure. Each change is first recorded as a custody event,
- * and the new state is derived from that event.
+ * Changes the state of exhibits: holds, record classes and erasure. Each change is first recorded as a custody event, and
+ * the new state is derived from that event. The recording's event comes first, and covers its parts even if a crash
+ * prevents theirs.
  */
-import { AttestryError, type CustodyAct, checkCustodyText } from "@attestry/core";
+import { AttestryError, checkCustodyText } from "@attestry/core";
+import { createKeyedLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
 import { confirmClock } from "../log/unconfirmed-time.ts";
-import type { Catalogue } from "./catalogue/catalogue.ts";
+import type { Catalogue, ObjectFacts } from "./catalogue/catalogue.ts";
+import { type Exhibits, type Gathered, isWhole } from "./exhibits.ts";
 import { type LookUp, toVaultObject } from "./lookup.ts";
 import { discard, type ObjectStore } from "./objects/object-store.ts";
+import { approvalOf, checkOrder } from "./orders.ts";
+import type { Binding } from "./parts.ts";
 import { checkActor, type Recorder } from "./recording.ts";
 import { describeRetention, type RecordClasses, retainUntil } from "./retention.ts";
-import type { ProvedObject } from "./state/reader.ts";
 import type { Actor, Vault, VaultObject } from "./vault.ts";
 
 export interface ActParts {
   readonly recorder: Recorder;
   readonly lookUp: LookUp;
+  readonly binding: Binding;
+  readonly exhibits: Pick<Exhibits, "gather">;
   readonly catalogue: Pick<Catalogue, "removeLabel">;
   readonly objects: ObjectStore;
   readonly logger: Pick<Logger, "warn">;
@@ -25,104 +31,178 @@ export interface ActParts {
   readonly unconfirmedSeconds: () => number;
 }
 
-export function createActs(parts: ActParts): Pick<Vault, "hold" | "release" | "erase" | "reclassify" | "note"> {
-  const { recorder, lookUp, recordClasses, now } = parts;
+/** The steps that acts are made of. */
+export interface Steps {
+  /** Runs one act at a time on the exhibit of that object, and returns the object afterwards. */
+  on(ref: string, actor: Actor, act: (exhibit: Gathered, named: ObjectFacts) => Promise<void>): Promise<VaultObject>;
+  /** Does nothing if the object has that hold. @throws POLICY_ERASED */
+  place(id: string, order: string, actor: Actor): Promise<void>;
+  /** Does nothing if the object lacks that hold, or is erased. */
+  lift(id: string, order: string, actor: Actor): Promise<void>;
+  /** Takes back the approval of the exhibit's disposal, if there is one. */
+  stopDisposal(exhibit: Gathered, actor: Actor): Promise<void>;
+  /** Why the exhibit cannot be erased now. `data` names the orders, the cases, or the class and the end of its retention. */
+  keeping(exhibit: Gathered): AttestryError | undefined;
+  /**
+   * Erases an object, and then those of its parts that no other recording has.
+   * @param check decides on the state that the erasure's event will follow
+   * @returns false if the storage keeps ciphertext
+   */
+  destroy(named: ObjectFacts, order: string, actor: Actor, check?: (now: ObjectFacts) => void): Promise<boolean>;
+}
 
-  /** Records an action on an object. Does nothing if `decide` returns no action. */
-  async function act(
-    ref: string,
-    actor: Actor,
-    decide: (object: ProvedObject) => CustodyAct | undefined,
-  ): Promise<VaultObject> {
-    checkActor(actor);
-    const { id } = await lookUp.only(ref);
-    return toVaultObject(await recorder.record(id, actor, decide));
+export function createSteps(parts: ActParts): Steps {
+  const { recorder, lookUp, binding, exhibits } = parts;
+  const lock = createKeyedLock();
+
+  const lift: Steps["lift"] = async (id, order, actor) =>
+    void (await recorder.record(id, actor, (object) =>
+      isWhole(object) && object.holds.includes(order) ? { action: "released", order } : undefined,
+    ));
+  const keeping: Steps["keeping"] = (exhibit) => whyKept(exhibit, parts.now(), parts.unconfirmedSeconds());
+
+  async function eraseOne(id: string, order: string, actor: Actor, check?: (now: ObjectFacts) => void) {
+    const { storageId } = await recorder.record(id, actor, async (object) => {
+      if (!isWhole(object)) return undefined;
+      const refusal = keeping(await exhibits.gather(object));
+      if (refusal !== undefined) throw refusal;
+      check?.(object);
+      return { action: "erased", order };
+    });
+    // Erasing again also removes what was put back. The storage may retain the ciphertext, but its key is destroyed.
+    const isGone = await discard(parts.objects, storageId);
+    await parts.catalogue
+      .removeLabel(id)
+      .catch((err: unknown) => parts.logger.warn({ err, id }, "an erased object's label was not removed"));
+    return isGone;
   }
 
   return {
-    async note(id, actor, noted) {
-      await act(id, actor, (object) => {
-        if (noted.action === "closed") return object.holds.includes(noted.order) ? noted : undefined;
-        checkWhole(object);
-        return noted.action === "disclosed" && object.holds.includes(noted.order) ? undefined : noted;
+    lift,
+    keeping,
+    async on(ref, actor, act) {
+      checkActor(actor);
+      const first = await lookUp.only(ref);
+      await lock.run([(await exhibits.gather(first)).main.id], async () => {
+        const named = await lookUp.latest(first.id);
+        await act(await exhibits.gather(named), named);
       });
+      return toVaultObject(await lookUp.latest(first.id));
     },
-
-    async hold(ref: string, order: string, actor: Actor): Promise<VaultObject> {
-      checkHoldOrder(order);
-      return act(ref, actor, (object) => {
+    async place(id, order, actor) {
+      await recorder.record(id, actor, (object) => {
         checkWhole(object);
         return object.holds.includes(order) ? undefined : { action: "held", order };
       });
     },
+    async stopDisposal({ all }, actor) {
+      for (const object of all) {
+        const { order } = approvalOf(object) ?? {};
+        if (order !== undefined) await lift(object.id, order, actor);
+      }
+    },
+    async destroy(named, order, actor, check) {
+      const own = await binding.partsOf(named);
+      let isGone = await eraseOne(named.id, order, actor, check);
+      for (const part of own)
+        if (!(await binding.recordingsOf(part)).some(isWhole))
+          isGone = (await eraseOne(part.id, order, actor)) && isGone;
+      return isGone;
+    },
+  };
+}
 
-    async release(ref: string, order: string, actor: Actor): Promise<VaultObject> {
-      checkHoldOrder(order);
-      return act(ref, actor, ({ holds }) => {
-        if (!holds.includes(order)) throw new AttestryError("NOT_FOUND", "The object has no hold with this order.");
-        return { action: "released", order };
+type Acts = Pick<Vault, "hold" | "release" | "erase" | "reclassify" | "note">;
+
+export function createActs(parts: Pick<ActParts, "recorder" | "recordClasses">, steps: Steps): Acts {
+  const { recorder, recordClasses } = parts;
+
+  return {
+    async note(id, actor, noted) {
+      await steps.on(id, actor, async (exhibit) => {
+        if (noted.action === "disclosed") await steps.stopDisposal(exhibit, actor);
+        await recorder.record(id, actor, (object) => {
+          if (noted.action === "closed") return object.holds.includes(noted.order) ? noted : undefined;
+          checkWhole(object);
+          return noted.action === "disclosed" && object.holds.includes(noted.order) ? undefined : noted;
+        });
       });
     },
 
-    async reclassify(ref: string, recordClass: string, actor: Actor): Promise<VaultObject> {
-      return act(ref, actor, (object) => {
-        checkWhole(object);
-        const until = retainUntil(recordClasses(), recordClass, object.storedAt);
-        if (until < object.retainUntil) {
+    async hold(ref, order, actor) {
+      checkOrder(order);
+      return steps.on(ref, actor, async (exhibit, named) => {
+        checkWhole(named);
+        await steps.stopDisposal(exhibit, actor);
+        for (const { id } of piecesOf(exhibit)) await steps.place(id, order, actor);
+      });
+    },
+
+    async release(ref, order, actor) {
+      checkOrder(order);
+      return steps.on(ref, actor, async ({ all, holds }) => {
+        if (!holds.includes(order)) throw new AttestryError("NOT_FOUND", "The object has no hold with this order.");
+        for (const { id } of all.toReversed()) await steps.lift(id, order, actor);
+      });
+    },
+
+    reclassify: (ref, recordClass, actor) =>
+      steps.on(ref, actor, async (exhibit, named) => {
+        checkWhole(named);
+        const endOf = ({ storedAt }: ObjectFacts): number => retainUntil(recordClasses(), recordClass, storedAt);
+        const refuseShorter = (object: ObjectFacts): void => {
+          if (endOf(object) >= object.retainUntil) return;
           const data = { recordClass: object.recordClass, retainUntil: object.retainUntil };
           const message = `The retention of ${recordClass} is shorter: ${object.recordClass} keeps the object ${describeRetention(object.retainUntil)}.`;
           throw new AttestryError("POLICY_RETAINED", message, { data });
-        }
-        return object.recordClass === recordClass
-          ? undefined
-          : { action: "reclassified", recordClass, retainUntil: until };
-      });
-    },
+        };
+        piecesOf(exhibit).forEach(refuseShorter);
+        if (exhibit.main.recordClass !== recordClass) await steps.stopDisposal(exhibit, actor);
+        for (const { id } of piecesOf(exhibit))
+          await recorder.record(id, actor, (object) => {
+            checkWhole(object);
+            refuseShorter(object);
+            if (object.recordClass === recordClass) return undefined;
+            return { action: "reclassified", recordClass, retainUntil: endOf(object) };
+          });
+      }),
 
-    async erase(ref: string, order: string, actor: Actor): Promise<VaultObject> {
+    async erase(ref, order, actor): Promise<VaultObject> {
       checkCustodyText(order, "order");
-      const object = await act(ref, actor, (before) => {
-        if (before.state === "erased") return undefined;
-        checkErasable(before, now(), parts.unconfirmedSeconds());
-        return { action: "erased", order };
+      let isGone = true;
+      const object = await steps.on(ref, actor, async (_exhibit, named) => {
+        isGone = await steps.destroy(named, order, actor);
       });
-      // Erasing again also removes what was put back. The storage may retain the ciphertext, but its key is destroyed.
-      const isGone = await discard(parts.objects, (await lookUp.latest(object.id)).storageId);
-      await parts.catalogue
-        .removeLabel(object.id)
-        .catch((err: unknown) => parts.logger.warn({ err, id: object.id }, "an erased object's label was not removed"));
       return isGone ? object : { ...object, keptByStorage: true };
     },
   };
 }
 
-function checkHoldOrder(order: string): void {
-  checkCustodyText(order, "order");
-  if (!/^Disclosure [0-9a-f]{20}$/.test(order)) return;
-  throw new AttestryError("MALFORMED_REQUEST", "A disclosure holds its exhibits until it expires or is withdrawn.");
+/** The recording and its parts, as far as they are not erased. */
+export const piecesOf = ({ main, parts }: Gathered): ObjectFacts[] => [main, ...parts].filter(isWhole);
+
+/** @throws POLICY_ERASED */
+export function checkWhole(object: ObjectFacts): void {
+  if (!isWhole(object)) throw new AttestryError("POLICY_ERASED");
 }
 
-function checkWhole({ state }: ProvedObject): void {
-  if (state === "erased") throw new AttestryError("POLICY_ERASED");
-}
-
-/** @throws POLICY_RETAINED; `data` names the orders, or the class and the end of its retention */
-function checkErasable(object: ProvedObject, now: number, unconfirmed: number): void {
-  const { holds, recordClass, retainUntil: until, storedAt } = object;
-  if (holds.length > 0) {
-    const data = { holds: [...holds] };
-    throw new AttestryError(
-      "POLICY_RETAINED",
-      `A legal hold prevents erasure: ${holds.join("; ")}. Release it first.`,
-      { data },
-    );
-  }
-  if (Math.max(now - unconfirmed, Math.min(storedAt, now)) >= until) return;
-  const data = { recordClass, retainUntil: until };
+function whyKept({ holds, cases, all }: Gathered, now: number, unconfirmed: number): AttestryError | undefined {
+  const refusal = (message: string, data: Record<string, string | number | string[]>) =>
+    new AttestryError("POLICY_RETAINED", message, { data });
+  if (holds.length > 0)
+    return refusal(`A legal hold prevents erasure: ${holds.join("; ")}. Release it first.`, { holds: [...holds] });
+  const open = cases.filter(({ isOpen }) => isOpen).map(({ number }) => number);
+  if (open.length > 0)
+    return refusal(`An open case keeps this: ${open.join("; ")}. Close it, or take the record out.`, { cases: open });
+  const [retained] = all
+    .filter((one) => isWhole(one) && Math.max(now - unconfirmed, Math.min(one.storedAt, now)) < one.retainUntil)
+    .sort((a, b) => b.retainUntil - a.retainUntil);
+  if (retained === undefined) return undefined;
+  const { recordClass, retainUntil: until } = retained;
   const kept = `the class ${recordClass} keeps this ${describeRetention(until)}`;
   const message =
     now < until
       ? `The retention period is not over: ${kept}.`
       : `Nothing confirms today's date, and ${kept}. ${confirmClock}`;
-  throw new AttestryError("POLICY_RETAINED", message, { data });
+  return refusal(message, { recordClass, retainUntil: until });
 }

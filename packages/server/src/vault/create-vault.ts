@@ -1,10 +1,18 @@
 /** Builds the vault from its parts. */
+import { AttestryError } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
 import { pino } from "pino";
-import { createActs } from "./acts.ts";
+import { createActs, createSteps } from "./acts.ts";
+import { createCaseFiles } from "./case-files.ts";
+import { createCases } from "./cases.ts";
+import { readDeviceClass } from "./device-class.ts";
+import { createDisposal } from "./disposal.ts";
+import { createExhibits } from "./exhibits.ts";
 import { createHousekeeping } from "./housekeeping.ts";
 import { createLabels } from "./labels.ts";
 import { createLookUp } from "./lookup.ts";
+import { createMembers } from "./members.ts";
+import { createBinding } from "./parts.ts";
 import { createReading } from "./reading.ts";
 import { createRecorder } from "./recording.ts";
 import { defaultRecordClasses, type RecordClasses } from "./retention.ts";
@@ -12,6 +20,7 @@ import { createRotation } from "./rotation.ts";
 import { createSearch } from "./search.ts";
 import { guardObjects } from "./state/guarded-objects.ts";
 import { createReader } from "./state/reader.ts";
+import { caseKind } from "./state/stated.ts";
 import { createUploadReader } from "./state/uploads.ts";
 import { createUploads } from "./uploads.ts";
 import type { Vault, VaultOptions } from "./vault.ts";
@@ -52,7 +61,16 @@ export async function createVault(options: VaultOptions): Promise<Vault> {
   const { abandon, wipe, ...uploads } = createUploads(parts);
   const housekeeping = createHousekeeping({ ...parts, abandon });
   const rotation = createRotation({ ...parts, rewrap: housekeeping.rewrap });
-  const { searchTerms, ...labels } = createLabels(parts);
+  const labels = createLabels(parts);
+  const reading = createReading(parts);
+  const members = createMembers(reader, issuer);
+  const binding = createBinding({ ...parts, reading });
+  const caseFiles = createCaseFiles({ ...parts, uploads, labels });
+  const exhibits = createExhibits({ ...parts, binding, caseFiles, members, labels });
+  const steps = createSteps({ ...parts, binding, exhibits });
+  const acts = createActs(parts, steps);
+  const { adoptLabels, ...cases } = createCases({ ...parts, ...acts, steps, exhibits, caseFiles, members, labels });
+  const disposal = createDisposal({ ...parts, steps });
   await recorder.recover();
   return {
     recordClasses,
@@ -63,18 +81,37 @@ export async function createVault(options: VaultOptions): Promise<Vault> {
         ownClasses.set(name, retention);
       });
     },
+    classFor: async ({ name, roles }, wanted) =>
+      (roles.has("device") ? await readDeviceClass(issuer.state, name, recordClasses()) : undefined) ?? wanted,
     ...uploads,
-    ...createReading(parts),
-    ...createActs(parts),
-    ...labels,
-    ...housekeeping,
+    async begin(upload) {
+      if (upload.contentType !== caseKind.contentType) return uploads.begin(upload);
+      throw new AttestryError("MALFORMED_REQUEST", "The vault uses this content type itself. Give another.");
+    },
+    ...reading,
+    ...acts,
+    ...cases,
+    ...disposal,
+    exhibit: exhibits.exhibit,
+    exhibitsOf: exhibits.exhibitsOf,
+    permit: exhibits.permit,
+    addLabel: labels.addLabel,
+    label: labels.label,
+    setNotes: labels.setNotes,
+    rewrap: housekeeping.rewrap,
+    async sweep() {
+      const swept = await housekeeping.sweep();
+      await adoptLabels();
+      await disposal.dispose();
+      return swept;
+    },
     recover: recorder.recover,
     finishLogged: recorder.finishLogged,
     custodyIssuer: issuer.name,
     rotate: rotation.rotate,
     keyState: rotation.keyState,
     object: lookUp.object,
-    find: createSearch(reader, { searchTerms }),
+    find: createSearch({ reader, exhibits, steps, labels, now }),
     custodyOf: lookUp.custodyOf,
     keysInUse: async () => new Set(await catalogue.listWrappers()),
     check: async () => [...(await catalogue.check()), ...(await objects.check())],

@@ -1,23 +1,17 @@
 /**
- * The searchable parts of a label: the day of the file's date, and case numbers. The value searched for is put in the
+ * The searchable parts of a label: the day of the file's date, and the case numbers of earlier versions. The value searched for is put in the
  * part's name, because only the name is not encrypted (docs/format/vault.md, "Labels").
  */
 import { createHmac, hash, hkdfSync } from "node:crypto";
+import { foldCase } from "../access/case-number.ts";
 
 /** @param time ISO 8601, in UTC */
 export function dayPart(time: string): string {
   return `day ${time.slice(0, 10)}`;
 }
 
-/** The form in which case numbers are compared: `CR 26/0047` is `cr-26-47`. Empty without a letter or digit. */
-export function foldCase(number: string): string {
-  const words =
-    number
-      .normalize("NFKC")
-      .toLowerCase()
-      .match(/\d+|[\p{L}\p{M}]+/gu) ?? [];
-  return words.map((word) => word.replace(/^0+(?=\d)/, "")).join("-");
-}
+/** Begins the names of the parts with a title, an officer and notes. The last in the order of the names counts. */
+export const notesPrefix = "notes ";
 
 /**
  * The prefix of the names of this case's parts. Case numbers are easy to guess, so the prefix has only twelve bits of

@@ -1,17 +1,19 @@
 /**
- * Labels help people to recognize objects in a list: the file's name and time, a recording's length and thumbnail, its
- * cases. Labels are private and prove nothing, so they are encrypted and never reach the log. The log only says that an
+ * Labels help people to recognize objects in a list: the file's name and time, a recording's length and thumbnail, a
+ * title, an officer and notes. Labels are private and prove nothing, so they are encrypted and never reach the log. The log only says that an
  * object was stored with a file name, so that deleting the name is noticed. A preview can be made again from the
  * content.
  */
 
+import { randomBytes } from "node:crypto";
 import { AttestryError, decodeUtf8, encodeUtf8, isAttestryError } from "@attestry/core";
-import type { ObjectLabel } from "@attestry/core/client";
-import { fallbackIf } from "@attestry/core/internal/fallback";
+import type { Notes, ObjectLabel } from "@attestry/core/client";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { createKeyedLock } from "@attestry/core/lock";
 import type { WrappedKey } from "./catalogue/catalogue.ts";
 import { openLabel, sealLabel } from "./format/label.ts";
 import type { KeyWrapper } from "./keys/key-wrapper.ts";
-import { casePart, dayPart, foldCase, valuesOf } from "./label-parts.ts";
+import { casePart, casePrefix, dayPart, notesPrefix, valuesOf } from "./label-parts.ts";
 import { unlessDamaged } from "./state/history.ts";
 import type { CatalogueWriter, ProvedObject, Reader } from "./state/reader.ts";
 import { isLabelStated } from "./state/stated.ts";
@@ -26,20 +28,22 @@ export interface Labels {
    */
   label(id: string): Promise<ObjectLabel>;
   /**
-   * Files an object under a case. Safe to repeat.
+   * Replaces those of the title, officer and notes that are given. An empty text removes one.
    * @throws NOT_FOUND, POLICY_ERASED, MALFORMED_REQUEST
    */
-  addCase(id: string, number: string): Promise<void>;
-  /** Removes an object from a case. No error if it is not filed under that case. */
-  removeCase(id: string, number: string): Promise<void>;
+  setNotes(id: string, notes: Notes): Promise<void>;
 }
 
+/** All methods throw UNAVAILABLE_MISMATCH. */
 export interface LabelSearch {
-  /** The dates (ISO 8601) and cases by which the catalogue may find the object. @throws UNAVAILABLE_MISMATCH */
-  searchTerms(object: ProvedObject): Promise<Record<"dates" | "cases", readonly string[]>>;
+  /** What the object may be found by; `dates` in ISO 8601. */
+  searchTerms(object: ProvedObject): Promise<Pick<ObjectLabel, "file" | "notes"> & { readonly dates: string[] }>;
+  /** The case numbers that earlier versions wrote into the object's label. */
+  labelledCases(id: string): Promise<string[]>;
+  /** The ids of the objects whose label may have that case number, or any. */
+  labelledWith(number?: string): Promise<string[]>;
+  unlabelCase(id: string, number: string): Promise<void>;
 }
-
-const maxCases = 50;
 
 export interface LabelParts {
   readonly catalogue: CatalogueWriter;
@@ -49,6 +53,8 @@ export interface LabelParts {
 }
 
 export function createLabels({ catalogue, reader, uploadReader, keys }: LabelParts): Labels & LabelSearch {
+  const lock = createKeyedLock();
+
   async function keyOf(id: string): Promise<WrappedKey> {
     const key = (await reader.object(id)) ?? (await uploadReader.find(id)) ?? (await reader.object(id));
     if (key === undefined) throw new AttestryError("NOT_FOUND", "The vault has no such object.");
@@ -99,27 +105,50 @@ export function createLabels({ catalogue, reader, uploadReader, keys }: LabelPar
     async label(id) {
       const label = await open(await keyOf(id));
       if (!("file" in label) && (await hadFileName(id))) throw reader.mismatch(id, "label");
-      const { file, preview } = label;
-      const cases = valuesOf(label, "case").sort();
-      return { ...(file && { file }), ...(preview && { preview }), ...(cases.length > 0 && { cases }) };
+      const [{ file, preview }, notes] = [label, notesOf(label)];
+      return { ...(file && { file }), ...(preview && { preview }), ...(notes && { notes }) };
     },
-    async addCase(id, number) {
-      if (foldCase(number) === "")
-        throw new AttestryError("MALFORMED_REQUEST", "A case number has a letter or a digit.");
-      const key = await keyOf(id);
-      const [label, part] = [await open(key), await withKey(key, (dataKey) => casePart(dataKey, number))];
-      if (!(part in label) && valuesOf(label, "case").length >= maxCases)
-        throw new AttestryError("MALFORMED_REQUEST", `An object has at most ${maxCases} cases. Remove one first.`);
-      await addPart(key, part, number);
-    },
-    async removeCase(id, number) {
-      await catalogue.removeLabel(id, await withKey(await keyOf(id), (dataKey) => casePart(dataKey, number)));
-    },
+    setNotes: (id, given) =>
+      lock.run([id], async () => {
+        if (Object.values(given).some((text) => /[^\P{C}\n\t\u200c\u200d]/u.test(text)))
+          throw new AttestryError(
+            "MALFORMED_REQUEST",
+            "A title, an officer's name and notes have no control characters.",
+          );
+        const key = await keyOf(id);
+        const label = await open(key);
+        const older = notesParts(label);
+        const texts = Object.entries({ ...notesOf(label), ...given }).map(([name, text]) => [name, text.trim()]);
+        const version = String(Number(older.at(-1)?.split(" ")[1] ?? 0) + 1).padStart(9, "0");
+        const notes = Object.fromEntries(texts.filter(([, text]) => text !== ""));
+        await addPart(key, `${notesPrefix}${version} ${randomBytes(4).toString("hex")}`, notes);
+        for (const part of older) await catalogue.removeLabel(id, part);
+      }),
     async searchTerms(object) {
       const label = object.state === "whole" ? await open(object) : {};
-      return { dates: valuesOf(label, "day"), cases: valuesOf(label, "case") };
+      const notes = notesOf(label);
+      return { dates: valuesOf(label, "day"), ...(label.file && { file: label.file }), ...(notes && { notes }) };
+    },
+    async labelledCases(id) {
+      if ((await catalogue.findLabels("case ", id)).length === 0) return [];
+      const key = await keyOf(id).catch(fallbackIf(hasCode("NOT_FOUND", "POLICY_ERASED"), undefined));
+      return key === undefined ? [] : valuesOf(await open(key), "case");
+    },
+    labelledWith: (number) => catalogue.findLabels(number === undefined ? "case " : casePrefix(number)),
+    async unlabelCase(id, number) {
+      await catalogue.removeLabel(id, await withKey(await keyOf(id), (dataKey) => casePart(dataKey, number)));
     },
   };
+}
+
+const notesParts = (label: StoredLabel): string[] =>
+  Object.keys(label)
+    .filter((part) => part.startsWith(notesPrefix))
+    .sort();
+
+function notesOf(label: StoredLabel): Notes | undefined {
+  const notes = (label as Record<string, Notes | undefined>)[notesParts(label).at(-1) ?? ""];
+  return Object.keys(notes ?? {}).length === 0 ? undefined : notes;
 }
 
 /** `file` is null if the file name was lost, and a repair found it in no backup. */

@@ -1,15 +1,20 @@
 /** Finds objects and their custody events by id, or by the hash of the content. */
 
 import { AttestryError, decodeHex, equalBytes } from "@attestry/core";
+import type { ObjectFacts, StoredObject } from "./catalogue/catalogue.ts";
 import type { CustodyRecord } from "./custody-record.ts";
 import { isObjectId } from "./objects/object-store.ts";
+import { legalHolds } from "./orders.ts";
 import type { ProvedObject, Reader } from "./state/reader.ts";
+import { isCaseFile } from "./state/stated.ts";
 import type { Vault, VaultObject, VaultOptions } from "./vault.ts";
 
 /** The most objects with one hash that are looked up; far more than anybody stores. */
 const maxSame = 1000;
 
 export interface LookUp extends Pick<Vault, "object" | "custodyOf"> {
+  /** The objects with that id or hash: those that are not erased first, and newest first within each group. */
+  named(ref: string): Promise<ProvedObject[]>;
   /**
    * The object with its key: if several have that hash, the latest that is not erased.
    * @throws NOT_FOUND, MALFORMED_REQUEST
@@ -38,8 +43,9 @@ export function createLookUp(reader: Reader, notary: VaultOptions["notary"]): Lo
     return objects.sort((a, b) => b.storedIndex - a.storedIndex);
   }
 
-  /** The objects with that id or hash: those that are not erased first, and newest first within each group. */
-  async function named(ref: string): Promise<ProvedObject[]> {
+  const named = async (ref: string) => (await find(ref)).filter((object) => !isCaseFile(object));
+
+  async function find(ref: string): Promise<ProvedObject[]> {
     if (isObjectId(ref)) {
       const object = await reader.object(ref);
       return object === undefined ? [] : [object];
@@ -62,6 +68,7 @@ export function createLookUp(reader: Reader, notary: VaultOptions["notary"]): Lo
   }
 
   return {
+    named,
     latest,
 
     async only(ref: string): Promise<ProvedObject> {
@@ -86,8 +93,8 @@ export function createLookUp(reader: Reader, notary: VaultOptions["notary"]): Lo
   };
 }
 
-/** Everything except the key and the storage id. */
-export function toVaultObject(object: ProvedObject): VaultObject {
+/** Everything except the key, the storage id, and the vault's own orders. */
+export function toVaultObject(object: ObjectFacts & Partial<StoredObject>): VaultObject {
   const { wrappedKey, wrapperId, header, storageId, ...facts } = object;
-  return facts;
+  return { ...facts, holds: legalHolds(facts) };
 }

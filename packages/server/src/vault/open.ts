@@ -104,6 +104,8 @@ export async function openVault({
   };
   const sweeping = every("cleaning up the vault", 24 * 3_600_000, sweep, { logger });
   sweeping.wake(60_000);
+  const dispose = () => peers?.has(leading) !== false && vault.dispose();
+  const disposing = every("erasing what was approved for disposal", 3_600_000, dispose, { logger });
   const finish = () => peers?.has(leading) !== false && vault.finishLogged();
   const finishing = every("completing interrupted custody events", 2000, finish, { logger });
   return {
@@ -111,6 +113,7 @@ export async function openVault({
     earlierIssuers,
     close(): Promise<void> {
       void sweeping.stop();
+      void disposing.stop();
       void finishing.stop();
       return vault.close();
     },
@@ -123,9 +126,10 @@ function checkingFirst(vault: Vault, check: () => Promise<void>): Vault {
     <A extends unknown[], T>(act: (...args: A) => Promise<T>) =>
     (...args: A): Promise<T> =>
       check().then(() => act(...args));
-  const { begin, append, complete, commit, erase, sweep } = vault;
+  const { begin, append, complete, commit, erase, sweep, dispose } = vault;
   const storing = { begin: checked(begin), append: checked(append), complete: checked(complete) };
-  return { ...vault, ...storing, commit: checked(commit), erase: checked(erase), sweep: checked(sweep) };
+  const removing = { erase: checked(erase), sweep: checked(sweep), dispose: checked(dispose) };
+  return { ...vault, ...storing, commit: checked(commit), ...removing };
 }
 
 /** A retention that an administrator's logged action has set overrides `vault.json`; a difference is reported. */

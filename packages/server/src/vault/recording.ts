@@ -32,7 +32,7 @@ export interface Recorder {
   record(
     objectId: string,
     actor: Actor,
-    decide: (object: ProvedObject) => CustodyAct | undefined,
+    decide: (object: ProvedObject) => CustodyAct | undefined | Promise<CustodyAct | undefined>,
   ): Promise<ProvedObject>;
   /** Records the first event of an object, which turns its upload into the object. `actAt` gets the event's time. */
   recordFirst(
@@ -149,7 +149,7 @@ export function createRecorder({ catalogue, reader, objects, issuer, now, logger
           await issuer.state.log.refresh();
           const object = await existing(objectId);
           await resume(objectId, object.events);
-          const act = decide(object);
+          const act = await decide(object);
           if (act === undefined) return object;
           const { contentHash, subject, events: sequence } = object;
           const after = await add({ objectId, contentHash, subject, sequence, ...common(actor), ...act });

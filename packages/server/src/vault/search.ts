@@ -1,15 +1,30 @@
 /**
- * Searches the vault's objects; recordings can also be found by device, day and case. The catalogue returns candidate
- * rows, and each is then checked against the query, using its proved facts and its decrypted label.
+ * Searches the vault's objects. The catalogue suggests rows, or the map lists a case's; each is then checked against the
+ * query, using its proved facts and its decrypted label.
  */
-import { AttestryError, isAttestryError } from "@attestry/core";
+import { AttestryError } from "@attestry/core";
 import { parseRecordingName } from "@attestry/core/file-subject";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { foldCase } from "../access/case-number.ts";
+import type { Steps } from "./acts.ts";
 import type { ObjectQuery } from "./catalogue/catalogue.ts";
-import { casePrefix, dayPart, foldCase } from "./label-parts.ts";
+import { type Exhibits, isAmong, isWhole } from "./exhibits.ts";
+import { dayPart, notesPrefix } from "./label-parts.ts";
 import type { LabelSearch } from "./labels.ts";
 import { toVaultObject } from "./lookup.ts";
-import type { ProvedObject, Reader } from "./state/reader.ts";
-import type { Vault, VaultObject, VaultQuery } from "./vault.ts";
+import { approvalOf, approvalPrefix } from "./orders.ts";
+import { type FoundPage, matches, type ProvedObject, type Reader } from "./state/reader.ts";
+import { isCaseFile } from "./state/stated.ts";
+import type { Vault, VaultObject } from "./vault.ts";
+
+export interface SearchParts {
+  readonly reader: Reader;
+  readonly exhibits: Exhibits;
+  readonly steps: Pick<Steps, "keeping">;
+  readonly labels: Pick<LabelSearch, "searchTerms">;
+  /** Whole seconds of Unix time. */
+  readonly now: () => number;
+}
 
 const maxPage = 1000;
 /**
@@ -17,69 +32,124 @@ const maxPage = 1000;
  * with `next` set so that the search can continue.
  */
 const maxMisses = 2000;
+/** The catalogue is asked for each day of a range up to this length. A longer one is searched row by row. */
+const maxListedDays = 62;
 const hour = 3_600_000;
 
-export function createSearch(reader: Reader, { searchTerms }: LabelSearch): Vault["find"] {
-  return async ({ day, timeZone = "UTC", case: number, ...rest }) => {
-    const isOnDay = day === undefined ? undefined : dayTest(day, timeZone);
-    const limit = Math.min(rest.limit, maxPage);
+export function createSearch({ reader, exhibits, steps, labels, now }: SearchParts): Vault["find"] {
+  return async (wanted) => {
+    const { day, from = day, to = day, timeZone = "UTC", case: number, within, text, officer, disposal } = wanted;
+    const days = (from ?? to) === undefined ? undefined : parseDays(from, to, timeZone);
+    const limit = Math.min(wanted.limit, maxPage);
     const query: ObjectQuery = {
-      ...{ ...rest, limit, around: day === undefined ? undefined : around(day) },
-      labelPart: number === undefined ? undefined : casePrefix(number),
+      ...{ ...wanted, limit, around: days?.around, labelPart: officer === undefined ? undefined : notesPrefix },
+      ...((disposal ?? (wanted.state === undefined ? number : undefined)) !== undefined && { state: "whole" }),
+      ...(disposal === "due" && { dueAt: now() }),
+      ...(disposal === "approved" && { order: approvalPrefix }),
     };
 
-    async function fits(object: ProvedObject): Promise<boolean> {
-      const { device, began } = parseRecordingName(object.subject) ?? {};
-      if (rest.device !== undefined && device?.toLowerCase() !== rest.device.toLowerCase()) return false;
-      if (isOnDay === undefined && number === undefined) return true;
-      const { dates, cases } = await searchTerms(object);
-      if (number !== undefined && !cases.map(foldCase).includes(foldCase(number))) return false;
-      const recorded = [began ?? Number.NaN, ...dates.map(Date.parse)].filter(Number.isFinite);
-      return isOnDay === undefined || (recorded.length > 0 ? recorded : [object.storedAt * 1000]).some(isOnDay);
+    async function fitsLabel(object: ProvedObject): Promise<boolean> {
+      if ((days ?? text ?? officer) === undefined) return true;
+      const { dates, file, notes } = await labels.searchTerms(object);
+      if (!hasWords(officer, [notes?.officer])) return false;
+      if (!hasWords(text, [object.subject, file?.name, ...Object.values(notes ?? {})])) return false;
+      const began = parseRecordingName(object.subject)?.began ?? Number.NaN;
+      const recorded = [began, ...dates.map(Date.parse)].filter(Number.isFinite);
+      return days === undefined || (recorded.length > 0 ? recorded : [object.storedAt * 1000]).some(days.include);
     }
 
+    async function fitsExhibit(object: ProvedObject): Promise<boolean> {
+      if ((number ?? within ?? disposal) === undefined && !wanted.withoutParts) return true;
+      const exhibit = await exhibits.gather(object);
+      const { main, cases, longest } = exhibit;
+      if (number !== undefined && !isAmong(cases, [foldCase(number)])) return false;
+      if (within !== undefined && !isAmong(cases, within)) return false;
+      if (main.id !== object.id) return disposal === undefined && (number !== undefined || !wanted.withoutParts);
+      if (disposal === undefined) return true;
+      if (!isWhole(main) || approvalOf(main) !== undefined) return disposal === "approved" && isWhole(main);
+      return disposal === "due" && longest.retainUntil > longest.storedAt && steps.keeping(exhibit) === undefined;
+    }
+
+    async function fits(object: ProvedObject): Promise<boolean> {
+      const device = parseRecordingName(object.subject)?.device.toLowerCase();
+      if (isCaseFile(object) || (wanted.device !== undefined && device !== wanted.device.toLowerCase())) return false;
+      return (await fitsLabel(object)) && fitsExhibit(object);
+    }
+
+    async function inCases(numbers: readonly string[]): Promise<Omit<FoundPage, "refusals">> {
+      const filed = (await Array.fromAsync(numbers, exhibits.filedIn)).flat();
+      const objects = [...new Map(filed.map((object) => [object.id, object])).values()]
+        .filter((object) => matches(object, query) && object.storedIndex < (wanted.below ?? Number.POSITIVE_INFINITY))
+        .sort((a, b) => b.storedIndex - a.storedIndex);
+      return { objects, next: undefined };
+    }
+
+    const isNamed = (wanted.subject ?? wanted.contentHash) !== undefined;
+    const numbers = isNamed ? undefined : number === undefined ? within : [number];
+    if (within !== undefined && number !== undefined && !within.includes(foldCase(number)))
+      return { objects: [], next: undefined };
     const found: VaultObject[] = [];
-    for (let [below, examined] = [rest.below, limit]; ; examined += limit) {
-      const { objects, next } = await reader.find({ ...query, below });
+    for (let [below, examined] = [wanted.below, limit]; ; examined += limit) {
+      const { objects, next } = await (numbers ? inCases(numbers) : reader.find({ ...query, below }));
       for (const object of objects) {
-        if (await fits(object).catch(unlessReported)) found.push(toVaultObject(object));
+        // A mismatch was reported where it was found.
+        if (await fits(object).catch(fallbackIf(hasCode("UNAVAILABLE_MISMATCH"), false)))
+          found.push(toVaultObject(object));
         if (found.length === limit) return { objects: found, next: object.storedIndex };
       }
-      if (next === undefined || examined > maxMisses || !needsFilter({ ...rest, day, case: number }))
-        return { objects: found, next };
+      // A cursor would tell somebody who is limited to cases that there are other records.
+      if (next === undefined || (examined > maxMisses && within === undefined)) return { objects: found, next };
       below = next;
     }
   };
 }
 
-function needsFilter({ device, day, case: number }: VaultQuery): boolean {
-  return (device ?? day ?? number) !== undefined;
+const fold = (text: string): string => text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase();
+
+/** Whether each word is somewhere in the texts, whatever its capitals and accents. */
+export function hasWords(words: string | undefined, texts: readonly (string | undefined)[]): boolean {
+  const all = fold(texts.join("\n"));
+  return (
+    words === undefined ||
+    fold(words)
+      .split(/\s+/)
+      .every((word) => all.includes(word))
+  );
 }
 
-/** Treats an object whose label does not match the log as not found. The mismatch was already reported. */
-function unlessReported(error: unknown): false {
-  if (isAttestryError(error) && error.code === "UNAVAILABLE_MISMATCH") return false;
-  throw error;
+interface Days {
+  include(time: number): boolean;
+  /** The catalogue's filter, wide enough to cover these days in every time zone. */
+  readonly around: ObjectQuery["around"];
 }
 
-/** @throws MALFORMED_REQUEST for an unknown time zone */
-function dayTest(day: string, timeZone: string): (time: number) => boolean {
+/** Both days are included. @throws MALFORMED_REQUEST */
+function parseDays(from = "1000-01-01", to = "9999-12-31", timeZone = "UTC"): Days {
+  const [start, end] = [startOf(from), startOf(to)];
+  if (end < start) throw new AttestryError("MALFORMED_REQUEST", "The last day is before the first.");
+  const format = dayFormat(timeZone);
+  const include = (time: number): boolean => {
+    const day = format.format(time).replace(/^(\d+)\/(\d+)\/(\d+)$/, "$3-$1-$2");
+    return from <= day && day <= to;
+  };
+  const length = (end - start) / (24 * hour) + 3;
+  if (length > maxListedDays) return { include, around: undefined };
+  const days = Array.from({ length }, (_, at) => new Date(start + (at - 1) * 24 * hour).toISOString().slice(0, 10));
+  const stored = { from: (start - 14 * hour) / 1000, to: (end + 36 * hour) / 1000 };
+  return { include, around: { ...stored, days, labelParts: days.map(dayPart) } };
+}
+
+function dayFormat(timeZone: string): Intl.DateTimeFormat {
   try {
-    const format = new Intl.DateTimeFormat("en", { timeZone, year: "numeric", month: "2-digit", day: "2-digit" });
-    return (time) => format.format(time).replace(/^(\d+)\/(\d+)\/(\d+)$/, "$3-$1-$2") === day;
+    return new Intl.DateTimeFormat("en", { timeZone, year: "numeric", month: "2-digit", day: "2-digit" });
   } catch (cause) {
     throw new AttestryError("MALFORMED_REQUEST", "Give a time zone like America/Denver.", { cause });
   }
 }
 
-/**
- * The catalogue's filter for a day, wide enough to cover that day in every time zone.
- * @throws MALFORMED_REQUEST
- */
-function around(day: string): NonNullable<ObjectQuery["around"]> {
+function startOf(day: string): number {
   const start = Date.parse(day);
   if (Number.isNaN(start) || !new Date(start).toISOString().startsWith(day))
     throw new AttestryError("MALFORMED_REQUEST", "Give a day like 2026-12-18.");
-  const days = [-24, 0, 24].map((hours) => new Date(start + hours * hour).toISOString().slice(0, 10));
-  return { from: (start - 14 * hour) / 1000, to: (start + 36 * hour) / 1000, days, labelParts: days.map(dayPart) };
+  return start;
 }

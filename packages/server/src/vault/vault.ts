@@ -8,6 +8,7 @@ import type { CustodyAct } from "@attestry/core";
 import type { Logger } from "pino";
 import type { EarlierIssuer } from "../access/hand-over.ts";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
+import type { Permission, Principal } from "../access/roles.ts";
 import type { Notary } from "../notary/notary.ts";
 import type { Catalogue, Content, ObjectFacts, ObjectQuery } from "./catalogue/catalogue.ts";
 import type { CustodyRecord } from "./custody-record.ts";
@@ -71,15 +72,73 @@ export interface Reading {
   readonly content: AsyncIterable<Uint8Array>;
 }
 
-export interface VaultQuery extends Omit<ObjectQuery, "around" | "labelPart"> {
+export interface VaultQuery extends Omit<ObjectQuery, "around" | "labelPart" | "order" | "dueAt"> {
   /**
    * A day such as 2026-12-18. It is compared with the time in a recording's name and with its file's date, or, if the
    * object has neither, with the time when it was stored.
    */
   readonly day?: string | undefined;
-  /** The IANA name of the time zone that `day` is in. Default: UTC. */
+  /** The first and the last of a range of such days. */
+  readonly from?: string | undefined;
+  readonly to?: string | undefined;
+  /** The IANA name of the time zone that the days are in. Default: UTC. */
   readonly timeZone?: string | undefined;
+  /** Erased objects are listed only with `state`. */
   readonly case?: string | undefined;
+  /** Only objects in one of the cases with these folded numbers. */
+  readonly within?: readonly string[] | undefined;
+  /** Words of the subject, file name, title, officer or notes. */
+  readonly text?: string | undefined;
+  readonly officer?: string | undefined;
+  /** `due`: its retention is over, and nothing keeps it. */
+  readonly disposal?: "due" | "approved" | undefined;
+  /** Leaves out the proofs and sidecars of recordings. */
+  readonly withoutParts?: boolean | undefined;
+}
+
+export interface Case {
+  /** As it was first typed. */
+  readonly number: string;
+  readonly isOpen: boolean;
+  /** The id under which its label is kept. A case that only the labels of an earlier version name has none yet. */
+  readonly id?: string;
+  /** Whole seconds of Unix time. */
+  readonly openedAt?: number;
+}
+
+/** A recording with its proof and sidecars, or a document. Its holds, retention and cases are those of all its parts. */
+export interface Exhibit {
+  readonly object: VaultObject;
+  /** Those that are not erased; of an erased exhibit, all. */
+  readonly parts: readonly (VaultObject & { readonly role: "proof" | "sidecar" })[];
+  readonly cases: readonly Case[];
+  /** The id of the exhibit that this one is a release of. */
+  readonly source: string | undefined;
+  /** The ids of its releases, newest first. Each is an exhibit of its own. */
+  readonly releases: readonly string[];
+  /** If its disposal is approved: when it will be erased, in whole seconds of Unix time. */
+  readonly disposalAt: number | undefined;
+}
+
+/** Every change is safe to repeat. */
+export interface Cases {
+  /** Newest first. */
+  cases(): Promise<Case[]>;
+  /** Makes the case unless it exists, and closes or reopens it if `isOpen` is given. */
+  setCase(number: string, isOpen: boolean | undefined, actor: Actor): Promise<Case & { readonly id: string }>;
+  /** Files an exhibit in a case, which is made unless it exists. */
+  addCase(ref: string, number: string, actor: Actor): Promise<void>;
+  removeCase(ref: string, number: string, actor: Actor): Promise<void>;
+  /** Makes an object a release of an exhibit, in that exhibit's present cases and record class. */
+  fileWith(id: string, sourceRef: string, actor: Actor): Promise<void>;
+}
+
+export interface Disposal {
+  /** Safe to repeat. @throws POLICY_RETAINED as `erase` */
+  approveDisposal(ref: string, actor: Actor): Promise<VaultObject>;
+  stopDisposal(ref: string, actor: Actor): Promise<VaultObject>;
+  /** Erases the exhibits whose approval has stood for seven days by a confirmed clock, and returns their number. */
+  dispose(): Promise<number>;
 }
 
 export interface FoundObjects {
@@ -107,7 +166,7 @@ export interface SweepSummary {
  * UNAVAILABLE_MISMATCH, FATAL_CORRUPT. Methods that record an event also throw the log's PUSHBACK and UNAVAILABLE_*. No
  * error contains content or a key.
  */
-export interface Vault extends Labels {
+export interface Vault extends Labels, Cases, Disposal {
   recordClasses(): RecordClasses;
   /**
    * Adds a record class, or changes its retention for objects that are stored or moved there from now on; objects that
@@ -115,6 +174,8 @@ export interface Vault extends Labels {
    * @throws USAGE, USAGE_FILE, UNAVAILABLE_STORAGE
    */
   setRecordClass(name: string, retention: Retention): Promise<void>;
+  /** The class of what the principal stores: a device's own, if an administrator gave it one; otherwise the wanted one. */
+  classFor(principal: Pick<Principal, "name" | "roles">, wanted?: string): Promise<string | undefined>;
   /** The key whose statements register custody events: the notary's own. */
   readonly custodyIssuer: string;
   /** The notary's earlier keys, each with the entry in which a later one replaced it. */
@@ -188,19 +249,29 @@ export interface Vault extends Labels {
   /** Reads the bytes from `start` to before `end` without a record. Only for a package, which `note` records. */
   readQuietly(id: string, start: number, end: number): AsyncIterable<Uint8Array>;
 
-  /** Places a legal hold with an order's name; safe to repeat. */
+  /** Places a legal hold on the object's whole exhibit, with an order's name; safe to repeat. */
   hold(ref: string, order: string, actor: Actor): Promise<VaultObject>;
   /** Removes the hold of that order; others remain. @throws NOT_FOUND when the object has no hold of that order */
   release(ref: string, order: string, actor: Actor): Promise<VaultObject>;
   /**
    * Destroys the content permanently: the wrapped data key is overwritten and the segments are removed. Safe to repeat.
-   * @throws POLICY_RETAINED when it has a legal hold, or its retention is not over
+   * A recording's parts go with it.
+   * @throws POLICY_RETAINED when its exhibit has a legal hold or an open case, or its retention is not over
    */
   erase(ref: string, order: string, actor: Actor): Promise<VaultObject>;
   /** Moves the object into another record class. @throws POLICY_RETAINED when that would shorten its retention */
   reclassify(ref: string, recordClass: string, actor: Actor): Promise<VaultObject>;
 
   object(ref: string): Promise<VaultObject>;
+  /** The exhibit that the object is, or is a part of. */
+  exhibit(ref: string): Promise<Exhibit>;
+  /** All exhibits of a case, newest first, also the erased ones. None can be missing. */
+  exhibitsOf(number: string): Promise<Exhibit[]>;
+  /**
+   * The object, if the principal has that permission everywhere or in one of its exhibit's cases.
+   * @throws NOT_FOUND, as for an unknown object, if they may not even read it; otherwise POLICY_FORBIDDEN
+   */
+  permit(principal: Principal, permission: Permission, ref: string): Promise<VaultObject>;
   find(query: VaultQuery): Promise<FoundObjects>;
   /** All custody events of the objects that have the id or hash, in the order of the log. */
   custodyOf(ref: string): Promise<CustodyRecord[]>;
@@ -211,7 +282,7 @@ export interface Vault extends Labels {
   finishLogged(): Promise<void>;
   /**
    * Completes what a crash interrupted, and removes abandoned uploads and unused segments, such as those of an object
-   * whose key was destroyed just before a crash. To be run after each start, and daily.
+   * whose key was destroyed just before a crash. Also runs `dispose`. To be run after each start, and daily.
    */
   sweep(): Promise<SweepSummary>;
   /**

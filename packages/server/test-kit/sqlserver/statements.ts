@@ -221,6 +221,7 @@ async function catalogueStatements(made: Map<string, NamedStatement>): Promise<v
     scanEvents: () => catalogue.scanEvents(-1, 5),
     addLabel: () => catalogue.addLabel(id, "file", key.wrappedKey),
     readLabel: () => catalogue.readLabel(id),
+    findLabels: () => catalogue.findLabels("case ", id),
     removeLabel: () => catalogue.removeLabel(id),
     listKeys: () => catalogue.listKeys("a", undefined, 5),
     countKeys: () => catalogue.countKeys("a"),

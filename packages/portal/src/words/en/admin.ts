@@ -359,6 +359,7 @@ export const words = {
       "vault-swept": "Vault swept",
       "class-added": "Record class added",
       "class-changed": "Record class changed",
+      "device-class-set": "Recorder’s record class set",
       "audit-started": "Audit begun",
       "audit-ended": "Audit ended",
       "records-imported": "Records imported into a register",

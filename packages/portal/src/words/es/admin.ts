@@ -366,6 +366,7 @@ export const words: typeof en = {
       "vault-swept": "Limpieza de la custodia",
       "class-added": "Clase de documentos añadida",
       "class-changed": "Clase de documentos cambiada",
+      "device-class-set": "Clase de un grabador fijada",
       "audit-started": "Auditoría iniciada",
       "audit-ended": "Auditoría terminada",
       "records-imported": "Inscripciones importadas a un registro",

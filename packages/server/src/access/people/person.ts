@@ -1,6 +1,7 @@
 /** A member of staff: their row, name and roles. */
 import { AttestryError, tidyText } from "@attestry/core";
 import type { Party } from "@attestry/core/register";
+import { foldCase } from "../case-number.ts";
 import { isRole, localPrincipal, type Principal, type Role } from "../roles.ts";
 import type { AccessRow } from "../schema.ts";
 
@@ -9,7 +10,7 @@ export interface Person {
   readonly id: string;
   /** Unique among those who have not left. Empty for a first administrator who has not given it yet. */
   readonly name: string;
-  /** Each is a role, or `role:register`. */
+  /** Each is a role, `role:register` or `role:case`. */
   readonly roles: readonly string[];
   /** The thumbprint of their passkey, which is also their key in registers. */
   readonly party: Party | undefined;
@@ -67,20 +68,29 @@ export function isAdministrator({ party, roles }: Person): boolean {
 
 const roles: readonly Role[] = ["reader", "creator", "custodian", "administrator", "auditor", "registrar"];
 const rolesOfRegisters: readonly Role[] = ["registrar", "auditor"];
+const rolesOfCases: readonly string[] = ["reader", "custodian"];
 
 /** Returns the roles without repetitions. @throws MALFORMED_REQUEST */
 export function parseRoles(given: readonly string[], registers: readonly string[]): string[] {
   const wrong = (text: string): AttestryError => new AttestryError("MALFORMED_REQUEST", text);
-  for (const one of given) {
+  const folded = given.map((one) => {
+    const [role, number] = splitRole(one);
+    if (number === undefined || !rolesOfCases.includes(role)) return one;
+    if (foldCase(number) === "") throw wrong(`Give the case's number after the colon, like ${role}:2026-1187.`);
+    return `${role}:${foldCase(number)}`;
+  });
+  for (const one of folded) {
     const [role, register] = splitRole(one);
     if (!isRole(role) || !roles.includes(role)) throw wrong(`People's roles are ${roles.join(", ")}; not "${one}".`);
-    if (register === undefined) continue;
+    if (register === undefined || rolesOfCases.includes(role)) continue;
     if (!rolesOfRegisters.includes(role))
-      throw wrong(`Only ${rolesOfRegisters.join(" and ")} can be limited to a register; not "${role}".`);
+      throw wrong(
+        `Only ${rolesOfRegisters.join(" and ")} can be limited to a register, and reader and custodian to a case; not "${role}".`,
+      );
     if (!registers.includes(register))
       throw wrong(`There is no register "${register}". This notary keeps ${registers.join(", ") || "none"}.`);
   }
-  return [...new Set(given)];
+  return [...new Set(folded)];
 }
 
 function splitRole(text: string): readonly [role: string, register: string | undefined] {
@@ -91,10 +101,10 @@ function splitRole(text: string): readonly [role: string, register: string | und
 /** A role that this version does not know allows nothing. */
 export function principalOfPerson({ name, roles: given }: Person): Principal {
   const parts = given.map(splitRole);
-  const limited = parts.flatMap(([role, register]) =>
-    isRole(role) && register !== undefined ? [{ role, register }] : [],
-  );
-  return { name, kind: "session", roles: new Set(given.filter(isRole)), limited };
+  const scoped = parts.flatMap(([role, to]) => (isRole(role) && to !== undefined ? [{ role, to }] : []));
+  const limited = scoped.flatMap(({ role, to }) => (rolesOfRegisters.includes(role) ? [{ role, register: to }] : []));
+  const cases = scoped.flatMap(({ role, to }) => (rolesOfCases.includes(role) ? [{ role, number: to }] : []));
+  return { name, kind: "session", roles: new Set(given.filter(isRole)), limited, cases };
 }
 
 /** Whether two names could be taken for one another. */

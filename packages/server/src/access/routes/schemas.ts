@@ -168,6 +168,9 @@ export const sessionSchema: TSchema = Type.Object({
   ),
   endsAt: Type.Optional(time),
   party: Type.Optional(Type.String({ description: "The thumbprint of the passkey that opened the session" })),
+  inCases: Type.Optional(
+    Type.Array(Type.String(), { description: "The permissions of the roles that are limited to cases" }),
+  ),
   registers: Type.Optional(
     Type.Array(Type.Object({ register: Type.String(), permissions: Type.Array(permission) }), {
       description: "The permissions in each register to which a role is limited",

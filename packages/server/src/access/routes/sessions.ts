@@ -11,7 +11,7 @@ import { originOf } from "../browser.ts";
 import { passkeyAddressOf } from "../people/address.ts";
 import { sendProblemPage } from "../problem-page.ts";
 import { isRejected } from "../provider.ts";
-import { inRegister, permissionsOf } from "../roles.ts";
+import { casesFor, inRegister, permissions, permissionsOf } from "../roles.ts";
 import { newSecret } from "../secrets.ts";
 import type { SignInResult } from "../sign-in.ts";
 import type { AccessRouteContext } from "./context.ts";
@@ -157,6 +157,7 @@ async function describeSession(request: FastifyRequest, access: Access): Promise
     register,
     permissions: permissionsOf(inRegister(principal, register)),
   }));
+  const inCases = permissions.filter((permission) => casesFor(principal, permission).length > 0);
   const id = kind === "session" ? access.sessionCookie.read(request) : undefined;
   const live = id === undefined ? undefined : await access.sessions.find(id);
   return {
@@ -167,6 +168,7 @@ async function describeSession(request: FastifyRequest, access: Access): Promise
     ...(live === undefined ? {} : { csrf: live.csrf, endsAt: isoTime(live.endsAt) }),
     ...(live?.person?.party !== undefined && { party: live.person.party }),
     ...(registers.length > 0 && { registers }),
+    ...(inCases.length > 0 && { inCases }),
     ...ways,
   };
 }

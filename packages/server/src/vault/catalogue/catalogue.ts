@@ -138,6 +138,10 @@ export interface ObjectQuery {
    * (2026-12-18), or whose label has one of these parts.
    */
   readonly around?: (Record<"from" | "to", number> & Record<"days" | "labelParts", readonly string[]>) | undefined;
+  /** Only objects with a hold whose order has this prefix. The value may contain letters and spaces. */
+  readonly order?: string | undefined;
+  /** Only objects that have a retention, which has ended by this second of Unix time. */
+  readonly dueAt?: number | undefined;
   /** Only objects with a smaller `storedIndex`. */
   readonly below?: number | undefined;
   readonly limit: number;
@@ -211,6 +215,8 @@ export interface Catalogue {
   addLabel(id: string, part: string, sealed: Uint8Array): Promise<void>;
   /** Reads the encrypted parts of a label, ordered by their names. */
   readLabel(id: string, part?: string): Promise<Uint8Array[]>;
+  /** The ids that have a label part whose name has this prefix (letters, digits and spaces). @param id only this one */
+  findLabels(prefix: string, id?: string): Promise<string[]>;
   /** @param part only the part of that name */
   removeLabel(id: string, part?: string): Promise<void>;
 

@@ -25,7 +25,9 @@ export async function createLabelTable(database: CatalogueDatabase): Promise<voi
   }
 }
 
-export function sqlLabels(database: CatalogueDatabase): Pick<Catalogue, "addLabel" | "readLabel" | "removeLabel"> {
+export function sqlLabels(
+  database: CatalogueDatabase,
+): Pick<Catalogue, "addLabel" | "readLabel" | "findLabels" | "removeLabel"> {
   const { db } = database;
   let isCreated = false;
   const hasTable = async (): Promise<boolean> => isCreated || hasLabelTable(database);
@@ -48,6 +50,11 @@ export function sqlLabels(database: CatalogueDatabase): Pick<Catalogue, "addLabe
         .orderBy("part")
         .execute();
       return rows.map(({ sealed }) => toBytes(sealed));
+    },
+    async findLabels(prefix, id) {
+      if (!(await hasTable())) return [];
+      const all = db.selectFrom("vault_label").select("object_id").distinct().where("part", "like", `${prefix}%`);
+      return (await (id === undefined ? all : all.where("object_id", "=", id)).execute()).map((row) => row.object_id);
     },
     async removeLabel(id, part) {
       if (!(await hasTable())) return;

@@ -64,7 +64,7 @@ export function sqlObjects({
  */
 async function recordingConditions(
   database: CatalogueDatabase,
-  { withoutProofs, device, labelPart, around }: ObjectQuery,
+  { withoutProofs, device, labelPart, around, order, dueAt }: ObjectQuery,
 ): Promise<Expression<SqlBool>[]> {
   const eb = expressionBuilder<CatalogueTables, "vault_object">();
   const isNamed = (pattern: string) => eb(eb.fn<string>("lower", ["subject"]), "like", pattern.toLowerCase());
@@ -76,6 +76,9 @@ async function recordingConditions(
     const type = eb.fn.coalesce("content_type", "id"); // replaces null, for which `<>` is never true
     conditions.push(eb.or([eb("subject", "not like", "%.proof"), eb(type, "<>", "application/cose")]));
   }
+  if (order !== undefined) conditions.push(eb("holds", "like", `%"${order}%`));
+  if (dueAt !== undefined)
+    conditions.push(eb("retain_until", "<=", dueAt), eb("retain_until", ">", eb.ref("stored_at")));
   if (device !== undefined)
     conditions.push(eb.or(["/%", "#%", "-________T______Z%"].map((rest) => isNamed(device + rest))));
   if (labelPart !== undefined) conditions.push(eb.or(isAmong(labels.where("part", "like", `${labelPart}%`))));

@@ -3,7 +3,7 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
-import { createNotaryClient, createVaultClient, type ObjectQuery } from "@attestry/core/client";
+import { createVaultClient, type ObjectQuery } from "@attestry/core/client";
 import { randomContent, startVaultServer } from "../../../test-kit/http/vault.ts";
 import type { Role } from "../../access/roles.ts";
 import { casePrefix } from "../label-parts.ts";
@@ -88,8 +88,6 @@ test("a reader finds recordings by device, day and case; no file of the notary c
   const number = "Roe 26-0047";
   const others = Array.from({ length: 100_000 }, (_, at) => `Doe ${at}`);
   const alike = others.find((one) => casePrefix(one) === casePrefix(number)) as string;
-  const notary = createNotaryClient({ url: server.url });
-  const { treeSize } = await notary.status();
   for (const id of [first, first, second]) await custodian.addCase(id, number);
   await custodian.addCase(third, alike);
   await custodian.addCase(first, "7");
@@ -98,7 +96,6 @@ test("a reader finds recordings by device, day and case; no file of the notary c
   assert.deepEqual(await found({ case: number, day: "2025-05-03" }), [0]);
   await custodian.removeCase(second, "ROE-26-47");
   assert.deepEqual(await found({ case: number }), [0]);
-  assert.equal((await notary.status()).treeSize, treeSize, "nothing was added to the log");
   for (const path of globSync(join(server.data, "*.db{,-wal}")))
     assert.ok(!readFileSync(path).includes("26-0047"), path);
 
@@ -107,6 +104,10 @@ test("a reader finds recordings by device, day and case; no file of the notary c
   await assert.rejects(reader.addCase(first, "8"), { code: "POLICY_FORBIDDEN" });
   await assert.rejects(creator.find({ case: number }), { code: "POLICY_FORBIDDEN" });
   assert.equal((await server.fetch("/v1/objects?case=7")).status, 401);
+  for (const open of [number, "7"]) {
+    await assert.rejects(custodian.erase(first, "order 7", "expunged"), { code: "POLICY_RETAINED" });
+    await custodian.setCase(open, { isOpen: false });
+  }
   await custodian.erase(first, "order 7", "expunged");
   assert.deepEqual(await found({ case: number }), []);
 });

@@ -1,14 +1,17 @@
 /** The private labels of the vault's objects. */
 import { AttestryError, checkCustodyText } from "@attestry/core";
-import type { ObjectLabel } from "@attestry/core/client";
-import type { FastifyInstance } from "fastify";
+import type { Notes, ObjectLabel } from "@attestry/core/client";
+import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
+import { foldCase } from "../../access/case-number.ts";
 import { principalOf } from "../../access/hook.ts";
 import { forbidCaching } from "../../http/no-store.ts";
 import { resource } from "../../http/resource.ts";
 import { failures } from "../../http/schemas.ts";
 import type { VaultRouteContext } from "./context.ts";
-import { type RefParams, refParams, type UploadParams, uploadParams } from "./schemas.ts";
+import { limitOf, limitToCases, visibleCases } from "./in-case.ts";
+import { actorOf } from "./objects.ts";
+import { notesSchema, type RefParams, refParams, type UploadParams, uploadParams } from "./schemas.ts";
 
 const strict = { additionalProperties: false } as const;
 const file = Type.Object(
@@ -34,7 +37,7 @@ const parts = { file: Type.Optional(file), preview: Type.Optional(preview) };
 const label = resource(
   "ObjectLabel",
   "What tells objects apart in a list; it is private, and nothing of it is signed",
-  { ...parts, cases: Type.Optional(Type.Array(caseNumber)) },
+  { ...parts, notes: Type.Optional(notesSchema), cases: Type.Optional(Type.Array(caseNumber)) },
   strict,
 );
 const common = { tags: ["vault"], security: [{ administrator: [] }], response: { 200: label, ...failures } };
@@ -42,6 +45,13 @@ const common = { tags: ["vault"], security: [{ administrator: [] }], response: {
 export async function labelRoutes(app: FastifyInstance, { vault }: VaultRouteContext): Promise<void> {
   if (vault === undefined) return;
   forbidCaching(app);
+  limitToCases(app, vault);
+
+  const show = async (request: FastifyRequest, id: string): Promise<ObjectLabel> => {
+    const own = await vault.label(id);
+    const cases = visibleCases(request, (await vault.exhibit(id)).cases).map(({ number }) => number);
+    return { ...own, ...(cases.length > 0 && { cases }) };
+  };
 
   app.post<{ Params: UploadParams; Body: ObjectLabel }>("/v1/uploads/:id/label", {
     config: { permission: "object:store", unlimited: true },
@@ -63,13 +73,13 @@ export async function labelRoutes(app: FastifyInstance, { vault }: VaultRouteCon
   });
 
   app.get<{ Params: RefParams }>("/v1/objects/:ref/label", {
-    config: { permission: "object:read" },
+    config: { permission: "object:read", inCase: true },
     schema: { ...common, operationId: "getLabel", summary: "An object's private label", params: refParams },
-    handler: async ({ params }) => vault.label((await vault.object(params.ref)).id),
+    handler: async (request) => show(request, (await vault.object(request.params.ref)).id),
   });
 
   app.post<{ Params: RefParams; Body: NonNullable<ObjectLabel["preview"]> }>("/v1/objects/:ref/preview", {
-    config: { permission: "object:classify" },
+    config: { permission: "object:classify", inCase: true },
     schema: {
       ...common,
       operationId: "addPreview",
@@ -77,28 +87,49 @@ export async function labelRoutes(app: FastifyInstance, { vault }: VaultRouteCon
       params: refParams,
       body: preview,
     },
-    async handler({ params, body }) {
-      const { id } = await vault.object(params.ref);
-      await vault.addLabel(id, { preview: body });
-      return vault.label(id);
+    async handler(request) {
+      const { id } = await vault.object(request.params.ref);
+      await vault.addLabel(id, { preview: request.body });
+      return show(request, id);
+    },
+  });
+
+  app.post<{ Params: RefParams; Body: Notes }>("/v1/objects/:ref/notes", {
+    config: { permission: "object:classify", inCase: true },
+    schema: {
+      ...common,
+      operationId: "setNotes",
+      summary: "Set an exhibit's title, officer or notes",
+      description: "What is left out stays as it is. An empty text removes it.",
+      params: refParams,
+      body: notesSchema,
+    },
+    async handler(request) {
+      const { id } = await vault.object(request.params.ref);
+      await vault.setNotes(id, request.body);
+      return show(request, id);
     },
   });
 
   app.post<{ Params: RefParams; Body: { number: string; remove?: boolean } }>("/v1/objects/:ref/cases", {
-    config: { permission: "object:classify" },
+    config: { permission: "object:classify", inCase: true },
     schema: {
       ...common,
       operationId: "changeCases",
       summary: "File an object under a case, or remove it from one",
-      description: "The case number becomes a part of the encrypted label, and never reaches the log.",
+      description:
+        "A new number makes a case. Filing is a custody event; the number is encrypted, and never reaches the log.",
       params: refParams,
       body: Type.Object({ number: caseNumber, remove: Type.Optional(Type.Boolean()) }, strict),
     },
-    async handler({ params, body: { number, remove } }) {
+    async handler(request) {
+      const { number, remove } = request.body;
       checkCustodyText(number, "case number");
-      const { id } = await vault.object(params.ref);
-      await (remove ? vault.removeCase(id, number) : vault.addCase(id, number));
-      return vault.label(id);
+      if (limitOf(request, "object:classify")?.includes(foldCase(number)) === false)
+        throw new AttestryError("POLICY_FORBIDDEN");
+      const { id } = await vault.object(request.params.ref);
+      await vault[remove ? "removeCase" : "addCase"](id, number, actorOf(request, "casework"));
+      return show(request, id);
     },
   });
 }

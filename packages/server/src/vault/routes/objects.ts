@@ -4,6 +4,7 @@
  */
 import { Readable } from "node:stream";
 import { AttestryError, decodeHex, encodeHex, equalBytes } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { principalOf } from "../../access/hook.ts";
 import { streamBody } from "../../http/body.ts";
@@ -12,8 +13,9 @@ import { parseRange } from "../../http/range.ts";
 import { failures } from "../../http/schemas.ts";
 import { findNewest } from "../../log/search.ts";
 import type { Notary } from "../../notary/notary.ts";
-import type { Actor, Reading, Vault } from "../vault.ts";
+import type { Actor, Reading, Vault, VaultObject } from "../vault.ts";
 import type { VaultRouteContext } from "./context.ts";
+import { limitOf, limitToCases, showObject } from "./in-case.ts";
 import {
   type ClassBody,
   classBody,
@@ -52,9 +54,10 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
   if (vault === undefined) return;
   await app.register(storingRoute, { vault, notary });
   forbidCaching(app);
+  limitToCases(app, vault);
 
   app.get("/v1/record-classes", {
-    config: { permission: "class:read" },
+    config: { permission: "class:read", inCase: true },
     schema: {
       tags,
       summary: "The record classes and their retention periods",
@@ -65,7 +68,7 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
   });
 
   app.get<{ Querystring: ObjectQueryParams }>("/v1/objects", {
-    config: { permission: "object:read" },
+    config: { permission: "object:read", inCase: true },
     schema: {
       tags,
       summary: "Find objects, newest first",
@@ -73,25 +76,29 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
       querystring: objectQuery,
       response: { 200: objectPage, ...failures },
     },
-    async handler({ query }) {
-      const { hash, cursor, ...terms } = query;
+    async handler(request) {
+      const { hash, cursor, ...terms } = request.query;
       const { objects, next } = await vault.find({
         ...terms,
+        within: limitOf(request),
         contentHash: hash === undefined ? undefined : decodeHex(hash),
         below: cursor === undefined ? undefined : Number(cursor),
       });
-      return { objects: objects.map(toObjectJson), ...(next === undefined ? {} : { next: String(next) }) };
+      // A mismatch of another part was reported. It keeps the exhibit from being changed, not from being listed.
+      const show = (one: VaultObject) =>
+        showObject(vault, request, one).catch(fallbackIf(hasCode("UNAVAILABLE_MISMATCH"), toObjectJson(one)));
+      return { objects: await Array.fromAsync(objects, show), ...(next === undefined ? {} : { next: String(next) }) };
     },
   });
 
   app.get<{ Params: RefParams }>("/v1/objects/:ref", {
-    config: { permission: "object:read" },
+    config: { permission: "object:read", inCase: true },
     schema: { tags, summary: "One object", security, params: refParams, response: { 200: objectSchema, ...failures } },
-    handler: async ({ params }) => toObjectJson(await vault.object(params.ref)),
+    handler: async (request) => showObject(vault, request, await vault.object(request.params.ref)),
   });
 
   app.get<{ Params: RefParams; Querystring: PurposeQuery }>("/v1/objects/:ref/content", {
-    config: { permission: "object:read", unlimited: true },
+    config: { permission: "object:read", inCase: true, unlimited: true },
     schema: {
       tags,
       operationId: "getContent",
@@ -120,7 +127,7 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
   });
 
   app.post<{ Params: RefParams; Body: ExportBody }>("/v1/objects/:ref/export", {
-    config: { permission: "object:export" },
+    config: { permission: "object:export", inCase: true },
     schema: {
       tags,
       produces: ["application/octet-stream"],
@@ -134,7 +141,7 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
   });
 
   app.get<{ Params: RefParams }>("/v1/objects/:ref/custody", {
-    config: { permission: "custody:read" },
+    config: { permission: "custody:read", inCase: true },
     schema: {
       tags,
       summary: "Who did what to an object, when, and for what purpose",
@@ -150,14 +157,12 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
     }),
   });
 
-  orderRoute(app, "hold", "object:hold", "Place a legal hold", (...args) => vault.hold(...args));
-  orderRoute(app, "release", "object:hold", "Lift a legal hold", (...args) => vault.release(...args));
-  orderRoute(app, "erase", "object:erase", "Erase content permanently, on a lawful order", (...args) =>
-    vault.erase(...args),
-  );
+  orderRoute(app, vault, "hold", "Place a legal hold");
+  orderRoute(app, vault, "release", "Lift a legal hold");
+  orderRoute(app, vault, "erase", "Erase content permanently, on a lawful order");
 
   app.post<{ Params: RefParams; Body: ClassBody }>("/v1/objects/:ref/reclassify", {
-    config: { permission: "object:classify" },
+    config: { permission: "object:classify", inCase: true },
     schema: {
       tags,
       summary: "Move an object to another record class",
@@ -168,20 +173,15 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
     },
     async handler(request) {
       const { recordClass, purpose } = request.body;
-      return toObjectJson(await vault.reclassify(request.params.ref, recordClass, actorOf(request, purpose)));
+      const changed = await vault.reclassify(request.params.ref, recordClass, actorOf(request, purpose));
+      return showObject(vault, request, changed);
     },
   });
 }
 
-function orderRoute(
-  app: FastifyInstance,
-  act: string,
-  permission: "object:hold" | "object:erase",
-  summary: string,
-  run: Vault["hold"],
-): void {
+function orderRoute(app: FastifyInstance, vault: Vault, act: "hold" | "release" | "erase", summary: string): void {
   app.post<{ Params: RefParams; Body: OrderBody }>(`/v1/objects/:ref/${act}`, {
-    config: { permission },
+    config: act === "erase" ? { permission: "object:erase" } : { permission: "object:hold", inCase: true },
     schema: {
       tags,
       summary,
@@ -192,7 +192,7 @@ function orderRoute(
     },
     async handler(request) {
       const { order, purpose } = request.body;
-      return toObjectJson(await run(request.params.ref, order, actorOf(request, purpose)));
+      return showObject(vault, request, await vault[act](request.params.ref, order, actorOf(request, purpose)));
     },
   });
 }
@@ -229,7 +229,7 @@ async function storingRoute(app: FastifyInstance, { vault, notary }: StoringPart
       const length = headers["content-length"];
       const { id } = await vault.begin({
         who: access.who,
-        recordClass: query.recordClass,
+        recordClass: await vault.classFor(principalOf(request), query.recordClass),
         contentType: headers["content-type"],
         size: length === undefined ? undefined : Number(length),
       });

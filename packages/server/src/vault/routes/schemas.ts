@@ -64,6 +64,20 @@ export interface ClassBody extends ExportBody {
 }
 export const classBody: TSchema = Type.Object({ recordClass: text, purpose: text }, strict);
 
+export const notesSchema: TSchema = resource(
+  "Notes",
+  "What staff write about an exhibit or a case. It is encrypted, and never reaches the log",
+  {
+    title: Type.Optional(Type.String({ maxLength: 200 })),
+    officer: Type.Optional(Type.String({ maxLength: 200 })),
+    notes: Type.Optional(Type.String({ maxLength: 10_000 })),
+  },
+  strict,
+);
+
+const day = (description: string) =>
+  Type.Optional(Type.String({ pattern: "^[1-9]\\d{3}-\\d\\d-\\d\\d$", description }));
+
 export interface ObjectQueryParams {
   readonly hash?: string;
   readonly subject?: string;
@@ -71,6 +85,12 @@ export interface ObjectQueryParams {
   readonly state?: VaultObject["state"];
   readonly device?: string;
   readonly day?: string;
+  readonly from?: string;
+  readonly to?: string;
+  readonly text?: string;
+  readonly officer?: string;
+  readonly disposal?: "due" | "approved";
+  readonly withoutParts?: boolean;
   readonly timeZone?: string;
   readonly case?: string;
   readonly withoutProofs?: boolean;
@@ -86,13 +106,18 @@ export const objectQuery: TSchema = Type.Object(
     device: Type.Optional(
       Type.String({ pattern: "^[A-Za-z0-9._-]{1,64}$", description: "The recorder's name in the record number" }),
     ),
-    day: Type.Optional(
-      Type.String({
-        pattern: "^[1-9]\\d{3}-\\d\\d-\\d\\d$",
-        description: "By the time in a recording's name or its file's date; without either, when it was stored",
-      }),
+    day: day("By the time in a recording's name or its file's date; without either, when it was stored"),
+    from: day("The first of a range of such days"),
+    to: day("The last of them"),
+    text: Type.Optional({ ...text, description: "Words of the record number, file name, title, officer or notes" }),
+    officer: Type.Optional(text),
+    disposal: Type.Optional(
+      Type.String({ enum: ["due", "approved"], description: "due: its retention is over, and nothing keeps it" }),
     ),
-    timeZone: Type.Optional(Type.String({ maxLength: 64, description: "Of `day`, like America/Denver. Default: UTC" })),
+    withoutParts: Type.Optional(Type.Boolean({ description: "Leaves out the proofs and sidecars of recordings" })),
+    timeZone: Type.Optional(
+      Type.String({ maxLength: 64, description: "Of the days, like America/Denver. Default: UTC" }),
+    ),
     case: Type.Optional(text),
     withoutProofs: Type.Optional(
       Type.Boolean({ description: "Leaves out the proofs that are stored beside recordings" }),
@@ -122,6 +147,16 @@ export const objectSchema: TSchema = resource(
     retainUntil: Type.Optional(time),
     holds: Type.Array(text),
     erasedAt: Type.Optional(time),
+    parts: Type.Optional(
+      Type.Array(Type.Object({ id, subject: text, role: Type.String({ enum: ["proof", "sidecar"] }) }), {
+        description: "The other objects of its exhibit. Holds, classes, cases and erasure cover them all",
+      }),
+    ),
+    partOf: Type.Optional({ ...id, description: "The recording whose proof or sidecar this is" }),
+    cases: Type.Optional(Type.Array(Type.Object({ number: text, isOpen: Type.Boolean() }))),
+    source: Type.Optional({ ...id, description: "The recording that this is a release of" }),
+    releases: Type.Optional(Type.Array(id)),
+    disposalAt: Type.Optional({ ...time, description: "Its disposal is approved, and it will be erased then" }),
     keptByStorage: Type.Optional(
       Type.Boolean({
         enum: [true],

@@ -87,7 +87,7 @@ async function tusRoutes(app: FastifyInstance, { vault }: { vault: Vault }): Pro
       const named = parseMetadata(metadata);
       const upload = await vault.begin({
         who: principalOf(request).name,
-        recordClass: named.get("recordClass"),
+        recordClass: await vault.classFor(principalOf(request), named.get("recordClass")),
         contentType: named.get("contentType") ?? named.get("filetype"),
         size: declaredSize(request),
         metadata,

@@ -115,7 +115,7 @@ export function createReader({ catalogue, issuer }: ReaderParts): Reader {
 }
 
 /** Checks the object against the query, since a database index may have been tampered with too. */
-function matches(object: StoredObject, { contentHash, subject, recordClass, state }: ObjectQuery): boolean {
+export function matches(object: StoredObject, { contentHash, subject, recordClass, state }: ObjectQuery): boolean {
   return (
     equalBytes(contentHash ?? object.contentHash, object.contentHash) &&
     (subject ?? object.subject) === object.subject &&

@@ -64,3 +64,10 @@ export async function findStated(own: OwnState, id: string): Promise<Record<"obj
   const [object, storage] = await own.facts(noSecret).read([objectName(id), storageName(id)]);
   return { object: object?.index, storage: storage?.index };
 }
+
+/** Of the objects that stand for cases. */
+export const caseKind = { contentType: "application/vnd.attestry.case", subject: "vault cases" } as const;
+
+export function isCaseFile({ contentType, subject }: Pick<StoredObject, "contentType" | "subject">): boolean {
+  return contentType === caseKind.contentType && subject === caseKind.subject;
+}

@@ -1,0 +1,107 @@
+/** Cases: filing exhibits in them, closing and reopening them. */
+import { AttestryError } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { foldCase } from "../access/case-number.ts";
+import { checkWhole, type Steps } from "./acts.ts";
+import type { CaseFiles } from "./case-files.ts";
+import { type Exhibits, isAmong, isWhole } from "./exhibits.ts";
+import type { LabelSearch } from "./labels.ts";
+import type { Members } from "./members.ts";
+import { closed, inCase, withSource } from "./orders.ts";
+import { checkActor } from "./recording.ts";
+import { type RecordClasses, retainUntil } from "./retention.ts";
+import type { Actor, Cases, Vault } from "./vault.ts";
+
+export interface CaseParts {
+  readonly steps: Steps;
+  readonly exhibits: Exhibits;
+  readonly caseFiles: CaseFiles;
+  readonly members: Members;
+  readonly labels: Pick<LabelSearch, "labelledWith" | "labelledCases" | "unlabelCase">;
+  readonly reclassify: Vault["reclassify"];
+  readonly recordClasses: () => RecordClasses;
+}
+
+const maxCases = 50;
+const adopter: Actor = { who: "notary (upgrade)", purpose: "filed in this case by an earlier version" };
+
+export function createCases(parts: CaseParts): Cases & { adoptLabels(): Promise<void> } {
+  const { steps, exhibits, caseFiles, members, labels } = parts;
+
+  async function file(id: string, caseId: string, actor: Actor): Promise<void> {
+    await members.add(caseId, id);
+    await steps.place(id, inCase(caseId), actor);
+  }
+
+  /** Turns the case numbers in an object's label into custody events. */
+  async function adopt(id: string): Promise<void> {
+    for (const number of await exhibits.earlierCases(id))
+      await file(id, (await caseFiles.ensure(number, adopter)).id, adopter);
+    for (const number of await labels.labelledCases(id)) await labels.unlabelCase(id, number);
+  }
+
+  async function adoptLabels(): Promise<void> {
+    for (const id of await labels.labelledWith())
+      await adopt(id).catch(fallbackIf(hasCode("UNAVAILABLE_MISMATCH", "NOT_FOUND"), undefined)); // the audit names it
+  }
+
+  async function addCase(ref: string, number: string, actor: Actor): Promise<void> {
+    await steps.on(ref, actor, async (exhibit, named) => {
+      checkWhole(named);
+      if (isAmong(exhibit.cases, [foldCase(number)])) return;
+      if (exhibit.cases.length >= maxCases)
+        throw new AttestryError("MALFORMED_REQUEST", `An object has at most ${maxCases} cases. Remove one first.`);
+      const { id, isOpen } = await caseFiles.ensure(number, actor);
+      if (isOpen) await steps.stopDisposal(exhibit, actor);
+      await file(exhibit.main.id, id, actor);
+    });
+  }
+
+  return {
+    adoptLabels,
+    addCase,
+
+    async removeCase(ref, number, actor) {
+      await steps.on(ref, actor, async ({ all }, named) => {
+        checkWhole(named);
+        for (const { id } of all.filter(isWhole)) await adopt(id);
+        const known = (await caseFiles.read()).byNumber(number);
+        if (known !== undefined) for (const { id } of all) await steps.lift(id, inCase(known.id), actor);
+      });
+    },
+
+    async fileWith(id, sourceRef, actor) {
+      const { object: source, cases } = await exhibits.exhibit(sourceRef);
+      for (const { number } of cases) await addCase(id, number, actor);
+      const release = await steps.on(id, actor, async ({ main }) => {
+        await members.add(source.id, main.id);
+        await steps.place(main.id, withSource(source.id), actor);
+      });
+      if (retainUntil(parts.recordClasses(), source.recordClass, release.storedAt) >= release.retainUntil)
+        await parts.reclassify(id, source.recordClass, actor);
+    },
+
+    async cases() {
+      const book = await caseFiles.read();
+      const earlier = new Map<string, string>();
+      for (const id of await labels.labelledWith())
+        for (const number of await exhibits.earlierCases(id))
+          if (book.byNumber(number) === undefined) earlier.set(foldCase(number), number);
+      return [...book.all(), ...[...earlier.values()].map((number) => ({ number, isOpen: true }))];
+    },
+
+    async setCase(number, isOpen, actor) {
+      checkActor(actor);
+      const known = await caseFiles.ensure(number, actor);
+      if (isOpen === undefined || isOpen === known.isOpen) return known;
+      if (!isOpen) await steps.place(known.id, closed, actor);
+      else {
+        // Each approval ends before the case is open, so that no notary can act on it afterwards.
+        for (const { id } of (await exhibits.filedIn(number)).filter(isWhole))
+          await steps.on(id, actor, (exhibit) => steps.stopDisposal(exhibit, actor));
+        await steps.lift(known.id, closed, actor);
+      }
+      return { ...known, isOpen };
+    },
+  };
+}

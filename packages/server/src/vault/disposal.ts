@@ -1,0 +1,80 @@
+/**
+ * Disposal: a custodian approves it, anybody who keeps the exhibit meanwhile stops it, and after a week the notary
+ * erases the exhibit in the custodian's name. Every part has the approval, so a crash between two erasures forgets none.
+ */
+import { AttestryError } from "@attestry/core";
+import type { Logger } from "pino";
+import { checkWhole, piecesOf, type Steps } from "./acts.ts";
+import { isWhole } from "./exhibits.ts";
+import type { LookUp } from "./lookup.ts";
+import { approval, approvalOf, approvalPrefix } from "./orders.ts";
+import type { Reader } from "./state/reader.ts";
+import type { Actor, Disposal } from "./vault.ts";
+
+export interface DisposalParts {
+  readonly steps: Steps;
+  readonly reader: Reader;
+  readonly lookUp: LookUp;
+  /** Whole seconds of Unix time. */
+  readonly now: () => number;
+  readonly unconfirmedSeconds: () => number;
+  readonly logger: Pick<Logger, "error">;
+}
+
+/** Seconds in which an approval can be taken back. */
+const waitingTime = 7 * 86_400;
+const notary: Actor = { who: "notary (disposal)", purpose: "the record is kept, so its disposal is stopped" };
+
+export function createDisposal({ steps, reader, lookUp, now, unconfirmedSeconds, logger }: DisposalParts): Disposal {
+  /** Returns whether the object was erased. */
+  async function carryOut(id: string): Promise<boolean> {
+    const after = await steps.on(id, notary, async (exhibit, named) => {
+      const { order, notBefore = 0 } = approvalOf(named) ?? {};
+      if (order === undefined || !isWhole(named)) return;
+      const isKept = exhibit.holds.length > 0 || exhibit.cases.some(({ isOpen }) => isOpen);
+      if (isKept) return steps.stopDisposal(exhibit, notary);
+      if (exhibit.main.id !== id) return approvalOf(exhibit.main) ? undefined : steps.lift(id, order, notary);
+      if (now() - unconfirmedSeconds() < notBefore) return;
+      if (steps.keeping(exhibit) !== undefined) return steps.stopDisposal(exhibit, notary);
+      const events = (await reader.events(await lookUp.latest(id))).map(({ event }) => event);
+      const { who, purpose } = events.findLast((event) => event.action === "held" && event.order === order) as Actor;
+      await steps.destroy(named, "approved disposal", { who, purpose }, ({ holds }) => {
+        if (!holds.includes(order)) throw new AttestryError("POLICY_RETAINED", "The approval was taken back.");
+      });
+    });
+    return !isWhole(after);
+  }
+
+  return {
+    approveDisposal: (ref, actor) =>
+      steps.on(ref, actor, async (exhibit, named) => {
+        checkWhole(named);
+        const refusal = steps.keeping(exhibit);
+        if (refusal !== undefined) throw refusal;
+        if (approvalOf(exhibit.main) !== undefined) return;
+        await steps.stopDisposal(exhibit, actor); // of an interrupted approval
+        const notBefore = now() + waitingTime;
+        for (const { id } of piecesOf(exhibit).toReversed()) await steps.place(id, approval(id, notBefore), actor);
+      }),
+
+    stopDisposal: (ref, actor) =>
+      steps.on(ref, actor, async (exhibit, named) => {
+        checkWhole(named);
+        await steps.stopDisposal(exhibit, actor);
+      }),
+
+    async dispose() {
+      let [count, below]: [number, number | undefined] = [0, undefined];
+      do {
+        const page = await reader.find({ state: "whole", order: approvalPrefix, below, limit: 200 });
+        for (const { id } of page.objects)
+          await carryOut(id).then(
+            (isErased) => (count += Number(isErased)),
+            (err: unknown) => logger.error({ err, id }, "an approved disposal was not carried out"),
+          );
+        below = page.next;
+      } while (below !== undefined);
+      return count;
+    },
+  };
+}

@@ -1,0 +1,147 @@
+/** An exhibit's state, from the proved state of all its parts; and who may see it. */
+import { AttestryError } from "@attestry/core";
+import { foldCase } from "../access/case-number.ts";
+import { can, casesFor, type Permission, type Principal } from "../access/roles.ts";
+import type { CaseFiles } from "./case-files.ts";
+import type { ObjectFacts } from "./catalogue/catalogue.ts";
+import type { LabelSearch } from "./labels.ts";
+import { type LookUp, toVaultObject } from "./lookup.ts";
+import type { Members } from "./members.ts";
+import { approvalOf, filedIds, inCase, legalHolds } from "./orders.ts";
+import type { Binding, Part } from "./parts.ts";
+import type { ProvedObject, Reader } from "./state/reader.ts";
+import type { Case, Exhibit, Vault } from "./vault.ts";
+
+/** An object with everything whose holds, classes and cases cover it. */
+export interface Gathered {
+  /** The recording that the object is a part of, or else the object itself. */
+  readonly main: ObjectFacts;
+  readonly parts: readonly Part[];
+  /** These, and any other recording that has the same part; the recording first. */
+  readonly all: readonly ObjectFacts[];
+  readonly cases: readonly Case[];
+  readonly holds: readonly string[];
+  /** The one that is kept longest. */
+  readonly longest: ObjectFacts;
+}
+
+/** All methods throw UNAVAILABLE_MISMATCH where they cannot be complete. */
+export interface Exhibits extends Pick<Vault, "exhibit" | "exhibitsOf" | "permit"> {
+  gather(object: ObjectFacts): Promise<Gathered>;
+  /** The objects that are filed in a case, newest first. */
+  filedIn(number: string): Promise<ProvedObject[]>;
+  /** The numbers that earlier versions wrote into the object's label, unless it was taken out of that case since. */
+  earlierCases(id: string): Promise<string[]>;
+}
+
+export interface ExhibitParts {
+  readonly reader: Reader;
+  readonly lookUp: LookUp;
+  readonly binding: Binding;
+  readonly caseFiles: CaseFiles;
+  readonly members: Members;
+  readonly labels: Pick<LabelSearch, "labelledCases" | "labelledWith">;
+}
+
+export const isWhole = ({ state }: ObjectFacts): boolean => state === "whole";
+
+/** Whether one of the cases has one of these folded numbers. */
+export const isAmong = (cases: readonly Case[], folded: readonly string[]): boolean =>
+  cases.some(({ number }) => folded.includes(foldCase(number)));
+
+export function createExhibits({ reader, lookUp, binding, caseFiles, members, labels }: ExhibitParts): Exhibits {
+  async function earlierCases(id: string): Promise<string[]> {
+    const numbers = await labels.labelledCases(id);
+    if (numbers.length === 0) return numbers;
+    const [book, events] = [await caseFiles.read(), await reader.events(await lookUp.latest(id))];
+    const left = events.flatMap(({ event }) => (event.action === "released" ? [event.order] : []));
+    return numbers.filter((number) => !left.includes(inCase(book.byNumber(number)?.id ?? "")));
+  }
+
+  async function casesOf(objects: readonly ObjectFacts[]): Promise<Case[]> {
+    const ids = objects.flatMap((object) => filedIds(object, "in case"));
+    const earlier = (await Array.fromAsync(objects.filter(isWhole), ({ id }) => earlierCases(id))).flat();
+    if (ids.length + earlier.length === 0) return [];
+    const book = await caseFiles.read();
+    const cases = [
+      ...earlier.map((number) => book.byNumber(number) ?? { number, isOpen: true }),
+      ...ids.map(book.byId),
+    ];
+    const distinct = new Map(cases.map((one) => [foldCase(one.number), one]));
+    return [...distinct.values()].sort((a, b) => (a.number < b.number ? -1 : 1));
+  }
+
+  async function gather(object: ObjectFacts): Promise<Gathered> {
+    const above = await binding.recordingsOf(object);
+    // A part that has outlived its recording is an exhibit by itself.
+    const recordings = isWhole(object) ? above.filter(isWhole) : above;
+    const [main = object] = recordings;
+    const parts = await binding.partsOf(main);
+    const all = [main, ...recordings.slice(1), ...parts];
+    const kept = [main, ...all.slice(1).filter(isWhole)];
+    const longest = kept.reduce((one, other) => (other.retainUntil > one.retainUntil ? other : one));
+    return {
+      main,
+      parts,
+      all,
+      longest,
+      cases: await casesOf(kept),
+      holds: [...new Set(kept.flatMap(legalHolds))].sort(),
+    };
+  }
+
+  async function listed(ids: Iterable<string>): Promise<ProvedObject[]> {
+    const objects = await Array.fromAsync(new Set(ids), (id) => reader.object(id));
+    return objects.filter((object) => object !== undefined).sort((a, b) => b.storedIndex - a.storedIndex);
+  }
+
+  async function filedIn(number: string): Promise<ProvedObject[]> {
+    const { id = "" } = (await caseFiles.read()).byNumber(number) ?? {};
+    const earlier = new Set<string>();
+    for (const one of await labels.labelledWith(number))
+      if ((await earlierCases(one)).map(foldCase).includes(foldCase(number))) earlier.add(one);
+    const objects = await listed([...(id === "" ? [] : await members.list(id)), ...earlier]);
+    return objects.filter((object) => earlier.has(object.id) || object.holds.includes(inCase(id)));
+  }
+
+  async function describe(object: ObjectFacts): Promise<Exhibit> {
+    const { main, parts, cases, holds, longest } = await gather(object);
+    const releases = await listed(await members.list(main.id));
+    const { recordClass, retainUntil } = retainsLonger(longest, main) ? longest : main;
+    return {
+      object: { ...toVaultObject(main), holds, recordClass, retainUntil },
+      parts: parts.filter((part) => isWhole(part) || !isWhole(main)).map((part) => ({ ...part, holds })),
+      cases,
+      source: filedIds(main, "with record")[0],
+      releases: releases.filter((one) => filedIds(one, "with record").includes(main.id)).map(({ id }) => id),
+      disposalAt: isWhole(main) ? approvalOf(main)?.notBefore : undefined,
+    };
+  }
+
+  return {
+    gather,
+    filedIn,
+    earlierCases,
+    exhibit: async (ref) => describe(await lookUp.latest(ref)),
+    async exhibitsOf(number) {
+      const exhibits = await Array.fromAsync(await filedIn(number), describe);
+      return [...new Map(exhibits.map((exhibit) => [exhibit.object.id, exhibit])).values()];
+    },
+    async permit(principal: Principal, permission: Permission, ref: string) {
+      if (can(principal, permission)) return lookUp.object(ref);
+      let isSeen = can(principal, "object:read");
+      for (const object of await lookUp.named(ref)) {
+        const { cases } = await gather(object);
+        if (isAmong(cases, casesFor(principal, permission))) return toVaultObject(object);
+        isSeen ||= isAmong(cases, casesFor(principal, "object:read"));
+      }
+      if (isSeen) throw new AttestryError("POLICY_FORBIDDEN");
+      throw new AttestryError("NOT_FOUND", "The vault has no such object.");
+    },
+  };
+}
+
+/** A part that is stored a moment after its recording, in the same class, does not lengthen the retention. */
+function retainsLonger(part: ObjectFacts, main: ObjectFacts): boolean {
+  return part.retainUntil > Math.max(main.retainUntil, part.storedAt) && part.recordClass !== main.recordClass;
+}

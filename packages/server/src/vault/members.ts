@@ -1,0 +1,59 @@
+/**
+ * The objects that were ever filed in a case, or with a record, as facts of the map: a list that cannot be shortened. An
+ * object is listed before its custody event is recorded, and only that event says whether it is filed now.
+ */
+import { randomBytes } from "node:crypto";
+import { AttestryError, decodeUtf8, encodeUtf8 } from "@attestry/core";
+import { createKeyedLock } from "@attestry/core/lock";
+import type { NotaryIssuer } from "../access/notary-issuer.ts";
+import { nextFact } from "../log/map/own-state.ts";
+import type { Reader } from "./state/reader.ts";
+import { caseKind } from "./state/stated.ts";
+
+export interface Members {
+  /** @param of the id of the case, or of the record */
+  list(of: string): Promise<string[]>;
+  /** Safe to repeat. */
+  add(of: string, id: string): Promise<void>;
+}
+
+const idLength = 26;
+const nameOf = (of: string, place: number): string => `vault member ${of} ${place}`;
+
+export function createMembers(reader: Reader, issuer: NotaryIssuer): Members {
+  const lock = createKeyedLock();
+
+  /** The ciphertext's header blinds the facts: ids leave the agency in custody reports, and the header does not. */
+  async function secretOf(id: string): Promise<Uint8Array> {
+    const object = await reader.object(id);
+    if (object === undefined) throw new AttestryError("NOT_FOUND", "The vault has no such object.");
+    return object.header;
+  }
+
+  async function list(of: string): Promise<string[]> {
+    const facts = issuer.state.facts(await secretOf(of));
+    const ids: string[] = [];
+    for (;;) {
+      const names = Array.from({ length: ids.length + 1 }, (_, at) => nameOf(of, ids.length + at));
+      for (const { value } of await facts.read(names)) {
+        if (value === undefined) return ids;
+        ids.push(decodeUtf8(value.subarray(0, idLength)));
+      }
+    }
+  }
+
+  return {
+    list,
+    add: (of, id) =>
+      lock.run([of], async () => {
+        // Another notary may take the place first.
+        for (let known = await list(of); !known.includes(id); known = await list(of)) {
+          const place = { name: nameOf(of, known.length), version: 0 };
+          const facts = [nextFact(await secretOf(of), place, encodeUtf8(id.padEnd(32)))];
+          await issuer.register(randomBytes(32), { contentType: caseKind.contentType, subject: "vault:*", facts });
+          await issuer.state.log.refresh();
+          if ((await issuer.state.hasStated(facts)) === "none") throw new AttestryError("UNAVAILABLE_LOG");
+        }
+      }),
+  };
+}

@@ -1,0 +1,52 @@
+/**
+ * The orders under which the vault itself holds objects (docs/format/custody.md, "The vault's own orders"). Filing and
+ * the approval of a disposal are holds, so they are proved like any hold, and every verifier can read them.
+ */
+import { AttestryError, checkCustodyText } from "@attestry/core";
+import type { ObjectFacts } from "./catalogue/catalogue.ts";
+
+type Held = Pick<ObjectFacts, "holds">;
+
+export const inCase = (caseId: string): string => `filed in case ${caseId}`;
+export const withSource = (sourceId: string): string => `filed with record ${sourceId}`;
+/** On a case's own object. */
+export const closed = "case closed";
+
+/** The beginning of every approval's order. */
+export const approvalPrefix = "disposal of record ";
+/** @param notBefore whole seconds of Unix time */
+export const approval = (id: string, notBefore: number): string =>
+  `${approvalPrefix}${id} approved, not before ${new Date(notBefore * 1000).toISOString()}`;
+
+const filed = /^filed (in case|with record) ([a-z2-7]{26})$/;
+const approved = /^disposal of record ([a-z2-7]{26}) approved, not before (\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.000Z)$/;
+
+const isOwn = (order: string): boolean => filed.test(order) || approved.test(order);
+
+/** The orders that people gave, and open disclosures. */
+export const legalHolds = ({ holds }: Held): string[] => holds.filter((order) => !isOwn(order));
+
+/** @throws MALFORMED_REQUEST for an order that only the vault may give */
+export function checkOrder(order: string): void {
+  checkCustodyText(order, "order");
+  if (/^Disclosure [0-9a-f]{20}$/.test(order))
+    throw new AttestryError("MALFORMED_REQUEST", "A disclosure holds its exhibits until it expires or is withdrawn.");
+  if (isOwn(order))
+    throw new AttestryError("MALFORMED_REQUEST", "The vault uses this order's name itself. Give the order's number.");
+}
+
+/** The ids of the object's cases, or of the record that it was made from. */
+export function filedIds({ holds }: Held, how: "in case" | "with record"): string[] {
+  return holds.map((order) => filed.exec(order)).flatMap((match) => (match?.[1] === how ? [match[2] as string] : []));
+}
+
+interface Approval {
+  readonly order: string;
+  /** Whole seconds of Unix time. */
+  readonly notBefore: number;
+}
+
+export function approvalOf({ id, holds }: Pick<ObjectFacts, "id" | "holds">): Approval | undefined {
+  const [order, , time = ""] = holds.map((one) => approved.exec(one)).find((match) => match?.[1] === id) ?? [];
+  return order === undefined ? undefined : { order, notBefore: Date.parse(time) / 1000 };
+}

@@ -1,0 +1,131 @@
+/** Cases, and the disposal of exhibits. */
+import { AttestryError } from "@attestry/core";
+import type { Notes } from "@attestry/core/client";
+import type { FastifyInstance } from "fastify";
+import { Type } from "typebox";
+import { foldCase } from "../../access/case-number.ts";
+import { forbidCaching } from "../../http/no-store.ts";
+import { resource } from "../../http/resource.ts";
+import { failures } from "../../http/schemas.ts";
+import { isoTime } from "../../system/iso-time.ts";
+import { hasWords } from "../search.ts";
+import type { Case } from "../vault.ts";
+import type { VaultRouteContext } from "./context.ts";
+import { showObject, visibleCases } from "./in-case.ts";
+import { actorOf } from "./objects.ts";
+import { notesSchema, objectSchema, type RefParams, refParams } from "./schemas.ts";
+
+const strict = { additionalProperties: false } as const;
+const text = Type.String({ minLength: 1, maxLength: 512 });
+const common = { tags: ["vault"], security: [{ administrator: [] }] };
+const caseSchema = resource("Case", "A case. While it is open, its exhibits cannot be erased", {
+  number: text,
+  isOpen: Type.Boolean(),
+  openedAt: Type.Optional(Type.String({ description: "ISO 8601" })),
+  notes: Type.Optional(notesSchema),
+});
+
+interface CaseQuery {
+  readonly number?: string;
+  readonly text?: string;
+  readonly isOpen?: boolean;
+  readonly cursor?: string;
+}
+
+const pageSize = 100;
+
+export async function caseRoutes(app: FastifyInstance, { vault }: VaultRouteContext): Promise<void> {
+  if (vault === undefined) return;
+  forbidCaching(app);
+
+  const show = async ({ id, number, isOpen, openedAt }: Case) => {
+    const { notes } = id === undefined ? {} : await vault.label(id);
+    return { number, isOpen, ...(openedAt !== undefined && { openedAt: isoTime(openedAt) }), ...(notes && { notes }) };
+  };
+
+  app.get<{ Querystring: CaseQuery }>("/v1/cases", {
+    config: { permission: "object:read", inCase: true },
+    schema: {
+      ...common,
+      operationId: "listCases",
+      summary: "Find cases, newest first",
+      querystring: Type.Object(
+        {
+          number: Type.Optional(text),
+          text: Type.Optional(
+            Type.String({ maxLength: 512, description: "Words of the number, title, officer or notes" }),
+          ),
+          isOpen: Type.Optional(Type.Boolean()),
+          cursor: Type.Optional(Type.String({ pattern: "^[0-9]{1,9}$", description: "`next` of the previous page" })),
+        },
+        strict,
+      ),
+      response: {
+        200: Type.Object({ cases: Type.Array(caseSchema), next: Type.Optional(Type.String()) }),
+        ...failures,
+      },
+    },
+    async handler(request) {
+      const { number, text: words, isOpen, cursor } = request.query;
+      const all = visibleCases(request, await vault.cases());
+      const folded = number === undefined ? undefined : foldCase(number);
+      const cases = [];
+      // The cursor counts from the oldest case, so a new one does not shift the pages.
+      for (const [at, one] of all.entries()) {
+        if (cursor !== undefined && all.length - at > Number(cursor)) continue;
+        if (cases.length === pageSize) return { cases, next: String(all.length - at) };
+        if (one.isOpen !== (isOpen ?? one.isOpen) || (folded !== undefined && foldCase(one.number) !== folded))
+          continue;
+        const shown = await show(one);
+        if (hasWords(words, [one.number, foldCase(one.number), ...Object.values(shown.notes ?? {})])) cases.push(shown);
+      }
+      return { cases };
+    },
+  });
+
+  app.post<{ Body: { number: string; isOpen?: boolean; notes?: Notes; purpose?: string } }>("/v1/cases", {
+    config: { permission: "object:classify" },
+    schema: {
+      ...common,
+      operationId: "setCase",
+      summary: "Make a case, describe it, close it or reopen it",
+      description: "Reopening a case stops the disposal of its exhibits.",
+      body: Type.Object(
+        {
+          number: text,
+          isOpen: Type.Optional(Type.Boolean()),
+          notes: Type.Optional(notesSchema),
+          purpose: Type.Optional(text),
+        },
+        strict,
+      ),
+      response: { 200: caseSchema, ...failures },
+    },
+    async handler(request) {
+      const { number, isOpen, notes, purpose = "casework" } = request.body;
+      const isUnknown = async () => !(await vault.cases()).some((one) => foldCase(one.number) === foldCase(number));
+      if (isOpen !== undefined && (await isUnknown()))
+        throw new AttestryError("NOT_FOUND", "There is no such case. Check its number.");
+      const changed = await vault.setCase(number, isOpen, actorOf(request, purpose));
+      if (notes !== undefined) await vault.setNotes(changed.id, notes);
+      return show(changed);
+    },
+  });
+
+  app.post<{ Params: RefParams; Body: { purpose: string; takeBack?: boolean } }>("/v1/objects/:ref/disposal", {
+    config: { permission: "object:erase" },
+    schema: {
+      ...common,
+      operationId: "decideDisposal",
+      summary: "Approve an exhibit's disposal, or take that back",
+      description: "The notary erases it seven days later, unless a hold, an open case or another class comes first.",
+      params: refParams,
+      body: Type.Object({ purpose: text, takeBack: Type.Optional(Type.Boolean()) }, strict),
+      response: { 200: objectSchema, ...failures },
+    },
+    async handler(request) {
+      const decide = request.body.takeBack ? vault.stopDisposal : vault.approveDisposal;
+      return showObject(vault, request, await decide(request.params.ref, actorOf(request, request.body.purpose)));
+    },
+  });
+}

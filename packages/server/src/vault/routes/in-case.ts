@@ -1,0 +1,55 @@
+/** What people see whose role is limited to cases: those cases' exhibits, and nothing that points beyond them. */
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import type { FastifyInstance, FastifyRequest } from "fastify";
+import { foldCase } from "../../access/case-number.ts";
+import { principalOf } from "../../access/hook.ts";
+import { can, casesFor, type Permission } from "../../access/roles.ts";
+import { isoTime } from "../../system/iso-time.ts";
+import type { Case, Vault, VaultObject } from "../vault.ts";
+import { type ObjectJson, toObjectJson } from "./schemas.ts";
+
+/** Checks the `:ref` of this scope's routes that have `inCase`, and makes it the id of an object that the user may see. */
+export function limitToCases(app: FastifyInstance, vault: Vault): void {
+  app.addHook("preHandler", async (request) => {
+    const { permission, inCase } = request.routeOptions.config;
+    const params = request.params as { ref?: string };
+    if (!inCase || permission === undefined || params.ref === undefined) return;
+    if (!can(principalOf(request), permission))
+      params.ref = (await vault.permit(principalOf(request), permission, params.ref)).id;
+  });
+}
+
+/** The folded numbers of the only cases in which the user has that permission; undefined if they have it everywhere. */
+export function limitOf(request: FastifyRequest, permission: Permission = "object:read"): string[] | undefined {
+  return can(principalOf(request), permission) ? undefined : casesFor(principalOf(request), permission);
+}
+
+export function visibleCases<C extends Case>(request: FastifyRequest, cases: readonly C[]): C[] {
+  const own = limitOf(request);
+  return cases.filter(({ number }) => own?.includes(foldCase(number)) ?? true);
+}
+
+/** An object with what it has from its exhibit. */
+export async function showObject(vault: Vault, request: FastifyRequest, own: VaultObject): Promise<ObjectJson> {
+  const { object: main, parts, cases: all, source, releases: made, disposalAt } = await vault.exhibit(own.id);
+  const isVisible = (id: string): Promise<boolean> =>
+    vault.permit(principalOf(request), "object:read", id).then(() => true, fallbackIf(hasCode("NOT_FOUND"), false));
+  const releases: string[] = [];
+  for (const id of made) if (await isVisible(id)) releases.push(id);
+  const cases = visibleCases(request, all).map(({ number, isOpen }) => ({ number, isOpen }));
+  const isRetained = main.retainUntil > Math.max(main.storedAt, own.retainUntil);
+  const { holds, recordClass, retainUntil } = main;
+  const isMain = main.id === own.id;
+  return {
+    ...toObjectJson({
+      ...own,
+      ...(own.state === "whole" && { holds, ...(isRetained && { recordClass, retainUntil }) }),
+    }),
+    ...(!isMain && { partOf: main.id }),
+    ...(isMain && parts.length > 0 && { parts: parts.map(({ id, subject, role }) => ({ id, subject, role })) }),
+    ...(cases.length > 0 && { cases }),
+    ...(source !== undefined && (await isVisible(source)) && { source }),
+    ...(releases.length > 0 && { releases }),
+    ...(disposalAt !== undefined && { disposalAt: isoTime(disposalAt) }),
+  };
+}
