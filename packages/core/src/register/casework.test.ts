@@ -85,6 +85,7 @@ test("updating a rule file appends the missing rules, and preserves the office's
     "entries.correction: changed",
     "fields: changed",
     "numbers: changed",
+    "certificates: changed",
   ]);
   assert.deepEqual(next.entries["correction"]?.stops, ["certify", "certify-on-paper"]);
   assert.equal(withAdditions(updated, birthRules), updated);
