@@ -2,12 +2,14 @@
 export type { Database } from "./files/geopackage.ts";
 export { openTable } from "./files/open.ts";
 export { encodeCell } from "./register/cell.ts";
+export { fieldNameOf } from "./register/field-name.ts";
 export type { Mapping } from "./register/mapping.ts";
 export { mappingJson, parseMapping } from "./register/mapping-file.ts";
 export { moneyProblems } from "./register/money.ts";
 export type { DecimalMark } from "./register/numbers.ts";
 export { type OwnRow, ownColumns, rowsOf } from "./register/own-table.ts";
 export { chooseMapping, type ImportWarning, planImport, planOptionsOf, readFiles } from "./register/plan.ts";
+export { type Answer, type MappingJson, type Question, withAnswer } from "./register/question.ts";
 export type { GatheredRecord } from "./register/records.ts";
 export type { RefusedRow } from "./register/row-reader.ts";
 export { acceptedOf, type Outcome, sampleOf, sendRecords } from "./register/send.ts";

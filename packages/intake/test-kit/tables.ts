@@ -41,6 +41,12 @@ export const both = (text: string, merged?: string): (string | Uint8Array)[] => 
   workbookOf([sheetOf(text, merged)]),
 ];
 
+/** Why a row is refused, followed by what each answer adds to the mapping. */
+export function withAnswers(refused: Plan["refused"][number] | undefined): string {
+  const answers = refused?.question?.answers.map(({ mapping }) => JSON.stringify(mapping)) ?? [];
+  return [refused?.why ?? "imported", ...answers].join(" ");
+}
+
 /** The numbers of the records that would be imported, and all reasons for refused rows. */
 export async function outcomeOf(...given: Parameters<typeof plan>): Promise<{ numbers: string; whys: string }> {
   const { records, refused } = await plan(...given);

@@ -23,6 +23,7 @@ import { readBytes, readText, serverUrl } from "../settings/settings.ts";
 import { type Output, plain, quoted } from "../terminal/output.ts";
 import { count, createProgress } from "../terminal/progress.ts";
 import { counted, describeTable, headerInDoubt, printHeader, printRecords, printTable } from "./preview.ts";
+import { printQuestions } from "./questions.ts";
 import { openDatabase } from "./sqlite.ts";
 
 const largeFile = 2 ** 20;
@@ -54,9 +55,9 @@ export async function importTable(
   const { table } = read;
   const token = bearerToken(options, "a token with the role registrar");
   const client = createRegisterClient({ url: serverUrl(options.server), token, timeout: 120_000 });
-  const { hasHolders, expected } = planOptionsOf(parseRules((await client.rules(register)).text));
+  const { hasHolders, expected, fields } = planOptionsOf(parseRules((await client.rules(register)).text));
   const dryRun = options.dryRun === true;
-  const { mapping, isProposed } = chooseMapping(table, named, hasHolders);
+  const { mapping, isProposed } = chooseMapping(table, named, hasHolders, fields);
   if (isProposed && !dryRun) throw noMapping(table, hasHolders, [register, path], options);
   const crs = options.crs !== undefined && /\.prj$/i.test(options.crs) ? readText(options.crs).trim() : options.crs;
   const planning = await planImport(read, mapping, {
@@ -80,13 +81,13 @@ export async function importTable(
   const skipped = table.header?.skipped ?? [];
   const remarks = Object.entries({ skipped, leftOut, warnings, notes }).filter(([, { length }]) => length > 0);
   output.value({ ...done, ...Object.fromEntries(remarks), ...seen });
-  // The mapping is not shown for a table with the usual columns, unless a row's error says to edit the mapping.
-  const needsMapping = named === undefined && done.refused.some(({ why }) => why.includes("the mapping"));
+  // The mapping is not shown for a table with the usual columns, unless an answer must be added to it.
+  const needsMapping = named === undefined && done.refused.some(({ question }) => question !== undefined);
   if (dryRun || skipped.length > 0 || table.header?.mayBeData) printHeader(table, output);
   if (dryRun) printTable(table, mapping, isProposed || needsMapping, output);
   printRecords(accepted, output);
   printWarnings(warnings, output);
-  print(done, dryRun, output);
+  print(done, table, dryRun, output);
   if (needsMapping && !dryRun) output.note("With --dry-run, the command prints a mapping to begin with.");
   for (const note of notes) output.note(plain(note));
   if (leftOut.length > 0) output.note(plain(`Unmapped columns were left out: ${leftOut.join(", ")}.`));
@@ -154,7 +155,7 @@ function printWarnings(warnings: readonly ImportWarning[], output: Output): void
 /** The most refused rows that the text output lists; `--json` lists them all. */
 const maxShown = 50;
 
-function print({ imported, unchanged, refused }: Outcome, isDry: boolean, output: Output): void {
+function print({ imported, unchanged, refused }: Outcome, table: Table, isDry: boolean, output: Output): void {
   // Show at most ten rows for each cause, so that a frequent cause does not hide the others.
   const causes = Map.groupBy(refused, ({ why }) => why.replace(/"[^"]*"|\S*\d\S*/g, ""));
   const shown = [...causes.values()].flatMap((rows) => rows.slice(0, 10)).slice(0, maxShown);
@@ -164,6 +165,7 @@ function print({ imported, unchanged, refused }: Outcome, isDry: boolean, output
     );
   if (refused.length > shown.length)
     output.line(`  … and ${count(refused.length - shown.length)} more rows; --json lists all.`);
+  printQuestions(shown, table, output);
   const parts = [
     `${counted(imported, "record")} ${isDry ? "could be imported" : "imported"}`,
     ...(unchanged > 0 ? [`${counted(unchanged, "record")} already there`] : []),

@@ -1,8 +1,9 @@
 /** Areas that are written in several columns: hectares, ares and centiares, or acres, roods and perches. */
 import type { Table } from "../table/table.ts";
 import { wordsOf } from "./column-units.ts";
-import { columnsIn, type Mapping, Unreadable } from "./mapping.ts";
+import { columnsIn, type Mapping } from "./mapping.ts";
 import { isNoValue } from "./no-value.ts";
+import { answer, ignoring, Unreadable } from "./question.ts";
 import { positionsOf } from "./row-cells.ts";
 
 const acre = 4046.8564224;
@@ -68,12 +69,15 @@ export function partsReader(table: Table, { area }: Mapping): ((cells: readonly 
 export function partsQuestion(
   table: Table,
   { area, ignore }: Mapping,
-): (cells: readonly string[]) => string | undefined {
+): (cells: readonly string[]) => Unreadable | undefined {
   const parts = area === undefined ? [] : findAreaParts(table);
   const [all, mapped] = [positionsOf(table, parts), positionsOf(table, area)];
   const known = [...mapped, ...positionsOf(table, ignore)];
   const lost = all.some((at) => mapped.includes(at)) ? all.filter((at) => !known.includes(at)) : [];
-  const others = JSON.stringify(lost.map((at) => table.columns[at]));
-  const question = `its area seems to have several parts; put into the mapping "area": ${JSON.stringify(parts)}, or otherwise "ignore": ${others}`;
+  const question = new Unreadable("its area seems to have several parts", {
+    code: "area-parts",
+    about: parts.join(", "),
+    answers: [answer("yes", { area: parts }), ignoring(...lost.flatMap((at) => table.columns[at] ?? []))],
+  });
   return (cells) => (lost.some((at) => /[1-9]/.test(cells[at] ?? "")) ? question : undefined);
 }

@@ -3,9 +3,10 @@ import { isInDegrees, type Polygon, readShape } from "../outline/polygons.ts";
 import { isSameName, type Table } from "../table/table.ts";
 import { partsQuestion, partsReader } from "./area-parts.ts";
 import { areaUnitOf, isBareNumber, wordsOf } from "./column-units.ts";
-import { columnsOf, headOf, type Mapping, type Read, type TextOf, Unreadable, unanswered } from "./mapping.ts";
+import { columnsOf, headOf, type Mapping, type Read, type TextOf, unanswered } from "./mapping.ts";
 import type { ReadRow } from "./merge-rows.ts";
 import { type DecimalMark, decimalMarkOf, isAreaUnit, parseArea, parseNumber, squareMetresOf } from "./numbers.ts";
+import { answer, type Question, Unreadable } from "./question.ts";
 
 export interface ParcelReader {
   /** @throws Unreadable */
@@ -20,18 +21,22 @@ export function parcelReader(table: Table, text: TextOf, mapping: Mapping, decim
   const [number, area, stated] = [text(mapping.parcel), text(mapping.area), text(mapping.areaUnit)];
   const [column = ""] = Array.isArray(mapping.area) ? mapping.area : [];
   const hasPoint = mapping.area === undefined || table.numeric?.some((name) => isSameName(name, column));
-  const mark = hasPoint ? "." : (decimal ?? decimalMarkOf(table.rows.map(({ cells }) => area(cells))));
+  const mark = hasPoint
+    ? "."
+    : (decimal ?? mapping.decimal ?? decimalMarkOf(table.rows.map(({ cells }) => area(cells))));
   const isAsked = mapping.areaUnit !== undefined && "text" in mapping.areaUnit && mapping.areaUnit.text === unanswered;
   const isStated = mapping.areaUnit !== undefined && !isAsked;
   const headed = areaUnitOf(headOf(mapping.area));
   const [whole, askOfParts] = [partsReader(table, mapping), partsQuestion(table, mapping)];
   const isKnown = column === "" || whole !== undefined || mapping.isOwn === true || isStated || headed !== undefined;
   const inferred = isKnown ? { unit: headed ?? "" } : inferUnit(table, text, mapping, { column, area, mark, isAsked });
+  const marks = [".", ","].map((one) => answer("mark", { decimal: one }, one));
+  const whichMark: Question = { code: "mark", about: column, answers: marks };
   const withUnit = (cells: readonly string[]): string => {
     const cell = area(cells);
     if (!isBareNumber(cell)) return cell;
     if (!/[1-9]/.test(cell)) return "";
-    if ("why" in inferred) throw new Unreadable(inferred.why);
+    if ("why" in inferred) throw new Unreadable(inferred.why, inferred.question);
     const unit = (isStated && stated(cells)) || inferred.unit;
     if (isStated && unit === "") throw new Unreadable(`its area ${cell} has no unit; write one beside it`);
     return `${cell} ${unit}`.trim();
@@ -40,10 +45,10 @@ export function parcelReader(table: Table, text: TextOf, mapping: Mapping, decim
     notes: "note" in inferred ? [inferred.note] : [],
     read(cells, record) {
       const question = askOfParts(cells);
-      if (question !== undefined) throw new Unreadable(question);
+      if (question !== undefined) throw question;
       const written = (whole ?? withUnit)(cells);
       const size = written === "" ? 0 : parseArea(written, mark);
-      if (typeof size === "object") throw new Unreadable(size.why);
+      if (typeof size === "object") throw new Unreadable(size.why, size.isAmbiguous && whichMark);
       const land = number(cells) || (size > 0 && !mapping.isOwn ? record : "");
       return land === "" ? undefined : { number: land, ...(size > 0 && { area: size }) };
     },
@@ -58,7 +63,12 @@ interface AreaColumn {
   readonly isAsked: boolean;
 }
 
-type Inferred = { readonly unit: string } | { readonly unit: string; readonly note: string } | { readonly why: string };
+type Inferred =
+  | { readonly unit: string }
+  | { readonly unit: string; readonly note: string }
+  | { readonly why: string; readonly question: Question };
+
+const units = ["m2", "sq ft", "acres", "ha", "ares"];
 
 /**
  * Infers the unit of a column whose header names none. If it cannot, returns the message with which the rows are
@@ -71,8 +81,12 @@ function inferUnit(
   { column, area, mark, isAsked }: AreaColumn,
 ): Inferred {
   const unitColumn = findUnitColumn(table, columnsOf(mapping));
-  if (unitColumn !== undefined)
-    return { why: `its area may have its unit in "${unitColumn}"; add to the mapping "areaUnit": "${unitColumn}"` };
+  const ask = (why: string): Inferred => {
+    const answers = units.map((one) => answer("unit", { areaUnit: { text: one } }, one));
+    if (unitColumn !== undefined) answers.unshift(answer("column", { areaUnit: unitColumn }, unitColumn));
+    return { why, question: { code: "unit", about: column, answers } };
+  };
+  if (unitColumn !== undefined) return ask(`its area may have its unit in "${unitColumn}"`);
   const outline = text(mapping.fields?.["outline"] ?? mapping.fields?.["geometry"]);
   const step = Math.ceil(table.rows.length / sampleLength);
   const sample = table.rows.flatMap((row, at) => {
@@ -84,28 +98,24 @@ function inferUnit(
     measured.filter(({ value, drawn }) => Math.abs((value * (squareMetresOf(unit) ?? 0)) / drawn - 1) < 0.1).length *
       2 >
     measured.length;
-  const unit = ["m2", "sq ft", "acres", "ha", "ares"].find(fits);
+  const unit = units.find(fits);
   if (unit === "m2") return { unit };
   if (unit !== undefined && isAsked) return { unit, note: `${column} is read in ${unit}, which fits the outlines.` };
-  if (unit !== undefined)
-    return { why: `by the outlines, "${column}" is in ${unit}; add to the mapping "areaUnit": {"text": "${unit}"}` };
+  if (unit !== undefined) return ask(`by the outlines, "${column}" is in ${unit}`);
   // A column that a GIS computed, such as Shape_Area, is in the unit of the map's coordinate system. Values that are
   // mostly below 10 suggest acres or hectares: few parcels are smaller than 10 m².
   const isDoubtful =
     /^(shape|st) ?(st ?)?are/.test(wordsOf(column)) ||
     /[([].*\p{L}.*[)\]]| (in|en) \p{L}/u.test(column) ||
     sample.filter(({ value }) => value < 10).length * 2 > sample.length;
-  if (!isAsked && !isDoubtful) return { unit: "" };
-  return {
-    why: `"${column}" does not say its unit; put into the mapping "areaUnit": {"text": "m2"}, or "sq ft", "acres", "ares" or "ha"`,
-  };
+  return isAsked || isDoubtful ? ask(`"${column}" does not say its unit`) : { unit: "" };
 }
 
 /**
  * Finds a column of area units, such as UNITS with the value AC, that is not among `taken`. A column of apartment
  * units, with values such as "A", does not count.
  */
-export function findUnitColumn({ columns, rows }: Table, taken: readonly string[]): string | undefined {
+function findUnitColumn({ columns, rows }: Table, taken: readonly string[]): string | undefined {
   return columns.find(
     (column, at) =>
       /(units?|uom|einheit|unite|unidad|measure)\b/.test(wordsOf(column)) &&

@@ -38,35 +38,23 @@ export function follower(table: Table, mapping: Mapping, hasHolders: boolean): F
     const text = textAt(cells, positions);
     return isNoValue(text) ? "" : text.toLowerCase();
   };
-  let record: { readonly number: string; readonly unread: Row[]; last: number; seen?: Set<string> } | undefined;
+  let record: { readonly number: string; readonly rows: Row[] } | undefined;
 
-  /** What the record's rows have: each part, and each part with its value. Few records are ever asked for this. */
-  function seenIn(own: NonNullable<typeof record>): ReadonlySet<string> {
-    own.seen ??= new Set();
-    for (const row of own.unread.splice(0))
-      for (const [part, positions] of Object.entries(columns)) {
-        const value = valueAt(row, positions);
-        if (value !== "") own.seen.add(part).add(`${part} ${value}`);
-      }
-    return own.seen;
-  }
-
-  function isOtherRecord(row: Row, own: NonNullable<typeof record>): boolean {
-    const seen = seenIn(own);
+  /** Only a birth with a date of its own, or land with its own outline or its own holder, is plainly another record. */
+  function isOtherRecord(row: Row, rows: readonly Row[]): boolean {
     const has = (part: Part): boolean => valueAt(row, columns[part]) !== "";
-    const differs = (part: Part): boolean =>
-      has(part) && seen.has(part) && !seen.has(`${part} ${valueAt(row, columns[part])}`);
-    // Without holders a record has one row, and only a name that did not fit runs on into the next.
-    if (!hasHolders) return has("born") || !seen.has("born") || row.row > own.last + 1;
-    if (has("outline") && !has("parcel") && (differs("outline") || !seen.has("outline"))) return true;
-    return differs("holder") && (differs("parcel") || differs("site") || differs("outline"));
+    const differs = (part: Part): boolean => {
+      const above = rows.map((one) => valueAt(one, columns[part]));
+      return has(part) && above.some(Boolean) && !above.includes(valueAt(row, columns[part]));
+    };
+    if (!hasHolders) return has("born") || columns.born.length === 0;
+    return (differs("holder") && (["parcel", "site"] as const).some(differs)) || (has("outline") && !has("parcel"));
   }
 
   return {
     pass(row, number) {
-      if (record?.number !== number) record = { number, unread: [], last: 0 };
-      record.unread.push(row);
-      record.last = row.row;
+      if (record?.number !== number) record = { number, rows: [] };
+      record.rows.push(row);
     },
     above: () => record?.number,
     continued(row) {
@@ -77,7 +65,7 @@ export function follower(table: Table, mapping: Mapping, hasHolders: boolean): F
       const start = row.cells.findIndex((cell) => cell.trim() !== "");
       const label = telling.some((positions) => positions.includes(start)) ? "" : textAt(row.cells, [start]);
       if (texts.length === 0 || [label, ...texts].some(isSumLabel)) return undefined;
-      if (isOtherRecord(row, record)) record = undefined;
+      if (isOtherRecord(row, record.rows)) record = undefined;
       else this.pass(row, record.number);
       return record?.number;
     },

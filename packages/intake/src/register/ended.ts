@@ -4,7 +4,7 @@ import type { Table } from "../table/table.ts";
 import { wordsOf } from "./column-units.ts";
 import type { Mapping } from "./mapping.ts";
 import { isNo, isNoValue } from "./no-value.ts";
-import { mayHaveEnded } from "./open-columns.ts";
+import { type Doubt, mayHaveEnded } from "./open-columns.ts";
 import { holderSources, mappedPositions, positionsOf, textAt } from "./row-cells.ts";
 
 const voided =
@@ -18,7 +18,7 @@ const paid =
 const remarkHead = /\b(remarks?|notes?|comments?|memo|observations?|observaciones|bemerkung(en)?)\b/;
 
 /** Returns a function that says why such a row is refused. A column in the mapping's `ignore` is not asked about. */
-export function endedFinder(table: Table, mapping: Mapping): (row: Row) => string | undefined {
+export function endedFinder(table: Table, mapping: Mapping): (row: Row) => Doubt | undefined {
   const ignored = positionsOf(table, mapping.ignore);
   const lender = positionsOf(table, mapping.entryHolder);
   const remarks = table.columns.flatMap((column, at) => (remarkHead.test(wordsOf(column)) ? at : []));
@@ -34,7 +34,9 @@ export function endedFinder(table: Table, mapping: Mapping): (row: Row) => strin
   return ({ row, cells }) => {
     const struck = table.struck?.get(row)?.find((at) => mapped.includes(at) && cells[at]?.trim());
     if (struck !== undefined)
-      return `its ${table.columns[struck]} is struck through; remove what has ended from the table, or else the line through it`;
+      return [
+        `its ${table.columns[struck]} is struck through; remove what has ended from the table, or else the line through it`,
+      ];
     const at = inName(cells) ?? inRemark(cells) ?? (hasLender(textAt(cells, lender)) ? inEntry(cells) : undefined);
     return at === undefined ? undefined : mayHaveEnded(table.columns[at] ?? "", cells[at]?.trim() ?? "");
   };

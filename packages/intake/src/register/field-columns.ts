@@ -1,7 +1,9 @@
 /** Reads the cells of a row that become a record's fields. */
 import type { Table } from "../table/table.ts";
-import { asDays, columnsIn, type DaySource, type Mapping, NotADay, type TextOf, Unreadable } from "./mapping.ts";
+import { fieldNameOf } from "./field-name.ts";
+import { asDays, columnsIn, type DaySource, type Mapping, NotADay, type TextOf } from "./mapping.ts";
 import { isNoValue } from "./no-value.ts";
+import { answer, type Question, Unreadable } from "./question.ts";
 
 type Field = readonly [name: string, value: string];
 type ReadField = (cells: readonly string[]) => Field;
@@ -20,7 +22,7 @@ export function fieldsReader(
 ): (cells: readonly string[]) => Field[] {
   const readers = Object.entries(fields).map(([name, given]): ReadField => {
     const source = name === "date-of-birth" ? asDays(table, given, true) : given;
-    if ("date" in source) return dayFieldReader(name, source, text);
+    if ("date" in source) return dayFieldReader(name, source, text, fields);
     const read = (namesOfPeople.has(name) ? said : text)(source);
     return (cells) => [name, read(cells)];
   });
@@ -28,9 +30,12 @@ export function fieldsReader(
 }
 
 /** Old registers have partial dates and ages among their dates. Those are never guessed, but can be kept as text. */
-function dayFieldReader(name: string, source: DaySource, text: TextOf): ReadField {
-  const [day, written] = [text(source), text(columnsIn(source))];
-  const answer = JSON.stringify({ ...source, otherwise: `${name} as written` });
+function dayFieldReader(name: string, source: DaySource, text: TextOf, fields: object): ReadField {
+  const place = (changed: object) => ({ fields: { [name]: changed } });
+  const [day, written] = [text(source, place), text(columnsIn(source))];
+  const otherwise = fieldNameOf(`${name} as written`, (one) => one in fields);
+  const answers = [answer("date", place({ ...source, otherwise }))];
+  const question: Question = { code: "date", about: columnsIn(source).join(", "), answers };
   return (cells) => {
     try {
       return [name, day(cells)];
@@ -38,7 +43,7 @@ function dayFieldReader(name: string, source: DaySource, text: TextOf): ReadFiel
       if (!(error instanceof NotADay)) throw error;
       if (isNoValue(written(cells))) return [name, ""];
       if (source.otherwise !== undefined) return [source.otherwise, written(cells)];
-      throw new Unreadable(`${error.message}, or keep such cells as text by the mapping "${name}": ${answer}`);
+      throw new Unreadable(error.message, question);
     }
   };
 }

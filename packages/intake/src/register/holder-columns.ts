@@ -1,17 +1,18 @@
 /** Reads the holders of a table's row. */
 import type { OldHolder } from "@attestry/core/client";
-import { isSameName, type Table } from "../table/table.ts";
+import type { Table } from "../table/table.ts";
 import { isPercentHead, withOwnUnit } from "./column-units.ts";
 import {
+  areWholeNames,
   findDoubt,
   isAddition,
-  isPlaceholder,
-  linkBetweenPeople,
+  readingsOf,
   whyNoName,
   withoutCareOf,
   withoutLink,
 } from "./holder-names.ts";
-import { headOf, type Mapping, type Read, type Source, type TextOf, Unreadable } from "./mapping.ts";
+import { headOf, type Mapping, type Read, type Source, type TextOf, whichColumn } from "./mapping.ts";
+import { answer, type Question, Unreadable } from "./question.ts";
 import { parseShare, type Share } from "./share.ts";
 
 /** The notary's limit, in characters. */
@@ -57,25 +58,21 @@ export function holdersReader(
   const [joint, key] = [text(mapping.joint), text(mapping.key)];
   const isLiteral = mapping.isOwn === true || (mapping.holder !== undefined && "text" in mapping.holder);
   const [groups, rowGroups] = [new Map<string, number>(), new Map<string, number>()];
-  const at = table.columns.findIndex((column) => isSameName(column, headOf(mapping.holder)));
-  const isFamilyFirst = table.rows.some(({ cells }) => /^[\p{L}'-]+, ?\p{L}/u.test(cells[at] ?? ""));
+  const which = whichColumn(table, "holder");
   return (cells) => {
     const written = columns.map(({ name, share }) => ({ name: name(cells), share: share?.(cells) }));
     const thumbprint = key(cells);
     if (written[0]?.name === "" && thumbprint === "") {
       if (mapping.isOwn || !hasHolders) return { holders: [], careOf: "", wasInDoubt: false };
-      throw new Unreadable(
-        mapping.holder === undefined
-          ? 'no column is mapped to the holder; map one: "holder": "COLUMN", or set "holder": {"text": "…"} for all rows'
-          : "it has no holder",
-      );
+      if (mapping.holder !== undefined) throw new Unreadable("it has no holder");
+      throw new Unreadable("no column is mapped to the holder", which);
     }
     if (thumbprint !== "" && !/^[0-9a-f]{64}$/.test(thumbprint))
       throw new Unreadable(`"${thumbprint}" is not a key thumbprint: 64 hexadecimal digits`);
     const { named, ...remarks } =
       isLiteral || thumbprint !== ""
         ? { named: written.filter(({ name }, at) => at === 0 || name !== ""), careOf: "", wasInDoubt: false }
-        : readNames(written, mapping, isFamilyFirst);
+        : readNames(written, mapping);
     const [first, ...others] = named as [Named, ...Named[]];
     const sharing = 1 + others.filter(({ share }) => share === undefined).length;
     const [above, below] = first.share === undefined ? [1, 1] : readShare(first.share);
@@ -127,8 +124,7 @@ function shareReader(table: Table, text: TextOf, source: Source): Read {
 /** @throws Unreadable */
 function readNames(
   written: readonly Named[],
-  { holderSeparator, doubtfulNames }: Mapping,
-  isFamilyFirst: boolean,
+  { holderSeparator, doubtfulNames, names: answered = {} }: Mapping,
 ): { named: readonly Named[]; careOf: string; wasInDoubt: boolean } {
   const lines = written.map(({ name, share }) => ({ ...withoutCareOf(name), share }));
   const careOf = lines.flatMap((line) => line.careOf || []).join(", ");
@@ -136,20 +132,28 @@ function readNames(
   const orphan = lines.find(({ name, share = "" }) => name === "" && /[1-9]/.test(share));
   if (orphan !== undefined) throw new Unreadable(`the share ${orphan.share} has no holder; write the holder`);
   const filled = lines.filter(({ name }) => name !== "");
-  const named = holderSeparator === undefined ? filled : filled.flatMap((one, at) => split(one, at, holderSeparator));
+  const key = keyOf(filled);
+  if (Object.hasOwn(answered, key))
+    return { named: asAnswered(filled, answered[key] ?? []), careOf, wasInDoubt: false };
+  const parts = filled.map((one, at) => (holderSeparator === undefined ? [one] : split(one, at, holderSeparator)));
+  const named = parts.flat();
   const names = named.map(({ name }) => name);
   for (const name of names) {
     const why = whyNoName(name);
     if (why !== undefined) throw new Unreadable(`its holder "${name}" ${why}`);
   }
   const afterMail = lines.slice(lines.findIndex((line) => line.careOf !== "") + 1).find(({ name }) => name !== "");
-  const doubt =
+  const usual =
     careOf !== "" && afterMail !== undefined
       ? `"${afterMail.name}" may be a further holder, or continue "${careOf}"`
-      : findDoubt(names, isFamilyFirst);
-  if (doubt !== undefined && doubtfulNames === undefined) throw new Unreadable(`${doubt}; ${cureOf(names)}`);
-  const hasOwnShares = named.slice(1).some(({ share }) => share !== undefined);
-  if (names.length === 1 || (doubt !== undefined && doubtfulNames === "one holder" && !hasOwnShares))
+      : findDoubt(names);
+  // A list's separator stands between whole names, but a word such as "and" also between two given names.
+  const isCouple = (some: readonly Named[]): boolean => some.length > 1 && !areWholeNames(some.map(({ name }) => name));
+  const mayShare = !listSeparator.test(holderSeparator ?? "") && parts.some(isCouple);
+  const doubt = usual ?? (mayShare ? `the holders in "${key}" may share a family name` : undefined);
+  const isAnswered = doubtfulNames === "a holder in each cell" || (doubtfulNames !== undefined && usual !== undefined);
+  if (doubt !== undefined && !isAnswered) throw new Unreadable(doubt, askOfNames(filled, holderSeparator, mayShare));
+  if (names.length === 1 || (doubt !== undefined && doubtfulNames === "one holder" && !hasOwnShares(named)))
     return { named: [{ name: names.join(" "), share: named[0]?.share }], careOf, wasInDoubt: doubt !== undefined };
   const apart: Named[] = [];
   for (const { name, share } of named) {
@@ -169,18 +173,28 @@ function split({ name, share }: Named, position: number, separator: string): Nam
   return names.map((part, at) => ({ name: part, share: at === 0 ? share : undefined }));
 }
 
-function cureOf(names: readonly string[]): string {
-  const [separator] = /[;|\n]/.exec(names.join()) ?? [];
-  const link = names.length === 1 ? linkBetweenPeople(names[0] ?? "") : undefined;
-  const asOne = '"doubtfulNames": "one holder"';
-  const line =
-    separator !== undefined
-      ? `"holderSeparator": ${JSON.stringify(separator)} to make joint holders of the parts`
-      : names.length === 1
-        ? `${asOne} to keep the text as one name`
-        : `${asOne} to join the cells, or "doubtfulNames": "a holder in each cell"`;
-  const apart =
-    separator === undefined && link !== undefined ? `, or "holderSeparator": "${link}" to split every name there` : "";
-  const mend = names.some(isPlaceholder) ? "correct the cell" : "give each holder a row";
-  return `${mend}, or add to the mapping ${line}${apart}`;
+const listSeparator = /[;|\n]/;
+
+/** A row's names as the mapping's `names` has them. */
+const keyOf = (cells: readonly Named[]): string => cells.map(({ name }) => name.replace(/\s+/g, " ")).join(" | ");
+
+const hasOwnShares = (cells: readonly Named[]): boolean => cells.slice(1).some(({ share }) => share !== undefined);
+
+function asAnswered(cells: readonly Named[], names: readonly string[]): Named[] {
+  if (hasOwnShares(cells) && names.length !== cells.length)
+    throw new Unreadable(`it has ${cells.length} shares for ${names.length} holders; give each holder a row`);
+  return names.map((name, at) => ({ name, share: at === 0 || hasOwnShares(cells) ? cells[at]?.share : undefined }));
+}
+
+function askOfNames(cells: readonly Named[], separator: string | undefined, mayShare: boolean): Question {
+  const [about, written] = [keyOf(cells), cells.map(({ name }) => name)];
+  const readings = readingsOf(written).filter(({ length }) => !hasOwnShares(cells) || length === cells.length);
+  const [listed] = (separator === undefined && listSeparator.exec(written.join())) || [];
+  const forAll = [
+    listed && answer("separator", { holderSeparator: listed }, listed),
+    (mayShare || cells.length > 1) && answer("all-whole", { doubtfulNames: "a holder in each cell" }),
+    !mayShare && answer("all-one", { doubtfulNames: "one holder" }),
+  ].flatMap((one) => one || []);
+  const own = readings.map((names) => answer("holders", { names: { [about]: names } }, ...names));
+  return { code: "names", about, answers: [...own, ...forAll] };
 }

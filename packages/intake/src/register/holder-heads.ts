@@ -108,18 +108,13 @@ function joinParts(find: (part: string) => string | undefined, wholes: readonly 
 /**
  * The columns of a person's split name, such as a mother's; none if it is not split.
  * @param who a pattern for the word that says whose name it is
- * @param mayBeMaiden whether a maiden name stands in for a missing family name
  */
-export function splitNameOf(columns: readonly string[], who: string, mayBeMaiden = false): string[] {
+export function splitNameOf(columns: readonly string[], who: string): string[] {
   const matching = (part: string): string[] =>
     columns.filter((column) =>
       new RegExp(`^((${who})s?(${part})|(${part})(of|der|des|du|dela|del|de)?(${who}))$`).test(plainName(column)),
     );
-  const [maiden] = mayBeMaiden ? matching("maiden(sur)?name|nee|geburtsname") : [];
-  return joinParts(
-    (part) => matching(part)[0] ?? (part === nameParts.family ? maiden : undefined),
-    matching("(full)?name|nom"),
-  );
+  return joinParts((part) => matching(part)[0], matching("(full)?name|nom"));
 }
 
 function shareHeads(columns: readonly string[]): Head[] {

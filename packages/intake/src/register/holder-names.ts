@@ -1,6 +1,6 @@
 /**
- * Reads the cells that name a row's holders. Tax assessors put more than names there: a "care of" line, "ET AL", two
- * people, a trust after its trustee, or the rest of a long name. Cells become holders only if each is one whole name.
+ * Tells whether a cell is plainly one holder's name. Tax assessors put more than names there: a "care of" line, "ET AL",
+ * two people, a trust after its trustee, or the rest of a long name. Nothing here decides such a cell: it is asked about.
  */
 
 const anyOf = (words: string): RegExp => new RegExp(`(?<![\\p{L}\\p{N}])(${words})(?![\\p{L}\\p{N}])`, "iu");
@@ -70,11 +70,8 @@ export function withoutLink(text: string): string {
 /**
  * Returns the reason to doubt that each cell is exactly one holder; undefined if there is none.
  * @param cells a row's non-empty cells, in order
- * @param isFamilyFirst whether the table writes names as "Ash, Al", so that a comma does not separate two people
  */
-export function findDoubt(cells: readonly string[], isFamilyFirst: boolean): string | undefined {
-  const listed = cells.find((cell) => listsPeople(cell, isFamilyFirst));
-  if (listed !== undefined) return `"${listed}" seems to name several holders`;
+export function findDoubt(cells: readonly string[]): string | undefined {
   if (cells.length === 1) return doubtOfName(cells[0] as string);
   const names = cells.map(withoutLink);
   const own = names.map(doubtOfName).find((doubt) => doubt !== undefined);
@@ -96,65 +93,36 @@ function doubtOfName(name: string): string | undefined {
   if (postal.test(name)) return `"${name}" seems to be an address`;
   if (isAddition(name)) return `"${name}" is not a whole name`;
   if (lifeTenant.test(name)) return `"${name}" holds only for life, and the row does not say who holds afterwards`;
-  return namesSeveral(name) ? `"${name.replaceAll("\n", " / ")}" seems to name several holders` : undefined;
+  return mayBeSeveral(name) ? `"${name.replaceAll("\n", " / ")}" seems to name several holders` : undefined;
 }
 
-const additions = new RegExp(`${capacity.source}|${unnamed.source}|${anyOf(`${forms}|jr|sr|ii|iii`).source}`, "giu");
+const suffixes = anyOf(`${forms}|jr|sr|ii|iii|iv|esq|m\\.d|ph\\.?d|d\\.?d\\.?s|p\\.[ac]|n\\.a`);
+const additions = new RegExp(`${capacity.source}|${unnamed.source}|${suffixes.source}`, "giu");
 
 /** True for a cell such as "TRUSTEE", "ET AL" or "LLC", which can only belong to the name before it. */
 export function isAddition(cell: string): boolean {
   return !/[\p{L}\p{N}]/u.test(cell.replace(additions, ""));
 }
 
-function namesSeveral(name: string): boolean {
-  const parts = name.split(conjunction);
-  if (parts.length === 1) return false;
-  if (parts.includes("") || /[;|]/.test(name)) return true;
-  // "Ash Ltd & Birch Ltd" and "Al Ash & Bo Birch Ltd" are two holders; "Ash & Sons Ltd" and "Kent Bank & Trust Co" are
-  // one.
-  if (parts.slice(0, -1).some((part) => legalForm.test(part) || /\S (trust|trst)$/i.test(part))) return true;
-  const [first = "", last = ""] = [parts[0], parts.at(-1)];
-  if (isWholePerson(first) && wordsOfName(last).length > 2) return true;
-  // "ASH, AL & BO TRUST" may be a person and a trust.
-  if (organisation.test(name) && !(name.includes(",") && anyOf(trusts).test(name))) return false;
-  return parts.some(hasWords); // "Marks & Spencer" is a firm
-}
-
-/** Whether the text lists several people, like "Al Ash, Bo Birch" or "Al Ash y Bo Birch". */
-function listsPeople(name: string, isFamilyFirst: boolean): boolean {
-  if (name.includes(" y ") && name.split(" y ").every(isWholePerson)) return true;
-  if (twoCompanies.test(name)) return true;
-  if (!name.includes(",")) return false;
-  if (isFamilyFirst && runsTogether(name)) return true;
-  const people = name.split(",").filter((part) => isWholePerson(part) && !partOfFamilyName.test(part));
-  return people.length > (isFamilyFirst ? 2 : 1);
-}
-
-/** "Ash LLC Birch Realty, LLC", but not "Ash Co Ltd" or "Ash Inc of Kent". */
-const twoCompanies = /\S[ ,]+(llc|inc|ltd)\.? (?!(and|of|d\/?b\/?a|t\/a)\b)[\p{L}\p{N}].*[ ,](llc|inc|ltd)\.?$/iu;
-
-/**
- * Whether names with the family name first follow each other without a separator, as the lines of a tax roll do when
- * they are joined: "ASH, AL BIRCH, BO". One person's name has a second comma only for a suffix or a role.
- */
-function runsTogether(name: string): boolean {
-  const parts = name.split(",").filter((part) => !isAddition(part) && !afterName.test(part));
-  return parts.length > 2 && parts.slice(1, -1).some(hasWords);
-}
-
-const afterName = /^\s*(esq|m\.?d|ph\.?d|d\.?d\.?s|iv|p\.?a|p\.?c|n\.?a|the)\.?\s*$/i;
-
-const partOfFamilyName = /^(van|von|de|del|di|da|la|le|st\.?|o|mac|mc) | (jr|sr|ii|iii|iv)\.?$/i;
-
-/** The word between two whole names, as in "Al Ash and Bo Birch". In "Al and Bo Ash" the first name is not whole. */
-export function linkBetweenPeople(name: string): string | undefined {
-  const [link] = / (and|&) /i.exec(name) ?? [];
-  return link !== undefined && name.split(link).every(isWholePerson) ? link : undefined;
-}
+/** Whether the text has two words besides initials and additions. "MARY B" has not. */
+const hasWords = (text: string): boolean =>
+  (text.replace(additions, "").match(/[\p{L}\p{M}\p{N}'’-]{2,}/gu) ?? []).length > 1;
 
 const isWholePerson = (text: string): boolean => hasWords(text) && isPerson(text);
 
-const hasWords = (text: string): boolean => /\S[\s,]+\S/.test(text);
+/** Only a firm's legal form makes one name of several parts: "Kent Bank & Trust Co", but not "Al Ash & Birch Ltd". */
+function mayBeSeveral(name: string): boolean {
+  const linked = name.split(conjunction);
+  if (linked.length > 1 && (linked.includes("") || /[;|]/.test(name) || twoCompanies.test(name))) return true;
+  const parts = linked.flatMap((part) => part.split(",")).filter((part) => !isAddition(part));
+  if (legalForm.test(name) || /& sons$/i.test(name))
+    return twoCompanies.test(name) || (linked.length > 1 && linked.slice(0, -1).some(isWholePerson));
+  if (linked.length > 1) return !/^\S+\n\S+$/.test(name);
+  return parts.length > 2 || [parts, name.split(" y ")].some((some) => some.length > 1 && some.every(isWholePerson));
+}
+
+/** "Ash LLC Birch Realty, LLC", but not "Ash Co Ltd" or "Ash Inc of Kent". */
+const twoCompanies = /\S[ ,]+(llc|inc|ltd|trust)\.? (?!(of|d\/?b\/?a|t\/a)\b)\S.*[ ,](llc|inc|ltd)\.?$/iu;
 
 export function isPerson(text: string): boolean {
   return /^[\p{L}\p{M}\s.,'’ʻ-]+$/u.test(text) && !organisation.test(text) && !capacity.test(text);
@@ -162,8 +130,9 @@ export function isPerson(text: string): boolean {
 
 /** Whether two neighbouring cells are clearly two holders: two people, two companies, or linked by "&". */
 function areTwo(first: string, second: string, isLinked: boolean): boolean {
-  if (hasWords(first) && !hasWords(second) && /^\p{Script=Latin}/u.test(second)) return false;
-  if (isSamePerson(first, second)) return false;
+  const isPart = isPerson(second) && !hasWords(second) && /^\p{Script=Latin}/u.test(second);
+  if (isPart && /\S[\s,]+\S/.test(first)) return false;
+  if (wordsOfName(first).sort().join() === wordsOfName(second).sort().join()) return false;
   // A trust and its trustee are one holder, and a life tenant holds no share beside the others.
   if (capacity.test(first) !== capacity.test(second) || /^(of|for)\s/i.test(second)) return false;
   if (legalForm.test(first) && legalForm.test(second)) return true;
@@ -178,6 +147,27 @@ export function wordsOfName(name: string): string[] {
   return name.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
 }
 
-function isSamePerson(a: string, b: string): boolean {
-  return wordsOfName(a).sort().join() === wordsOfName(b).sort().join();
+/**
+ * Whether each part of a cell such as "BAKER TOM & ANN MARIE" plainly has a family name of its own: all have the same
+ * one, or each is a firm or has a comma after it.
+ */
+export function areWholeNames(parts: readonly string[]): boolean {
+  const isShared = (at: number): boolean => new Set(parts.map((part) => wordsOfName(part).at(at))).size === 1;
+  if (parts.every((part) => legalForm.test(part) || part.includes(","))) return true;
+  return parts.every(hasWords) && (isShared(0) || isShared(-1));
+}
+
+/** The lists of holders that the cells may mean, for a person to choose from. The last one is a single holder. */
+export function readingsOf(cells: readonly string[]): string[][] {
+  const parts = cells.flatMap((cell) => (unnamed.test(cell) ? [] : cell.split(conjunction))).filter(Boolean);
+  const [first = "", last = ""] = [parts[0], parts.at(-1)];
+  const [before, after] = [/^[^,]+,|^\S+(?= )/.exec(first)?.[0], /(?<= )\S{2,}$/.exec(last)?.[0]];
+  const arePeople = parts.length > 1 && parts.every(isPerson) && !areWholeNames(parts);
+  const readings = [
+    arePeople && before && [first, ...parts.slice(1).map((part) => `${before} ${part}`)],
+    arePeople && after && !first.includes(",") && [...parts.slice(0, -1).map((part) => `${part} ${after}`), last],
+    parts.every((part) => !isAddition(part) && (hasWords(part) || !isPerson(part))) && parts,
+    !cells.some(isAddition) && cells.map(withoutLink),
+  ].filter((names) => Array.isArray(names) && names.length > 1) as string[][];
+  return [...new Map([...readings, [cells.join(" ")]].map((names) => [names.join("\n"), names])).values()];
 }

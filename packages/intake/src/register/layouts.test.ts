@@ -206,7 +206,8 @@ test("a date of birth in three columns is one date", async () => {
   const book =
     "No.,Name,Date of birth,,\n,,Month,Day,Year\n1,Al Ash,3,4,1987\n2,Bo Elm,Nov,2,1987\n3,Cy Oak,2,30,1987\n4,Di Fir,,,";
   for (const file of both(book, "A1:A2 B1:B2 C1:E1")) {
-    const { records, refused } = await plan(file);
+    const born = { date: ["Day", "Month", "Year"].map((part) => `Date of birth ${part}`), order: "day-month-year" };
+    const { records, refused } = await plan(file, { mapping: { number: "No.", fields: { "date-of-birth": born } } });
     assert.deepEqual(
       records.map(({ fields }) => fields?.["date-of-birth"]),
       ["1987-03-04", "1987-11-02", undefined],
@@ -217,7 +218,7 @@ test("a date of birth in three columns is one date", async () => {
     );
   }
   const mapping = { number: "n", fields: { born: { date: ["m", "d", "y"] } } };
-  await assert.rejects(plan("n,m,d,y\n1,3,4,1987", { mapping }), /whether the day or the month comes first/);
+  assert.equal((await plan("n,m,d,y\n1,3,4,1987", { mapping })).refused[0]?.question?.code, "order");
 });
 
 test("two merged groups are heads, and a sheet with the columns in one row goes before one with joined heads", async () => {
@@ -228,9 +229,7 @@ test("two merged groups are heads, and a sheet with the columns in one row goes 
   assert.equal((await plan(file, { mapping: { number: "Title", holder: "Owner" } })).records.length, 1);
 });
 
-test("under two rows of heads, the proposal finds the parcel and a mother's maiden name", async () => {
+test("under two rows of heads, the proposal finds the parcel", async () => {
   const roll = await plan("Title No,Owner,Land,\n,,Parcel,Acres\n1,Al Ash,P1,2", { hasHolders: true });
   assert.deepEqual(roll.records[0]?.parcels, [{ number: "P1", area: 8094 }]);
-  const book = await plan("No,Name,Mother,\n,,Given names,Maiden name\n1,Al Ash,Jo,Elm");
-  assert.deepEqual(book.records[0]?.fields, { name: "Al Ash", mother: "Jo Elm" });
 });

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { both, outcomeOf, plan } from "../../test-kit/tables.ts";
 
-const heads = "Title No,Owner,Parcel,Lender,Address,Remarks";
+const heads = "Title No,Owner,Parcel,Lender,Site Address,Remarks";
 const [first, last] = ["1,Al Ash,P1,,1 Elm St,", "9,Zoe Yew,P9,,9 Elm St,"];
 const titles = (...rows: string[]) => outcomeOf([heads, first, ...rows, last].join("\n"), { hasHolders: true });
 const births = (...rows: string[]) =>

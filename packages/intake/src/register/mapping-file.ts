@@ -11,7 +11,9 @@ import {
   v,
 } from "@attestry/core/internal/schema";
 import { dayOrders } from "./dates.ts";
-import { type Mapping, parts, type Source, waysWithDoubt } from "./mapping.ts";
+import { fieldNameOf, longestField } from "./field-name.ts";
+import { columnsIn, type Mapping, parts, type Source, waysWithDoubt } from "./mapping.ts";
+import type { MappingJson } from "./question.ts";
 
 const has = (value: unknown, member: string): boolean => Object.hasOwn(Object(value), member);
 const texts = v.pipe(v.array(v.string()), v.nonEmpty());
@@ -39,6 +41,7 @@ const source: Schema<Source> = v.lazy((value) =>
 const numbered = openObject({
   row: v.string(`it must be the text before each row's number, as in "number": {"row": "B-"}`),
 });
+const prefixed = v.tupleWithRest([object({ text: v.string() })], v.string());
 const holders = v.array(object({ holder: source, share: v.exactOptional(source) }));
 const holdersForm = 'it must be a list like [{"holder": "OWNER2", "share": "PCT2"}]';
 const inForceForm = `it must list texts of the column "state", as in "state": "STATUS", "inForce": ["A"]`;
@@ -47,7 +50,17 @@ const mappingFile = v.pipe(
   object({
     ...v.entriesFromList(parts, v.exactOptional(source)),
     // A proposal that found no column has an empty list. Each row is then refused with the ways to number it.
-    number: v.lazy((value) => (has(value, "row") ? numbered : Array.isArray(value) ? v.array(v.string()) : source)),
+    number: v.lazy((value) => {
+      if (!Array.isArray(value)) return has(value, "row") ? numbered : source;
+      return has(value[0], "text")
+        ? v.pipe(
+            prefixed,
+            v.transform(([{ text }, ...own]) => ({ prefix: text, own })),
+          )
+        : v.array(v.string());
+    }),
+    names: v.exactOptional(table(v.pipe(v.array(textThat(/\S/, "a holder's name")), v.nonEmpty()))),
+    decimal: v.exactOptional(v.picklist([".", ","])),
     ...v.entriesFromList(
       ["jointHolders", "ignore"],
       v.exactOptional(v.message(columns, "it must be a list of columns")),
@@ -72,6 +85,12 @@ export function parseMapping(text: string, path: string): Mapping {
   const twice = kept.find((name, at) => name in mapping.fields || kept.indexOf(name) < at);
   if (twice !== undefined)
     throw refusal("fields", `"otherwise" must name a field of its own, but "${twice}" is in use`);
+  const unfit = [...Object.keys(mapping.fields), ...kept].find((name) => name.length > longestField);
+  if (unfit !== undefined) {
+    const shorter = fieldNameOf(unfit, (name) => name in mapping.fields);
+    throw refusal("fields", `the name "${unfit}" has more than ${longestField} characters; call it "${shorter}"`);
+  }
+  if ("prefix" in number) return { number: number.own, numberPrefix: number.prefix, ...mapping };
   return { ...("row" in number ? { number: [], rowPrefix: number.row } : { number }), ...mapping };
 }
 
@@ -82,9 +101,10 @@ export function mappingJson({
   inForce,
   ignore,
   rowPrefix,
+  numberPrefix,
   isOwn: _,
   ...rest
-}: Mapping): object {
+}: Mapping): MappingJson {
   const write = (sources: object): object =>
     Object.fromEntries(
       Object.entries(sources).map(([name, source]) => [
@@ -95,6 +115,7 @@ export function mappingJson({
   return {
     ...write(rest),
     ...(rowPrefix !== undefined && { number: { row: rowPrefix } }),
+    ...(numberPrefix !== undefined && { number: [{ text: numberPrefix }, ...columnsIn(rest.number)] }),
     ...(furtherHolders && { furtherHolders: furtherHolders.map(write) }),
     ...(inForce && { inForce }),
     ...(ignore && { ignore }),

@@ -3,7 +3,9 @@ import { AttestryError } from "@attestry/core";
 import { hasNoHead } from "../table/heads.ts";
 import { isSameName, type Table } from "../table/table.ts";
 import { decodeCell } from "./cell.ts";
-import { areDays, type DayOrder, dayOrderOf, isZeroDay, parseDay, withoutTime } from "./dates.ts";
+import { areDays, type DayOrder, dayOrderOf, dayOrders, isZeroDay, parseDay, withoutTime } from "./dates.ts";
+import type { DecimalMark } from "./numbers.ts";
+import { answer, type MappingJson, type Question, Unreadable } from "./question.ts";
 
 /** Where a value comes from: columns, whose texts are joined by a space; a constant text; or a column of dates. */
 export type Source = readonly string[] | { readonly text: string } | DaySource;
@@ -35,6 +37,8 @@ export interface Mapping {
    * `"number": {"row": "B-"}`.
    */
   readonly rowPrefix?: string;
+  /** A text before each number of the table, so that two books may both begin at 1. */
+  readonly numberPrefix?: string;
   /** The record's status. Only records that are in force are imported. */
   readonly state?: Source;
   /** The texts of `state` that mean "in force". Default: the name that the rules have for that state. */
@@ -47,6 +51,8 @@ export interface Mapping {
   readonly holderSeparator?: string;
   /** How to read a row whose cells are not clearly one holder each. Without this setting, such a row is refused. */
   readonly doubtfulNames?: (typeof waysWithDoubt)[number];
+  /** The holders that a row's names mean, by those names as written. Several cells are joined by " | ". */
+  readonly names?: Readonly<Record<string, readonly string[]>>;
   readonly share?: Source;
   /** Holders with the same text in this column hold their share jointly. */
   readonly joint?: Source;
@@ -57,6 +63,8 @@ export interface Mapping {
   readonly area?: Source;
   /** The unit of areas that are bare numbers. */
   readonly areaUnit?: Source;
+  /** The decimal mark of areas, if their column does not show it. */
+  readonly decimal?: DecimalMark;
   /** An entry's kind as the rules name it ("mortgage"), its beneficiary, and its particulars. */
   readonly entry?: Source;
   readonly entryHolder?: Source;
@@ -113,24 +121,33 @@ export function columnsIn(source: Source | undefined): readonly string[] {
 }
 
 export type Read = (cells: readonly string[]) => string;
-export type TextOf = (source: Source | undefined) => Read;
+/** Puts a source where it stands in the mapping, so that an answer can replace it. */
+type Place = (source: Source) => MappingJson;
+export type TextOf = (source: Source | undefined, place?: Place) => Read;
 
 /** The name of the source's column; empty if it has several, or none. */
 export function headOf(source: Source | undefined): string {
   return Array.isArray(source) && source.length === 1 ? source[0] : "";
 }
 
-/** Thrown by a reader for a row that cannot be imported. */
-export class Unreadable extends Error {}
+/** Asks which column has a part that every record needs. */
+export function whichColumn({ columns }: Table, code: "number" | "holder"): Question {
+  const named = columns.flatMap((column) => (column === "" ? [] : answer("column", { [code]: column }, column)));
+  return {
+    code,
+    about: "",
+    answers: code === "number" ? [...named, answer("rows", { number: { row: "OLD-" } })] : named,
+  };
+}
 
 /**
  * Returns a function that reads a row's text for a source, or throws `Unreadable`.
  * @throws USAGE for a column that the table does not have
  */
-export function readerOf(table: Table, source: Source | undefined): ((cells: readonly string[]) => string) | undefined {
+export function readerOf(table: Table, source: Source | undefined, place?: Place): Read | undefined {
   if (source === undefined) return undefined;
   if ("text" in source) return () => source.text;
-  if ("date" in source) return dayReader(table, source);
+  if ("date" in source) return dayReader(table, source, place);
   const positions = source.map((name) => columnIndex(table, name));
   const plain = table.separator === undefined ? (cell: string) => cell : decodeCell;
   return (cells) =>
@@ -165,7 +182,7 @@ function columnIndex({ columns, header, rows }: Table, name: string): number {
 /** Thrown for a cell that should be a date. */
 export class NotADay extends Unreadable {}
 
-function dayReader(table: Table, { date, order }: DaySource): (cells: readonly string[]) => string {
+function dayReader(table: Table, { date, order, ...rest }: DaySource, place?: Place): Read {
   const positions = [date].flat().map((name) => columnIndex(table, name));
   const textOf = (cells: readonly string[]): string => {
     const own = positions.map((at) => cells[at]?.trim() ?? "");
@@ -175,8 +192,14 @@ function dayReader(table: Table, { date, order }: DaySource): (cells: readonly s
   const known = order ?? dayOrderOf(texts);
   if (known === undefined) {
     const like = texts.find((text) => areDays([text]));
-    const message = `The column "${date}" does not tell whether the day or the month comes first in ${like}. Specify it in the mapping: {"date": ${JSON.stringify(date)}, "order": "day-month-year"} or "month-day-year".`;
-    throw new AttestryError("USAGE", message);
+    const why = `"${date}" does not tell whether the day or the month comes first in ${like}`;
+    const answers = dayOrders.flatMap((one) =>
+      place ? answer("order", place({ ...rest, date, order: one }), one) : [],
+    );
+    if (answers.length === 0) throw new AttestryError("USAGE", `The column ${why}. Set its order in the mapping.`);
+    return () => {
+      throw new Unreadable(why, { code: "order", about: [date].flat().join(", "), answers });
+    };
   }
   return (cells) => {
     const text = textOf(cells);

@@ -2,6 +2,7 @@
 // mapping needs.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { withAnswers } from "../../test-kit/tables.ts";
 import { wholePlan } from "../../test-kit/whole.ts";
 import { readTable } from "../table/table.ts";
 import { mappingJson, parseMapping } from "./mapping-file.ts";
@@ -24,7 +25,7 @@ async function holdersOf(heads: string, cells: string, lines = ""): Promise<stri
   const holders = records[0]?.record.holders.map(
     ({ name, share, joint }) => `${name} ${share.join("/")}${joint ? "j" : ""}`,
   );
-  return holders?.join(" + ") ?? refused[0]?.why ?? "";
+  return holders?.join(" + ") ?? withAnswers(refused[0]);
 }
 
 const both = "Al Ash 1/2j + Bo Ash 1/2j";
@@ -56,7 +57,7 @@ test("holders are found under the column headers that offices use, and no other 
 
 test("a holder's column whose number is out of sequence raises a question", async () => {
   const why = await holdersOf("Year,Owner,Year6,Owner7", "2023,Al Ash,2022,Bo Elm");
-  assert.match(why, /"Owner7" names a further holder.* "ignore"/);
+  assert.match(why, /"Owner7" names a further holder.*"ignore"/);
 });
 
 test("holders in one row get their own shares", async () => {
@@ -79,8 +80,8 @@ test("the import asks about a column that may name a holder or a share, and the 
     ["APN,OWNER,PCT\n1,Al Ash,75\n1,Bo Ash,25", "Al Ash 3/4,Bo Ash 1/4"],
     ["number,holder,share,holder2,share2\n1,Al Ash,3/4,Bo Ash,1/4", "Al Ash 3/4,Bo Ash 1/4"],
   ] as const) {
-    const why = (await plan(text)).refused[0]?.why ?? "";
-    const [, yes, no] = /the mapping (".*?), (?:or|and) .*("ignore": .*)/.exec(why) ?? assert.fail(text);
+    const { why, question } = (await plan(text)).refused[0] ?? assert.fail(text);
+    const [yes, no] = question?.answers.map(({ mapping }) => JSON.stringify(mapping).slice(1, -1)) ?? [];
     const [answered] = (await plan(text, yes)).records;
     assert.equal(answered?.record.holders.map(({ name, share }) => `${name} ${share.join("/")}`).join(), expected);
     assert.notEqual((await plan(text, no)).refused[0]?.why, why);
@@ -110,7 +111,7 @@ test("cells that are not clearly one holder each are refused, unless the mapping
     "Kent Hospital,Executive Director",
     "Kent Land Company,of Ohio LLC",
   ]) {
-    assert.match(await holdersOf(heads, cells), /"doubtfulNames": "one holder"/, cells);
+    assert.match(await holdersOf(heads, cells), /"doubtfulNames":"one holder"/, cells);
     const { records, warnings } = await plan(`APN,${heads}\n1,${cells}`, '"doubtfulNames": "one holder"');
     assert.deepEqual(records[0]?.record.holders, [{ name: cells.replace(",", " ").trim(), share: [1, 1] }]);
     assert.deepEqual(warnings, [{ code: "doubtful-name", row: 2, number: "1" }]);
@@ -121,20 +122,19 @@ test("cells that are not clearly one holder each are refused, unless the mapping
   assert.equal(await holdersOf(heads, "Al Ash &,Bo Ash"), both);
   for (const cells of ['"ASH, AL",BO C', "Al Ash Trust +,Al Ash Trustee"])
     assert.match(await holdersOf(heads, cells), /may be a further holder, or belong to the name/);
-  assert.match(await holdersOf("OWNER", "Al Ash; Bo Ash"), /"holderSeparator": ";"/);
+  assert.match(await holdersOf("OWNER", "Al Ash; Bo Ash"), /"holderSeparator":";"/);
   assert.equal(await holdersOf("OWNER", "Al Ash; Bo Ash", '"holderSeparator": ";"'), both);
-  for (const name of [
-    "Ash & Sons",
-    "Kent Bank & Trust Co",
-    "Ash & Birch",
-    "Ortega y Gasset",
-    "12 Mill St LLC",
-    "王小明",
-  ])
+  for (const name of ["Ash & Sons", "Kent Bank & Trust Co", "Ortega y Gasset", "12 Mill St LLC", "王小明"])
     assert.equal(await holdersOf("OWNER", name), `${name} 1/1`);
-  for (const cell of ['"Al Ash, Bo Birch"', "Al Ash y Bo Birch", "Al Ash and Kent Farms LLC"])
+  for (const cell of [
+    '"Al Ash, Bo Birch"',
+    '"Diaz Roth, Ana Eva"',
+    "Ash & Birch",
+    "Al Ash y Bo Birch",
+    "Al Ash and Kent Farms LLC",
+  ])
     assert.match(await holdersOf("OWNER", cell), /seems to name several holders/);
-  assert.deepEqual((await plan('APN,OWNER\n1,"Ash, Al"\n2,"Diaz Roth, Ana Eva"\n3,93 LLC')).refused, []);
+  assert.deepEqual((await plan('APN,OWNER\n1,"Ash, Al"\n2,"VAN DYKE JR, AL B"\n3,93 LLC')).refused, []);
   for (const cell of ["ditto", '""""', "12"])
     assert.match(await holdersOf("OWNER", cell, apart), /^its (holder|OWNER) "/);
 });
@@ -148,7 +148,7 @@ test("a placeholder for an owner raises a question, and a holder who has died a 
     "** CONFIDENTIAL **",
     "Taxpayer",
   ])
-    assert.match(await holdersOf("OWNER", cell), /names nobody; correct the cell, or .*"doubtfulNames"/, cell);
+    assert.match(await holdersOf("OWNER", cell), /names nobody.*"doubtfulNames"/, cell);
   const dead = ["Al Ash (deceased)", "ASH AL DECD", "ASH AL DEC’D", "Al Ash (dec.)", "The late Al Ash", "Al Ash †"];
   const others = ["Vacant Land Holdings LLC", "Estate of Al Ash", "Estate of Al Ash (deceased)", "Late Harvest Wines Ltd", "LATE JOHN A", "Dec Ash"]; // biome-ignore format: a list
   for (const name of [...dead, ...others]) {
@@ -168,10 +168,10 @@ const square = '"POLYGON ((0 0,0.000274 0,0.000274 0.000274,0 0.000274,0 0))"';
 test("an area's unit is taken from the header, a unit column or the outlines, and is otherwise asked for", async () => {
   for (const [heads, cells, expected, lines] of [
     ["Fläche (a)", "12", 1200],
-    ["Fläche", "600", 600],
+    ["Fläche", "600", /does not say its unit/],
     ["AREA_SQFT", "1000", 93],
     ["GISACRES", ".5", 2023],
-    ["AREA,UNITS", "2,AC", 8094],
+    ["AREA,UNITS", "2,AC", 8094, '"areaUnit": "UNITS"'],
     ["AREA,WKT", `10000,${square}`, 929],
     ["Shape_Area,WKT", `929,${square}`, 929, '"area": "Shape_Area"'],
     ["AREA", "1000", 93, '"areaUnit": {"text": "sq ft"}'],
@@ -181,15 +181,15 @@ test("an area's unit is taken from the header, a unit column or the outlines, an
     ["X", "0.72", /does not say its unit/, '"area": "X"'],
     ["Size (rai)", "12", /does not say its unit/, '"area": "Size (rai)"'],
     ["Shape_Area", "1000", /does not say its unit/, '"area": "Shape_Area"'],
-    ["X,WKT", `10000,${square}`, /"areaUnit": \{"text": "sq ft"\}/, '"area": "X"'],
-    ["LOT_SIZE,LOT_UNITS", "2,A", /acres or ares/],
+    ["X,WKT", `10000,${square}`, /"areaUnit":\{"text":"sq ft"\}/, '"area": "X"'],
+    ["LOT_SIZE,LOT_UNITS", "2,A", /acres or ares/, '"areaUnit": "LOT_UNITS"'],
   ] as const) {
     const { records, refused } = await plan(`APN,OWNER,${heads}\n1,Al,${cells}`, lines);
     if (typeof expected === "number") assert.equal(records[0]?.record.parcels?.[0]?.area, expected, heads);
-    else assert.match(refused[0]?.why ?? "imported", expected, heads);
+    else assert.match(withAnswers(refused[0]), expected, heads);
   }
-  const whyOf = async (text: string): Promise<string> => (await plan(text)).refused[0]?.why ?? "imported";
-  assert.match(await whyOf("number,holder,share,area,unit\n1,Al,1,20,acres"), /"areaUnit": "unit"/);
+  const whyOf = async (text: string): Promise<string> => withAnswers((await plan(text)).refused[0]);
+  assert.match(await whyOf("number,holder,share,area,unit\n1,Al,1,20,acres"), /"areaUnit":"unit"/);
   assert.match(await whyOf("APN;OWNER;Acres\n1;Al;0.5\n2;Bo;12,5"), /not a number with the decimal mark "\."/);
 });
 
@@ -216,11 +216,11 @@ test("a lender cell such as No, a second spelling of a lender, or an amount with
     ["1,Al,1,Kent Bank; Old Bank,", /seems to be several/],
     ["1,Al,1,Yes,", /names nobody/],
     ["1,Al,1,ditto,9 EUR", /refers to another row/],
-    ["1,Al,1,Kent Bank,80000", /"currency": \{"text": "USD"\}/],
+    ["1,Al,1,Kent Bank,80000", /"currency":\{"text":"USD"\}/],
     ["1,Al,1/2,Kent Bank,\n1,Bo,1/2,Kent Bank Ltd.,", /nearly the same mortgage/],
     ["1,Al,1/2,Kent Bank,9 EUR\n1,Bo,1/2,KB,9 EUR", /nearly the same mortgage/],
   ] as const)
-    assert.match((await plan(head + rows)).refused[0]?.why ?? "imported", why, rows);
+    assert.match(withAnswers((await plan(head + rows)).refused[0]), why, rows);
 });
 
 test("row ids and coordinates are not proposed as the record's number, nor an owner's address as the land's", async () => {

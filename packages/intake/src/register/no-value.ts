@@ -1,5 +1,6 @@
 /** Recognizes the placeholders that databases, spreadsheets and people write into a cell that has no value. */
-import { type Read, type TextOf, Unreadable } from "./mapping.ts";
+import type { Read, TextOf } from "./mapping.ts";
+import { Unreadable } from "./question.ts";
 
 /**
  * Whether the text is a placeholder. "Na" and "Nan" are people's names, so NA and NaN count only in the letter case
@@ -18,7 +19,7 @@ const formulaError = /^#(REF!|VALUE!|NAME\?|DIV\/0!|NUM!|NULL!|BEZUG!|WERT!|#+)$
  * returned readers throw `Unreadable` for a formula's error.
  */
 export function withoutMarkers(text: TextOf): TextOf {
-  return (source) => {
+  return (source, place) => {
     if (source === undefined || "text" in source) return text(source);
     const readOne =
       (read: Read): Read =>
@@ -28,7 +29,7 @@ export function withoutMarkers(text: TextOf): TextOf {
           throw new Unreadable(`it has the spreadsheet's error ${value} in place of a value`);
         return value.split(" ").every(isNoValue) ? "" : value;
       };
-    if (!Array.isArray(source) || source.length < 2) return readOne(text(source));
+    if (!Array.isArray(source) || source.length < 2) return readOne(text(source, place));
     // A missing middle name must not make "Al NULL Ash".
     const parts = source.map((column) => readOne(text([column])));
     return (cells) => parts.flatMap((read) => read(cells) || []).join(" ");

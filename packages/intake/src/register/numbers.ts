@@ -55,16 +55,17 @@ export function isAreaUnit(text: string): boolean {
 }
 
 /** Parses an area, with or without a unit, into whole square meters, or returns why it cannot. */
-export function parseArea(text: string, mark: DecimalMark | undefined): number | { readonly why: string } {
+export function parseArea(
+  text: string,
+  mark: DecimalMark | undefined,
+): number | { readonly why: string; readonly isAmbiguous?: true } {
   const [, digits = "", unit = ""] = /^(\d[\d.,'’\s]*(?:E[+-]?\d+)?)(.*)$/i.exec(withZero(text)) ?? [];
   const factor = squareMetresOf(unit.trim());
   if (unit.trim() === "A") return { why: `its area "${text}" may be in acres or ares; write "ac" or "ares"` };
   if (digits === "" || factor === undefined)
     return { why: `its area "${text}" is not a number of square meters, ares, hectares, acres or square feet` };
   if (mark === undefined && /[.,]/.test(digits))
-    return {
-      why: `its area "${text}" can be read in two ways: set the decimal mark with --decimal, "." or ","`,
-    };
+    return { why: `its area "${text}" can be read in two ways`, isAmbiguous: true };
   const value = parseNumber(digits, mark ?? ".");
   return value === undefined
     ? { why: `its area "${text}" is not a number with the decimal mark "${mark}"; write the whole column alike` }

@@ -1,7 +1,6 @@
 // Tests numbers, dates and areas as offices write them: each is read correctly or asked about, never guessed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isAttestryError } from "@attestry/core";
 import { gatherRecords } from "../../test-kit/whole.ts";
 import { readTable } from "../table/table.ts";
 import { decodeCell, encodeCell } from "./cell.ts";
@@ -34,14 +33,15 @@ test("an area is converted to square meters from any unit and with any decimal m
     assert.equal(area(text), squareMetres, text);
   assert.equal(area("1.234", ["1.234", "12,5"]), 1234);
   assert.equal(area("1.234", ["1.234", "0.5"]), 1);
-  assert.match(String(area("1.234")), /two ways: set the decimal mark with --decimal/);
+  assert.match(String(area("1.234")), /can be read in two ways/);
   assert.match(String(area("large")), /not a number of square meters/);
   assert.match(String(area("5 miles")), /not a number of square meters/);
 });
 
-test("an area column is proposed together with its unit column, and not at all if its unit is unknown", () => {
+test("an area column is proposed with a question about its unit, and not at all if a GIS computed it", () => {
   const table = tableOf("PARCEL_NUM,DEED_AREA,DEED_AREA_UNIT,Shape_STArea\n02-022-003,0.72,AC,26636.07\n");
-  assert.deepEqual(proposeMapping(table).area, ["DEED_AREA", "DEED_AREA_UNIT"]);
+  const { area, areaUnit } = proposeMapping(table);
+  assert.deepEqual([area, areaUnit], [["DEED_AREA"], { text: "?" }]);
   assert.equal(proposeMapping(tableOf("PARCEL_NUM,Shape_STArea\n02-022-003,26636.07\n")).area, undefined);
 });
 
@@ -59,13 +59,13 @@ test("a unit in a column's header applies to its numbers", () => {
   assert.deepEqual(read("no,owner,LotSqFt\n1,Ana,1000\n", { area: ["LotSqFt"] }), [[["1/1"], 93]]);
 });
 
-test("a title's number column is preferred to a parcel's, and a parcel's to columns with only a similar name", () => {
+test("a title's number column is preferred to a parcel's, and a column with only a similar name is not proposed", () => {
   const { number, parcel } = proposeMapping(
     tableOf("Hausnummer;Nummer;Eigentümer;Flurstück;Fläche\n3;4711;A;P1;600\n"),
   );
   assert.deepEqual([number, parcel], [["Nummer"], ["Flurstück"]]);
   const land = proposeMapping(tableOf("Hausnummer;Flurstücksnummer (alt);Parcel type\n3;P1;garden\n"));
-  assert.deepEqual([land.number, land.parcel], [["Flurstücksnummer (alt)"], undefined]);
+  assert.deepEqual([land.number, land.parcel], [[], undefined]);
   const none = tableOf("vorname;anzahl\nMarie;34\n");
   assert.match(gatherRecords(none, proposeMapping(none)).refused[0]?.why ?? "", /no column is mapped to the number/);
 });
@@ -79,10 +79,8 @@ test("dates are stored in one format, and an ambiguous order of day and month is
   );
   assert.deepEqual([dayOrderOf(["1/2/2008", "1/13/2008"]), dayOrderOf(["1/2/2008"])], ["month-day-year", undefined]);
   const births = tableOf("number;Name;Date of birth\n1;Ana;01/02/2007\n");
-  assert.throws(
-    () => gatherRecords(births, proposeMapping(births, false), { hasHolders: false }),
-    (error) => isAttestryError(error) && /01\/02\/2007.*"order": "day-month-year"/.test(error.message),
-  );
+  const { refused } = gatherRecords(births, proposeMapping(births, false), { hasHolders: false });
+  assert.match(refused[0]?.why ?? "", /day or the month comes first in 01\/02\/2007/);
 });
 
 test("an entry's expiry is parsed as a date even if the mapping does not mark its column as dates", () => {
@@ -90,7 +88,8 @@ test("an entry's expiry is parsed as a date even if the mapping does not mark it
   const endOf = (cell: string) =>
     gatherRecords(tableOf(`no;who;ends\n1;Ana;${cell}\n`), mapping).records[0]?.record.entries?.[0]?.until;
   assert.deepEqual(["01.03.2030", "2030-03-01T10:00:00Z"].map(endOf), ["2030-03-01", "2030-03-01T10:00:00Z"]);
-  assert.throws(() => endOf("01/03/2030"), { message: /day or the month/ });
+  const { refused } = gatherRecords(tableOf("no;who;ends\n1;Ana;01/03/2030"), mapping);
+  assert.equal(refused[0]?.question?.code, "order");
 });
 
 test("a table of births has a record in each row, with the fields that its rules know", () => {

@@ -1,6 +1,7 @@
 // Tests the conventions of tax rolls and of transcribed parish books. The samples are made up.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { withAnswers } from "../../test-kit/tables.ts";
 import { wholePlan } from "../../test-kit/whole.ts";
 import { readTable } from "../table/table.ts";
 import type { Mapping } from "./mapping.ts";
@@ -67,19 +68,11 @@ test("a name listed only for the mail or as a buyer on contract does not silentl
   );
 });
 
-test("a separator is suggested only between two whole names", async () => {
-  assert.match(await refusalOf("AL ASH AND BO BIRCH"), /"holderSeparator": " AND "/);
-  assert.doesNotMatch(await refusalOf("AL AND BO ASH"), /holderSeparator/);
-});
-
-test("a city's roll is numbered by block and lot, its address has the house number, and 20X100 is no area", async () => {
+test("a city's roll may be numbered by block and lot, and 20X100 is no area", async () => {
   const roll =
     "Block,Lot,Address,Dir,House,Lot Size,Owner\n0101,007,ELM ST,S,12,20X100,Al Ash\n0101,008,ELM ST,,14,19-3X90,Bo Ash";
-  const { records, refused } = await plan(roll, true);
-  assert.deepEqual(
-    [records[0]?.record.number, records[0]?.record.fields, refused],
-    ["0101 007", { address: "12 S ELM ST", "Lot Size": "20X100" }, []],
-  );
+  const { records, refused } = await plan(roll, true, { number: ["Block", "Lot"], fields: undefined });
+  assert.deepEqual([records[0]?.record.number, records[0]?.record.parcels, refused], ["0101 007", undefined, []]);
   const sized = await plan("APN,OWNER,Lot Size\n1,Al Ash,1000 S.F.", true);
   assert.equal(sized.records[0]?.record.parcels?.[0]?.area, 93);
   assert.deepEqual(proposed("Case number,Parcel Number,Owner\nC-1,1-1,Al Ash", true).number, ["Parcel Number"]);
@@ -89,13 +82,13 @@ test("a date or a page of the book is never proposed as a birth's number", () =>
   const heads = "Orden,Folio inicial,Nombre del bautizado (a),Fecha Nacimiento aaaa-mm-dd / número de días";
   const rows = Array.from({ length: 20 }, (_, at) => `${at === 7 ? "" : at + 1},3r,Ana,1801-02-${10 + (at % 18)}`);
   const { number, fields = {} } = proposed([heads, ...rows].join("\n"), false);
-  assert.deepEqual([number, Object.keys(fields)], [["Orden"], ["Folio inicial", "name", "date-of-birth"]]);
+  assert.deepEqual([number, Object.keys(fields)], [[], ["Orden", "Folio inicial", "name", "date-of-birth"]]);
   assert.deepEqual(proposed("born,child\n1801-02-10,Al\n1801-02-11,Bo", false).number, []);
 });
 
 test("a book without numbers is numbered by its rows, and its headings are not records", async () => {
   const book = "child,born\nAl Ash,1 May 1801\n1802,\nBo Ash,2 May 1802\nTotal,2";
-  assert.match((await plan(book, false)).refused[0]?.why ?? "", /\{"row": "OLD-"\}/);
+  assert.match(withAnswers((await plan(book, false)).refused[0]), /\{"row":"OLD-"\}/);
   const { records, refused } = await plan(book, false, { number: { row: "B-" } });
   assert.deepEqual(
     records.map(({ record }) => `${record.number} ${record.fields?.["name"]}`),
@@ -116,7 +109,7 @@ test("a partial date is refused with the mapping line that stores it as text, an
     refused.map(({ row }) => row),
     [3],
   );
-  const fields = JSON.parse(`{${refused[0]?.why.replace(/.* by the mapping /, "")}}`);
+  const fields = refused[0]?.question?.answers[0]?.mapping["fields"];
   const { records, warnings, notes } = await plan(book, false, { fields });
   assert.deepEqual(
     records.map(({ record }) => record.fields),

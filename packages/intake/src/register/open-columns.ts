@@ -11,18 +11,23 @@ import { isPerson, withoutCareOf, wordsOfName } from "./holder-names.ts";
 import { columnsOf, type Mapping, type Read, readerOf, type Source } from "./mapping.ts";
 import { plainName } from "./named-columns.ts";
 import { isNo, isNoValue } from "./no-value.ts";
+import { answer, ignoring, type MappingJson, type Question, type Unreadable } from "./question.ts";
 import { parseShare } from "./share.ts";
 
 export interface OpenColumn {
   readonly column: string;
-  /**
-   * Returns the question for the user about this row, with the mapping lines that would answer it; undefined if there
-   * is none.
-   */
-  ask(cells: readonly string[]): string | undefined;
+  /** Why this row is refused; undefined if it raises no question. */
+  ask(cells: readonly string[]): Doubt | undefined;
 }
 
-type Question = (cell: string, cells: readonly string[]) => string | undefined;
+/** Not an `Unreadable` yet, since making an error for each row of a county is slow. */
+export type Doubt = ConstructorParameters<typeof Unreadable>;
+type Ask = (cell: string, cells: readonly string[]) => Doubt | undefined;
+
+/** @param yes what the mapping needs if the column is what it seems */
+function doubtOf(code: Question["code"], column: string, why: string, yes?: MappingJson | false): Doubt {
+  return [why, { code, about: column, answers: [...(yes ? [answer("yes", yes)] : []), ignoring(column)] }];
+}
 
 /** The unmapped columns that raise a question in at least one row. */
 export function findOpenColumns(table: Table, mapping: Mapping, hasHolders: boolean): OpenColumn[] {
@@ -39,15 +44,15 @@ export function findOpenColumns(table: Table, mapping: Mapping, hasHolders: bool
       askOfState(column) ??
       (hasHolders ? askOfEntry(column, mapping) : undefined) ??
       (holder &&
-        (askOfRole(column) ?? askOfShare(column, mapping) ?? askOfHolder(table, column, mapping, { read, holder })));
+        (askOfRole(column) ??
+          askOfShare(table, column, mapping) ??
+          askOfHolder(table, column, mapping, { read, holder })));
     if (question === undefined) return [];
-    const ask = (cells: readonly string[]): string | undefined =>
+    const ask = (cells: readonly string[]): Doubt | undefined =>
       read(cells) === "" ? undefined : question(read(cells), cells);
     return table.rows.some(({ cells }) => ask(cells) !== undefined) ? [{ column, ask }] : [];
   });
 }
-
-const ignoring = (column: string): string => `"ignore": [${JSON.stringify(column)}]`;
 
 export const endedWords =
   "closed|retired|inactive|deleted|cancell?ed|void(ed)?|historic(al)?|expired|merged|superseded|revoked|annulled|terminated|discharged|released|satisfied|paid( off)?|repaid|former|gel(oe|ö|o)scht|geschlossen|erloschen|radi[eé]e?|cancelad[oa]|anulad[oa]";
@@ -70,26 +75,26 @@ function isPast(cell: string): boolean {
   return day !== undefined && Date.parse(day) < Date.now();
 }
 
-function askOfState(column: string): Question | undefined {
+function askOfState(column: string): Ask | undefined {
   const [, hasEnded] = endings.find(([head]) => head.test(wordsOf(column))) ?? [];
   if (hasEnded === undefined) return undefined;
   return (cell) => (hasEnded(cell) ? mayHaveEnded(column, cell) : undefined);
 }
 
-export function mayHaveEnded(column: string, cell: string): string {
-  const cure = `remove what has ended from the table, or if the column means something else, add to the mapping ${ignoring(column)}`;
-  return `its "${column}" is "${cell}", so the record or its entry may have ended; ${cure}`;
+export function mayHaveEnded(column: string, cell: string): Doubt {
+  const why = `its "${column}" is "${cell}", so the record or its entry may have ended; remove what has ended from the table`;
+  return doubtOf("ended", column, why);
 }
 
 const otherRole =
   /former|previous|prior|seller|life (tenant|estate)|^tenant$|lessee|mortgagee|lien|usufr|agent|care of|c\/o|remainder|^mail|^contract|nie(ß|ss)brauch/i;
 
 /** Asks about a role column, since tables of parties also list sellers, tenants and others who are not owners. */
-function askOfRole(column: string): Question | undefined {
+function askOfRole(column: string): Ask | undefined {
   if (!/\b(role|capacity|relation(ship)?|droit)\b|^(owner|party|interest|name) type ?\d?$/.test(wordsOf(column)))
     return undefined;
-  const cure = `remove the row, or if the person is a holder, add to the mapping ${ignoring(column)}`;
-  return (cell) => (otherRole.test(cell) ? `its "${column}" is "${cell}", which may be no holder; ${cure}` : undefined);
+  return (cell) =>
+    otherRole.test(cell) ? doubtOf("role", column, `its "${column}" is "${cell}", which may be no holder`) : undefined;
 }
 
 /**
@@ -104,28 +109,28 @@ function isSibling(column: string, source: Source | undefined): boolean {
 const lender =
   /^(mortgage(e|holder|company)?|lender|lienholder|creditor|chargee|glaeubiger(in)?|creancier|acreedor)(name)?1?$/;
 
-function askOfEntry(column: string, { entry, entryHolder }: Mapping): Question | undefined {
+function askOfEntry(column: string, { entry, entryHolder }: Mapping): Ask | undefined {
   if (entry === undefined && lender.test(plainName(column))) {
-    const lines = `"entry": {"text": "mortgage"}, "entryHolder": ${JSON.stringify(column)}`;
-    const question = `"${column}" may name a lender; if so, add to the mapping ${lines}, and otherwise ${ignoring(column)}`;
+    const yes = { entry: { text: "mortgage" }, entryHolder: column };
+    const question = doubtOf("lender", column, `"${column}" may name a lender`, yes);
     return (cell) => (isNo(cell) ? undefined : question);
   }
   if (!isSibling(column, entryHolder)) return undefined;
-  return (cell) => (isNo(cell) ? undefined : `"${column}" names the holder of a further entry; give each entry a row`);
+  const why = `"${column}" names the holder of a further entry; give each entry a row`;
+  return (cell) => (isNo(cell) ? undefined : doubtOf("lender", column, why));
 }
 
-function askOfShare(column: string, { share }: Mapping): Question | undefined {
+function askOfShare(table: Table, column: string, { share }: Mapping): Ask | undefined {
   const isFurther = isSibling(column, share);
   if (!isFurther && (share !== undefined || shareColumnsOf([column]).length === 0)) return undefined;
-  const name = JSON.stringify(column);
-  const line = isFurther ? `"furtherHolders": [{"holder": "COLUMN", "share": ${name}}]` : `"share": ${name}`;
+  const furtherHolders = holderColumnsOf(table.columns).slice(1);
+  const isPaired = furtherHolders.some((one) => one.share?.includes(column));
+  const yes = isFurther ? isPaired && { furtherHolders } : { share: column };
   return (cell) => {
     const [part = "1/1"] = [cell, `${cell}%`]
       .map(parseShare)
       .flatMap((one) => (Array.isArray(one) ? one.join("/") : []));
-    return part === "1/1"
-      ? undefined
-      : `"${column}" may have a holder's share; if so, add to the mapping ${line}, and otherwise ${ignoring(column)}`;
+    return part === "1/1" ? undefined : doubtOf("share", column, `"${column}" may have a holder's share`, yes);
   };
 }
 
@@ -141,7 +146,7 @@ function askOfHolder(
   column: string,
   mapping: Mapping,
   { read, holder }: { readonly read: Read; readonly holder: Read },
-): Question | undefined {
+): Ask | undefined {
   const isOther = (cell: string, cells: readonly string[]): boolean => {
     const known = wordsOfName(holder(cells));
     const words = wordsOfName(withoutCareOf(cell).name);
@@ -164,9 +169,12 @@ function askOfHolder(
   const spouse: HolderColumns = { holder: splitNameOf(table.columns, partnerWord) };
   const further = [...holderColumnsOf(table.columns).slice(1), ...(spouse.holder.length > 0 ? [spouse] : [])];
   const isPlain = further.every(({ holder, share }) => !holder.includes(column) || (holder.length === 1 && !share));
-  const line = isPlain
-    ? `"jointHolders": ${JSON.stringify([...(mapping.jointHolders ?? []), column])}`
-    : `"furtherHolders": ${JSON.stringify(further)}`;
-  const question = `"${column}" ${known ? "names" : "may name"} a further holder; to import them, put into the mapping ${line}, or give each holder a row with their share; otherwise add ${ignoring(column)}`;
+  const yes = isPlain ? { jointHolders: [...(mapping.jointHolders ?? []), column] } : { furtherHolders: further };
+  const question = doubtOf(
+    "further-holder",
+    column,
+    `"${column}" ${known ? "names" : "may name"} a further holder`,
+    yes,
+  );
   return (cell, cells) => (isOther(cell, cells) ? question : undefined);
 }

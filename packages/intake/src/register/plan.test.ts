@@ -67,7 +67,7 @@ test("joining owners to parcels measured in feet gives the same titles, in degre
         number: "4711",
         holders: ["Ana Moreau", "José Müller"].map((holder) => ({ name: holder, share: [1, 2] })),
         parcels: [{ number: "4711", area: 4994 }],
-        fields: { APN: "02-022-001", Recorded: "2008-11-10", address: "1 Cañada Road" },
+        fields: { APN: "02-022-001", Recorded: "2008-11-10", ADDRESS: "1 Cañada Road" },
       },
       name,
     );
@@ -207,12 +207,10 @@ test("a file that cannot be imported gets an error that names its type and what 
     await assert.rejects(plan(file, options), { name: "AttestryError", message });
 });
 
-test("the land's address is proposed for searches, and an owner's postal address is not", async () => {
+test("the land's address is proposed for searches, and one that may be an owner's is not", async () => {
   for (const [head, cells, address, note] of [
-    ["ADDRESS", "1 Mill St", "1 Mill St", /^ADDRESS is taken as the land's address, which is public/],
-    ["Dirección", "Calle Mayor 1", "Calle Mayor 1", /is taken as the land's address/],
+    ["ADDRESS", "1 Mill St", undefined, /^A search will not look in ADDRESS/],
     ["address,SitusAddre", "9 Elm St,1 Mill St", "1 Mill St", /^$/],
-    ["SITUS_FTYPE,SITUS_ADDR_NUM,SITUS_FNAME", "St,1,Mill", "1 Mill St", /^$/],
     ["address", "P.O. Box 7", undefined, /^A search will not look in address/],
     ["MAIL_ADDR,Owner Address", "9 Elm St,9 Elm St", undefined, /^$/],
   ] as const) {
@@ -226,7 +224,7 @@ test("the land's address is proposed for searches, and an owner's postal address
     parcels: strToU8("APN,ADDRESS\n1-1,1 Mill St"),
     on: "APN",
   });
-  assert.deepEqual(joined.records[0]?.record.fields, { ADDRESS: "9 Elm St", address: "1 Mill St" });
+  assert.deepEqual(joined.records[0]?.record.fields, { ADDRESS: "9 Elm St", "parcels: ADDRESS": "1 Mill St" });
 });
 
 test("a birth without a date is imported with a warning, also under rules that check no fields", async () => {

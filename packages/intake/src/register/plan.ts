@@ -12,7 +12,7 @@ import { type Joined, joinParcels } from "./join.ts";
 import { columnsOf, headOf, type Mapping, usual } from "./mapping.ts";
 import type { DecimalMark } from "./numbers.ts";
 import { ownMapping } from "./own-table.ts";
-import { proposeMapping, usualMapping } from "./propose-mapping.ts";
+import { type Known, proposeMapping, usualMapping } from "./propose-mapping.ts";
 import { type Gathered, type GatheredRecord, startGathering } from "./records.ts";
 import { numberReader } from "./row-reader.ts";
 
@@ -41,9 +41,10 @@ export function chooseMapping(
   table: Table,
   named: Mapping | undefined,
   hasHolders: boolean,
+  fields?: Known,
 ): { readonly mapping: Mapping; readonly isProposed: boolean } {
-  const known = named ?? ownMapping(table) ?? usualMapping(table, hasHolders);
-  return { mapping: known ?? proposeMapping(table, hasHolders), isProposed: known === undefined };
+  const known = named ?? ownMapping(table) ?? usualMapping(table, hasHolders, fields);
+  return { mapping: known ?? proposeMapping(table, hasHolders, fields), isProposed: known === undefined };
 }
 
 /**
@@ -83,15 +84,21 @@ export interface PlanOptions {
 }
 
 /**
- * Derives an import's options from a register's rules. Earlier rule files for births require no field, but a date of
- * birth is expected under them too.
+ * Derives an import's options from a register's rules. Earlier rule files require no field, but a date of birth that
+ * their steps can set is expected under them too.
  */
-export function planOptionsOf({ register, held, fields }: Rules): Pick<PlanOptions, "hasHolders" | "expected"> {
+export function planOptionsOf({
+  held,
+  fields,
+  steps,
+}: Rules): Pick<PlanOptions, "hasHolders" | "expected"> & { readonly fields: Known } {
   const required = Object.entries(fields).flatMap(([name, rule]) => (rule.required.length > 0 ? name : []));
-  return {
-    hasHolders: held.length > 0,
-    expected: required.length === 0 && register === "births" ? ["date-of-birth"] : required,
-  };
+  const set = Object.values(steps).flatMap(({ change }) =>
+    change.flatMap((one) => /^set (?!ranks$)(.+)/.exec(one)?.[1] ?? []),
+  );
+  const named = [...new Set([...Object.keys(fields), ...set])];
+  const expected = required.length > 0 ? required : named.filter((name) => name === "date-of-birth");
+  return { hasHolders: held.length > 0, expected, fields: named };
 }
 
 /** A plan that is made in small steps, so that its first records can be sent while the others are still being read. */
@@ -143,18 +150,13 @@ export async function planImport(read: Joined, mapping: Mapping, options: PlanOp
 }
 
 const bareAmounts =
-  'Amounts without a currency are taken as cents: 80000 is 800.00. Otherwise add one to the mapping: "currency": {"text": "USD"}.';
+  "Amounts without a currency are taken as cents: 80000 is 800.00. If they are whole sums, set their currency.";
 
 /** Warns of births dated 1900-01-01. SQL Server and Excel turn an empty date into that day, but it may be real. */
 function firstOfCentury(records: readonly GatheredRecord[]): string[] {
-  const rows = records
-    .filter(({ record }) => record.fields?.["date-of-birth"] === "1900-01-01")
-    .flatMap(({ rows }) => rows);
-  return rows.length === 0
-    ? []
-    : [
-        `Databases write 1900-01-01 for an unknown date. Check the date of birth in these rows: ${rows.slice(0, 20).join(", ")}.`,
-      ];
+  const rows = records.flatMap(({ rows, record }) => (record.fields?.["date-of-birth"] === "1900-01-01" ? rows : []));
+  const note = "Databases write 1900-01-01 for an unknown date. Check the date of birth in these rows";
+  return rows.length === 0 ? [] : [`${note}: ${rows.slice(0, 20).join(", ")}.`];
 }
 
 function hasBareAmounts({ records }: Gathered): boolean {

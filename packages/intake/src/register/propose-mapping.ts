@@ -4,32 +4,34 @@ import { hasNoHead } from "../table/heads.ts";
 import { isSameName, type Table } from "../table/table.ts";
 import { addressColumns } from "./address-columns.ts";
 import { findAreaParts } from "./area-parts.ts";
-import { findUnitColumn } from "./areas.ts";
 import { areaUnitOf, isBareNumber, isLandAreaHead, isPercentHead, wordsOf } from "./column-units.ts";
 import { areMostlyDays } from "./dates.ts";
+import { fieldNameOf } from "./field-name.ts";
 import { holderColumnsOf, splitNameOf } from "./holder-heads.ts";
 import { columnsOf, type Mapping, type Source, unanswered, usual } from "./mapping.ts";
 import { cellsOf, findNamed, namedColumns, plainName, withoutRemarks } from "./named-columns.ts";
 import { numberColumns } from "./number-columns.ts";
 import { findOpenColumns } from "./open-columns.ts";
 
+/** The fields that a register's rules name. A column with such a head is proposed for that field. */
+export type Known = readonly string[];
+
 /**
  * The mapping for a table with the usual column names. For titles, it also maps optional columns such as `address`. In
  * a register without holders, each row is a record and all columns are kept.
  */
-export function usualMapping(table: Table, hasHolders: boolean): Mapping | undefined {
+export function usualMapping(table: Table, hasHolders: boolean, known: Known = []): Mapping | undefined {
   const has = (name: string): boolean => table.columns.some((column) => isSameName(column, name));
   if (hasHolders) {
     if (!columnsOf(usual).every(has)) return undefined;
     const own = (...names: string[]) => Object.fromEntries(names.filter(has).map((name) => [name, [name]]));
     const drawn = ["geometry", "WKT"].find(has);
-    const outline = drawn !== undefined && { outline: [drawn] };
-    const fields = { ...own("address", "place", "outline"), ...outline };
+    const fields = { ...own("address", "place", "outline"), ...(drawn !== undefined && { outline: [drawn] }) };
     const named = { ...own("parcel", "area"), ...proposeEntry(table.columns, table) };
     return { ...usual, ...named, ...(Object.keys(fields).length > 0 && { fields }) };
   }
   if (!has("number")) return undefined;
-  return withFields(table, { number: ["number"] }, hasHolders);
+  return withFields(table, { number: ["number"] }, hasHolders, known);
 }
 
 /** The usual names of these columns in some countries' registers, without accents. */
@@ -43,22 +45,24 @@ const names = {
  * is left out, so that the question is asked.
  * @param hasHolders whether the register's records have holders
  */
-export function proposeMapping(table: Table, hasHolders = true): Mapping {
-  let mapping: Mapping = { number: numberColumns(table, hasHolders) };
+export function proposeMapping(table: Table, hasHolders = true, known: Known = []): Mapping {
+  let mapping: Mapping = { number: numberColumns(freeColumns(table, { number: [] }), hasHolders) };
   for (const propose of hasHolders ? [proposeHolders, proposeArea, proposeParcel, proposeEntry] : [])
     mapping = { ...mapping, ...propose(freeColumns(table, mapping), table) };
-  return withFields(table, mapping, hasHolders);
+  return withFields(table, mapping, hasHolders, known);
 }
 
+/** A mapping cannot tell two columns of one name apart, so they are never proposed. */
 function freeColumns({ columns }: Table, mapping: Mapping): string[] {
-  const taken = columnsOf(mapping);
+  const twice = columns.filter((column, at) => columns.findIndex((one) => isSameName(one, column)) < at);
+  const taken = [...columnsOf(mapping), ...twice];
   return columns.filter((column) => !hasNoHead(column) && !taken.some((one) => isSameName(one, column)));
 }
 
-function withFields(table: Table, mapping: Mapping, hasHolders: boolean): Mapping {
+function withFields(table: Table, mapping: Mapping, hasHolders: boolean, known: Known): Mapping {
   const open = findOpenColumns(table, mapping, hasHolders).map(({ column }) => column);
   const rest = freeColumns(table, mapping).filter((column) => !open.includes(column));
-  return { ...mapping, ...(rest.length > 0 && { fields: fieldsOf(table, rest, hasHolders) }) };
+  return { ...mapping, ...(rest.length > 0 && { fields: fieldsOf(table, rest, hasHolders, known) }) };
 }
 
 function proposeHolders(columns: readonly string[]): Partial<Mapping> {
@@ -82,8 +86,8 @@ function proposeHolders(columns: readonly string[]): Partial<Mapping> {
   };
 }
 
-const metricArea = /^(grundstu(e?)cks|amtliche ?)?(flae?che|surface|superficie|contenance|areal)\b/;
-const anyArea = /^((land|lot|parcel|deed|legal|stated) ?)?area( ?land)?$|^lot ?size$/;
+const anyArea =
+  /^((land|lot|parcel|deed|legal|stated) ?)?area( ?land)?$|^lot ?size$|^(grundstu(e?)cks|amtliche ?)?(flae?che|surface|superficie|contenance|areal)\b/;
 
 /**
  * Proposes the area column, preferring one whose unit is known. Otherwise the unit is inferred from the outlines, or
@@ -92,22 +96,13 @@ const anyArea = /^((land|lot|parcel|deed|legal|stated) ?)?area( ?land)?$|^lot ?s
 function proposeArea(columns: readonly string[], table: Table): Partial<Mapping> {
   const parts = findAreaParts(table);
   if (parts.length > 0) return { area: parts };
-  const paired = columns
-    .map((column) => withUnit(column, columns))
-    .find((both) => both.length > 1 && /area|size|flae?che|surface|superficie/.test(wordsOf(both[0] ?? "")));
-  if (paired !== undefined) return { area: paired };
-  const likely = columns.filter((column) => metricArea.test(wordsOf(column)) || anyArea.test(wordsOf(column)));
+  const likely = columns.filter((column) => anyArea.test(wordsOf(column)));
   const known = likely.find((column) => areaUnitOf(column) !== undefined) ?? columns.find(isLandAreaHead);
   if (known !== undefined) return { area: [known] };
   // An assessor's AREA may also be the name of a district.
   const column = likely.find((one) => areSizes(cellsOf(table, one)));
   if (column === undefined) return {};
-  const unit = findUnitColumn(table, []);
-  if (unit !== undefined) return { area: [column], areaUnit: [unit] };
-  // Under a German, French, Spanish or Nordic header, whole numbers are square meters. Numbers with decimals may be
-  // hectares.
-  const bare = cellsOf(table, column).filter(isBareNumber);
-  const isClear = bare.length === 0 || (metricArea.test(wordsOf(column)) && !bare.some((cell) => /[.,]/.test(cell)));
+  const isClear = !cellsOf(table, column).some(isBareNumber);
   return { area: [column], ...(!isClear && { areaUnit: { text: unanswered } }) };
 }
 
@@ -120,14 +115,8 @@ function areSizes(cells: readonly string[]): boolean {
   return numbers.filter((cell) => /\d ?[x×] ?\d/i.test(cell)).length * 2 < numbers.length;
 }
 
-const hasStackedHeads = ({ header }: Table): boolean => (header?.rows.length ?? 0) > 1;
-
-function proposeParcel(columns: readonly string[], table: Table): Partial<Mapping> {
-  const groups = hasStackedHeads(table) ? ["", "land", "property"] : [""];
-  const column = findNamed(
-    columns,
-    groups.flatMap((group) => names.parcel.map((name) => group + name)),
-  );
+function proposeParcel(columns: readonly string[]): Partial<Mapping> {
+  const column = findNamed(columns, [...names.parcel, "landparcel"]);
   return column === undefined ? {} : { parcel: [column] };
 }
 
@@ -142,56 +131,40 @@ function proposeEntry(columns: readonly string[], table: Table): Partial<Mapping
   return { ...(isBare && { currency: { text: unanswered } }), ...named };
 }
 
-/** An area's unit is often in a separate column: DEED_AREA, DEED_AREA_UNIT. */
-function withUnit(area: string, columns: readonly string[]): string[] {
-  const unit = columns.find((column) => column !== area && isUnitOf(column, area));
-  return unit === undefined ? [area] : [area, unit];
-}
-
-function isUnitOf(column: string, area: string): boolean {
-  const [whole, part] = [plainName(column), plainName(area)];
-  return part !== "" && whole.startsWith(part) && /^(unit|einheit|unite|unidad)s?$/.test(whole.slice(part.length));
-}
-
 /** Maps each column to a field with its own name, or with the name that the rules use. */
-function fieldsOf(table: Table, columns: readonly string[], hasHolders: boolean): Record<string, Source> {
+function fieldsOf(
+  table: Table,
+  columns: readonly string[],
+  hasHolders: boolean,
+  ofRules: Known,
+): Record<string, Source> {
   // A header of several rows has whose name it is above the part: "Name of child" over "Surname", "Child" over "Sex".
-  const isStacked = hasStackedHeads(table);
-  const whose = (who: string): string => (isStacked ? `(parents?)?(nameof)?(${who})(s?name)?` : who);
+  const whose = (who: string): string => `(parents?)?(nameof)?(${who})(s?name)?`;
   const fieldOf = (column: string): string | undefined =>
-    birthField(column) ?? (isStacked ? birthField(column.replace(aboutChild, "")) : undefined);
+    birthField(column) ?? birthField(column.replace(aboutChild, ""));
   const joined = Object.entries(
     hasHolders
-      ? { address: addressColumns(table, columns) }
-      : Object.fromEntries(
-          Object.entries(people).map(([field, who]) => [field, splitNameOf(columns, whose(who), isStacked)]),
-        ),
+      ? { address: addressColumns(columns) }
+      : Object.fromEntries(Object.entries(people).map(([field, who]) => [field, splitNameOf(columns, whose(who))])),
   ).filter(([, split]) => split.length > 0);
-  const date = hasHolders ? [] : splitBirthDateOf(columns);
-  const born = date.length === 0 ? [] : [["date-of-birth", { date, order: "day-month-year" }] as const];
-  const known = new Set([...joined, ...born].map(([field]) => field));
+  const known = new Set(joined.map(([field]) => field));
   const fields = columns
-    .filter((column) => !date.includes(column) && !joined.some(([, split]) => split.includes(column)))
+    .filter((column) => !joined.some(([, split]) => split.includes(column)))
     .map((column) => {
       const cells = cellsOf(table, column);
       const isOutline = /^(geometry|wkt)$/i.test(column) || cells.some(isWellKnownText);
       // A column `address` that is not the land's address is renamed, since a field of that name is public.
       const ownersAddress = column === "address" ? "postal address" : undefined;
       const usualName = isOutline ? "outline" : hasHolders ? ownersAddress : fieldOf(column);
-      const name = usualName === undefined || known.has(usualName) ? column : usualName;
+      const ruled = ofRules
+        .filter((field) => !(hasHolders && /^(name|address|place)$/.test(field)))
+        .find((field) => plainName(field) === plainName(withoutRemarks(column)));
+      const fitting = [ownersAddress && usualName, ruled, usualName].find((one) => one && !known.has(one));
+      const name = fieldNameOf(fitting ?? column, (one) => known.has(one));
       known.add(name);
       return [name, areMostlyDays(cells) ? { date: column } : [column]];
     });
-  return Object.fromEntries([...fields, ...joined, ...born]);
-}
-
-/** The columns of a birth's day, month and year. A plain "Day" is not taken, since it may be that of the registration. */
-function splitBirthDateOf(columns: readonly string[]): string[] {
-  const birth = "(childs?)?(dateofbirth|birthdate|dob|born|birth|ofbirth)";
-  const found = ["day|dd", "month|mm", "year|yyyy"].flatMap(
-    (part) => columns.find((one) => new RegExp(`^(${birth}(${part})|(${part})${birth})$`).test(plainName(one))) ?? [],
-  );
-  return found.length === 3 ? found : [];
+  return Object.fromEntries([...fields, ...joined]);
 }
 
 /** For each field, the header words that say whose name it is, such as "mother" in MOTHER_SURNAME. */
@@ -212,6 +185,7 @@ function birthField(column: string): string | undefined {
 const birthFields: Readonly<Record<string, readonly string[]>> = {
   name: ["name", "childsname", "childname", "nameofchild", "fullname", "nom", "nombre", "kind", "child", "enfant", "nombredelbautizado", "nombredelnino"],
   "date-of-birth": ["dateofbirth", "birthdate", "dob", "born", "dateborn", "childsdateofbirth", "childdob", "geburtsdatum", "geburtstag", "datedenaissance", "fechadenacimiento", "fechanacimiento"],
+  "date-of-registration": ["dateofregistration", "registrationdate", "dateregistered", "registeredon", "whenregistered"],
   "place-of-birth": ["placeofbirth", "birthplace", "geburtsort", "lieudenaissance", "lugardenacimiento"],
   sex: ["sex", "gender", "geschlecht", "sexe", "sexo"],
   mother: ["mother", "mothersname", "mothername", "nameofmother", "mutter", "mere", "madre"],

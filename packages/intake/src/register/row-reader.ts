@@ -16,10 +16,9 @@ import {
   type Mapping,
   type Read,
   readerOf,
-  type Source,
   type TextOf,
-  Unreadable,
   unanswered,
+  whichColumn,
 } from "./mapping.ts";
 import type { ReadRow } from "./merge-rows.ts";
 import { mergeFinder } from "./merged-cells.ts";
@@ -27,6 +26,7 @@ import { moneyProblems } from "./money.ts";
 import { isNo, withoutMarkers } from "./no-value.ts";
 import type { DecimalMark } from "./numbers.ts";
 import { findOpenColumns } from "./open-columns.ts";
+import { answer, type Question, Unreadable } from "./question.ts";
 import { type Misfit, surveyRows } from "./survey.ts";
 
 /** A row that cannot be imported. */
@@ -34,6 +34,8 @@ export interface RefusedRow {
   readonly row: number;
   readonly number?: string;
   readonly why: string;
+  /** Set if an answer in the mapping can settle it. */
+  readonly question?: Question;
 }
 
 /** The notary's length limits, in characters. */
@@ -46,9 +48,6 @@ export interface GatherOptions {
   readonly decimal?: DecimalMark | undefined;
 }
 
-const noNumber =
-  'no column is mapped to the number; map one: "number": "COLUMN", or several: ["BOOK", "PAGE"], or number the records by their rows: {"row": "OLD-"}';
-
 interface RowReader {
   /** Reads one row. Call it for the rows in order, since groups of joint holders are numbered as they are read. */
   read(row: Row, at: number): ReadRow | RefusedRow;
@@ -57,8 +56,8 @@ interface RowReader {
   readonly notes: readonly string[];
 }
 
-function textReader(table: Table, source: Source | undefined): Read {
-  const read = readerOf(table, source);
+function textReader(table: Table, ...source: Parameters<TextOf>): Read {
+  const read = readerOf(table, ...source);
   return read === undefined ? () => "" : (cells) => tidyText(withoutControls(read(cells)));
 }
 
@@ -70,7 +69,7 @@ export function numberReader(table: Table, { number, rowPrefix }: Mapping): (row
 
 /** @throws USAGE for a column that the table does not have */
 export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, decimal }: GatherOptions): RowReader {
-  const text = (source: Source | undefined): Read => textReader(table, source);
+  const text: TextOf = (source, place) => textReader(table, source, place);
   const numberOf = numberReader(table, mapping);
   const hasNumber = !Array.isArray(mapping.number) || mapping.number.length > 0;
   const state = stateReader(text, mapping);
@@ -83,17 +82,21 @@ export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, d
   const surplus = surplusOf(table);
   const written = table.rows.map(numberOf);
   const misfits = mapping.isOwn ? new Map<number, Misfit>() : surveyRows(table, mapping, hasHolders, written);
-  const checks = mapping.isOwn
-    ? []
-    : [dittoFinder(table, mapping), mergeFinder(table, mapping, numberOf), endedFinder(table, mapping)];
+  const checks = mapping.isOwn ? [] : [dittoFinder(table, mapping), mergeFinder(table, mapping, numberOf)];
+  const ended = mapping.isOwn ? undefined : endedFinder(table, mapping);
+  const noNumber = hasNumber
+    ? { why: "it has no number" }
+    : { why: "no column is mapped to the number", question: whichColumn(table, "number") };
+  const prefixed = (number: string): string => number && (mapping.numberPrefix ?? "") + number;
   const read = (given: Row, at: number): ReadRow | RefusedRow => {
     const misfit = misfits.get(given.row);
-    if (misfit !== undefined) return { row: given.row, ...misfit };
+    if (misfit !== undefined)
+      return { row: given.row, ...misfit, ...(misfit.number && { number: prefixed(misfit.number) }) };
     const [row, cells] = [given.row, table.converted?.(given) ?? given.cells];
-    const named = written[at] ?? "";
-    if (named === "") return { row, why: hasNumber ? "it has no number" : noNumber };
+    const named = prefixed(written[at] ?? "");
+    if (named === "") return { row, ...noNumber };
     if (table.repeatedHeads?.has(row)) return { row, why: "it repeats the heads of the columns" };
-    if (/^\d([.,]\d+)?E\+\d+$/.test(named))
+    if (/^\d([.,]\d+)?E\+\d+$/.test(written[at] ?? ""))
       return {
         row,
         why: `a spreadsheet has shortened its number to ${named}: format the column as text, then write it again`,
@@ -106,8 +109,8 @@ export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, d
         const why = check(given);
         if (why !== undefined) throw new Unreadable(why);
       }
-      const question = open.map(({ ask }) => ask(cells)).find((one) => one !== undefined);
-      if (question !== undefined) throw new Unreadable(question);
+      const doubt = ended?.(given) ?? open.map(({ ask }) => ask(cells)).find((one) => one !== undefined);
+      if (doubt !== undefined) throw new Unreadable(...doubt);
       const values = fields(cells);
       const sum = values.find(([name, value]) => name === "name" && /^(sub|grand )?totals?:?$/i.test(value));
       if (sum !== undefined && !mapping.isOwn)
@@ -124,11 +127,11 @@ export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, d
         fields: Object.fromEntries([["care of", careOf], ...values].filter(([, value]) => value !== "")),
       };
     } catch (error) {
-      if (error instanceof Unreadable) return { row, number: named, why: error.message };
-      throw error;
+      if (!(error instanceof Unreadable)) throw error;
+      return { row, number: named, why: error.message, ...(error.question && { question: error.question }) };
     }
   };
-  const numbers = table.rows.map(({ row }, at) => misfits.get(row)?.number ?? written[at] ?? "");
+  const numbers = table.rows.map(({ row }, at) => prefixed(misfits.get(row)?.number ?? written[at] ?? ""));
   return { read, numbers, notes: parcel.notes };
 }
 
@@ -138,7 +141,7 @@ function stateReader(text: TextOf, { state, inForce }: Mapping): Read {
   if (inForce === undefined) return read;
   return (cells) => {
     if (inForce.some((one) => one.toLowerCase() === read(cells).toLowerCase())) return "";
-    throw new Unreadable(`its state "${read(cells)}" is not among the mapping's "inForce"`);
+    throw new Unreadable(`its state "${read(cells)}" is not one of those in force: ${inForce.join(", ")}`);
   };
 }
 
@@ -149,15 +152,9 @@ function withoutControls(text: string): string {
 }
 
 function entryReader(text: TextOf, mapping: Mapping): (cells: readonly string[]) => OldEntry | undefined {
-  const [kind, name, key, amount, currency, until, words] = [
-    mapping.entry,
-    mapping.entryHolder,
-    mapping.entryKey,
-    mapping.amount,
-    mapping.currency,
-    mapping.until,
-    mapping.text,
-  ].map(text) as [Read, Read, Read, Read, Read, Read, Read];
+  const [kind, name, key, amount, currency, until, words] = (
+    ["entry", "entryHolder", "entryKey", "amount", "currency", "until", "text"] as const
+  ).map((part) => text(mapping[part], (source) => ({ [part]: source }))) as [Read, Read, Read, Read, Read, Read, Read];
   const scaled = columnsIn(mapping.amount).find((column) => scaledHead.test(column));
   return (cells) => {
     const holder = mapping.isOwn || !isNo(name(cells)) ? name(cells) : "";
@@ -169,7 +166,7 @@ function entryReader(text: TextOf, mapping: Mapping): (cells: readonly string[])
       (sum === "" || (!mapping.isOwn && /^0([.,]0+)?$/.test(sum))) && Object.values(about).every((one) => one === "");
     // If the mapping gives one fixed entry kind for all rows, a row without entry details still has no entry.
     if (what === "" && !isNone)
-      throw new Unreadable('it has the particulars of an entry, but not its kind; map "entry"');
+      throw new Unreadable("it has the particulars of an entry, but not its kind; say which column has it");
     if (what === "" || (isNone && mapping.entry !== undefined && "text" in mapping.entry)) return undefined;
     if (sum !== "" && scaled !== undefined)
       throw new Unreadable(
@@ -197,9 +194,7 @@ function readSum(sum: string, currency: string, mapping: Mapping): { amount: num
     return { amount: Number(sum), ...(currency !== "" && { currency }) };
   const money = parseMoney(sum, currency === unanswered ? "" : currency);
   if (typeof money === "object") return money;
-  if (money === "currency")
-    throw new Unreadable(
-      `the amount "${sum}" ${moneyProblems[money]}, or put into the mapping "currency": {"text": "USD"}`,
-    );
-  throw new Unreadable(`the amount "${sum}" ${moneyProblems[money]}`);
+  const answers = ["USD", "EUR", "GBP"].map((text) => answer("currency", { currency: { text } }, text));
+  const question: Question = { code: "currency", about: columnsIn(mapping.amount).join(", "), answers };
+  throw new Unreadable(`the amount "${sum}" ${moneyProblems[money]}`, money === "currency" ? question : undefined);
 }

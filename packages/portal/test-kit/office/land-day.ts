@@ -44,6 +44,11 @@ export async function importCounty({ desk, people, registrar, anybody }: Day): P
   await sees(page, "4711, 4,994 m²");
   await page.getByLabel(importing.parts.parcel, { exact: true }).selectOption("APN");
   await sees(page, "02-022-001, 4,994 m²");
+  await page.getByLabel(importing.parts.address, { exact: true }).selectOption("ADDRESS");
+  await page
+    .locator("dt", { hasText: /^Address$/ })
+    .first()
+    .waitFor();
   await press(page, importing.go(2));
   await heading(page, importing.imported(2));
   assert.deepEqual(

@@ -1,9 +1,54 @@
 /** English words of the page that imports an older register. */
+import type { Answer, Question } from "@attestry/intake";
 import { terms } from "./register-terms.ts";
 
 const counted = (count: number, what: string): string =>
   `${count.toLocaleString("en")} ${what}${count === 1 ? "" : "s"}`;
 const listed = (rows: readonly number[]): string => `${rows.length === 1 ? "row" : "rows"} ${rows.join(", ")}`;
+
+type Say<About> = (about: About) => string;
+
+const areaUnits = {
+  "?": "As the file shows",
+  m2: "Square meters",
+  "sq ft": "Square feet",
+  acres: "Acres",
+  ares: "Ares",
+  ha: "Hectares",
+};
+
+const ask: Readonly<Record<Question["code"], Say<string>>> = {
+  names: (names) => `Who is meant by “${names}”?`,
+  number: () => "Which column has the record’s number?",
+  holder: () => "Which column names the holder?",
+  "further-holder": (column) => `Does ${column} name a further holder?`,
+  share: (column) => `Is ${column} a holder’s share?`,
+  lender: (column) => `Does ${column} name a lender? Each loan needs a row of its own.`,
+  role: (column) => `Does ${column} say that this person is no holder? If so, remove the row from the table.`,
+  ended: (column) => `Does ${column} say that something has ended? If so, remove that from the table.`,
+  "area-parts": (columns) => `Are ${columns} the parts of one area?`,
+  unit: (column) => `In which unit is ${column}?`,
+  currency: (column) => `In which currency is ${column}? Others are listed under “Currency”.`,
+  order: (column) => `Does the day or the month come first in ${column}?`,
+  mark: (column) => `Which mark stands before the decimals in ${column}?`,
+  date: (column) => `Some cells of ${column} are no whole date. Correct the table, or keep them as text?`,
+};
+
+const answer: Readonly<Record<Answer["code"], Say<readonly string[]>>> = {
+  holders: (names) => `${counted(names.length, "holder")}: ${names.join(" + ")}`,
+  "all-whole": () => "In all such rows: each part is a whole name",
+  "all-one": () => "In all such rows: one holder, as written",
+  separator: ([mark]) => `In all rows: split at ${mark === "\n" ? "each line" : `“${mark}”`}`,
+  column: ([column]) => `The column ${column}`,
+  rows: () => "None: number the rows",
+  yes: () => "Yes",
+  ignore: () => "No",
+  unit: ([unit]) => areaUnits[unit as keyof typeof areaUnits],
+  currency: ([code = ""]) => code,
+  order: ([order]) => (order === "day-month-year" ? "The day" : "The month"),
+  mark: ([mark]) => (mark === "." ? "A point: 1,234.5" : "A comma: 1.234,5"),
+  date: () => "Keep them as text",
+};
 
 export const words = {
   title: "Import records",
@@ -38,7 +83,10 @@ export const words = {
   nthColumn: (part: string, position: number): string => `${part}, column ${position}`,
   inEveryRow: (text: string): string => `“${text}” in every row`,
   byRow: "The row’s number",
-  rowPrefix: { label: "Text before the row’s number", hint: "Give each file its own" },
+  rowPrefix: { label: "Text before each number", hint: "If several books begin at 1: B2-" },
+  inForce: { label: "Statuses that are in force", hint: "With commas between them: A, Active" },
+  otherColumns: "Other columns",
+  keep: (column: string): string => `Keep ${column}`,
   holders: "Holders",
   nthHolder: (position: number): string => `Holder ${position}`,
   nthShare: (position: number): string => `Share of holder ${position}`,
@@ -50,7 +98,7 @@ export const words = {
   doubtfulNames: {
     label: "Names in doubt",
     options: {
-      "": "Reject the row",
+      "": "Ask about each",
       "one holder": "One holder, as written",
       "a holder in each cell": "A holder in each cell",
     },
@@ -64,6 +112,7 @@ export const words = {
   },
   parts: {
     number: "Record’s number",
+    state: "Status",
     holder: "Holder",
     share: "Share",
     parcel: "Parcel",
@@ -75,16 +124,10 @@ export const words = {
     amount: "Amount",
     currency: "Currency",
     until: "End date",
+    text: "What it is for",
   },
   areaUnit: "Unit of the area",
-  areaUnits: {
-    "?": "As the file shows",
-    m2: "Square meters",
-    "sq ft": "Square feet",
-    acres: "Acres",
-    ares: "Ares",
-    ha: "Hectares",
-  },
+  areaUnits: areaUnits as typeof areaUnits,
   more: "More settings",
   settings: {
     on: {
@@ -98,7 +141,17 @@ export const words = {
     encoding: { label: "Encoding", hint: "If it is not Unicode: windows-1252" },
     decimal: { label: "Decimal mark", hint: "A point or a comma, if unclear" },
   },
-  mapping: "The whole mapping, with all other fields (JSON)",
+  saved: {
+    label: "Drop saved choices here or",
+    hint: "A mapping that was saved here, or written for the command",
+    save: "Save these choices",
+  },
+  questions: (rows: number): string => `Questions about ${counted(rows, "row")}`,
+  askedRow: (row: number, others: number): string =>
+    `Row ${row}${others > 0 ? `, and ${others.toLocaleString("en")} more` : ""}`,
+  ask: ask as typeof ask,
+  answer: answer as typeof answer,
+  otherNames: { label: "Or write the holders", hint: "With “;” between them", go: "Take these names" },
   check: "Preview again",
   reading: "Reading the files",
   checking: "Checking the records",

@@ -7,6 +7,15 @@ const counted = (count: number, one: string, several: string): string =>
 const records = (count: number): string => counted(count, "inscripción", "inscripciones");
 const listed = (rows: readonly number[]): string => `${rows.length === 1 ? "fila" : "filas"} ${rows.join(", ")}`;
 
+const areaUnits = {
+  "?": "Según el archivo",
+  m2: "Metros cuadrados",
+  "sq ft": "Pies cuadrados",
+  acres: "Acres",
+  ares: "Áreas",
+  ha: "Hectáreas",
+};
+
 export const words: typeof en = {
   title: "Importar inscripciones",
   intro:
@@ -38,7 +47,10 @@ export const words: typeof en = {
   nthColumn: (part, position) => `${part}, columna ${position}`,
   inEveryRow: (text) => `«${text}» en todas las filas`,
   byRow: "El número de fila",
-  rowPrefix: { label: "Texto antes del número de fila", hint: "Use uno distinto para cada archivo" },
+  rowPrefix: { label: "Texto antes de cada número", hint: "Si varios libros empiezan por 1: L2-" },
+  inForce: { label: "Estados vigentes", hint: "Separados por comas: A, Activo" },
+  otherColumns: "Otras columnas",
+  keep: (column) => `Conservar ${column}`,
   holders: "Titulares",
   nthHolder: (position) => `Titular ${position}`,
   nthShare: (position) => `Cuota del titular ${position}`,
@@ -50,7 +62,7 @@ export const words: typeof en = {
   doubtfulNames: {
     label: "Nombres dudosos",
     options: {
-      "": "Rechazar la fila",
+      "": "Preguntar en cada caso",
       "one holder": "Un titular, tal cual",
       "a holder in each cell": "Un titular por celda",
     },
@@ -64,6 +76,7 @@ export const words: typeof en = {
   },
   parts: {
     number: "Número de la inscripción",
+    state: "Estado",
     holder: "Titular",
     share: "Cuota",
     parcel: "Parcela",
@@ -75,16 +88,10 @@ export const words: typeof en = {
     amount: "Importe",
     currency: "Moneda",
     until: "Fecha de fin",
+    text: "Para qué es",
   },
   areaUnit: "Unidad de la superficie",
-  areaUnits: {
-    "?": "Según el archivo",
-    m2: "Metros cuadrados",
-    "sq ft": "Pies cuadrados",
-    acres: "Acres",
-    ares: "Áreas",
-    ha: "Hectáreas",
-  },
+  areaUnits,
   more: "Más ajustes",
   settings: {
     on: {
@@ -98,7 +105,46 @@ export const words: typeof en = {
     encoding: { label: "Codificación", hint: "Si no es Unicode: windows-1252" },
     decimal: { label: "Separador decimal", hint: "Punto o coma, si no está claro" },
   },
-  mapping: "Toda la correspondencia, con los demás campos (JSON)",
+  saved: {
+    label: "Suelte aquí las opciones guardadas o",
+    hint: "Una correspondencia guardada aquí, o escrita para el comando",
+    save: "Guardar estas opciones",
+  },
+  questions: (rows) => `Preguntas sobre ${counted(rows, "fila", "filas")}`,
+  askedRow: (row, others) => `Fila ${row}${others > 0 ? `, y ${others.toLocaleString("es")} más` : ""}`,
+  ask: {
+    names: (names) => `¿A quién se refiere «${names}»?`,
+    number: () => "¿Qué columna tiene el número de la inscripción?",
+    holder: () => "¿Qué columna nombra al titular?",
+    "further-holder": (column) => `¿Nombra ${column} a otro titular?`,
+    share: (column) => `¿Es ${column} la cuota de un titular?`,
+    lender: (column) => `¿Nombra ${column} a un acreedor? Cada préstamo necesita su propia fila.`,
+    role: (column) => `¿Dice ${column} que esta persona no es titular? Si es así, quite la fila de la tabla.`,
+    ended: (column) => `¿Dice ${column} que algo ha terminado? Si es así, quítelo de la tabla.`,
+    "area-parts": (columns) => `¿Son ${columns} las partes de una misma superficie?`,
+    unit: (column) => `¿En qué unidad está ${column}?`,
+    currency: (column) => `¿En qué moneda está ${column}? Hay otras en «Moneda».`,
+    order: (column) => `¿Va primero el día o el mes en ${column}?`,
+    mark: (column) => `¿Qué signo precede a los decimales en ${column}?`,
+    date: (column) =>
+      `Algunas celdas de ${column} no son una fecha completa. ¿Corrige la tabla o las conserva como texto?`,
+  },
+  answer: {
+    holders: (names) => `${counted(names.length, "titular", "titulares")}: ${names.join(" + ")}`,
+    "all-whole": () => "En todas las filas así: cada parte es un nombre completo",
+    "all-one": () => "En todas las filas así: un titular, tal cual",
+    separator: ([mark]) => `En todas las filas: separar en ${mark === "\n" ? "cada línea" : `«${mark}»`}`,
+    column: ([column]) => `La columna ${column}`,
+    rows: () => "Ninguna: numerar las filas",
+    yes: () => "Sí",
+    ignore: () => "No",
+    unit: ([unit]) => areaUnits[unit as keyof typeof areaUnits],
+    currency: ([code = ""]) => code,
+    order: ([order]) => (order === "day-month-year" ? "El día" : "El mes"),
+    mark: ([mark]) => (mark === "." ? "Un punto: 1,234.5" : "Una coma: 1.234,5"),
+    date: () => "Conservarlas como texto",
+  },
+  otherNames: { label: "O escriba los titulares", hint: "Separados por «;»", go: "Usar estos nombres" },
   check: "Repetir la vista previa",
   reading: "Leyendo los archivos",
   checking: "Comprobando las inscripciones",

@@ -122,6 +122,6 @@ async function preparePieces(evaluator: Evaluator, secrets: Secrets, records: re
 }
 
 function existing({ number, version }: RecordState): Refusal {
-  const why = `${number} is in the register already, at version ${version}, with different content. Change it with an application: attestry register apply.`;
+  const why = `${number} is in the register already, at version ${version}, with different content. Change it with an application.`;
   return { reason: "EXISTS", why };
 }

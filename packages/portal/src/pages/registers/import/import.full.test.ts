@@ -22,9 +22,28 @@ test("a registrar previews and imports a county, and its parcels are on the inde
   await table.setInputFiles(testFile("titles.xlsx", new TextEncoder().encode("%PDF-1.7")));
   await page.getByRole("alert").getByText("This is a PDF document.").waitFor();
   await table.setInputFiles(testFile("lots.csv", new TextEncoder().encode("APN,OWNER,AREA\n1-1,Al Ash,1000")));
-  await page.getByText('"AREA" does not say its unit').waitFor();
-  await page.getByLabel(words.areaUnit).selectOption(words.areaUnits["sq ft"]);
+  const answer = (question: string, name: string): Promise<void> =>
+    page.getByRole("group", { name: question }).getByRole("button", { name, exact: true }).click();
+  await answer(words.ask.unit("AREA"), words.areaUnits["sq ft"]);
   await page.getByText("1-1, 93 m²").waitFor();
+
+  const couples = "Book entry,OWNER,Clerk\n1,MILLER JOHN A & MARY B,Jo\n2,ASH AL ET UX,Jo";
+  await table.setInputFiles(testFile("couples.csv", new TextEncoder().encode(couples)));
+  await answer(words.ask.number(""), "The column Book entry");
+  const couple = words.ask.names("MILLER JOHN A & MARY B");
+  await page.getByRole("group", { name: couple }).getByText("Row 2").waitFor();
+  await look(page, "register-import-questions");
+  assert.doesNotMatch((await page.locator("main").textContent()) ?? "", /[[{]|":/, "the page shows no JSON");
+  await answer(couple, "2 holders: MILLER JOHN A + MILLER MARY B");
+  await page.getByText("MILLER MARY B, 1/2, jointly").waitFor();
+  await page.getByLabel(words.otherNames.label).fill("Al Ash; Bo Ash");
+  await answer(words.ask.names("ASH AL ET UX"), words.otherNames.go);
+  await page.getByText("Bo Ash, 1/2, jointly").waitFor();
+  await page.getByLabel(words.rowPrefix.label).fill("B2-");
+  await page.keyboard.press("Tab");
+  await heading(words.record("B2-2"));
+  await page.getByLabel(words.keep("Clerk")).uncheck();
+  await page.getByText(words.leftOut("Clerk")).waitFor();
 
   const bare = "Deal,Di,Fir,,,,none,none\nDeal,Al,Ash,Bo Elm (deceased),1/4,3/4,Kent Bank,80000\nDeal,Cy,Oak,,1/1,,,";
   await table.setInputFiles(testFile("bare.csv", new TextEncoder().encode(bare)));
@@ -98,7 +117,7 @@ test("a registrar previews and imports a county, and its parcels are on the inde
   await table.setInputFiles(testFile("births.csv", new TextEncoder().encode("No,Name,Born\nB1,Al Ash,01/02/1990")));
   await page.getByText("does not tell whether the day or the month comes first").waitFor();
   await look(page, "register-import-dates");
-  await choose(words.dayOrder.label("Born"), words.dayOrder.options["day-month-year"]);
+  await answer(words.ask.order("Born"), "The day");
   await page.getByRole("button", { name: words.go(1) }).click();
   await heading(words.imported(1));
   assert.ok((await notary.record("births", "B1")).fields.some(({ value }) => value === "1990-02-01"));

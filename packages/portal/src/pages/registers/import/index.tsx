@@ -1,4 +1,5 @@
 /** A registrar imports an older register: chooses its files, checks the records that they would make, and imports them. */
+import { withAnswer } from "@attestry/intake";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { PageProps } from "../../../page.ts";
@@ -11,6 +12,7 @@ import type { ImportWords } from "../context.ts";
 import { readRoute, searchHref } from "../hrefs.ts";
 import { titleOf } from "../terms.ts";
 import { withLabels } from "./labels.ts";
+import { Questions } from "./questions.tsx";
 import { Findings, Sample } from "./report.tsx";
 import { SettingsForm } from "./settings.tsx";
 import { useImport } from "./use-import.ts";
@@ -109,6 +111,17 @@ function Import({ words, register, session }: ImportProps): VNode {
       {request && report && (
         <>
           {report.unchanged > 0 && <p>{words.unchanged(report.unchanged)}</p>}
+          {!isImporting && read && (
+            <Questions
+              words={words}
+              asked={report.asked}
+              refused={report.refused}
+              onAnswer={(answer) => {
+                const mapping = JSON.stringify(withAnswer(JSON.parse(read.mapping), answer));
+                preview(request.table, request.parcels, { ...settings, mapping });
+              }}
+            />
+          )}
           <Findings words={words} report={report} />
           <Sample words={words} records={report.sample} register={isImporting ? register : undefined} />
           {!isImporting && report.imported > 0 && (

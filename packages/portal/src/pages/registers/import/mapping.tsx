@@ -1,8 +1,9 @@
 /** A mapping as form controls: which column has what. */
 import { currencies } from "@attestry/core/register";
+import { fieldNameOf } from "@attestry/intake";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { ChoiceField, TextField } from "../../../parts/field.tsx";
+import { ChoiceField, TextField, type TextFieldProps } from "../../../parts/field.tsx";
 import { useShell } from "../../../shell.ts";
 import type { ImportWords } from "../context.ts";
 import { say } from "../terms.ts";
@@ -16,6 +17,7 @@ type MappingFile = { readonly [part in Part | "jointHolders"]?: Source | undefin
   readonly furtherHolders?: readonly Further[] | undefined;
   readonly holderSeparator?: string | undefined;
   readonly doubtfulNames?: string | undefined;
+  readonly inForce?: readonly string[] | undefined;
   readonly fields?: Readonly<Record<string, Source | undefined>>;
 };
 
@@ -23,12 +25,14 @@ type Looks = Pick<SourceFieldProps, "fixed" | "none" | "mayJoin" | "isDate">;
 
 const asked = { text: "?" };
 const joined = { mayJoin: true };
-const birthFields = ["name", "date-of-birth", "place-of-birth", "mother", "father"];
+
+/** Whether a field only keeps a column, and means nothing to the register. */
+const isOwnField = ({ fields }: Read, name: string): boolean => ![...fields, "address", "outline"].includes(name);
 
 interface MappingProps {
   readonly words: ImportWords;
   readonly read: Read;
-  /** The mapping in the settings. It may be empty, or half typed. */
+  /** The mapping in the settings; empty until something is changed. */
   readonly given: string;
   /** Gets the whole mapping as JSON. */
   onChange(mapping: string): void;
@@ -41,7 +45,9 @@ export function MappingFields({ words, read, given, onChange }: MappingProps): V
   const mapping: MappingFile = JSON.parse(edited === given ? given : read.mapping);
   // A column that gets a meaning is no longer imported as an extra field under its own name.
   const change = ({ fields, ...parts }: MappingFile, taken?: Source): void => {
-    const kept = Object.entries(mapping.fields ?? {}).filter(([name]) => !columnsIn(taken).includes(name));
+    const kept = Object.entries(mapping.fields ?? {}).filter(
+      ([name, source]) => !isOwnField(read, name) || !columnsIn(source).some((one) => columnsIn(taken).includes(one)),
+    );
     const next = { ...mapping, ...parts, fields: { ...Object.fromEntries(kept), ...fields } };
     const text = JSON.stringify({ ...next, number: next.number ?? [] }, undefined, 2);
     setEdited(text);
@@ -63,7 +69,7 @@ export function MappingFields({ words, read, given, onChange }: MappingProps): V
   );
   const part = (name: Part, looks?: Looks): VNode => {
     const label = name === "areaUnit" ? words.areaUnit : words.parts[name];
-    return control(name, label, mapping[name], (next) => withPart(mapping, name, next), looks);
+    return control(name, label, mapping[name], (next) => withPart(mapping, name, next, read.entries[0]), looks);
   };
   const field = (name: string, label: string, looks?: Looks): VNode =>
     control(`field-${name}`, label, mapping.fields?.[name], (next) => ({ fields: { [name]: next } }), looks);
@@ -82,25 +88,63 @@ export function MappingFields({ words, read, given, onChange }: MappingProps): V
   const dayOrders = Object.entries(mapping.fields ?? {}).map(([name, source], at) =>
     dayOrder(`field${at}`, source, (next) => ({ fields: { [name]: next } })),
   );
-  const prefix = typeof mapping.number === "object" && "row" in mapping.number ? mapping.number.row : undefined;
+  const byRow = typeof mapping.number === "object" && "row" in mapping.number ? mapping.number.row : undefined;
+  const prefix: string = byRow ?? (Array.isArray(mapping.number) ? mapping.number[0]?.text : undefined) ?? "";
+  const numbered = (text: string, source: Source | undefined): MappingFile => {
+    if (typeof source === "object" && "row" in source)
+      return { number: { row: byRow === undefined ? source.row : text } };
+    const columns = columnsIn(source);
+    return { number: text === "" || columns.length === 0 ? columns : [{ text }, ...columns] };
+  };
+  const inForce = mapping.inForce?.join(", ") ?? "";
+  const withInForce = (text: string): MappingFile => ({
+    inForce: text.trim() === "" ? undefined : text.split(",").map((one) => one.trim()),
+  });
   const number = (
     <>
-      {part("number", { ...joined, fixed: [[{ row: prefix ?? "OLD-" }, words.byRow]] })}
-      {prefix !== undefined && (
-        <PrefixField key={prefix} words={words} prefix={prefix} onChange={(row) => change({ number: { row } })} />
+      {control(
+        "number",
+        words.parts.number,
+        mapping.number,
+        (next) => numbered(byRow === undefined ? prefix : "", next),
+        {
+          ...joined,
+          fixed: [[{ row: byRow ?? "OLD-" }, words.byRow]],
+        },
+      )}
+      <LateField
+        key={prefix}
+        id="row-prefix"
+        {...words.rowPrefix}
+        value={prefix}
+        onChange={(text) => change(numbered(text, mapping.number))}
+      />
+      {part("state")}
+      {mapping.state && (
+        <LateField
+          key={inForce}
+          id="in-force"
+          {...words.inForce}
+          value={inForce}
+          onChange={(text) => change(withInForce(text))}
+        />
       )}
     </>
   );
+  const ruled = read.fields
+    .filter((name) => !(read.hasHolders && ["name", "address", "outline"].includes(name)))
+    .map((name) => field(name, say(words.terms.fields, name), { ...joined, isDate: read.dates.includes(name) }));
+  const others = <OtherColumns words={words} read={read} mapping={mapping} onChange={(fields) => change({ fields })} />;
   if (!read.hasHolders)
     return (
-      <div class="import__fields">
-        {number}
-        {read.isBirths &&
-          birthFields.map((name) =>
-            field(name, say(words.terms.fields, name), { ...joined, isDate: name === "date-of-birth" }),
-          )}
-        {dayOrders}
-      </div>
+      <>
+        <div class="import__fields">
+          {number}
+          {ruled}
+          {dayOrders}
+        </div>
+        {others}
+      </>
     );
 
   const further: Further[] = [
@@ -137,6 +181,7 @@ export function MappingFields({ words, read, given, onChange }: MappingProps): V
         {mapping.area && part("areaUnit", { fixed: units })}
         {field("address", words.parts.address, joined)}
         {field("outline", words.parts.outline)}
+        {ruled}
         {dayOrders}
       </div>
       <h3>{words.holders}</h3>
@@ -169,34 +214,72 @@ export function MappingFields({ words, read, given, onChange }: MappingProps): V
         {part("amount")}
         {mapping.amount && part("currency", { fixed: [[asked, words.ownCurrency], ...money], none: words.noCurrency })}
         {mapping.entry && part("until")}
+        {mapping.entry && part("text", joined)}
         {dayOrder("until", mapping.until, (until) => ({ until }))}
       </div>
+      {others}
     </>
   );
 }
 
 /** The change that maps a part, with the parts that depend on it. */
-function withPart({ entry, currency, amount }: MappingFile, name: Part, source: Source | undefined): MappingFile {
+function withPart(
+  { entry, currency, amount }: MappingFile,
+  name: Part,
+  source: Source | undefined,
+  usualEntry = "",
+): MappingFile {
+  if (name === "state") return { state: source, inForce: undefined };
   // Another area column has another unit. The user is asked for it, unless the heading or the outlines show it.
   if (name === "area") return { area: source, areaUnit: source && asked };
   // Without a currency, whole amounts would be read as cents.
   if (name === "amount") return { amount: source, currency: amount ? currency : (currency ?? asked) };
-  if (name === "entryHolder" && source) return { entryHolder: source, entry: entry ?? { text: "mortgage" } };
+  if (name === "entryHolder" && source) return { entryHolder: source, entry: entry ?? { text: usualEntry } };
   return { [name]: source };
 }
 
-interface PrefixProps {
-  readonly words: ImportWords;
-  readonly prefix: string;
-  onChange(prefix: string): void;
+interface OtherColumnsProps extends Pick<MappingProps, "words" | "read"> {
+  readonly mapping: MappingFile;
+  onChange(fields: NonNullable<MappingFile["fields"]>): void;
+}
+
+/** The columns without a meaning in the register: each is kept as a field of its own, or left out. */
+function OtherColumns({ words, read, mapping: { fields = {}, ...parts }, onChange }: OtherColumnsProps): VNode | null {
+  const isOwn = (name: string): boolean => isOwnField(read, name);
+  const meant = [
+    ...[parts.jointHolders, ...Object.keys(words.parts).map((name) => parts[name as Part]), parts.areaUnit],
+    ...(parts.furtherHolders ?? []).flatMap(({ holder, share }) => [holder, share]),
+    ...Object.entries(fields).flatMap(([name, source]) => (isOwn(name) ? [] : [source])),
+  ].flatMap(columnsIn);
+  const columns = [...new Set(read.columns)].filter((column) => column !== "" && !meant.includes(column));
+  if (columns.length === 0) return null;
+  return (
+    <fieldset class="choices">
+      <legend>{words.otherColumns}</legend>
+      {columns.map((column) => {
+        const kept = Object.keys(fields).find((name) => columnsIn(fields[name]).includes(column));
+        const name = kept ?? fieldNameOf(column, (one) => one in fields || !isOwn(one));
+        return (
+          <label key={column}>
+            <input
+              type="checkbox"
+              checked={kept !== undefined}
+              onChange={() => onChange({ [name]: kept === undefined ? column : undefined })}
+            />
+            {words.keep(column)}
+          </label>
+        );
+      })}
+    </fieldset>
+  );
 }
 
 /** Reports its text when it is complete, since each change reads the files again. */
-function PrefixField({ words, prefix, onChange }: PrefixProps): VNode {
-  const [text, setText] = useState(prefix);
+function LateField({ onChange, ...field }: Omit<TextFieldProps, "onInput"> & { onChange(text: string): void }): VNode {
+  const [text, setText] = useState(field.value);
   return (
     <div onChange={() => onChange(text)}>
-      <TextField id="row-prefix" {...words.rowPrefix} value={text} onInput={setText} />
+      <TextField {...field} value={text} onInput={setText} />
     </div>
   );
 }

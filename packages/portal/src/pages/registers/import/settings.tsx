@@ -1,6 +1,8 @@
 /** The import settings: how the files are read, and what each column means. */
 import type { VNode } from "preact";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
+import { FileDrop } from "../../../parts/file-drop.tsx";
+import { saveFile } from "../../../parts/save-file.ts";
 import type { ImportWords } from "../context.ts";
 import { MappingFields } from "./mapping.tsx";
 import type { Read } from "./use-import.ts";
@@ -90,16 +92,22 @@ export function SettingsForm({
       <details open={isOpen}>
         <summary>{words.more}</summary>
         <div class="import__fields">{(["headerRows", "crs", "encoding", "decimal"] as const).map(text)}</div>
-        <label class="field__label" for="mapping">
-          {words.mapping}
-        </label>
-        <textarea
-          class="usa-textarea import__mapping"
-          id="mapping"
-          spellcheck={false}
-          value={settings.mapping || (read?.mapping ?? "")}
-          onInput={(event) => onInput({ ...settings, mapping: event.currentTarget.value })}
+        <FileDrop
+          label={words.saved.label}
+          action={words.choose}
+          hint={words.saved.hint}
+          compact
+          onFiles={async ([file]) => file && onCheck({ ...settings, mapping: await file.text() })}
         />
+        {read && !read.isOwn && (
+          <button
+            type="button"
+            class="usa-button usa-button--outline"
+            onClick={() => saveFile(new Blob([read.mapping], { type: "application/json" }), "mapping.json")}
+          >
+            {words.saved.save}
+          </button>
+        )}
       </details>
       <button type="submit" class="usa-button usa-button--outline">
         {words.check}

@@ -7,7 +7,7 @@ import type { ImportWords } from "../context.ts";
 /** Where a value comes from, as a mapping file writes it. */
 export type Source =
   | string
-  | readonly string[]
+  | readonly (string | { readonly text: string })[]
   | { readonly text: string }
   | { readonly row: string }
   | { readonly date: string | readonly string[]; readonly order?: string | undefined };
@@ -79,7 +79,7 @@ export function SourceField(props: SourceFieldProps): VNode {
 export function columnsIn(source: Source | undefined): readonly string[] {
   if (typeof source === "string") return [source];
   if (source === undefined || "text" in source || "row" in source) return [];
-  return "date" in source ? columnsIn(source.date) : source;
+  return "date" in source ? columnsIn(source.date) : source.filter((one) => typeof one === "string");
 }
 
 function fixedOf(words: ImportWords, source: Source | undefined): Fixed[] {

@@ -14,9 +14,11 @@ import {
   parseMapping,
   planImport,
   planOptionsOf,
+  type Question,
   readFiles,
   sampleOf,
   sendRecords,
+  type Table,
 } from "@attestry/intake";
 import { fetchAs, type Session } from "../../../session.ts";
 
@@ -34,7 +36,16 @@ export interface ImportRequest {
   readonly dryRun: boolean;
 }
 
+/** A question with the first row that raises it, and the number of other such rows. */
+export interface Asked {
+  readonly question: Question;
+  readonly row: number;
+  readonly cells: readonly (readonly [column: string, cell: string])[];
+  readonly others: number;
+}
+
 export interface Report extends Outcome {
+  readonly asked: readonly Asked[];
   readonly sample: readonly GatheredRecord[];
   readonly warnings: readonly ImportWarning[];
   readonly notes: readonly string[];
@@ -56,7 +67,9 @@ export type ImportMessage =
       /** Whether the table is a register's export. Its columns have a fixed meaning. */
       readonly isOwn: boolean;
       readonly hasHolders: boolean;
-      readonly isBirths: boolean;
+      /** The fields that the rules name, and those of them that are dates. */
+      readonly fields: readonly string[];
+      readonly dates: readonly string[];
       /** The kinds of entries that the rules have. */
       readonly entries: readonly string[];
     }
@@ -87,7 +100,7 @@ async function run({ register, session, table, parcels, settings, dryRun }: Impo
   );
   const client = createRegisterClient({ url: location.origin, fetch: fetchAs(session), timeout: 120_000 });
   const rules = parseRules((await client.rules(register)).text);
-  const { hasHolders, expected } = planOptionsOf(rules);
+  const { hasHolders, expected, fields } = planOptionsOf(rules);
   const named = text === undefined ? undefined : parseMapping(text, "The mapping");
   const bytes = await bytesOf(table);
   const read = await readFiles(bytes, {
@@ -97,7 +110,7 @@ async function run({ register, session, table, parcels, settings, dryRun }: Impo
     parcels: parcels && (await bytesOf(parcels)),
     openDatabase,
   });
-  const { mapping } = chooseMapping(read.table, named, hasHolders);
+  const { mapping } = chooseMapping(read.table, named, hasHolders, fields);
   const { columns, header, sheets } = read.table;
   if (sheets && sheets.names.length > 1) tell({ type: "choices", choices: { sheet: sheets.names }, isNeeded: false });
   tell({
@@ -108,7 +121,8 @@ async function run({ register, session, table, parcels, settings, dryRun }: Impo
     mapping: JSON.stringify(mappingJson(mapping), undefined, 2),
     isOwn: mapping.isOwn === true,
     hasHolders,
-    isBirths: expected?.includes("date-of-birth") === true,
+    fields,
+    dates: fields.filter((name) => (rules.fields[name]?.type ?? name.split("-")[0]) === "date"),
     entries: Object.keys(rules.entries),
   });
   const planning = await planImport(read, mapping, {
@@ -123,8 +137,36 @@ async function run({ register, session, table, parcels, settings, dryRun }: Impo
   const { warnings, notes, leftOut } = plan;
   tell({
     type: "report",
-    report: { ...outcome, sample: sampleOf(acceptedOf(plan, outcome)), warnings, notes, leftOut },
+    report: {
+      ...outcome,
+      asked: askedIn(outcome, read.table),
+      sample: sampleOf(acceptedOf(plan, outcome)),
+      warnings,
+      notes,
+      leftOut,
+    },
   });
+}
+
+/** More questions follow when these are answered. */
+const mostAsked = 10;
+
+function askedIn({ refused }: Outcome, { columns, rows }: Table): Asked[] {
+  const asking = refused.flatMap(({ row, question }) => (question === undefined ? [] : { row, question }));
+  const groups = [...Map.groupBy(asking, ({ question }) => `${question.code} ${question.about}`).values()];
+  // Questions about whole columns come first, since their answers may settle those about names.
+  const isOfNames = ([first]: typeof asking): number => Number(first?.question.code === "names");
+  return groups
+    .sort((a, b) => isOfNames(a) - isOfNames(b))
+    .slice(0, mostAsked)
+    .flatMap((group) =>
+      group.slice(0, 1).map(({ row, question }) => {
+        const own = rows.find((one) => one.row === row)?.cells ?? [];
+        const cells = own.map((cell, at) => [columns[at] ?? "", cell.trim().slice(0, 200)] as const);
+        // A map's shapes are not for reading.
+        return { question, row, cells: cells.filter(([, cell]) => /^[^{]/.test(cell)), others: group.length - 1 };
+      }),
+    );
 }
 
 /** A browser refuses a file that has changed since it was chosen, so what is imported is what was previewed. */

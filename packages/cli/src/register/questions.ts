@@ -1,0 +1,48 @@
+/** Prints an import's questions, each with its first row and with what to add to the mapping for each answer. */
+import type { Answer, Question, RefusedRow, Table } from "@attestry/intake";
+import { type Output, plain } from "../terminal/output.ts";
+
+const questions: Readonly<Record<Question["code"], (about: string) => string>> = {
+  names: (names) => `Who is meant by "${names}"?`,
+  number: () => "Which column has the record's number?",
+  holder: () => "Which column names the holder?",
+  "further-holder": (column) => `Does "${column}" name a further holder?`,
+  share: (column) => `Is "${column}" a holder's share?`,
+  lender: (column) => `Does "${column}" name a lender?`,
+  role: (column) => `Does "${column}" say that this person is no holder? If so, remove the row.`,
+  ended: (column) => `Does "${column}" say that something has ended? If so, remove that from the table.`,
+  "area-parts": (columns) => `Are ${columns} the parts of one area?`,
+  unit: (column) => `In which unit is "${column}"?`,
+  currency: (column) => `In which currency is "${column}"?`,
+  order: (column) => `Does the day or the month come first in "${column}"?`,
+  mark: (column) => `Which mark stands before the decimals in "${column}"?`,
+  date: (column) => `What should become of cells of "${column}" that are no whole date?`,
+};
+
+const answers: Readonly<Partial<Record<Answer["code"], string>>> = {
+  "all-whole": "in all such rows, each part is a whole name",
+  "all-one": "in all such rows, one holder as written",
+  separator: "in all rows, split there",
+  rows: "none; number the rows",
+  yes: "yes",
+  ignore: "no",
+  date: "keep them as text",
+};
+
+export function printQuestions(refused: readonly RefusedRow[], { columns, rows }: Table, output: Output): void {
+  const asked = Map.groupBy(refused, ({ question }) => question && `${question.code} ${question.about}`);
+  for (const { row, question } of [...asked.values()].flatMap((some) => some.slice(0, 1))) {
+    if (question === undefined) continue;
+    const cells = rows.find((one) => one.row === row)?.cells ?? [];
+    const filled = cells.flatMap((cell, at) =>
+      cell.trim() === "" ? [] : `${columns[at] ?? ""}: ${cell.slice(0, 60)}`,
+    );
+    output.line();
+    output.line(`${output.style("yellow", "?")} ${plain(questions[question.code](question.about))}`);
+    output.line(`  row ${row}: ${plain(filled.join(" · "))}`);
+    output.line("  Add one of these to the mapping:");
+    for (const { code, names, mapping } of question.answers)
+      output.line(plain(`    ${answers[code] ?? names.join(" + ")}: ${JSON.stringify(mapping).slice(1, -1)}`));
+  }
+  if (refused.some(({ question }) => question !== undefined)) output.line();
+}

@@ -1,0 +1,50 @@
+/** What an import asks about a row that is not plainly one thing. Each answer is a few members of the mapping. */
+
+/** A mapping, or a part of one, as its file has it. */
+export type MappingJson = Readonly<Record<string, unknown>>;
+
+/** How a column's values are written. `date`: what becomes of those that are no date. */
+type Setting = "unit" | "currency" | "order" | "mark" | "date";
+/** What a column outside the mapping may say. */
+type OpenColumn = "further-holder" | "share" | "lender" | "role" | "ended";
+
+export interface Answer {
+  readonly code: "holders" | "all-whole" | "all-one" | "separator" | "column" | "rows" | "yes" | "ignore" | Setting;
+  /** What the answer's words name: holders, columns, a unit. */
+  readonly names: readonly string[];
+  readonly mapping: MappingJson;
+}
+
+export interface Question {
+  readonly code: "names" | "number" | "holder" | "area-parts" | OpenColumn | Setting;
+  /** The column that is asked about; for `names`, the row's names as written. */
+  readonly about: string;
+  readonly answers: readonly Answer[];
+}
+
+/** Thrown by a reader for a row that cannot be imported. Without a question, the table itself must be corrected. */
+export class Unreadable extends Error {
+  readonly question: Question | undefined;
+
+  constructor(why: string, question?: Question) {
+    super(why);
+    this.question = question;
+  }
+}
+
+export const answer = (code: Answer["code"], mapping: MappingJson, ...names: string[]): Answer => ({
+  code,
+  names,
+  mapping,
+});
+
+export const ignoring = (...columns: string[]): Answer => answer("ignore", { ignore: columns }, ...columns);
+
+/** The mapping with an answer. Other answers stay, but a column that gets a meaning is no longer kept as a field. */
+export function withAnswer(mapping: MappingJson, { mapping: change }: Pick<Answer, "mapping">): MappingJson {
+  const merged = (member: string): object => ({ ...Object(mapping[member]), ...Object(change[member]) });
+  const fields = Object.entries(merged("fields")).filter(([, source]) => !Object.values(change).includes(source));
+  const ignore = [mapping["ignore"] ?? [], change["ignore"] ?? []].flat();
+  const lists = { fields: Object.fromEntries(fields), names: merged("names"), ...(ignore.length > 0 && { ignore }) };
+  return { ...mapping, ...change, ...lists };
+}

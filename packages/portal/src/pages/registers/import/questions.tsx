@@ -1,0 +1,79 @@
+/** The import's questions: each in words, with its row beside it, and a button for each answer. */
+import type { Answer, Question, RefusedRow } from "@attestry/intake";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { TextField } from "../../../parts/field.tsx";
+import type { ImportWords } from "../context.ts";
+import type { Asked } from "./worker.ts";
+
+interface QuestionsProps {
+  readonly words: ImportWords;
+  readonly asked: readonly Asked[];
+  readonly refused: readonly RefusedRow[];
+  onAnswer(answer: Pick<Answer, "mapping">): void;
+}
+
+export function Questions({ words, asked, refused, onAnswer }: QuestionsProps): VNode | null {
+  if (asked.length === 0) return null;
+  const { ask, answer } = words;
+  const say = ({ code, names }: Answer): string => answer[code](names);
+  return (
+    <section aria-labelledby="questions">
+      <h2 id="questions">{words.questions(refused.filter(({ question }) => question !== undefined).length)}</h2>
+      {asked.map(({ question, row, cells, others }) => (
+        <fieldset key={`${question.code} ${question.about}`} class="import__question">
+          <legend>{ask[question.code](question.about)}</legend>
+          <div>
+            <p>{words.askedRow(row, others)}</p>
+            <dl>
+              {cells.map(([column, cell]) => (
+                <div key={column}>
+                  <dt>{column}</dt>
+                  <dd>{cell}</dd>
+                </div>
+              ))}
+            </dl>
+          </div>
+          <div>
+            <div class="buttons">
+              {question.answers.map((one) => (
+                <button
+                  key={say(one)}
+                  type="button"
+                  class="usa-button usa-button--outline"
+                  onClick={() => onAnswer(one)}
+                >
+                  {say(one)}
+                </button>
+              ))}
+            </div>
+            {question.code === "names" && <OtherNames {...{ words, question, row, onAnswer }} />}
+          </div>
+        </fieldset>
+      ))}
+    </section>
+  );
+}
+
+type OtherNamesProps = Pick<QuestionsProps, "words" | "onAnswer"> & {
+  readonly question: Question;
+  readonly row: number;
+};
+
+function OtherNames({ words: { otherNames }, question, row, onAnswer }: OtherNamesProps): VNode {
+  const [text, setText] = useState("");
+  const names = text.split(";").flatMap((name) => name.trim() || []);
+  return (
+    <>
+      <TextField id={`names-${row}`} label={otherNames.label} hint={otherNames.hint} value={text} onInput={setText} />
+      <button
+        type="button"
+        class="usa-button usa-button--outline"
+        disabled={names.length === 0}
+        onClick={() => onAnswer({ mapping: { names: { [question.about]: names } } })}
+      >
+        {otherNames.go}
+      </button>
+    </>
+  );
+}
