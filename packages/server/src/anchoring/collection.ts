@@ -1,8 +1,7 @@
 /** The stored anchors and time stamps: each must be sealed, valid by itself, and for a head that the log had. */
 import { encodeHex, equalBytes, type Signer } from "@attestry/core";
-import type { Tables } from "../db/sql/schema.ts";
 import { reasonOf } from "../log/audit/scan.ts";
-import { type Collection, type Expected, once, type Sources } from "../log/state/collection.ts";
+import type { Collection, Expected, Sources } from "../log/state/collection.ts";
 import type { LogStore } from "../log/store/log-store.ts";
 import { checkStoredProof } from "./check.ts";
 import { type AnchorTables, anchorsSchema } from "./schema.ts";
@@ -14,20 +13,11 @@ type Row = AnchorTables["anchor"];
 export interface AnchorSources extends Sources {
   readonly log: Pick<LogStore, "origin" | "readHeadOf">;
   readonly isAnchorSealed: IsAnchorSealed;
-  /** The log's ES256 key, with which the repair seals what it takes from an earlier version's backup. */
+  /** Whether the stored anchors, and the backup's, must have seals. */
+  needSeals(sources: AnchorSources): Promise<{ readonly own: boolean; readonly copy: boolean }>;
+  /** The log's ES256 key, with which the repair seals what it takes from a backup without seals. */
   readonly signer?: Signer;
 }
-
-/** Whether the stored anchors, and the backup's, must have seals. A file in which none has one is an earlier version's. */
-const needSeals = once(async ({ tables, older, log }: AnchorSources) => {
-  async function isSealedIn(on: Tables<AnchorTables> | undefined): Promise<boolean> {
-    if (on?.dialect.name !== "sqlite") return on !== undefined;
-    const sealed = on.db.selectFrom("anchor").select("size").where("origin", "=", log.origin);
-    return (await sealed.where("seal", "is not", null).limit(1).execute()).length > 0;
-  }
-  const copy = await isSealedIn(await older?.(anchorsSchema));
-  return { own: copy || (await isSealedIn(await tables(anchorsSchema))), copy };
-});
 
 export const anchorRows: Collection<Row, AnchorSources> = {
   trust: "sealed",
@@ -49,7 +39,7 @@ export const anchorRows: Collection<Row, AnchorSources> = {
 
   async expect({ origin = "" }, { stored, older }, sources) {
     const { log, signer } = sources;
-    const needs = await needSeals(sources);
+    const needs = await sources.needSeals(sources);
     const at = origin === log.origin ? {} : { origin };
     const finding = stored && (await findFlaw(stored, needs.own, sources));
     // A valid anchor of a tree that the log lacks is not removed: it is evidence that the log lost entries.

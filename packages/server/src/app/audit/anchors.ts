@@ -15,6 +15,7 @@ import { auditCollections } from "../../log/state/audit.ts";
 import { openCopies, type RepairParts, repairCollections } from "../../log/state/repair.ts";
 import { tablesIn } from "../../log/state/rows.ts";
 import type { LogStore } from "../../log/store/log-store.ts";
+import { needSeals } from "../upgrade/anchors.ts";
 import { currentStorage, hasFile } from "../upgrade/left-files.ts";
 
 /** The number of final anchors or time stamps for each ledger or authority; undefined when they cannot be read. */
@@ -23,7 +24,13 @@ export type AnchorCounts = ReadonlyMap<string, number> | undefined;
 async function sourcesOf(opened: AsyncDisposableStack, storage: Storage, log: LogStore, readOnly: boolean) {
   const { es256, changes } = await readLogPublicKeys(storage.folder.keys);
   const tables = tablesIn(opened, () => currentStorage(storage, anchorsSchema), { readOnly });
-  return { log, tables, isSealed: createSealCheck([]), isAnchorSealed: createAnchorSealCheck(es256, changes) };
+  return {
+    log,
+    tables,
+    needSeals,
+    isSealed: createSealCheck([]),
+    isAnchorSealed: createAnchorSealCheck(es256, changes),
+  };
 }
 
 /** Yields each inconsistency, and returns the summary. Changes nothing, and may run beside the notary. */

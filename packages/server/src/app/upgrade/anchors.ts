@@ -5,6 +5,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import type { AnchorRecord, AnchorStore } from "@attestry/ledger";
+import type { AnchorSources } from "../../anchoring/collection.ts";
 import { type AnchorUpgrade, type AnchorUpgradeParts, openAnchorFile } from "../../anchoring/open-store.ts";
 import { type AnchorTables, anchorsSchema } from "../../anchoring/schema.ts";
 import { type IsAnchorSealed, listAnchors, sealAnchor } from "../../anchoring/seals.ts";
@@ -12,6 +13,7 @@ import { overwriteAnchor, sharedAnchors } from "../../anchoring/sql-store.ts";
 import type { Tables } from "../../db/sql/schema.ts";
 import { openReadOnly } from "../../db/sqlite/read-only.ts";
 import { openTables } from "../../db/tables.ts";
+import { once } from "../../log/state/collection.ts";
 import { syncHighWaterMark } from "../../log/store/high-water.ts";
 import { hasFile, removeFile } from "./left-files.ts";
 
@@ -89,3 +91,14 @@ function readOrigins(folder: string): string[] {
   const rows = db.prepare("SELECT DISTINCT origin FROM anchor").all();
   return rows.map(({ origin }) => String(origin));
 }
+
+/** For the audit and the repair. A file in which no anchor has a seal is an earlier version's. */
+export const needSeals: AnchorSources["needSeals"] = once(async ({ tables, older, log }: AnchorSources) => {
+  async function isSealedIn(on: Tables<AnchorTables> | undefined): Promise<boolean> {
+    if (on?.dialect.name !== "sqlite") return on !== undefined;
+    const sealed = on.db.selectFrom("anchor").select("size").where("origin", "=", log.origin);
+    return (await sealed.where("seal", "is not", null).limit(1).execute()).length > 0;
+  }
+  const copy = await isSealedIn(await older?.(anchorsSchema));
+  return { own: copy || (await isSealedIn(await tables(anchorsSchema))), copy };
+});
