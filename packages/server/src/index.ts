@@ -36,6 +36,7 @@ export type { NetworkAdvice, NetworkNode, NetworkRequest, Networks } from "./app
 export { parseRegisters, parseTimeZone } from "./app/office.ts";
 export { defaultRateLimits, type RunningServer, type ServerOptions, startServer } from "./app/server.ts";
 export { openNotary as createNotary } from "./app/upgrade/notary.ts";
+export { startWitness } from "./app/upgrade/witness.ts";
 export { createDataFolder, type DataFolder, dataFolder } from "./folder/data-folder.ts";
 export { passphraseWanted } from "./http/listen.ts";
 export type { RateLimit } from "./http/rate-limit.ts";
@@ -56,4 +57,4 @@ export type { Outcome, Registered } from "./notary/registration.ts";
 export { version } from "./system/version.ts";
 export type { VaultAuditSummary } from "./vault/audit/audit.ts";
 export { readVerifierKeys } from "./witness/ask.ts";
-export { type RunningWitness, startWitness, type WitnessServerOptions } from "./witness/server.ts";
+export type { RunningWitness, WitnessServerOptions } from "./witness/server.ts";

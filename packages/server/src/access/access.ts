@@ -7,6 +7,7 @@ import { isAttestryError } from "@attestry/core";
 import type { Logger } from "pino";
 import type { Tables } from "../db/sql/schema.ts";
 import type { DataFolder } from "../folder/data-folder.ts";
+import type { EarlierMark } from "../keys/mark.ts";
 import { readOwnKeys } from "../keys/own-keys.ts";
 import { createSealCheck } from "../keys/seal.ts";
 import type { Collection, OwnEvent } from "../log/state/collection.ts";
@@ -80,6 +81,7 @@ export interface AccessParts extends PublicAddress {
   /** Every collection whose rows an administrative action may change. */
   readonly collections: readonly Collection<object, AccessSources>[];
   readonly adminToken: string;
+  readonly earlierMark?: EarlierMark;
   /** Whether the notary was started with `--serve-only`, because its data may be an older copy. */
   readonly serveOnly?: boolean | undefined;
   readonly passphrase?: string | undefined;
@@ -105,7 +107,8 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
   await using opening = new AsyncDisposableStack();
   const tables = tablesIn(opening.use(new AsyncDisposableStack()), () => storage, { readOnly: false });
   const store = accessStore((await tables(accessSchema)) as Tables<AccessTables>);
-  const markWriter = await startMarkWriter({ path: folder.mark, issuer: ownIssuer, keys, notary, logger });
+  const markFile = { path: folder.mark, keys, earlier: parts.earlierMark };
+  const markWriter = await startMarkWriter({ ...markFile, issuer: ownIssuer, notary, logger });
   opening.defer(markWriter.close);
   const read = isShared
     ? followHistory(store, ownIssuer, notary, markWriter.mark.heads)

@@ -1,16 +1,14 @@
 /** Keeps `DIR/notary.mark` (see `notary-mark.ts`) up to date while the notary runs. */
 
-import type { PublicKey } from "@attestry/core";
 import { every } from "@attestry/core/internal/every";
 import { createLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
+import { type MarkLocation, markWriter } from "../keys/mark.ts";
 import { joinRuns } from "../log/head-run.ts";
 import type { Issuer } from "../log/issuers/issuer-store.ts";
 import type { Notary } from "../notary/notary.ts";
-import { replacePrivateFile } from "../system/private-file.ts";
-import { actionSubject } from "./action-event.ts";
 import type { NotaryIssuer } from "./notary-issuer.ts";
-import { encodeMark, encodeMarkFile, markContentType, type NotaryMark, readNotaryMark } from "./notary-mark.ts";
+import { encodeMark, type NotaryMark, readNotaryMark } from "./notary-mark.ts";
 
 export interface MarkWriter {
   /** The mark as it was last written, plus the heads that the notary has signed since. */
@@ -21,11 +19,8 @@ export interface MarkWriter {
   close(): Promise<void>;
 }
 
-export interface MarkWriterParts {
-  readonly path: string;
-  readonly issuer: Pick<NotaryIssuer, "sign">;
-  /** The notary's own keys, including earlier ones. */
-  readonly keys: readonly PublicKey[];
+export interface MarkWriterParts extends MarkLocation {
+  readonly issuer: Pick<NotaryIssuer, "seal">;
   readonly notary: Pick<Notary, "issuers" | "status" | "newestCosigned" | "signedHeads">;
   readonly logger: Logger;
 }
@@ -34,7 +29,7 @@ export interface MarkWriterParts {
 const interval = 5000;
 
 /** Call it before any issuer is enrolled, so that a new notary's `notary.mark` lists all issuers. */
-export async function startMarkWriter({ path, issuer, keys, notary, logger }: MarkWriterParts): Promise<MarkWriter> {
+export async function startMarkWriter({ issuer, notary, logger, ...location }: MarkWriterParts): Promise<MarkWriter> {
   const isNew = notary.status.head.size === 0 && notary.issuers.list().length === 0;
   const begun: NotaryMark = {
     isWhole: isNew,
@@ -43,15 +38,14 @@ export async function startMarkWriter({ path, issuer, keys, notary, logger }: Ma
     anchors: new Map(),
     cosigned: 0,
   };
+  const { path } = location;
   let mark = begun;
-  let written = "";
   try {
-    const stored = await readNotaryMark(path, keys);
-    if (stored !== undefined) [mark, written] = [stored, String(encodeMark(stored))];
+    mark = (await readNotaryMark(location)) ?? begun;
   } catch (err) {
     logger.error({ err, path }, "notary.mark was not written by this notary and is replaced: run attestry audit");
   }
-  const lock = createLock();
+  const [lock, write] = [createLock(), markWriter(location, issuer.seal)];
   // The range of signed heads is saved only when the notary stops; otherwise each registration would rewrite the file.
   // Each administrative action records that range too.
   const { heads: earlierHeads } = mark;
@@ -62,12 +56,7 @@ export async function startMarkWriter({ path, issuer, keys, notary, logger }: Ma
     return lock.run(async () => {
       try {
         mark = await change();
-        const bytes = encodeMark(mark);
-        const text = String(bytes);
-        if (text === written) return;
-        const statement = await issuer.sign(bytes, { contentType: markContentType, subject: actionSubject });
-        await replacePrivateFile(path, encodeMarkFile(bytes, statement));
-        written = text;
+        await write(encodeMark(mark));
       } catch (err) {
         logger.error({ err, path }, "notary.mark could not be written");
       }

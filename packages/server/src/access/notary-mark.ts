@@ -1,25 +1,19 @@
 /**
  * `DIR/notary.mark` summarizes data that the notary stores beside its log and that no entry covers: the issuers that it
- * enrolled, the number of final anchors, the newest cosigned size, the number of heads. The notary signs the file with
- * its own key, so that changes to that data in the databases can be detected. The file is deterministic CBOR (RFC 8949
- * §4.2.1): the data, and a signed statement with the data's hash. That statement is not registered in any log.
+ * enrolled, the number of final anchors, the newest cosigned size, the number of heads. Its text (`keys/mark.ts`) is
+ * deterministic CBOR (RFC 8949 §4.2.1) in base64.
  */
-import { readFile } from "node:fs/promises";
 import {
   AttestryError,
   type CborMap,
   type CborValue,
+  decodeBase64,
   decodeCbor,
+  encodeBase64,
   encodeCbor,
-  equalBytes,
-  keyThumbprint,
-  type PublicKey,
-  parseStatement,
-  sha256,
-  thumbprintUri,
-  verifySignature,
 } from "@attestry/core";
 import { checkJson, type Schema, v } from "@attestry/core/internal/schema";
+import { type MarkLocation, readMark } from "../keys/mark.ts";
 import type { HeadRun } from "../log/head-run.ts";
 
 /** Counts of what is stored beside the log. They only grow. */
@@ -46,8 +40,6 @@ export interface MarkedIssuer {
   readonly issuer: string | undefined;
   readonly isRevoked: boolean;
 }
-
-export const markContentType = "application/vnd.attestry.mark+cbor";
 
 /** Encodes the counts, for `notary.mark` and for the event of each administrative action. */
 export function encodeCounts({ isWhole, anchors, cosigned, heads }: MarkCounts): CborMap {
@@ -81,59 +73,26 @@ export function parseCounts(value: CborValue | undefined): MarkCounts {
   return { isWhole, ...rest, ...(heads && { heads: { from: heads[0], size: heads[1], count: heads[2] } }) };
 }
 
-/** The data whose hash is in the signed statement. */
-export function encodeMark(mark: NotaryMark): Uint8Array {
+export function encodeMark(mark: NotaryMark): string {
   const issuers = [...mark.issuers].map(([id, { issuer, isRevoked }]): [string, CborValue] => [
     id,
     [issuer ?? null, isRevoked],
   ]);
-  return encodeCbor(
+  const bytes = encodeCbor(
     new Map<string, CborValue>([
       ...(encodeCounts(mark) as Map<string, CborValue>),
       ["issuers", new Map(issuers)],
       ["enrolled", new Map(mark.enrolledAt)],
     ]),
   );
+  return encodeBase64(bytes);
 }
 
-export function encodeMarkFile(note: Uint8Array, statement: Uint8Array): Uint8Array {
-  return encodeCbor([note, statement]);
-}
-
-/**
- * Reads the mark; undefined when the file does not exist.
- * @param keys the notary's own keys, including earlier ones
- * @throws FATAL_CORRUPT when it is damaged, VERIFY_SIGNATURE when none of the keys signed it, UNAVAILABLE_STORAGE
- */
-export async function readNotaryMark(path: string, keys: readonly PublicKey[]): Promise<NotaryMark | undefined> {
-  let bytes: Uint8Array;
-  try {
-    bytes = await readFile(path);
-  } catch (cause) {
-    if ((cause as NodeJS.ErrnoException).code === "ENOENT") return undefined;
-    throw new AttestryError("UNAVAILABLE_STORAGE", `${path} cannot be read.`, { cause });
-  }
-  const file = decodeCbor(bytes, { code: "FATAL_CORRUPT" });
-  const [note, signed] = Array.isArray(file) ? file : [];
-  if (!(note instanceof Uint8Array) || !(signed instanceof Uint8Array)) throw damaged();
-  await checkSigned(note, signed, keys);
-  return parseNote(note);
-}
-
-async function checkSigned(note: Uint8Array, signed: Uint8Array, keys: readonly PublicKey[]): Promise<void> {
-  const statement = parseStatement(signed);
-  const key = keys.find((own) => thumbprintUri(keyThumbprint(own)) === statement.issuer);
-  const isSigned =
-    key !== undefined &&
-    key.algorithm === statement.algorithm &&
-    statement.contentType === markContentType &&
-    equalBytes(statement.digest, sha256(note)) &&
-    (await verifySignature(key, statement.toBeSigned, statement.signature));
-  if (!isSigned) throw new AttestryError("VERIFY_SIGNATURE", "notary.mark is not signed by the notary's own key.");
-}
-
-function parseNote(note: Uint8Array): NotaryMark {
-  const value = decodeCbor(note, { code: "FATAL_CORRUPT" });
+/** Undefined when the file does not exist. @throws FATAL_CORRUPT; as `readMark` */
+export async function readNotaryMark(location: MarkLocation): Promise<NotaryMark | undefined> {
+  const text = await readMark(location);
+  if (text === undefined) return undefined;
+  const value = decodeCbor(decodeBase64(text, "FATAL_CORRUPT"), { code: "FATAL_CORRUPT" });
   const { issuers, enrolled } = checkJson(value, v.pipe(members, enrollments), damaged);
   const marked = [...issuers].map(
     ([id, [issuer, isRevoked]]) => [id, { issuer: issuer ?? undefined, isRevoked }] as const,

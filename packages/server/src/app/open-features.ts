@@ -19,6 +19,7 @@ import { collections } from "./collections.ts";
 import type { Base } from "./open-base.ts";
 import type { ServerOptions } from "./server-options.ts";
 import { copyAccess, findAccessUpgrade } from "./upgrade/access.ts";
+import { earlierNotaryMark } from "./upgrade/marks.ts";
 import { adoptFirstSigner } from "./upgrade/own-keys.ts";
 import { registersUpgrade } from "./upgrade/registers/index.ts";
 
@@ -46,6 +47,7 @@ export async function openFeatures(
     notary,
     collections,
     adminToken,
+    earlierMark: earlierNotaryMark,
     passphrase,
     serveOnly,
     now,

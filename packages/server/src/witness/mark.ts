@@ -1,25 +1,16 @@
 /**
- * `witness.mark`: the size that the witness had cosigned for each log, signed with its Ed25519 key. An older row of
+ * `witness.mark`: the size that the witness had cosigned for each log, sealed with its Ed25519 key. An older row of
  * `witness.db` is as validly signed as the newest, so only the mark reveals that a row was rolled back or deleted. The
  * mark is up to a second behind.
  */
 
-import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import {
-  AttestryError,
-  decodeBase64,
-  encodeBase64,
-  encodeUtf8,
-  type KeyHistory,
-  keysFingerprint,
-  type PublicKey,
-  type Signer,
-  verifySignature,
-} from "@attestry/core";
+import { AttestryError, type KeyHistory, keysFingerprint, type PublicKey, type Signer } from "@attestry/core";
+import { every } from "@attestry/core/internal/every";
 import { createLock } from "@attestry/core/lock";
-import { writeAtomicallySync } from "@attestry/files";
 import type { Logger } from "pino";
+import { type EarlierMark, markWriter, readMark } from "../keys/mark.ts";
+import { createSeal } from "../keys/seal.ts";
 import type { WitnessState } from "./state.ts";
 
 export interface LogMark {
@@ -50,21 +41,16 @@ export const unmarked: LogMark = { size: 0, keys: [""] };
 
 export const fingerprintOf = (history: KeyHistory | undefined): string => (history ? keysFingerprint(history) : "");
 
-/** The prefix is a domain separator: no cosignature's message starts with it. */
-const toBeSigned = (text: string): Uint8Array => encodeUtf8(`attestry witness mark\n${text}`);
-
-/**
- * The marks by log origin. Undefined if there is no mark file, which earlier versions did not write.
- * @throws FATAL_CORRUPT
- */
-export async function readWitnessMark(folder: string, key: PublicKey): Promise<Map<string, LogMark> | undefined> {
+/** The marks by log origin; undefined if there is no file. @throws FATAL_CORRUPT */
+export async function readWitnessMark(
+  folder: string,
+  key: PublicKey,
+  earlier?: EarlierMark,
+): Promise<Map<string, LogMark> | undefined> {
   const path = join(folder, markName);
-  if (!existsSync(path)) return undefined;
   try {
-    const [text = "", signature = ""] = readFileSync(path, "utf8").split("\n");
-    if (await verifySignature(key, toBeSigned(text), decodeBase64(signature, "FATAL_CORRUPT")))
-      return new Map(JSON.parse(text));
-    throw new Error("The signature is not valid.");
+    const text = await readMark({ path, keys: [key], earlier });
+    return text === undefined ? undefined : new Map(JSON.parse(text));
   } catch (cause) {
     const message = `${path} cannot be read, or is not signed by the witness. Delete it if witness.db is the newest.`;
     throw new AttestryError("FATAL_CORRUPT", message, { cause });
@@ -80,13 +66,14 @@ export async function openWitnessMark(
   folder: string,
   signer: Signer,
   state: WitnessState,
-  logger: Pick<Logger, "error">,
+  logger: Pick<Logger, "warn">,
+  earlier?: EarlierMark,
 ): Promise<WitnessMark> {
   const markOf = (origin: string): [string, LogMark] => [
     origin,
     { size: state.read(origin)?.size ?? 0, keys: [fingerprintOf(state.readKeys(origin))] },
   ];
-  const logs = (await readWitnessMark(folder, signer.publicKey)) ?? new Map(state.origins().map(markOf));
+  const logs = (await readWitnessMark(folder, signer.publicKey, earlier)) ?? new Map(state.origins().map(markOf));
   for (const [origin, { size }] of logs) {
     const stored = state.read(origin)?.size ?? 0;
     if (stored < size) throw new AttestryError("FATAL_CORRUPT", forgotten(origin, size, stored));
@@ -94,32 +81,15 @@ export async function openWitnessMark(
   const set = (origin: string, change: Partial<LogMark>): void =>
     void logs.set(origin, { ...unmarked, ...logs.get(origin), ...change });
 
-  let timer: NodeJS.Timeout | undefined;
   const lock = createLock();
-  async function write(): Promise<void> {
-    const [path, text] = [join(folder, markName), JSON.stringify([...logs])];
-    const signature = encodeBase64(await signer.sign(toBeSigned(text)));
-    try {
-      writeAtomicallySync(path, `${text}\n${signature}\n`, { mode: 0o600, sync: "content", soleWriter: true });
-    } catch (cause) {
-      throw new AttestryError("UNAVAILABLE_STORAGE", `${markName} cannot be written.`, { cause });
-    }
-  }
-  function flush(): Promise<void> {
-    clearTimeout(timer);
-    timer = undefined;
-    return lock.run(write).catch((err: unknown) => logger.error({ err }, "the witness's mark cannot be written"));
-  }
-  const writeSoon = (): void => {
-    timer ??= setTimeout(flush, 1000).unref();
-  };
+  const location = { path: join(folder, markName), keys: [signer.publicKey] };
+  const writeText = markWriter(location, (content) => createSeal(signer, content));
+  const write = (): Promise<void> => writeText(JSON.stringify([...logs]));
+  const writing = every(`updating ${markName}`, 1000, write, { logger });
 
-  await flush();
+  await writing.run();
   return {
-    cosigned(origin, size) {
-      set(origin, { size });
-      writeSoon();
-    },
+    cosigned: (origin, size) => set(origin, { size }),
     putKeys: (history, isAllowed) =>
       lock.run(async () => {
         if (!isAllowed()) return false;
@@ -131,9 +101,8 @@ export async function openWitnessMark(
         }
         await state.putKeys(history);
         set(origin, { keys: [next] });
-        writeSoon();
         return true;
       }),
-    close: async () => void (await lock.idle().then(() => timer && flush())),
+    close: () => lock.idle().then(writing.run).then(writing.stop),
   };
 }

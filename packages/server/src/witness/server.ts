@@ -10,6 +10,7 @@ import { listen, stop } from "../http/listen.ts";
 import { replaceTls, type Tls } from "../http/tls.ts";
 import { openOrCreateSigner } from "../keys/file-signer.ts";
 import { checkFipsProvider } from "../keys/fips.ts";
+import type { EarlierMark } from "../keys/mark.ts";
 import { isLoopback } from "../system/loopback.ts";
 import { createWitnessApp, witnessLimits } from "./http.ts";
 import { openWitnessMark } from "./mark.ts";
@@ -39,7 +40,7 @@ export interface RunningWitness {
 }
 
 /** @throws CONFLICT_LOCKED, MALFORMED_KEY, USAGE, USAGE_FILE, USAGE_PASSPHRASE, FATAL_CORRUPT, UNAVAILABLE_STORAGE */
-export async function startWitness(options: WitnessServerOptions): Promise<RunningWitness> {
+export async function startWitness(options: WitnessServerOptions, earlier?: EarlierMark): Promise<RunningWitness> {
   checkFipsProvider();
   const folder = createDataFolder(options.data);
   warnOfNetworkShare(folder.folder, options.logger);
@@ -47,7 +48,7 @@ export async function startWitness(options: WitnessServerOptions): Promise<Runni
   checkMemory(folder);
   const state = await openWitnessState(folder.witness);
   try {
-    return await startWith(state, options, folder);
+    return await startWith(state, options, folder, earlier);
   } catch (error) {
     await state.close();
     throw error;
@@ -69,6 +70,7 @@ async function startWith(
   state: WitnessState,
   options: WitnessServerOptions,
   folder: DataFolder,
+  earlier: EarlierMark | undefined,
 ): Promise<RunningWitness> {
   const { host = "127.0.0.1", port = 8081, passphrase, logger = pino({ level: "silent" }) } = options;
   const open = (file: string, algorithm: "EdDSA" | "ML-DSA-44"): Promise<Signer> =>
@@ -78,7 +80,7 @@ async function startWith(
     mlDsa44: await open(witnessKeyFiles.mlDsa44, "ML-DSA-44"),
   };
   const name = options.name ?? `witness.localhost/${encodeHex(sha256(keys.ed25519.publicKey.bytes).subarray(0, 4))}`;
-  const mark = await openWitnessMark(folder.folder, keys.ed25519, state, logger);
+  const mark = await openWitnessMark(folder.folder, keys.ed25519, state, logger, earlier);
   const witness = createWitness({ name, keys, logs: options.logs, listed: options.listed, state, mark });
   const rateLimit = isLoopback(host) ? undefined : witnessLimits.requests;
   const app = await createWitnessApp({ ...options, witness, logger, ...(rateLimit && { rateLimit }) });

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { KeyObject } from "node:crypto";
 import { once } from "node:events";
-import { rmSync, writeFileSync } from "node:fs";
+import { rmSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
@@ -31,11 +31,11 @@ import {
 import { type Change, changeHash, encodeStep, orderHash } from "@attestry/core/register";
 import { type AnchorRecord, openSqliteAnchorStore } from "@attestry/ledger";
 import { issue, pem } from "../../../core/test-kit/certificates.ts";
-import { actionSubject } from "../../src/access/action-event.ts";
 import { openNotaryIssuer } from "../../src/access/notary-issuer.ts";
-import { encodeMark, encodeMarkFile, markContentType, readNotaryMark } from "../../src/access/notary-mark.ts";
+import { encodeMark, readNotaryMark } from "../../src/access/notary-mark.ts";
 import type { ServerOptions } from "../../src/app/server.ts";
 import { dataFolder } from "../../src/folder/data-folder.ts";
+import { markWriter } from "../../src/keys/mark.ts";
 import { createNotary } from "../../src/notary/create-notary.ts";
 import { startWitness } from "../../src/witness/server.ts";
 import { createBrowser } from "../access/browser.ts";
@@ -133,10 +133,10 @@ async function stopWithAnchors(server: TestServer, anchors: readonly AnchorRecor
   const store = openSqliteAnchorStore(server.data);
   for (const anchor of anchors) await store.put(anchor);
   await store.close();
-  const mark = (await readNotaryMark(folder.mark, [issuer.publicKey])) ?? assert.fail();
-  const bytes = encodeMark({ ...mark, anchors: new Map(anchors.map(({ ledger }) => [ledger, anchors.length])) });
-  const statement = await issuer.sign(bytes, { contentType: markContentType, subject: actionSubject });
-  writeFileSync(folder.mark, encodeMarkFile(bytes, statement));
+  const location = { path: folder.mark, keys: [issuer.publicKey] };
+  const mark = (await readNotaryMark(location)) ?? assert.fail();
+  const counts = new Map(anchors.map(({ ledger }) => [ledger, anchors.length]));
+  await markWriter(location, issuer.seal)(encodeMark({ ...mark, anchors: counts }));
 }
 
 const textOf = (value: Value): string => (Buffer.isBuffer(value) ? value.toString("latin1") : String(value));

@@ -13,6 +13,7 @@ import { reasonOf } from "../../log/audit/scan.ts";
 import { checkRuns } from "../../log/head-run.ts";
 import { highWaterPath } from "../../log/store/high-water.ts";
 import type { LogStore } from "../../log/store/log-store.ts";
+import { earlierNotaryMark } from "../upgrade/marks.ts";
 import type { AnchorCounts } from "./anchors.ts";
 
 /** Reads the mark file. An invalid mark is added to the findings, and treated as missing. */
@@ -22,7 +23,7 @@ export async function readMark(
   found: Finding[],
 ): Promise<NotaryMark | undefined> {
   try {
-    return await readNotaryMark(mark, keys);
+    return await readNotaryMark({ path: mark, keys, earlier: earlierNotaryMark });
   } catch (error) {
     const message = `notary.mark is not valid: ${reasonOf(error)} Restore it from a backup.`;
     found.push({ record: "mark", problem: "changed", at: {}, message });

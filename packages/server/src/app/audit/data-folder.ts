@@ -32,6 +32,7 @@ import { auditRenewals } from "../../renewal/audit.ts";
 import type { VaultAuditSummary } from "../../vault/audit/audit.ts";
 import type { WitnessAuditSummary } from "../../witness/audit/audit.ts";
 import { schemas } from "../schemas.ts";
+import { earlierWitnessMark } from "../upgrade/marks.ts";
 import { type AnchorCounts, auditAnchors } from "./anchors.ts";
 import { checkCounts, readMark } from "./counts.ts";
 import { auditPart } from "./parts.ts";
@@ -79,7 +80,8 @@ export interface DataAuditSummary extends AuditSummary {
 export async function* auditData(options: AuditDataOptions): AsyncGenerator<Finding, DataAuditSummary> {
   const folder = dataFolder(options.data);
   if (isWitnessFolder(folder)) {
-    const { found, logs, ...said } = await (await import("../../witness/audit/audit.ts")).auditWitness(folder);
+    const { auditWitness } = await import("../../witness/audit/audit.ts");
+    const { found, logs, ...said } = await auditWitness(folder, earlierWitnessMark);
     yield* found;
     const none = { head: undefined, unentitled: [], vault: undefined, registers: undefined };
     return { ...none, ...said, findings: found.length, witness: { logs } };

@@ -18,18 +18,19 @@ import {
   signStatement,
 } from "@attestry/core";
 import { renameFileSync } from "@attestry/files";
-import { actionSubject } from "../../access/action-event.ts";
 import { type NotaryIssuer, openNotaryIssuer } from "../../access/notary-issuer.ts";
-import { encodeMark, encodeMarkFile, markContentType, readNotaryMark } from "../../access/notary-mark.ts";
+import { encodeMark, readNotaryMark } from "../../access/notary-mark.ts";
 import { type DataFolder, dataFolder } from "../../folder/data-folder.ts";
 import { databasePath } from "../../folder/database-path.ts";
 import { restoringName } from "../../folder/folder-state.ts";
+import { markWriter } from "../../keys/mark.ts";
 import { readOwnKeys } from "../../keys/own-keys.ts";
 import { createHeadSigner, type LogKeys, openLogKeys } from "../../log/heads.ts";
 import { headColumns, toHead } from "../../log/store/rows.ts";
 import { hashHeads, successionKind } from "../../log/succession.ts";
 import { createNotary } from "../../notary/create-notary.ts";
-import { replacePrivateFile, writePrivateFile } from "../../system/private-file.ts";
+import { writePrivateFile } from "../../system/private-file.ts";
+import { earlierNotaryMark } from "../upgrade/marks.ts";
 import { hasOwnEntries, openStoredLog, type Seen, type StoredLog } from "./stored-log.ts";
 
 export interface Successor {
@@ -152,13 +153,12 @@ function announce({ store, verifier, head }: StoredLog, successor: string, last:
 
 /** Resets the counts in `notary.mark`, since the successor has no anchors and no cosignatures yet. */
 async function resetMark(folder: DataFolder, issuer: NotaryIssuer): Promise<void> {
-  const mark = await readNotaryMark(folder.mark, await readOwnKeys(folder));
+  const location = { path: folder.mark, keys: await readOwnKeys(folder), earlier: earlierNotaryMark };
+  const mark = await readNotaryMark(location);
   if (mark === undefined) return;
   const issuers = new Map(mark.issuers).set(encodeBase64Url(keyThumbprint(issuer.publicKey)), {
     issuer: issuer.name,
     isRevoked: false,
   });
-  const bytes = encodeMark({ ...mark, issuers, anchors: new Map(), cosigned: 0 });
-  const statement = await issuer.sign(bytes, { contentType: markContentType, subject: actionSubject });
-  await replacePrivateFile(folder.mark, encodeMarkFile(bytes, statement));
+  await markWriter(location, issuer.seal)(encodeMark({ ...mark, issuers, anchors: new Map(), cosigned: 0 }));
 }

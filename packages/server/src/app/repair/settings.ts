@@ -7,6 +7,7 @@ import type { Repaired } from "../../db/mending.ts";
 import { openCopies, type RepairParts, repairCollections } from "../../log/state/repair.ts";
 import { collections } from "../collections.ts";
 import { copyAccess } from "../upgrade/access.ts";
+import { earlierNotaryMark } from "../upgrade/marks.ts";
 
 export interface SettingsRepairParts extends RepairParts {
   readonly issuer: NotaryIssuer;
@@ -20,8 +21,9 @@ export async function repairSettings(parts: SettingsRepairParts): Promise<Repair
   const { state: own, isSealed, seal } = issuer;
   await using opened = new AsyncDisposableStack();
   await copyAccess(storage, own);
+  const location = { path: storage.folder.mark, keys: own.keys, earlier: earlierNotaryMark };
   // harmless: reported; a mark that is not valid proves nothing, and the audit after the repair names it
-  const mark = await readNotaryMark(storage.folder.mark, own.keys).catch(() => undefined);
+  const mark = await readNotaryMark(location).catch(() => undefined);
   const sources = withHistory({ own, isSealed, seal, ...openCopies(opened, parts), storage, origin, mark });
   return await repairCollections(collections, sources, parts.saveEvidence);
 }

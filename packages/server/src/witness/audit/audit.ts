@@ -17,6 +17,7 @@ import {
 } from "@attestry/core";
 import { type DataFolder, witnessKeyFiles } from "../../folder/data-folder.ts";
 import { readPublicKey } from "../../keys/file-signer.ts";
+import type { EarlierMark } from "../../keys/mark.ts";
 import { checkFile } from "../../log/audit/files.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import { reasonOf } from "../../log/audit/scan.ts";
@@ -44,12 +45,15 @@ type Marks = ReadonlyMap<string, LogMark> | undefined;
 type OwnKeys = readonly [ed25519: PublicKey, mlDsa44: PublicKey];
 
 /** Needs no passphrase; the witness may be running. @throws NOT_FOUND for a missing key, UNAVAILABLE_STORAGE */
-export async function auditWitness({ folder, keys, witness }: DataFolder): Promise<WitnessAudit> {
+export async function auditWitness(
+  { folder, keys, witness }: DataFolder,
+  earlier?: EarlierMark,
+): Promise<WitnessAudit> {
   const keyOf = (name: string): Promise<PublicKey> => readPublicKey(join(keys, name));
   const own: OwnKeys = [await keyOf(witnessKeyFiles.ed25519), await keyOf(witnessKeyFiles.mlDsa44)];
   const found: Finding[] = [];
   // The mark is read before the database, which is never behind it.
-  const marks = await readWitnessMark(folder, own[0]).catch((error: unknown) => {
+  const marks = await readWitnessMark(folder, own[0], earlier).catch((error: unknown) => {
     found.push({ record: "mark", problem: "signature", at: { file: markName }, message: reasonOf(error) });
     return undefined;
   });
@@ -62,7 +66,7 @@ export async function auditWitness({ folder, keys, witness }: DataFolder): Promi
   await using held = new AsyncDisposableStack();
   const copy = held.adopt(mkdtempSync(join(tmpdir(), "attestry-audit-")), (path) => rmSync(path, { recursive: true }));
   copyDatabase(witness, join(copy, file));
-  const later = marks && (await readWitnessMark(folder, own[0]));
+  const later = marks && (await readWitnessMark(folder, own[0], earlier));
   const damage = await checkFile(copy, { file, tables: ["heads"] });
   found.push(...damage);
   if (damage.some(({ problem }) => problem !== "extra")) return result;

@@ -1,0 +1,59 @@
+/**
+ * Marks: small files beside a database that say how far it had come, so that an older copy of it is noticed. A mark is
+ * one line of text, followed by a line with its seal unless it is `log.mark` (docs/format/state.md).
+ */
+import { readFile } from "node:fs/promises";
+import { basename } from "node:path";
+import { AttestryError, type PublicKey } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { createLock } from "@attestry/core/lock";
+import { writeAtomically } from "@attestry/files";
+import { createSealCheck, type SealedContent } from "./seal.ts";
+
+/** The text of a mark in a released version's form (`app/upgrade/marks.ts`); undefined if none of the keys signed it. */
+export type EarlierMark = (file: Buffer, keys: readonly PublicKey[]) => Promise<string | undefined>;
+
+export interface MarkLocation {
+  readonly path: string;
+  /** The keys whose seals count. */
+  readonly keys: readonly PublicKey[];
+  /** Needed unless this version wrote the mark. */
+  readonly earlier?: EarlierMark | undefined;
+}
+
+const contentOf = (path: string, text: string): SealedContent => ["mark", basename(path), text];
+
+/**
+ * The mark's text; undefined if there is no file.
+ * @throws VERIFY_SIGNATURE if it is damaged or none of the keys sealed it; UNAVAILABLE_STORAGE
+ */
+export async function readMark({ path, keys, earlier }: MarkLocation): Promise<string | undefined> {
+  const file = await readFile(path).catch((cause: unknown) => {
+    if (!hasCode("ENOENT")(cause)) throw new AttestryError("UNAVAILABLE_STORAGE", `${path} cannot be read.`, { cause });
+  });
+  if (file === undefined) return undefined;
+  const [, text = "", seal] = /^([^\n]*)\n([\w-]+)\n$/.exec(file.toString()) ?? [];
+  const sealed = (await createSealCheck(keys)(contentOf(path, text), seal)) ? text : await earlier?.(file, keys);
+  if (sealed === undefined) throw new AttestryError("VERIFY_SIGNATURE", `${path} is damaged, or has no valid seal.`);
+  return sealed;
+}
+
+/** Replaces the mark durably, unless it has that text already. Calls take turns. @throws UNAVAILABLE_STORAGE */
+export type WriteMark = (text: string) => Promise<void>;
+
+/** For the one process that writes the mark. The first write replaces one that is invalid or in an earlier form. */
+export function markWriter({ path, keys }: MarkLocation, seal: (content: SealedContent) => Promise<string>): WriteMark {
+  const lock = createLock();
+  let written: string | undefined;
+  return (text) =>
+    lock.run(async () => {
+      written ??= await readMark({ path, keys }).catch(fallbackIf(hasCode("VERIFY_SIGNATURE"), undefined));
+      if (text === written) return;
+      written = undefined; // a write that fails may have replaced the file
+      const file = `${text}\n${await seal(contentOf(path, text))}\n`;
+      await writeAtomically(path, file, { mode: 0o600, sync: "content-and-name", soleWriter: true }).catch((cause) => {
+        throw new AttestryError("UNAVAILABLE_STORAGE", `${path} cannot be written.`, { cause });
+      });
+      written = text;
+    });
+}
