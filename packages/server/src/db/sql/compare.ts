@@ -3,6 +3,7 @@ import { hasValues, type SaveEvidence } from "../mending.ts";
 import { take } from "./dialect.ts";
 import { insertRows } from "./rows.ts";
 import type { AnyTables, Sql } from "./schema.ts";
+import { deleteRows } from "./select.ts";
 
 export type AnyRow = Record<string, unknown>;
 
@@ -86,10 +87,7 @@ export async function alignRows(on: Sql<AnyTables>, model: Sql<AnyTables>, align
   async function write(): Promise<void> {
     await Promise.all(wrong.map((row) => saveEvidence(table, row)));
     for (const row of wrong.splice(0))
-      await on.db
-        .deleteFrom(table)
-        .where((is) => is.and(key.map((column) => is(column, "=", row[column]))))
-        .execute();
+      await deleteRows(on, table, Object.fromEntries(key.map((column) => [column, row[column]])));
     await insertRows(on, table, lacking.splice(0));
   }
   let count = 0;

@@ -45,9 +45,25 @@ export async function highestOf<DB, T extends Name<DB>>(
   return (await query.executeTakeFirst())?.last ?? 0;
 }
 
-export async function deleteRows<DB, T extends Name<DB>>(on: Sql<DB>, table: T, values: Values<DB, T>): Promise<void> {
-  await loose(on)
-    .deleteFrom(table as string)
-    .where(having(values))
-    .execute();
+/** Sets columns of the rows with these values. Returns how many rows there were. */
+export async function updateRows<DB, T extends Name<DB>>(
+  on: Sql<DB>,
+  table: T,
+  values: Values<DB, T>,
+  changed: Values<DB, T>,
+): Promise<number> {
+  const update = loose(on)
+    .updateTable(table as string)
+    .set(changed as object);
+  return Number((await update.where(having(values)).executeTakeFirst()).numUpdatedRows);
+}
+
+/** Returns how many rows there were. */
+export async function deleteRows<DB, T extends Name<DB>>(
+  on: Sql<DB>,
+  table: T,
+  values: Values<DB, T>,
+): Promise<number> {
+  const all = loose(on).deleteFrom(table as string);
+  return Number((await all.where(having(values)).executeTakeFirst()).numDeletedRows);
 }

@@ -2,7 +2,9 @@
  * Collections of documents: each row has the bytes whose hash is one of the notary's events, and that event's entry. Its
  * other columns follow from those two.
  */
-import { equalBytes, isAttestryError, type Statement, sha256 } from "@attestry/core";
+import { equalBytes, type Statement, sha256 } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import type { OwnState } from "../map/own-state.ts";
 import { type Collection, type Declared, once, type Sources } from "./collection.ts";
 import { differingColumns, findRows, keyOf, withTable } from "./rows.ts";
 
@@ -22,6 +24,19 @@ export interface Documents<Row extends DocumentRow> extends Omit<Declared<Row>, 
 export interface DocumentSources extends Sources {
   /** Whether bytes with this hash wait for their row, as while the notary writes, or after a crash. */
   isPending(digest: Uint8Array): Promise<boolean>;
+}
+
+/** The statement of that entry, if it is the notary's event of that type. @throws FATAL_CORRUPT if it is damaged */
+async function findEvent(own: OwnState, index: unknown, contentType: string): Promise<Statement | undefined> {
+  if (typeof index !== "number" || !Number.isInteger(index)) return undefined;
+  const entry = await own.log.entry(index).catch(fallbackIf(hasCode("MALFORMED_REQUEST"), undefined));
+  return entry?.statement.contentType === contentType && (await own.counts(entry)) ? entry.statement : undefined;
+}
+
+/** Checked reading of a document: whether that entry is the notary's event about these bytes. @throws as `findEvent` */
+export async function isLogged(own: OwnState, index: number, contentType: string, bytes: Uint8Array): Promise<boolean> {
+  const event = await findEvent(own, index, contentType);
+  return event !== undefined && bytes instanceof Uint8Array && equalBytes(event.digest, sha256(bytes));
 }
 
 /** Makes the collections together, since one pass over the log finds the missing documents of all. */
@@ -47,17 +62,8 @@ function collectionOf(
   const fitting = once((_: Sources) => new Set<number>());
 
   /** `damaged` if the entry cannot be read, which the log's own audit reports. */
-  async function eventAt(index: unknown, { own }: Sources): Promise<Statement | "damaged" | undefined> {
-    if (typeof index !== "number" || !Number.isInteger(index)) return undefined;
-    try {
-      const entry = await own.log.entry(index);
-      return entry.statement.contentType === contentType && (await own.counts(entry)) ? entry.statement : undefined;
-    } catch (error) {
-      if (isAttestryError(error) && error.code === "MALFORMED_REQUEST") return undefined; // the log has no such entry
-      if (isAttestryError(error) && error.code === "FATAL_CORRUPT") return "damaged";
-      throw error;
-    }
-  }
+  const eventAt = (index: unknown, { own }: Sources): Promise<Statement | "damaged" | undefined> =>
+    findEvent(own, index, contentType).catch(fallbackIf(hasCode("FATAL_CORRUPT"), "damaged" as const));
 
   function rowFrom(copies: readonly object[], entry: number, { digest }: Statement): DocumentRow | undefined {
     const bodies = copies.map((copy) => declared.body(copy as DocumentRow));

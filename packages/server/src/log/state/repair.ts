@@ -1,11 +1,12 @@
 /** The repair of declared collections: applies each difference that `compare` finds. */
 import type { Repaired, SaveEvidence } from "../../db/mending.ts";
 import type { AnyTables, Sql } from "../../db/sql/schema.ts";
+import { deleteRows, updateRows } from "../../db/sql/select.ts";
 import type { Storage } from "../../db/storage.ts";
 import { nameOf } from "./audit.ts";
 import type { Collection, Declared, Sources } from "./collection.ts";
 import { type Comparison, compare, fits } from "./compare.ts";
-import { differingColumns, findRows, hasKey, tablesIn, withoutSecrets } from "./rows.ts";
+import { differingColumns, findRows, keyOf, tablesIn, withoutSecrets } from "./rows.ts";
 
 export interface RepairParts {
   readonly storage: Storage;
@@ -64,17 +65,16 @@ export async function apply(
   of: Declared<object>,
   { wanted, stored, expected }: Comparison,
 ): Promise<void> {
-  const { db } = on;
   const row: Record<string, unknown> = { ...expected.row };
-  if (expected.is === "absent") await db.deleteFrom(of.table).where(hasKey(of, wanted)).execute();
+  if (expected.is === "absent") await deleteRows(on, of.table, keyOf(of, wanted));
   else if (stored !== undefined) {
     const changed = Object.fromEntries(differingColumns(stored, row).map((column) => [column, row[column]]));
-    await db.updateTable(of.table).set(changed).where(hasKey(of, stored)).execute();
+    await updateRows(on, of.table, keyOf(of, stored), changed);
   } else {
     // A restored row keeps its number only if no other row has taken it, and the database lets it be chosen.
     const [number] = of.key;
     if (of.schema.tables[of.table]?.isNumbered && typeof row[number] === "number")
       if (on.dialect.name !== "sqlite" || (await findRows(on, of, row)).length > 0) delete row[number];
-    await db.insertInto(of.table).values(row).execute();
+    await on.db.insertInto(of.table).values(row).execute();
   }
 }

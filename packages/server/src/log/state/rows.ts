@@ -1,8 +1,8 @@
 /** The rows of a collection as they are stored. Nothing that is read here is checked yet. */
 import { encodeHex, equalBytes, isAttestryError, sha256 } from "@attestry/core";
-import type { ExpressionBuilder, ExpressionWrapper, SqlBool } from "kysely";
 import type { AnyRow } from "../../db/sql/compare.ts";
 import { type AnyTables, type Schema, type Sql, storedName, type Tables } from "../../db/sql/schema.ts";
+import { selectRows } from "../../db/sql/select.ts";
 import type { Storage } from "../../db/storage.ts";
 import { openTables } from "../../db/tables.ts";
 import type { Declared, TablesOf } from "./collection.ts";
@@ -60,16 +60,9 @@ export function idOf(key: AnyRow): string {
   return JSON.stringify(values.map((value) => (value instanceof Uint8Array ? encodeHex(value) : value)));
 }
 
-export function hasKey(
-  of: Table,
-  row: object,
-): (is: ExpressionBuilder<AnyTables, string>) => ExpressionWrapper<AnyTables, string, SqlBool> {
-  return (is) => is.and(Object.entries(keyOf(of, row)).map(([column, value]) => is(column, "=", value)));
-}
-
 /** The rows with that row's key: several if a unique index was dropped. */
 export async function findRows(on: Sql<AnyTables> | undefined, of: Table, row: object): Promise<AnyRow[]> {
-  return withOwnNames(of, (await on?.db.selectFrom(of.table).selectAll().where(hasKey(of, row)).execute()) ?? []);
+  return withOwnNames(of, on === undefined ? [] : await selectRows(on, of.table, keyOf(of, row)));
 }
 
 /** Gives the columns that a shared database names differently their usual names. */

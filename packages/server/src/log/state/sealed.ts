@@ -1,10 +1,11 @@
 /** Collections whose rows have no entry in the log, but the notary's seal in their column `seal`. */
 import { AttestryError } from "@attestry/core";
 import type { AnyTables, Tables } from "../../db/sql/schema.ts";
+import { deleteRows, updateRows } from "../../db/sql/select.ts";
 import type { SealedContent } from "../../keys/seal.ts";
 import type { Proved } from "../map/own-state.ts";
 import type { Collection, Declared, Sources } from "./collection.ts";
-import { findRows, hasKey } from "./rows.ts";
+import { findRows, keyOf } from "./rows.ts";
 import { openStore } from "./store.ts";
 
 export interface Sealed<Row extends object> extends Declared<Row> {
@@ -54,10 +55,10 @@ export function openSealed<Row extends object>(
   const { check } = openStore(collection, sources);
   const withSeal = async (row: Omit<Row, "seal">) => ({ ...row, seal: await sources.seal(collection.content(row)) });
 
-  async function write<T>(change: (db: Tables<AnyTables>["db"]) => Promise<T>): Promise<T> {
+  async function write<T>(change: (on: Tables<AnyTables>) => Promise<T>): Promise<T> {
     const tables = await sources.tables(schema);
     if (tables === undefined) throw new AttestryError("UNAVAILABLE_STORAGE", `${schema.title} does not exist.`);
-    return tables.durably(() => change(tables.db));
+    return tables.durably(() => change(tables));
   }
 
   return {
@@ -67,13 +68,12 @@ export function openSealed<Row extends object>(
     },
     async add(row) {
       const values = await withSeal(row);
-      await write((db) => db.insertInto(table).values(values).execute());
+      await write(({ db }) => db.insertInto(table).values(values).execute());
     },
     async update(row) {
       const values = await withSeal(row);
-      await write((db) => db.updateTable(table).set(values).where(hasKey(collection, row)).execute());
+      await write((on) => updateRows(on, table, keyOf(collection, row), values));
     },
-    remove: async (key) =>
-      (await write((db) => db.deleteFrom(table).where(hasKey(collection, key)).executeTakeFirst())).numDeletedRows > 0n,
+    remove: async (key) => (await write((on) => deleteRows(on, table, keyOf(collection, key)))) > 0,
   };
 }

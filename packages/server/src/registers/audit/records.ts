@@ -37,7 +37,7 @@ interface RulesInForce {
 }
 
 /** @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT */
-export type CheckRange = (range: RecordRange) => Promise<CheckedRange>;
+type CheckRange = (range: RecordRange) => Promise<CheckedRange>;
 
 export function createRangeCheck(store: RegisterStore): CheckRange {
   const known = new Map<string, Promise<RulesInForce>>();

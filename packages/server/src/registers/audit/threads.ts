@@ -1,11 +1,11 @@
 /** Replays the records of a register on all cores: most of the work is checking signatures. */
 
 import { availableParallelism } from "node:os";
-import { createPool } from "@attestry/files/internal/threads";
+import { createPool, type Pool } from "@attestry/files/internal/threads";
 import type { Finding } from "../../log/audit/finding.ts";
 import { skipRecords } from "../store/records.ts";
 import type { RegisterStore } from "../store.ts";
-import { type CheckedRange, type CheckRange, createRangeCheck, type RecordRange, rangeLength } from "./records.ts";
+import { type CheckedRange, createRangeCheck, type RecordRange, rangeLength } from "./records.ts";
 
 /** The storage that a thread opens for itself: the data folder, and the database if there is one. */
 export interface StorageLocation {
@@ -25,32 +25,34 @@ export async function* checkRecords(
   registers: Iterable<string>,
   threads: number = availableParallelism(),
 ): AsyncGenerator<Finding, number> {
-  const ranges = rangesOf(store, registers);
-  // Threads start only once a register turns out to have more than one range. These are the ranges read until then.
-  const first: RecordRange[] = [];
-  while (first.at(-1)?.to === undefined) {
-    const next = await ranges.next();
-    if (next.done === true) return yield* collect([createRangeCheck(store)], joined(first, ranges));
-    first.push(next.value);
+  await using opened = new AsyncDisposableStack();
+  const [module, checkHere] = [new URL("./worker.ts", import.meta.url), createRangeCheck(store)];
+  let pool: Pool<RecordRange, CheckedRange> | undefined;
+  const running: Promise<CheckedRange>[] = [];
+  let records = 0;
+
+  async function* collect(left: number): AsyncGenerator<Finding> {
+    for (const answer of running.splice(0, running.length - left)) {
+      const checked = await answer;
+      records += checked.records;
+      yield* checked.findings;
+    }
   }
-  const module = new URL("./worker.ts", import.meta.url);
-  const pool = createPool<RecordRange, CheckedRange>(module, { size: threads, data: location });
-  try {
+
+  for await (const range of rangesOf(store, registers)) {
     // Each thread gets its next range before it finishes the current one, so it never waits for this thread.
-    const checks = Array.from({ length: 2 * threads }, (): CheckRange => (range) => pool.ask(range));
-    return yield* collect(checks, joined(first, ranges));
-  } finally {
-    await pool.stop();
+    if (range.to !== undefined)
+      pool ??= opened.adopt(createPool(module, { size: threads, depth: 2, data: location }), ({ stop }) => stop()); // biome-ignore format: one line
+    const answer = pool?.ask(range) ?? checkHere(range);
+    answer.catch(() => {}); // harmless: awaited elsewhere; in its turn, unless the caller stops first
+    running.push(answer);
+    yield* collect(pool === undefined ? 0 : 8 * threads);
   }
+  yield* collect(0);
+  return records;
 }
 
-async function* joined<T>(first: readonly T[], rest: AsyncIterable<T>): AsyncGenerator<T, undefined> {
-  yield* first;
-  yield* rest;
-  return undefined;
-}
-
-async function* rangesOf(store: RegisterStore, registers: Iterable<string>): AsyncGenerator<RecordRange, undefined> {
+async function* rangesOf(store: RegisterStore, registers: Iterable<string>): AsyncGenerator<RecordRange> {
   for (const register of registers) {
     for (let after = ""; ; ) {
       const to = await skipRecords(store, register, after, rangeLength);
@@ -59,31 +61,4 @@ async function* rangesOf(store: RegisterStore, registers: Iterable<string>): Asy
       after = to;
     }
   }
-  return undefined;
-}
-
-/** Gives each thread its next range as soon as it has answered. */
-async function* collect(
-  checks: readonly CheckRange[],
-  ranges: AsyncIterator<RecordRange>,
-): AsyncGenerator<Finding, number> {
-  type Answer = readonly [check: CheckRange, checked: CheckedRange | undefined];
-  const running = new Map<CheckRange, Promise<Answer>>();
-  const runNext = async (check: CheckRange): Promise<Answer> => {
-    const next = await ranges.next();
-    return [check, next.done === true ? undefined : await check(next.value)];
-  };
-  for (const check of checks) running.set(check, runNext(check));
-  let records = 0;
-  while (running.size > 0) {
-    const [check, checked] = await Promise.race(running.values());
-    running.delete(check);
-    if (checked === undefined) continue;
-    const next = runNext(check);
-    next.catch(() => {}); // harmless: awaited elsewhere; with the others, unless the caller stops first
-    running.set(check, next);
-    records += checked.records;
-    yield* checked.findings;
-  }
-  return records;
 }

@@ -1,5 +1,5 @@
 /** The registers' tables as collections, in the three groups in which they depend on each other. */
-import { encodeUtf8, equalBytes, parseStatement, sha256 } from "@attestry/core";
+import { encodeUtf8 } from "@attestry/core";
 import { fallbackIf, isRefusal } from "@attestry/core/internal/fallback";
 import {
   erasureContentType,
@@ -16,6 +16,7 @@ import type { Collection } from "../../log/state/collection.ts";
 import { type Documents, documents } from "../../log/state/documents.ts";
 import { collectionsOf, patient, type Surveyed, surveyed, unaccounted } from "../../log/state/item-collections.ts";
 import { findByIds, type Item } from "../../log/state/items.ts";
+import { parseOwn } from "../../log/state/journal.ts";
 import { orNone } from "../state/follower.ts";
 import { isLogged, parseHistoryStep } from "../state/history.ts";
 import { items } from "../store/item-kinds.ts";
@@ -142,10 +143,7 @@ const pending: Of<"pending"> = {
   ...declare("pending", ["place"]),
   trust: "sealed",
   async expect(_wanted, { stored }, { own }) {
-    if (stored === undefined) return { is: "any" };
-    const { key, digest, relation } = parseStatement(stored.statement);
-    const isOwn = own.isOwnKey(key.thumbprint) && equalBytes(digest, sha256(relation?.target ?? stored.body));
-    return isOwn ? { is: "any" } : { is: "absent", finding: unaccounted };
+    return stored === undefined || parseOwn(own, stored) ? { is: "any" } : { is: "absent", finding: unaccounted };
   },
 };
 

@@ -1,5 +1,4 @@
 /** Reads a record's steps and erasures, and checks each against its entry in the log. */
-import { equalBytes, isAttestryError, sha256 } from "@attestry/core";
 import {
   erasureContentType,
   parseRegisteredStep,
@@ -11,10 +10,13 @@ import {
   stepContentType,
 } from "@attestry/core/register";
 import { selectRows } from "../../db/sql/select.ts";
-import type { OwnState, Proved } from "../../log/map/own-state.ts";
+import type { Proved } from "../../log/map/own-state.ts";
+import { isLogged } from "../../log/state/documents.ts";
 import { readSteps } from "../store/steps.ts";
 import type { RegisterStore, StoredStep } from "../store.ts";
 import type { Prover } from "./prover.ts";
+
+export { isLogged };
 
 /** A step of a record's history. */
 export interface HistoryStep extends StoredStep {
@@ -77,21 +79,4 @@ export async function proveErasures(
     const logged = erasures.map(({ body, entry }) => isLogged(prover.state, entry, erasureContentType, body));
     return (await Promise.all(logged)).includes(false) ? undefined : erasures;
   });
-}
-
-/** Whether that entry is the notary's event about these bytes. @throws FATAL_CORRUPT when the entry itself is damaged */
-export async function isLogged(
-  state: OwnState,
-  index: number,
-  contentType: string,
-  bytes: Uint8Array,
-): Promise<boolean> {
-  try {
-    const entry = await state.log.entry(index);
-    const isOfBytes = bytes instanceof Uint8Array && equalBytes(entry.statement.digest, sha256(bytes));
-    return entry.statement.contentType === contentType && isOfBytes && (await state.counts(entry));
-  } catch (error) {
-    if (isAttestryError(error) && error.code === "MALFORMED_REQUEST") return false; // the log has no such entry
-    throw error;
-  }
 }

@@ -1,6 +1,6 @@
 /** Events of applications, their subscribers, and the queue of deliveries. */
 import { take } from "../../db/sql/dialect.ts";
-import { deleteRows, selectRows } from "../../db/sql/select.ts";
+import { deleteRows, selectRows, updateRows } from "../../db/sql/select.ts";
 import type { RegisterSql, RegisterStore } from "./context.ts";
 import type { Delivery, NewsItem } from "./values.ts";
 
@@ -64,10 +64,7 @@ function oldestOfEach({ db }: RegisterSql) {
 
 /** Claims the delivery until that time. Returns false if it is already claimed. */
 export function claimDelivery({ writeAnytime }: RegisterStore, { id, due }: Delivery, until: number): Promise<boolean> {
-  return writeAnytime(async ({ db }) => {
-    const claim = db.updateTable("deliveries").set({ due: until }).where("id", "=", id).where("due", "=", due);
-    return (await claim.executeTakeFirst()).numUpdatedRows > 0n;
-  });
+  return writeAnytime(async (on) => (await updateRows(on, "deliveries", { id, due }, { due: until })) > 0);
 }
 
 export function delayDelivery({ writeAnytime }: RegisterStore, delivery: Delivery, until: number): Promise<void> {
@@ -93,8 +90,9 @@ export function endDelivery(
 ): Promise<void> {
   return writeAnytime(async (on) => {
     const [{ db }, own] = [on, identityOf(delivery)];
-    const sent = db.updateTable("deliveries").set({ sent_at: now, seal: seal ?? "" });
-    await (seal === undefined ? deleteRows(on, "deliveries", own) : sent.where((is) => is.and(own)).execute());
+    await (seal === undefined
+      ? deleteRows(on, "deliveries", own)
+      : updateRows(on, "deliveries", own, { sent_at: now, seal }));
     const next = db.selectFrom("deliveries").select(({ fn }) => fn.min("id").as("id"));
     await db
       .updateTable("deliveries")
