@@ -1,0 +1,51 @@
+/** Prints an office's stamp on every page of a PDF, on strips that cover nothing. */
+import { randomBytes } from "node:crypto";
+import { checkSealable, listSeals } from "@attestry/core";
+import { pagesOf } from "@attestry/core/internal/pdf";
+import { outlineOf } from "./lettering.ts";
+import { openEditor } from "./pdf/editor.ts";
+import { isSigned } from "./signature-field.ts";
+import { addStrip, numbers } from "./strip.ts";
+
+export interface Endorsement {
+  readonly corner: "top-left" | "top-right";
+  /** The least size of the frame on the first page, in points. */
+  readonly width: number;
+  readonly height: number;
+  /** The lines on each page. */
+  readonly pages: readonly (readonly string[])[];
+}
+
+/** Points. The margin is wider than the edge that printers leave blank. */
+const [margin, padding, textSize, leading] = [14, 6, 9, 12];
+
+/**
+ * Returns the PDF, followed by a revision with the stamps. That has a random salt, so that the hash of the stamped file
+ * confirms no guess at its content. Undefined if a stamp would break a signature or a seal.
+ * @throws USAGE_FILE
+ */
+export function endorse(pdf: Uint8Array, endorsement: Endorsement): Uint8Array | undefined {
+  checkSealable(pdf);
+  const editor = openEditor(pdf);
+  if (isSigned(editor) || listSeals(pdf, "any")?.length !== 0) return undefined;
+  const entries = { "/AttestrySalt": `<${randomBytes(16).toString("hex")}>` };
+  for (const [at, page] of [...pagesOf(editor)].entries()) {
+    const lines = (endorsement.pages[at] ?? []).map(outlineOf);
+    const least = at === 0 ? endorsement : { width: 0, height: 0 };
+    const height = Math.max(least.height, lines.length * leading + 2 * padding);
+    const longest = Math.max(...lines.map(({ length }) => length));
+    const draw = (room: number): string => {
+      const width = Math.min(room - 2 * margin, Math.max(least.width, longest * textSize + 2 * padding));
+      const size = Math.min(textSize, (width - 2 * padding) / longest);
+      const [x, y] = [endorsement.corner === "top-left" ? margin : room - margin - width, 2];
+      const text = lines.map(({ operators }, line) => {
+        const baseline = y + height - padding - textSize - line * leading;
+        return `q ${numbers([size, 0, 0, size, x + padding, baseline])} cm\n${operators} Q`;
+      });
+      return [`0 G 0.8 w ${numbers([x, y, width, height])} re S`, ...text].join("\n");
+    };
+    if (lines.length > 0) addStrip(editor, page, { height: height + margin + 2, isOnTop: true, draw, entries });
+  }
+  editor.save();
+  return Buffer.concat(editor.parts);
+}

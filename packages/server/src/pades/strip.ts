@@ -1,0 +1,139 @@
+/**
+ * Adds a strip to the edge of a page, so that what is printed on it covers nothing. It is marked as an artifact, and with
+ * letters drawn as outlines the file needs no further font, and stays PDF/A and PDF/UA.
+ */
+import { deflateSync } from "node:zlib";
+import { AttestryError } from "@attestry/core";
+import { damaged, dictionaryOf, type Page, type Reference, type Value } from "@attestry/core/internal/pdf";
+import type { PdfEditor } from "./pdf/editor.ts";
+
+type Box = readonly [left: number, bottom: number, right: number, top: number];
+
+export interface Strip {
+  /** In points of a letter-size page. */
+  readonly height: number;
+  readonly isOnTop?: boolean;
+  /** The operators, in black, from the strip's lower left corner. */
+  draw(width: number): string;
+  /** For the dictionary of its stream. */
+  readonly entries?: Readonly<Record<string, Value>>;
+}
+
+/** Returns the strip's stream. The caller saves the revision. @throws USAGE_FILE */
+export function addStrip(pdf: PdfEditor, page: Page, strip: Strip): Reference {
+  const media = boxOf(pdf, page, "/MediaBox");
+  const shown = page.inherited("/CropBox") === undefined ? media : overlap(media, boxOf(pdf, page, "/CropBox"));
+  const [left, bottom, right, top] = shown;
+  const rightAngles = (Math.round(Number(page.inherited("/Rotate")) / 90) || 0) & 3;
+  const width = rightAngles % 2 === 0 ? right - left : top - bottom;
+  // The page of a scan is often huge (one point for each pixel) and is shrunk in print, so the strip grows with it.
+  const unit = Number(pdf.resolve(page.entries.get("/UserUnit")) ?? 1); // points in one of the page's units
+  if (!(unit > 0)) throw damaged("its first page has no size");
+  const scale = Math.max(1 / unit, Math.min(right - left, top - bottom) / 612);
+  const height = strip.height * scale;
+  const { box, matrix } = placeStrip(
+    shown,
+    rightAngles,
+    strip.isOnTop === true,
+    height,
+    annotatedAreas(pdf, page, unit),
+  );
+  const content = [
+    `/Artifact BMC q ${numbers(matrix)} cm 1 g ${numbers([0, 0, width, height])} re f`,
+    `${numbers([scale, 0, 0, scale, 0, 0])} cm 0 g`,
+    strip.draw(width / scale),
+    // Clips the page's own content, which is drawn next, to its original box, so that it cannot spill into the strip.
+    `Q EMC ${numbers([left, bottom, right - left, top - bottom])} re W n\n`,
+  ];
+  const entries = new Map([...dictionaryOf({ Filter: "/FlateDecode" }), ...Object.entries(strip.entries ?? {})]);
+  const own = page.entries.get("/Contents");
+  const resolved = pdf.resolve(own);
+  const streams = Array.isArray(resolved) ? resolved : own === undefined || resolved === undefined ? [] : [own];
+  const stream = pdf.addStream(deflateSync(content.join("\n")), entries);
+  pdf.set(page, "/Contents", [stream, ...streams]);
+  pdf.set(page, "/MediaBox", numbers(union(media, box)).split(" "));
+  pdf.set(page, "/CropBox", numbers(box).split(" "));
+  return stream;
+}
+
+/**
+ * The page with its strip, and the matrix that places the strip. That is at the wanted edge, as readers show the page,
+ * or else at the opposite one. Annotations cannot be clipped: one in the strip would be uncovered, and cover its text.
+ * @throws USAGE_FILE with the reason `no_room`
+ */
+function placeStrip(
+  shown: Box,
+  rightAngles: number,
+  isOnTop: boolean,
+  height: number,
+  taken: readonly Box[],
+): { box: Box; matrix: number[] } {
+  const [left, bottom, right, top] = shown;
+  /** By how far the page is turned, the strip that is shown below it. */
+  const strips: readonly Box[] = [
+    [left, bottom - height, right, bottom],
+    [right, bottom, right + height, top],
+    [left, top, right, top + height],
+    [left - height, bottom, left, top],
+  ];
+  const edges = (isOnTop ? [2, 0] : [0, 2]).map((turn) => strips[(rightAngles + turn) % 4] as Box);
+  const strip = edges.find((one) => !taken.some((area) => intersects(one, area)));
+  if (strip === undefined) {
+    const message =
+      "Its first page has comments or links beyond both its upper and lower edge, which the printed address would uncover. Remove them, or seal it without the address.";
+    throw new AttestryError("USAGE_FILE", message, { data: { reason: "no_room" } });
+  }
+  const [x1, y1, x2, y2] = strip;
+  const matrices = [
+    [1, 0, 0, 1, x1, y1],
+    [0, 1, -1, 0, x2, y1],
+    [-1, 0, 0, -1, x2, y2],
+    [0, -1, 1, 0, x1, y2],
+  ];
+  return { box: union(shown, strip), matrix: matrices[rightAngles] ?? [] };
+}
+
+/** Where the page's annotations may be drawn (ISO 32000-1 §12.5.3). */
+function annotatedAreas(pdf: PdfEditor, page: Page, unit: number): Box[] {
+  const annotations = pdf.resolve(page.entries.get("/Annots"));
+  return (Array.isArray(annotations) ? annotations : []).flatMap((one): Box[] => {
+    const entries = pdf.resolve(one);
+    const area = entries instanceof Map ? cornersOf(pdf, pdf.resolve(entries.get("/Rect"))) : undefined;
+    if (!(entries instanceof Map) || area === undefined) return [];
+    const isFixed = entries.get("/Subtype") === "/Text" || (Number(pdf.resolve(entries.get("/F"))) & 0b11000) !== 0;
+    if (!isFixed) return [area];
+    // It keeps its size or its direction on the screen, so it may reach any way from its upper left corner.
+    const reach = Math.max(area[2] - area[0], area[3] - area[1], 32 / unit);
+    return [[area[0] - reach, area[3] - reach, area[0] + reach, area[3] + reach]];
+  });
+}
+
+function intersects(a: Box, b: Box): boolean {
+  return Math.max(a[0], b[0]) < Math.min(a[2], b[2]) && Math.max(a[1], b[1]) < Math.min(a[3], b[3]);
+}
+
+function boxOf(pdf: PdfEditor, page: Page, key: string): Box {
+  const box = cornersOf(pdf, page.inherited(key));
+  if (box === undefined || !box.every((one) => Math.abs(one) < 1e6)) throw damaged("its first page has no size");
+  return box;
+}
+
+function cornersOf(pdf: PdfEditor, value: Value | undefined): Box | undefined {
+  const corners = Array.isArray(value) ? value.map((one) => Number(pdf.resolve(one))) : [];
+  const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] = corners;
+  return corners.length === 4 ? [Math.min(x1, x2), Math.min(y1, y2), Math.max(x1, x2), Math.max(y1, y2)] : undefined;
+}
+
+function overlap(a: Box, b: Box): Box {
+  const box: Box = [Math.max(a[0], b[0]), Math.max(a[1], b[1]), Math.min(a[2], b[2]), Math.min(a[3], b[3])];
+  if (box[0] < box[2] && box[1] < box[3]) return box;
+  throw damaged("its first page has no size");
+}
+
+function union(a: Box, b: Box): Box {
+  return [Math.min(a[0], b[0]), Math.min(a[1], b[1]), Math.max(a[2], b[2]), Math.max(a[3], b[3])];
+}
+
+export function numbers(values: readonly number[]): string {
+  return values.map((value) => Number(value.toFixed(4))).join(" ");
+}
