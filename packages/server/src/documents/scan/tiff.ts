@@ -1,0 +1,116 @@
+/**
+ * Turns a TIFF 6.0 into a PDF, without loss. JPEG is embedded as it is (TIFF Technical Note 2), and UTIF decodes the rest.
+ * UTIF leaves blank what it does not understand, so everything that is not known to work is refused first.
+ */
+import { isAttestryError } from "@attestry/core";
+import utif, { type IFD } from "utif2";
+import { type Picture, type PicturePage, pdfOfPictures, pictureOf } from "./pictures.ts";
+import { mostPages, scanRefusal } from "./refusal.ts";
+
+const tags = { subfile: 254, width: 256, height: 257, bits: 258, compression: 259, photometric: 262, fillOrder: 266, offsets: 273, orientation: 274, samples: 277, rowsPerStrip: 278, lengths: 279, xResolution: 282, yResolution: 283, planes: 284, unit: 296, tileOffsets: 324, tileLengths: 325, sampleFormat: 339, jpegTables: 347 }; // biome-ignore format: one table
+
+/** None, CCITT's three, LZW, old JPEG, Deflate under both its numbers, PackBits. */
+const decoded = [1, 2, 3, 4, 5, 6, 8, 32946, 32773];
+const jpeg = 7;
+/** By photometric interpretation (white is 0, black is 0, RGB, palette), the bits of a sample. */
+const depths = [[1, 4, 8, 16], [1, 2, 8, 16], [8, 16], [1, 2, 4, 8]]; // biome-ignore format: one table
+/** A plat of 24 by 36 inches at 300 dpi has 78 million. */
+const mostPixels = 100_000_000;
+
+const all = (ifd: IFD, tag: keyof typeof tags): number[] => Array.from((ifd[`t${tags[tag]}`] ?? []) as number[]);
+const one = (ifd: IFD, tag: keyof typeof tags, usual: number): number => all(ifd, tag)[0] ?? usual;
+
+export function isTiff(file: Uint8Array): boolean {
+  return /^(II[*+]\0|MM\0[*+])/.test(Buffer.from(file.subarray(0, 4)).toString("latin1"));
+}
+
+/** @throws MALFORMED_REQUEST */
+export async function pdfOfTiff(file: Uint8Array): Promise<Uint8Array> {
+  const bytes = new Uint8Array(file);
+  try {
+    checkDirectories(bytes);
+    const pages = utif.decode(bytes.buffer).filter((ifd) => (one(ifd, "subfile", 0) & 1) === 0); // not thumbnails
+    if (pages.length === 0) throw scanRefusal("damaged");
+    return await pdfOfPictures(pages.values().map((ifd) => pageOf(bytes, ifd)));
+  } catch (error) {
+    throw isAttestryError(error) ? error : scanRefusal("damaged", error);
+  }
+}
+
+/** Follows the chain of pages to its end. UTIF would drop the pages after a cut, and never leave a circle. */
+function checkDirectories(bytes: Uint8Array): void {
+  const [view, isLittle] = [new DataView(bytes.buffer), bytes[0] === 0x49];
+  if (view.getUint16(2, isLittle) !== 42) throw scanRefusal("encoding"); // BigTIFF
+  const seen = new Set<number>();
+  for (let at = view.getUint32(4, isLittle); at !== 0; ) {
+    if (seen.has(at)) throw scanRefusal("damaged");
+    if (seen.add(at).size > mostPages) throw scanRefusal("too_large");
+    at = view.getUint32(at + 2 + 12 * view.getUint16(at, isLittle), isLittle);
+  }
+}
+
+function pageOf(bytes: Uint8Array<ArrayBuffer>, ifd: IFD): PicturePage {
+  const [width, height] = [one(ifd, "width", 0), one(ifd, "height", 0)];
+  const isTiled = all(ifd, "tileOffsets").length > 0;
+  const lengths = all(ifd, isTiled ? "tileLengths" : "lengths");
+  const strips = all(ifd, isTiled ? "tileOffsets" : "offsets").map((at, n) =>
+    bytes.subarray(at, at + (lengths[n] ?? 0)),
+  );
+  const rows = Math.min(height, one(ifd, "rowsPerStrip", height));
+  const isCut = strips.some(({ length }, n) => length !== lengths[n]) || strips.length < (isTiled ? 1 : height / rows);
+  if (!(width * height > 0) || isCut) throw scanRefusal("damaged");
+  if (width * height > mostPixels) throw scanRefusal("too_large");
+  const isPlanar = one(ifd, "planes", 1) !== 1 && one(ifd, "samples", 1) > 1;
+  if (isPlanar || one(ifd, "sampleFormat", 1) !== 1) throw scanRefusal("encoding");
+  const bands =
+    one(ifd, "compression", 1) === jpeg && !isTiled
+      ? strips.map((strip, n) => embed(ifd, strip, Math.min(rows, height - n * rows)))
+      : [decode(bytes, ifd)];
+  // A fax has more dots across than down. Without a resolution, the page is as wide as a letter.
+  const unit = [0, 0, 72, 72 / 2.54][one(ifd, "unit", 2)] ?? 0;
+  const [across, down] = [resolutionOf(ifd, "xResolution"), resolutionOf(ifd, "yResolution")];
+  const points = (width * unit) / across;
+  const scale = (points >= 72 && points <= 3600 ? points : 612) / width;
+  const size = { width: width * scale, height: (height * scale * across) / down };
+  return { ...size, orientation: one(ifd, "orientation", 1), bands };
+}
+
+function resolutionOf(ifd: IFD, tag: "xResolution" | "yResolution"): number {
+  const [above = 0, below = 1] = all(ifd, tag).flat();
+  return above > 0 && below > 0 ? above / below : 1;
+}
+
+function embed(ifd: IFD, strip: Uint8Array, height: number): Picture {
+  const [photometric, tables] = [one(ifd, "photometric", 6), Uint8Array.from(all(ifd, "jpegTables"))];
+  if (![1, 2, 6].includes(photometric) || one(ifd, "samples", 1) !== (photometric === 1 ? 1 : 3))
+    throw scanRefusal("encoding");
+  const encoding = {
+    Filter: "DCTDecode",
+    BitsPerComponent: 8,
+    ColorSpace: photometric === 1 ? "DeviceGray" : "DeviceRGB",
+    DecodeParms: { ColorTransform: photometric === 6 ? 1 : 0 },
+  };
+  const data = tables.length > 4 ? Buffer.concat([tables.subarray(0, -2), strip.subarray(2)]) : strip;
+  return { width: one(ifd, "width", 0), height, encoding, data };
+}
+
+function decode(bytes: Uint8Array<ArrayBuffer>, ifd: IFD): Picture {
+  const [compression, bits] = [one(ifd, "compression", 1), one(ifd, "bits", 1)];
+  const photometric = compression === 6 && one(ifd, "samples", 1) === 3 ? 2 : one(ifd, "photometric", 0);
+  const isReversed = one(ifd, "fillOrder", 1) === 2 && ![2, 3, 4].includes(compression);
+  if (!decoded.includes(compression) || !depths[photometric]?.includes(bits) || isReversed)
+    throw scanRefusal("encoding");
+  const page: IFD = { ...ifd, [`t${tags.photometric}`]: [photometric] }; // a copy, so that its pixels are freed
+  utif.decodeImage(bytes.buffer, page);
+  const { width, height, data } = page;
+  if (bits === 1 && photometric < 2)
+    return pictureOf(width, height, photometric === 0 ? data.map((byte) => ~byte) : data, 1);
+  const [rgba, colours] = [utif.toRGBA8(page), photometric < 2 ? 1 : 3];
+  const samples = new Uint8Array(width * height * colours);
+  for (let pixel = 0, at = 0; pixel < rgba.length; pixel += 4) {
+    const opacity = (rgba[pixel + 3] as number) / 255; // on white paper
+    for (let colour = 0; colour < colours; colour++)
+      samples[at++] = 255 - (255 - (rgba[pixel + colour] as number)) * opacity;
+  }
+  return pictureOf(width, height, samples, 8, colours);
+}
