@@ -366,6 +366,13 @@ export interface ChecklistItem {
   readonly problem?: string;
 }
 
+/** The number that a paper has got */
+export interface CounterAnswer {
+  readonly number: string;
+  /** An earlier request has got it, and this one has changed nothing */
+  readonly isRepeated: boolean;
+}
+
 /** A court's order; `hash` is what was signed */
 export interface CourtOrder {
   /** A record's number: 1 to 128 characters, without NUL */
@@ -692,6 +699,15 @@ export interface GuardState {
   readonly alarms: readonly GuardAlarm[];
 }
 
+/** A part of a page that the public copy lacks, in fractions of the page from its upper left corner */
+export interface HiddenArea {
+  readonly page: number;
+  readonly left: number;
+  readonly top: number;
+  readonly width: number;
+  readonly height: number;
+}
+
 /** What became of imported records */
 export interface ImportAnswer {
   readonly imported: number;
@@ -704,6 +720,33 @@ export interface ImportAnswer {
     readonly reason: string;
     readonly why: string;
   }[];
+}
+
+/** A correction of an instrument's index */
+export interface IndexCorrection {
+  /** The version of the record that is wrong */
+  readonly version: number;
+  /** Why */
+  readonly note: string;
+  /** The ids of the wrong entries */
+  readonly ended?: readonly string[];
+  readonly lines?: readonly IndexLine[];
+  /** By field, such as `kind` */
+  readonly values?: Readonly<Record<string, string>>;
+  /** The earlier instruments that it names */
+  readonly refers?: readonly string[];
+  /** Accepts numbers in `refers` that the index lacks */
+  readonly refersOutside?: boolean;
+}
+
+/** A name or a parcel under which an instrument is indexed */
+export interface IndexLine {
+  /** A kind of entry of the rules, such as `grantor` */
+  readonly role: string;
+  /** 1 to 512 characters, without NUL */
+  readonly name: string;
+  /** Only staff see the name */
+  readonly isProtected?: boolean;
 }
 
 /** A confirmed address that gets alerts */
@@ -742,6 +785,28 @@ export interface NewFollow {
   readonly id: string;
   /** The secret that signs the messages (Standard Webhooks 1.0) */
   readonly secret: string;
+}
+
+/** A scan to record, with its lines of the index */
+export interface NewInstrument {
+  /** 32 bytes, lower-case hexadecimal */
+  readonly scan: string;
+  /** By field, such as `kind` */
+  readonly values: Readonly<Record<string, string>>;
+  readonly lines: readonly IndexLine[];
+  /** The earlier instruments that it names */
+  readonly refers?: readonly string[];
+  /** Accepts numbers in `refers` that the index lacks */
+  readonly refersOutside?: boolean;
+  readonly hidden?: readonly HiddenArea[];
+}
+
+/** A paper that is not recorded */
+export interface NewRejection {
+  /** 1 to 512 characters, without NUL */
+  readonly reason: string;
+  /** A random text, by which a repeated request is recognized */
+  readonly request: string;
 }
 
 /** Which events to list; `after` and `before` are ids of events */
@@ -813,6 +878,8 @@ export interface OldRecord {
   readonly parcels?: readonly RegisterParcel[];
   readonly entries?: readonly OldEntry[];
   readonly fields?: Readonly<Record<string, string>>;
+  /** The records that it refers to */
+  readonly refers?: readonly string[];
 }
 
 /** A user who is signed in at the portal */
@@ -1043,6 +1110,22 @@ export interface RulesProposal {
   readonly proposedAt: string;
   /** ISO 8601 */
   readonly until: string;
+}
+
+/** A scan that the counter has stored */
+export interface ScanAnswer {
+  /** 32 bytes, lower-case hexadecimal */
+  readonly scan: string;
+  readonly pages: number;
+  /** The instrument that it is recorded as already */
+  readonly number?: string;
+}
+
+/** What the public no longer sees of an instrument. `hidden` replaces the earlier areas */
+export interface Shielding {
+  /** Further protected names */
+  readonly names?: readonly string[];
+  readonly hidden?: readonly HiddenArea[];
 }
 
 /** A link that works once; it is not shown again */

@@ -4,6 +4,7 @@ export type { Registration } from "./answer.ts";
 export type * from "./api-types.ts";
 export type { AnchorTargetSummary as PlaceSummary } from "./api-types.ts";
 export { checkClock, createSignerClient } from "./clock.ts";
+export { type CounterClient, createCounterClient, maxScanBytes } from "./counter-client.ts";
 export { createDeviceClient, type DeviceClient } from "./device-client.ts";
 export { collectEntries } from "./find.ts";
 export {

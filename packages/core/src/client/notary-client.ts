@@ -275,7 +275,7 @@ export async function postJson<T>(send: Send, path: string, body: unknown): Prom
 }
 
 /** The server's own answers are not evidence, so only their shape is checked. */
-function readJson<T>(bytes: Uint8Array, members: readonly string[]): T {
+export function readJson<T>(bytes: Uint8Array, members: readonly string[]): T {
   let value: unknown;
   try {
     value = JSON.parse(decodeUtf8(bytes));

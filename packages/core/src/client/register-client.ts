@@ -121,6 +121,8 @@ export interface RegisterClient extends CaseworkClient {
    *   every register
    */
   followByMail(register: string, address: string, language?: "en" | "es", record?: string): Promise<void>;
+  /** As `followByMail`, for whatever is recorded at the register's counter under a name with these words. */
+  followName(register: string, address: string, name: string, language?: "en" | "es"): Promise<void>;
   /** The confirmed addresses that the caller (the key that signed the pass) has subscribed without a `record`. */
   mailSubscriptions(register: string): Promise<{ readonly subscriptions: readonly MailSubscription[] }>;
   /** @param token what follows `#confirm=` in the link that the notary mails after `followByMail` */
@@ -274,6 +276,9 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
     },
     async followByMail(register, address, language, record) {
       await postJson(send, at(register, "/mail-alerts"), { address, language, record });
+    },
+    async followName(register, address, name, language) {
+      await postJson(send, at(register, "/mail-alerts"), { address, language, name });
     },
     mailSubscriptions: (register) => getJson(send, at(register, "/mail-alerts"), ["subscriptions"]),
     confirmMail: async (token) => void (await postJson(send, "/v1/mail-alerts/confirmation", { token })),

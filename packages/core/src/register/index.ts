@@ -30,6 +30,7 @@ export { certifiedBy } from "./certificates.ts";
 export { type LedgerReason, NotTaken } from "./contract/not-taken.ts";
 export { type LedgerStep, ledgerStep } from "./contract/sending.ts";
 export { type LedgerStepContext, takeStep } from "./contract/take.ts";
+export { billFor, counterData, counterFields, hasCounter, refersKind } from "./counter.ts";
 export {
   courtRegister,
   freezesBy,

@@ -92,11 +92,12 @@ export function toRefusal(error: unknown): { readonly code: ErrorCode; readonly 
 
 function fromAttestry(error: AttestryError): Problem {
   const hidden = inward.has(error.code) || error.code.startsWith("FATAL_");
-  const { retryAfter, answer, reason } = error.data;
+  const { retryAfter, answer, reason, fault } = error.data;
   const status = typeof answer === "number" ? answer : undefined; // where a protocol requires a specific status
   const told = typeof reason === "string" ? reason : undefined; // the part of the message that is public
   const problem = describe(error.code, hidden ? told : error.message, status);
   if (error.code === "POLICY_RETAINED") return { ...problem, data: whatRetains(error.data) };
+  if (typeof fault === "string") return { ...problem, data: { fault } }; // what is wrong with the request, as a code
   return typeof retryAfter === "number" ? { ...problem, retryAfter } : problem;
 }
 

@@ -297,6 +297,7 @@ async function compose(
         stranger,
       );
     },
+    agency,
     timeZone,
     signPdf,
     extract: (order) =>

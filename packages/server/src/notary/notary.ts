@@ -115,6 +115,7 @@ export interface Notary
   readonly receiptKeyUri: string;
   /** The changes that led to these keys, oldest first. */
   readonly keyChanges: readonly KeyChange[];
+  readonly agency: Letterhead | undefined;
   /** The agency's time zone, if it has named one. */
   readonly timeZone: string | undefined;
   /** The log's signed statement of the agency's name and the notary's own keys (docs/format/authority.md). */

@@ -13,6 +13,7 @@ import { isLoopback } from "../system/loopback.ts";
 import { createMailAlerts } from "./alerts/mail.ts";
 import { createAlerts } from "./alerts/webhooks.ts";
 import { advanceAlone, reconsider, reconsiderWaiting } from "./applications/advance.ts";
+import { createCounter } from "./counter/counter.ts";
 import { createRegisterLedgers } from "./ledger/ledgers.ts";
 import { createRegisters } from "./operations.ts";
 import { doubtOfEntry, doubtOfRecord } from "./records/ledger-doubts.ts";
@@ -202,6 +203,7 @@ export async function openRegisters({
   return {
     ...createRegisters(context, notary, alerts),
     mailAlerts,
+    counter: (vault) => createCounter(context, notary, vault),
     connectLedger: (registers, host) =>
       connectLedger({ context, log: partyOf(notary.signForLedger.publicKey), logger }, registers, host),
     async reachedAt(url) {

@@ -28,6 +28,7 @@ import type { SignedAnswer, setAside } from "./applications/answers.ts";
 import type { DocumentVault } from "./applications/documents.ts";
 import type { Viewer } from "./audience/viewer.ts";
 import type { Casework } from "./casework.ts";
+import type { Counter } from "./counter/counter.ts";
 import type { IssueCredentialOptions, IssuedCredential } from "./extracts/credentials.ts";
 import type { IssuedExtract, IssueExtractOptions } from "./extracts/extracts.ts";
 import type { ExportOptions } from "./import/export.ts";
@@ -81,6 +82,8 @@ export interface Registers extends OwnRecords {
 
   /** @param vault where the documents of applications are stored */
   casework(vault: DocumentVault): Casework;
+  /** @param vault where scans are stored */
+  counter(vault: DocumentVault): Counter;
 
   /** @param assign whether the office numbers the records that the draft calls `new` @throws MALFORMED_STEP */
   lodge(

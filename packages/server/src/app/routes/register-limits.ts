@@ -42,9 +42,11 @@ export const registerLimits: LimitTable<Group> = {
   },
   // Each document is rendered on the one thread that staff use too, and adds entries to the log.
   document: {
-    what: "one's own extracts, certificates and offers for wallets",
+    what: "one's own extracts, certificates and offers for wallets; certified copies",
     routes: post(
-      ...["own-extract", "certificate", "wallet-offer"].map((kind) => `${register}/records/:number/${kind}`),
+      ...["own-extract", "certificate", "wallet-offer", "certified-copy"].map(
+        (kind) => `${register}/records/:number/${kind}`,
+      ),
     ),
     body: KiB,
     requests: rate(0.02, 10),

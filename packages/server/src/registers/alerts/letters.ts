@@ -4,12 +4,13 @@
  */
 import type { CertificateLanguage } from "../../documents/words.ts";
 
-export type Occasion = "approval" | "asked" | "lodged" | "accepted" | "ready" | "registered" | "refused";
+export type Occasion = "approval" | "asked" | "lodged" | "accepted" | "ready" | "registered" | "refused" | "recorded";
 
 export interface LetterWords {
   readonly confirm: {
     readonly subject: string;
     readonly asked: (record: string | undefined) => string;
+    readonly askedName: string;
     readonly open: string;
     readonly otherwise: string;
   };
@@ -23,6 +24,7 @@ const en: LetterWords = {
     subject: "Confirm your alerts",
     asked: (record) =>
       `Somebody asked that this address be told of applications ${record === undefined ? "that concern their passkey" : `on record ${record}`}.`,
+    askedName: "Somebody asked that this address be told when a document is recorded under a certain name.",
     open: "If that was you, confirm it within a day:",
     otherwise: "If not, ignore this mail. Your address has not been stored.",
   },
@@ -45,6 +47,10 @@ const en: LetterWords = {
     },
     ready: { subject: "Your document is ready", text: "The office has approved the document that was ordered." },
     registered: { subject: "A change was registered", text: "The change that was applied for is now in the register." },
+    recorded: {
+      subject: "A document was recorded under your name",
+      text: "A document was recorded under the name that you watch. It may concern a namesake. If it concerns you and you did not expect it, tell the office at once.",
+    },
     refused: { subject: "An application has ended", text: "It was refused or withdrawn. Nothing was changed." },
   },
   about: (application, record) => `Application ${application}${record === undefined ? "" : ` on record ${record}`}:`,
@@ -56,6 +62,7 @@ const es: LetterWords = {
     subject: "Confirme sus avisos",
     asked: (record) =>
       `Alguien pidió que se avise a esta dirección de las solicitudes ${record === undefined ? "que conciernen a su llave de acceso" : `sobre la inscripción ${record}`}.`,
+    askedName: "Alguien pidió que se avise a esta dirección cuando se inscriba un documento a un nombre determinado.",
     open: "Si fue usted, confírmelo en el plazo de un día:",
     otherwise: "Si no, ignore este correo. Su dirección no se ha guardado.",
   },
@@ -78,6 +85,10 @@ const es: LetterWords = {
     },
     ready: { subject: "Su documento está listo", text: "La oficina ha aprobado el documento solicitado." },
     registered: { subject: "Se ha inscrito un cambio", text: "El cambio solicitado ya consta en el registro." },
+    recorded: {
+      subject: "Se ha inscrito un documento a su nombre",
+      text: "Se ha inscrito un documento al nombre que usted vigila. Puede tratarse de un homónimo. Si le concierne y no lo esperaba, avise a la oficina de inmediato.",
+    },
     refused: { subject: "Una solicitud ha terminado", text: "Fue rechazada o retirada. No se cambió nada." },
   },
   about: (application, record) =>

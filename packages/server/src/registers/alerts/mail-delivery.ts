@@ -66,11 +66,13 @@ export function createMailDelivery({ context, mail, base, logger }: DeliveryPart
     const page = (path: string, fragment?: string): string =>
       pageOf(context, base(), register, language, path, fragment);
     const about = words.about(number, isPublicRegister(context.rules.current(register).rules) ? record : undefined);
-    const [link, stop] = [
-      page(hasPage ? `${encodeURIComponent(register)}/applications/${number}` : "mine"),
-      page("alerts", `#stop=${token}`),
-    ];
-    return { to: address, subject, paragraphs: [text, about, link, words.stop, stop], stop };
+    const at = encodeURIComponent(register);
+    const pointer =
+      occasion === "recorded"
+        ? [`${record}:`, page(`${at}/records/${encodeURIComponent(record)}`)]
+        : [about, page(hasPage ? `${at}/applications/${number}` : "mine")];
+    const stop = page("alerts", `#stop=${token}`);
+    return { to: address, subject, paragraphs: [text, ...pointer, words.stop, stop], stop };
   }
 
   return async (to, application, item, signal) => {

@@ -1,11 +1,12 @@
 /**
  * Subscriptions to alerts by mail. Nothing is stored until the address is confirmed: the request is encoded in the
- * confirmation link. Anybody can follow a public record. Somebody who shows a pass can follow everything that concerns
+ * confirmation link. Anybody can follow a public record, or a name in a public index. Somebody who shows a pass can follow everything that concerns
  * their key.
  */
 import { createHash, randomBytes } from "node:crypto";
 import { AttestryError } from "@attestry/core";
 import type { MailSubscription } from "@attestry/core/client";
+import { hasCounter, isGranted } from "@attestry/core/register";
 import type { Logger } from "pino";
 import { countRows } from "../../db/sql/select.ts";
 import { createRateLimiter } from "../../http/rate-limit.ts";
@@ -14,8 +15,10 @@ import type { PublicMail } from "../../notices/notices.ts";
 import { findKnown } from "../applications/strangers.ts";
 import { isOfficial } from "../audience/grants.ts";
 import { anybody, type Viewer } from "../audience/viewer.ts";
+import { plainName } from "../fields/plain-name.ts";
 import { findOwnRecords } from "../records/own.ts";
 import { noRecord, type RegisterContext, type Transaction } from "../state/context.ts";
+import { readProfile } from "../state/profile.ts";
 import { wholeRegister } from "../state/subscriptions.ts";
 import { partyTarget } from "../store/values.ts";
 import type { RegisterStore } from "../store.ts";
@@ -24,10 +27,13 @@ import { viewFor } from "../view/view.ts";
 import { letterWords } from "./letters.ts";
 import { createMailDelivery, type MailDelivery, pageOf } from "./mail-delivery.ts";
 import { isMailbox, type Mailbox, openMailbox, sealMailbox, subscriptionId } from "./mailbox.ts";
+import { nameTarget } from "./names.ts";
 
 export interface MailRequest extends Pick<Mailbox, "address" | "language"> {
   /** The number of the record to follow. If undefined, everything that concerns the viewer's keys is followed. */
   readonly record?: string | undefined;
+  /** In place of a record: a name or parcel. */
+  readonly name?: string | undefined;
 }
 
 export interface MailAlerts {
@@ -89,7 +95,8 @@ export function createMailAlerts(parts: MailAlertParts): MailAlerts {
   const isOn = (): boolean => mail?.isOn() === true;
 
   /** What the subscription follows in that register, and whether the subscriber has a right or an office there. */
-  async function findTargets(register: string, { parties, record }: Mailbox): Promise<[string[], boolean]> {
+  async function findTargets(register: string, { parties, record, name }: Mailbox): Promise<[string[], boolean]> {
+    if (name !== undefined) return [name.register === register ? [nameTarget(name.text) ?? ""] : [], false];
     if (record !== undefined) return [record.register === register ? [record.number] : [], false];
     const { records, isComplete } = await findOwnRecords(context, register, parties);
     if (!isComplete)
@@ -102,7 +109,9 @@ export function createMailAlerts(parts: MailAlertParts): MailAlerts {
   async function isSubscribed(tx: Transaction, register: string, target: string, wanted: Mailbox): Promise<boolean> {
     for (const { id, url } of await tx.reader.listSubscriptions(register, target)) {
       const other = isMailbox(url) ? await openMailbox(await tx.secrets(), id, url) : undefined;
-      const isSameKind = (other?.record === undefined) === (wanted.record === undefined);
+      const isSameKind =
+        (other?.record === undefined) === (wanted.record === undefined) &&
+        plainName(other?.name?.text ?? "") === plainName(wanted.name?.text ?? "");
       if (isSameKind && other?.address.toLowerCase() === wanted.address.toLowerCase()) return true;
     }
     return false;
@@ -119,9 +128,18 @@ export function createMailAlerts(parts: MailAlertParts): MailAlerts {
     );
   }
 
+  async function checkName(register: string, name: string, record: string | undefined): Promise<void> {
+    const view = viewFor(context, register, anybody);
+    checkSeesAllNews(view);
+    if (!isGranted(view.grants, "names") || !hasCounter(await readProfile(context, register)))
+      throw new AttestryError("POLICY_FORBIDDEN", `The register "${register}" has no public index of names.`);
+    if (record !== undefined || nameTarget(name) === undefined)
+      throw new AttestryError("MALFORMED_REQUEST", "Give either a record, or a name with letters or digits.");
+  }
+
   return {
     isOn,
-    async request(register, { address, language, record: number }, { parties }, network) {
+    async request(register, { address, language, record: number, name }, { parties }, network) {
       if (mail === undefined || !isOn())
         throw new AttestryError(
           "NOT_FOUND",
@@ -129,7 +147,8 @@ export function createMailAlerts(parts: MailAlertParts): MailAlerts {
         );
       if (!isMailAddress(address))
         throw new AttestryError("MALFORMED_REQUEST", "That is not a mail address such as name@example.org.");
-      if (number === undefined && parties.length === 0)
+      if (name !== undefined) await checkName(register, name, number);
+      else if (number === undefined && parties.length === 0)
         throw new AttestryError("POLICY_UNAUTHORISED", "Name a record, or show a pass.");
       if (number !== undefined) checkSeesAllNews(viewFor(context, register, anybody));
       if (number !== undefined && (await reader.readRecord(register, number)) === undefined)
@@ -139,13 +158,21 @@ export function createMailAlerts(parts: MailAlertParts): MailAlerts {
       ofAddress.take(known + inboxOf(address), 1);
       if (!context.allowance.admitMail(network))
         throw new AttestryError("POLICY_TOO_LARGE", "Your network has asked for too many mails. Try again in an hour.");
-      const what = number === undefined ? { parties } : { parties: [], record: { register, number } };
+      const record = number === undefined ? undefined : { register, number };
+      const what =
+        name === undefined
+          ? { parties: record ? [] : parties, record }
+          : { parties: [], name: { register, text: name } };
       const mailbox = { address, language, token: randomBytes(16).toString("base64url"), ...what, askedAt: now() };
       const sealed = await sealMailbox(await context.secrets(), linkId, mailbox);
-      const { subject, asked, open, otherwise } = letterWords[language].confirm;
+      const { subject, asked, askedName, open, otherwise } = letterWords[language].confirm;
       const link = pageOf(context, base(), register, language, "alerts", `#confirm=${sealed}`);
       await mail
-        .send({ to: address, subject, paragraphs: [asked(number), open, link, otherwise] })
+        .send({
+          to: address,
+          subject,
+          paragraphs: [name === undefined ? asked(number) : askedName, open, link, otherwise],
+        })
         .catch((error: unknown) => {
           logger.error({ err: error }, "a mail that confirms an address could not be sent");
           throw new AttestryError(

@@ -16,6 +16,8 @@ export interface Mailbox {
   readonly parties: readonly Party[];
   /** The one public record that they follow. Undefined: whatever concerns their keys, in every register. */
   readonly record?: { readonly register: string; readonly number: string } | undefined;
+  /** The name or parcel that they follow at a register's counter. */
+  readonly name?: { readonly register: string; readonly text: string } | undefined;
   /** When the subscriber asked: seconds of Unix time. */
   readonly askedAt: number;
 }

@@ -11,6 +11,7 @@ import { isRequestEvent, type NewsItem } from "../store.ts";
 import { type View, viewFor } from "../view/view.ts";
 import type { Occasion } from "./letters.ts";
 import type { Mailbox } from "./mailbox.ts";
+import { isUnderName } from "./names.ts";
 
 export interface Alert {
   readonly occasion: Occasion;
@@ -28,6 +29,10 @@ export async function findAlert(
   const { register, step } = application;
   const view = viewFor(context, register, withParties(anybody, mailbox.parties));
   const onPage = (occasion: Occasion): Alert => ({ occasion, hasPage: true });
+  if (mailbox.name !== undefined) {
+    const isMeant = item.state === "registered" && (await isUnderName(context, application, mailbox.name.text));
+    return isMeant ? onPage("recorded") : undefined;
+  }
   if (isRequestEvent(item.state)) {
     const isAsked = await isAskedForMore(context, application, view.viewer);
     return isAsked && (await view.applicationSummary(application)) ? onPage("asked") : undefined;

@@ -74,8 +74,16 @@ export async function lodge(
   return context.transact((tx) => receive(tx, step, values, viewer, address, assign), step);
 }
 
-/** The notary applies for a step and signs it on behalf of the court that ordered it. */
-export async function applyAsNotary(tx: Transaction, draft: Step, values: readonly RegisterValue[]): Promise<Outcome> {
+/**
+ * The notary applies for a step and signs it, on behalf of the court that ordered it, or of a clerk at the counter.
+ * @param prepare is called once the application has its number, and may add notes
+ */
+export async function applyAsNotary(
+  tx: Transaction,
+  draft: Step,
+  values: readonly RegisterValue[],
+  prepare = async (application: Application): Promise<Application> => application,
+): Promise<Outcome> {
   const received = await receive(
     tx,
     { ...draft, applicant: tx.notaryParty },
@@ -84,7 +92,7 @@ export async function applyAsNotary(tx: Transaction, draft: Step, values: readon
   );
   const { application } = received;
   if (isDecided(application)) return received;
-  return advance(tx, { ...application, approvals: [await approveAsNotary(tx, application)] });
+  return advance(tx, { ...(await prepare(application)), approvals: [await approveAsNotary(tx, application)] });
 }
 
 /**

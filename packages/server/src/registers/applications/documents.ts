@@ -83,7 +83,12 @@ export function addNote(context: RegisterContext, known: Application, note: Note
 function isRepeated(application: Application, note: Note): boolean {
   if (note.kind === "document") return documentsOf(application).some(({ hash }) => hash === note.hash);
   const last = hasOpenRequest(application) ? application.notes?.at(-1) : undefined;
-  return last?.kind === "request" && last.text === note.text && note.time - last.time < reminderAfter;
+  return (
+    note.kind === "request" &&
+    last?.kind === "request" &&
+    last.text === note.text &&
+    note.time - last.time < reminderAfter
+  );
 }
 
 /**
@@ -108,25 +113,51 @@ export async function storeDocument(
     "Content-Transfer-Encoding: binary",
   ];
   const message = concatBytes(encodeUtf8(`${headers.join("\r\n")}\r\n\r\n`), content);
-  const [registered] = await context.issuer.state.indexesOf(documentContentType, subject);
-
-  async function upload(): Promise<string> {
-    const { id } = await vault.begin({ who, contentType: "message/rfc822", size: message.length });
-    try {
-      await vault.append(id, 0, [message]);
-      await vault.addLabel(id, { file: { name } });
-      const about = { contentType: documentContentType, subject };
-      const entryIndex = registered ?? (await context.issuer.register(message, about)).index;
-      return (await vault.commit(id, { entryIndex }, actorFor(application, who))).id;
-    } catch (error) {
-      await vault.cancel(id);
-      throw error;
-    }
-  }
-
-  const object = (registered === undefined ? undefined : await findStored(vault, message)) ?? (await upload());
+  const about = { contentType: documentContentType, subject };
+  const object = await storeWrapped(context, vault, { message, name, about, actor: actorFor(application, who) });
   const note = { kind: "document", hash, size: content.length, object, by, time: context.now() } as const;
   return addNote(context, application, note);
+}
+
+export interface Wrapped {
+  readonly message: Uint8Array;
+  readonly name: string;
+  /** Nothing else is ever registered under this subject. */
+  readonly about: { readonly contentType: string; readonly subject: string };
+  readonly actor: Actor;
+}
+
+/** Registers and stores a message, unless that is done already. Returns the id of the vault's object. */
+export async function storeWrapped(
+  { issuer }: ReadContext,
+  vault: DocumentVault,
+  { message, name, about, actor }: Wrapped,
+): Promise<string> {
+  const [registered] = await issuer.state.indexesOf(about.contentType, about.subject);
+  const stored = registered === undefined ? undefined : await findStored(vault, message);
+  if (stored !== undefined) return stored;
+  const { id } = await vault.begin({ who: actor.who, contentType: "message/rfc822", size: message.length });
+  try {
+    await vault.append(id, 0, [message]);
+    await vault.addLabel(id, { file: { name } });
+    const entryIndex = registered ?? (await issuer.register(message, about)).index;
+    return (await vault.commit(id, { entryIndex }, actor)).id;
+  } catch (error) {
+    await vault.cancel(id);
+    throw error;
+  }
+}
+
+/** The file in a stored message. @param start the length of the message's head */
+export async function readWrapped(
+  vault: DocumentVault,
+  object: string,
+  actor: Actor,
+  start: number,
+): Promise<Uint8Array> {
+  const parts: Uint8Array[] = [];
+  for await (const part of (await vault.read(object, actor, { start })).content) parts.push(Buffer.from(part)); // the vault may reuse its memory
+  return Buffer.concat(parts);
 }
 
 /** The id of the object that an earlier attempt stored, unless it is erased. */
@@ -182,10 +213,7 @@ export async function readDocument(
   who: string,
 ): Promise<Uint8Array> {
   const start = (await vault.object(object)).size - size;
-  const parts: Uint8Array[] = [];
-  for await (const part of (await vault.read(object, actorFor(application, who), { start })).content)
-    parts.push(Buffer.from(part)); // the vault may reuse its memory
-  const content = Buffer.concat(parts);
+  const content = await readWrapped(vault, object, actorFor(application, who), start);
   if (encodeHex(sha256(content)) === hash) return content;
   throw new AttestryError("FATAL_CORRUPT", `The vault's object ${object} is not the application's document.`);
 }

@@ -11,6 +11,7 @@ import {
   partyField,
   type RecordState,
   type Rules,
+  refersKind,
   type Step,
 } from "@attestry/core/register";
 import type { Evaluator } from "../applications/evaluator.ts";
@@ -53,7 +54,7 @@ export function createOpener(
   const { register } = rules;
   const opensAs = rules.steps[takeOver]?.to;
   const keyNames = new Map<Party, Secret>();
-  return async ({ number, state = opensAs, holders, parcels, entries = [], fields = {} }, seal) => {
+  return async ({ number, state = opensAs, holders, parcels, entries = [], fields = {}, refers = [] }, seal) => {
     if (state !== opensAs)
       return { reason: "STATE", why: `it is ${state}; only records that are ${opensAs} are imported` };
     const fault =
@@ -106,6 +107,7 @@ export function createOpener(
     }
     for (const [field, value] of Object.entries(fields))
       change.push({ verb: "set", field, digest: addValue(field, value) });
+    for (const record of refers) change.push({ verb: "link", kind: refersKind, record });
     const step: Step = {
       register,
       rules: rules.hash,

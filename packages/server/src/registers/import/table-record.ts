@@ -1,7 +1,15 @@
 /** A record in tabular form: the format of imports from older registers, and of exports. */
 import { tidyText } from "@attestry/core";
 import type { OldEntry, OldHolder, OldRecord } from "@attestry/core/client";
-import { charges, isByName, isNameField, type Parcel, type Party, type RecordState } from "@attestry/core/register";
+import {
+  charges,
+  isByName,
+  isNameField,
+  type Parcel,
+  type Party,
+  type RecordState,
+  refersKind,
+} from "@attestry/core/register";
 import { isoTime } from "../../system/iso-time.ts";
 import type { Names } from "../records/describe.ts";
 
@@ -20,6 +28,7 @@ export function oldRecordOf(record: RecordState, names: Names): OldRecord {
     const value = isNameField(name) ? undefined : names.openValue(digest);
     return value === undefined ? [] : [[name, value] as const];
   });
+  const refers = record.links.flatMap((link) => (link.kind === refersKind && link.record) || []);
   return {
     number: record.number,
     state: record.state,
@@ -43,6 +52,7 @@ export function oldRecordOf(record: RecordState, names: Names): OldRecord {
       }),
     }),
     ...(fields.length > 0 && { fields: Object.fromEntries(fields) }),
+    ...(refers.length > 0 && { refers }),
   };
 }
 
@@ -66,6 +76,7 @@ export function isSameRecord(given: OldRecord, known: OldRecord): boolean {
     (given.parcels ?? []).every(hasArea) &&
     keys(given).isSubsetOf(keys(known)) &&
     isAlike(given.holders.map(holder), known.holders.map(holder)) &&
+    (given.refers === undefined || isAlike(given.refers, known.refers ?? [])) &&
     isAlike(numbers(given), numbers(known)) &&
     (given.entries === undefined || isAlike(given.entries.map(entry), (known.entries ?? []).map(entry))) &&
     Object.entries(given.fields ?? {}).every(([name, text]) => known.fields?.[name] === tidyText(text))

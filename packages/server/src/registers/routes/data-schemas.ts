@@ -52,6 +52,7 @@ export const oldRecord: TSchema = resource(
       ),
     ),
     fields: Type.Optional(Type.Record(Type.String(), Type.String({ maxLength: 65_536 }))),
+    refers: Type.Optional(Type.Array(number, { maxItems: 4096, description: "The records that it refers to" })),
   },
   strict,
 );

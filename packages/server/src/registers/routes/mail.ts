@@ -13,6 +13,7 @@ const requestBody = Type.Object(
     address: Type.String({ maxLength: 320 }),
     language: Type.Optional(Type.Union([Type.Literal("en"), Type.Literal("es")], { default: "en" })),
     record: Type.Optional(number),
+    name: Type.Optional({ ...number, description: "A name or parcel in the index of a register with a counter" }),
   },
   strict,
 );
@@ -34,7 +35,7 @@ export function addMailAlerts(app: FastifyInstance, registers: Registers): void 
         tags,
         summary: "Ask for alerts by mail",
         description:
-          "Mails a link that confirms the address. Follows one public record or, without `record`, whatever concerns the key in the header `x-attestry-pass`, in every register.",
+          "Mails a link that confirms the address. Follows one public record, one `name` or, without either, whatever concerns the key in the header `x-attestry-pass`, in every register.",
         params: registerParams,
         body: requestBody,
         response,

@@ -10,6 +10,7 @@ import { addRegisterApplications } from "./applications.ts";
 import { type BehindParts, doubtAbsence, markWhenBehind } from "./behind.ts";
 import { addRegisterCasework } from "./casework.ts";
 import type { RegisterRouteContext } from "./context.ts";
+import { addRegisterCounter } from "./counter.ts";
 import { addRegisterData } from "./data.ts";
 import { addRegisterDuties } from "./duties.ts";
 import { addMailAlerts } from "./mail.ts";
@@ -31,6 +32,7 @@ export async function registerRoutes(app: FastifyInstance, context: RegisterRout
   addOwnRecords(app, registers, context);
   addRegisterApplications(app, registers);
   if (context.vault !== undefined) await addRegisterCasework(app, registers, registers.casework(context.vault));
+  if (context.vault !== undefined) await addRegisterCounter(app, registers.counter(context.vault));
   addRegisterNews(app, registers, context);
   addMailAlerts(app, registers);
   addRegisterOrders(app, registers);

@@ -40,8 +40,8 @@ export async function isQueuedOrSent(
 }
 
 /** The register, records and parties whose followers are told of an application. */
-export function followedRecordsOf({ step }: Application): string[] {
-  return [wholeRegister, ...recordsOf(step), ...partyTargetsOf(step)];
+export function followedRecordsOf({ step, notes }: Application): string[] {
+  return [wholeRegister, ...recordsOf(step), ...partyTargetsOf(step, notes)];
 }
 
 /** The events that the application has had, in their order, without their ids. */

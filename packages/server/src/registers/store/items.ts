@@ -121,10 +121,10 @@ export const application: Of<Application> = {
       rows: ({ step, number }, register) => othersOf(step).map((record) => ({ register, record, number })),
     },
   ],
-  names({ step: bytes, state }) {
+  names({ step: bytes, state, notes }) {
     const step = parseStep(bytes);
     const isPending = state === "waiting" || state === "submitted";
-    return { followers: partyTargetsOf(step), claims: isPending ? parcelsOpenedBy(step) : [] };
+    return { followers: partyTargetsOf(step, notes), claims: isPending ? parcelsOpenedBy(step) : [] };
   },
   afterWrite: (on, _id, one) => afterApplication(on, one),
 };

@@ -28,7 +28,7 @@ export async function addNews(on: RegisterSql, state: NewsItem["state"], applica
   const also = db.selectFrom("also_about").select("record").where("register", "=", register);
   const records = ["", record, ...(await also.where("number", "=", number).execute()).map((one) => one.record)];
   const follows = new Set<string>();
-  for (const some of inPieces(on.dialect, [...records, ...partyTargetsOf(parseStep(step))]))
+  for (const some of inPieces(on.dialect, [...records, ...partyTargetsOf(parseStep(step), application.notes)]))
     for (const { follow } of await followed.where("record", "in", some).execute()) follows.add(follow);
   await addDeliveries(on, [...follows].map((follow) => ({ follow, news: id }))); // biome-ignore format: one line
 }

@@ -62,7 +62,10 @@ export interface Application {
 /** A document or request that was added to an application after it was lodged. `time` is in seconds of Unix time. */
 export type Note =
   /** An examiner's request for more documents. */
-  { readonly kind: "request"; readonly text: string; readonly time: number } | DocumentNote;
+  | { readonly kind: "request"; readonly text: string; readonly time: number }
+  /** The pseudo record numbers under which somebody follows a name in the step (`alerts/names.ts`). */
+  | { readonly kind: "names"; readonly followed: readonly string[]; readonly time: number }
+  | DocumentNote;
 
 export interface DocumentNote {
   readonly kind: "document";
@@ -208,8 +211,10 @@ export function parcelsOpenedBy({ change }: Pick<Step, "change">): string[] {
 /** A pseudo record number. A subscription follows it to get alerts about applications that name this party. */
 export const partyTarget = (party: Party): string => `key:${party}`;
 
-export function partyTargetsOf({ applicant, change }: Step): string[] {
-  return [...new Set([applicant, ...partiesIn(change)])].map(partyTarget);
+/** The pseudo record numbers of an application's parties and names. */
+export function partyTargetsOf({ applicant, change }: Step, notes: readonly Note[] = []): string[] {
+  const names = notes.flatMap((note) => (note.kind === "names" ? note.followed : []));
+  return [...[...new Set([applicant, ...partiesIn(change)])].map(partyTarget), ...names];
 }
 
 export const byRecord = (a: { record: string }, b: { record: string }): number => (a.record < b.record ? -1 : 1);

@@ -1,0 +1,52 @@
+// Two clerks record at once while the notary is killed again and again, and repeat what got no answer.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { officeAt, paper, startInstruments } from "../../../server/test-kit/registers/counter.ts";
+import { run, startNotary, temporaryHome } from "../../test-kit/program.ts";
+
+test("two clerks, repeated requests and SIGKILL lose and double nothing", async (t) => {
+  const home = temporaryHome(t);
+  let notary = await startNotary(t, home, ["--no-ledger"]);
+  const token = await startInstruments({
+    url: notary.url,
+    token: readFileSync(join(notary.data, "admin.token"), "utf8").trim(),
+  });
+  const files = await Promise.all(Array.from({ length: 16 }, (_, at) => paper(`DEED ${at}`)));
+  const numbers = new Map<number, string>();
+  for (const killAfter of [2, 7, 11, Number.POSITIVE_INFINITY]) {
+    const { record, clerk } = officeAt(notary.url, token);
+    let killed: Promise<void> | undefined;
+    // Each clerk goes through all papers, also the answered ones, from another end.
+    const work = async (order: readonly number[]): Promise<void> => {
+      for (const at of order) {
+        const request =
+          at % 5 === 4
+            ? clerk.reject({ reason: `Paper ${at}`, request: String(at) })
+            : record(files[at] as Uint8Array, "deed", `Paper ${at}`, "OAK, BEN");
+        const { number } = await request;
+        assert.equal(numbers.get(at) ?? number, number);
+        if (numbers.set(at, number).size > killAfter) killed ??= notary.kill();
+      }
+    };
+    const results = await Promise.allSettled([work([...files.keys()]), work([...files.keys()].reverse())]);
+    for (const result of results)
+      if (result.status === "rejected" && (killed === undefined || result.reason.code !== "UNAVAILABLE_SERVER"))
+        throw result.reason;
+    if (killed === undefined) break;
+    await killed;
+    notary = await startNotary(t, home, ["--no-ledger"]);
+  }
+  assert.deepEqual(
+    [...numbers.values()].map((number) => Number(number.slice(5))).sort((a, b) => a - b),
+    files.map((_, at) => at + 1),
+  );
+  const { anybody } = officeAt(notary.url, token);
+  assert.equal((await anybody.registers()).find(({ name }) => name === "instruments")?.records, files.length);
+  for (const [at, number] of numbers)
+    assert.match(JSON.stringify(await anybody.record("instruments", number)), new RegExp(`"Paper ${at}"`));
+  await notary.stop();
+  const audit = await run(["audit", "--data", notary.data], { home });
+  assert.equal(audit.code, 0, audit.stdout + audit.stderr);
+});

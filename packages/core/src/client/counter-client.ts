@@ -1,0 +1,63 @@
+/** The calls of a register's counter. All but the certified copy need the role registrar. */
+import { AttestryError } from "../errors.ts";
+import type {
+  CounterAnswer,
+  IndexCorrection,
+  NewInstrument,
+  NewRejection,
+  ScanAnswer,
+  Shielding,
+} from "./api-types.ts";
+import { createSend, type HttpOptions } from "./http.ts";
+import { postJson, readJson } from "./notary-client.ts";
+
+export const maxScanBytes: number = 48 * 1024 * 1024;
+
+export interface CounterClient {
+  /** Stores a PDF or TIFF. Sending it again is safe. @throws MALFORMED_REQUEST, POLICY_TOO_LARGE */
+  storeScan(file: Uint8Array): Promise<ScanAnswer>;
+  /** Gives a stored scan the next number. Sending it again is safe. */
+  record(instrument: NewInstrument): Promise<CounterAnswer>;
+  /** Uses up the next number for a paper that is not recorded. Sending it again is safe. */
+  reject(rejection: NewRejection): Promise<CounterAnswer>;
+  /** @throws CONFLICT_EXISTS if the record is no longer at that version */
+  correct(number: string, correction: IndexCorrection): Promise<void>;
+  /** Sending it again is safe. */
+  shield(number: string, shielding: Shielding): Promise<void>;
+  /** A PDF. Both kinds of copy are sealed. The receipt of a rejected paper is its notice. */
+  paper(
+    number: string,
+    kind: "stamped-copy" | "certified-copy" | "receipt",
+    language?: "en" | "es",
+  ): Promise<Uint8Array>;
+}
+
+/** @throws USAGE for an invalid address */
+export function createCounterClient(register: string, options: HttpOptions): CounterClient {
+  const send = createSend({ timeout: 300_000, ...options });
+  const at = `/v1/registers/${encodeURIComponent(register)}`;
+  const recordAt = (number: string, rest: string): string => `${at}/records/${encodeURIComponent(number)}/${rest}`;
+  return {
+    async storeScan(body) {
+      if (body.length > maxScanBytes)
+        throw new AttestryError(
+          "POLICY_TOO_LARGE",
+          "A scan has at most 48 MiB. Scan it at 300 dpi, in black and white.",
+        );
+      const contentType = "application/octet-stream";
+      return readJson(await send({ path: `${at}/scans`, method: "POST", body, contentType }), ["scan"]);
+    },
+    record: (instrument) => postJson(send, `${at}/instruments`, instrument),
+    reject: (rejection) => postJson(send, `${at}/rejections`, rejection),
+    correct: async (number, correction) => void (await postJson(send, recordAt(number, "corrections"), correction)),
+    shield: async (number, shielding) => void (await postJson(send, recordAt(number, "shielding"), shielding)),
+    paper: (number, kind, language = "en") =>
+      send({
+        path: recordAt(number, kind),
+        method: "POST",
+        body: JSON.stringify({ language }),
+        contentType: "application/json",
+        limit: 10 * maxScanBytes,
+      }),
+  };
+}

@@ -1,0 +1,28 @@
+/** What a register's counter expects of its rules and profile (docs/format/register.md). */
+import { type Bill, feesFor } from "./profile/counter.ts";
+import type { Profile } from "./profile/profile.ts";
+
+/** The kind of link from an instrument to an earlier one that it names. */
+export const refersKind = "refers";
+
+/** The fields that only programs read. */
+export const counterData: readonly string[] = ["counter-scan", "counter-bill", "counter-hidden"];
+
+/** The fields that the counter fills in, and that no clerk enters. */
+export const counterFields: readonly string[] = ["recorded", "pages", "fee", "copy", "protected", "clerk", "reason", "note", ...counterData]; // biome-ignore format: one list
+
+export function hasCounter(profile: Profile | undefined): boolean {
+  return profile?.stamp !== undefined && profile.fees !== undefined;
+}
+
+interface Presented {
+  readonly pages: number;
+  readonly lines: readonly { readonly role: string }[];
+  readonly values: Readonly<Record<string, string>>;
+}
+
+/** The fees for recording. Every line of the index counts as a name, except those of the kind `parcel`. */
+export function billFor(profile: Profile, { pages, lines, values }: Presented): Bill {
+  const names = lines.filter(({ role }) => role !== "parcel").length;
+  return feesFor(profile, { for: "record", pages, names, values }) as Bill;
+}

@@ -1,0 +1,51 @@
+/**
+ * Alerts about what is recorded under a name. A subscription follows sixteen bits of a hash of the name, which thousands
+ * of names share, so the database does not show who watches which name. Whether it is the name is decided for each mail.
+ */
+import { createHash } from "node:crypto";
+import { isGranted, partiesIn } from "@attestry/core/register";
+import { anybody } from "../audience/viewer.ts";
+import { wordsOf } from "../fields/words.ts";
+import type { Application } from "../state/application.ts";
+import type { ReadContext } from "../state/context.ts";
+import { viewFor } from "../view/view.ts";
+
+const targetOf = (words: readonly string[]): string =>
+  `name:${createHash("sha256")
+    .update([...new Set(words)].sort().join(" "))
+    .digest("hex")
+    .slice(0, 4)}`;
+
+/** What a subscription to the name follows: its two longest words. Undefined if it has none. */
+export function nameTarget(name: string): string | undefined {
+  const words = [...new Set(wordsOf(name))].sort((a, b) => b.length - a.length || (a < b ? -1 : 1));
+  return words.length === 0 ? undefined : targetOf(words.slice(0, 2));
+}
+
+/** Of all that a subscription to some words of these names could follow, what somebody does follow. */
+export async function followedNames(
+  { reader }: ReadContext,
+  register: string,
+  names: readonly string[],
+): Promise<string[]> {
+  const pairs = names
+    .map((name) => wordsOf(name).slice(0, 16))
+    .flatMap((words) => words.flatMap((one) => words.map((other) => [one, other])));
+  const targets = [...new Set(pairs.map(targetOf))];
+  const followers = await Promise.all(targets.map((target) => reader.listFollowers(register, [target])));
+  return targets.filter((_, at) => followers[at]?.length);
+}
+
+/** Whether the public sees now that the step has added a name with all words of this one, in any order. */
+export async function isUnderName(
+  context: ReadContext,
+  { register, record, step }: Application,
+  name: string,
+): Promise<boolean> {
+  const view = viewFor(context, register, anybody);
+  const stored = await view.readRecord(record);
+  const shown = stored && isGranted(view.grants, "names") ? await view.record(stored) : undefined;
+  const [added, wanted] = [new Set(partiesIn(step.change)), new Set(wordsOf(name))];
+  const entries = shown?.entries.filter(({ party = "" }) => added.has(party)) ?? [];
+  return entries.some((entry) => wanted.isSubsetOf(new Set(wordsOf(entry.name ?? ""))));
+}

@@ -1,0 +1,94 @@
+/** Records an instrument, or rejects a paper. Either takes the next number, and can be repeated safely. */
+import { AttestryError, encodeHex, encodeUtf8, sha256, tidyText } from "@attestry/core";
+import type { CounterAnswer, HiddenArea, NewInstrument, NewRejection } from "@attestry/core/client";
+import { billFor, counterFields, type Profile, writeMoney } from "@attestry/core/register";
+import { makeRoom } from "../applications/strangers.ts";
+import type { ReadContext, RegisterContext } from "../state/context.ts";
+import { findDrawn, nextNumber, noteDraw } from "./numbers.ts";
+import type { Scan } from "./scans.ts";
+import { type CounterStep, localTime, nameSeparator, takeStep } from "./steps.ts";
+
+/** A clerk at the counter of a register. */
+export interface Desk {
+  readonly context: RegisterContext;
+  readonly register: string;
+  readonly profile: Profile;
+  readonly clerk: string;
+}
+
+export function refusal(message: string, fault: string): AttestryError {
+  return new AttestryError("MALFORMED_REQUEST", message, { data: { fault } });
+}
+
+/** @throws MALFORMED_REQUEST */
+export function checkEntered({ lines = [], values = {} }: Partial<Pick<NewInstrument, "lines" | "values">>): void {
+  const own = Object.keys(values).find((field) => counterFields.includes(field));
+  if (own !== undefined) throw refusal(`The counter fills in "${own}" itself.`, "own_field");
+  if (lines.some(({ name }) => !/[\p{L}\p{N}]/u.test(name) || name.includes("|")))
+    throw refusal('Each line of the index needs a name or a number, without "|".', "name");
+}
+
+/** Old books may have instruments that the index lacks, but more often such a number is mistyped. */
+export async function checkReferences(
+  { reader }: ReadContext,
+  register: string,
+  { refers = [], refersOutside }: Pick<NewInstrument, "refers" | "refersOutside">,
+): Promise<void> {
+  for (const number of refers) {
+    const record = await reader.readRecord(register, number);
+    if (record?.state === "rejected") throw refusal(`${number} was rejected, so nothing can refer to it.`, "rejected");
+    if (record === undefined && !refersOutside)
+      throw refusal(`The index has no ${number}. Check the number, or say that it is in an older book.`, "not_indexed");
+  }
+}
+
+/** The fields that say which copy the public gets. While a protected name may be on it, there is none. */
+export function publicCopy(hidden: readonly HiddenArea[], pages: number, hasProtected: boolean): CounterStep["values"] {
+  if (hidden.some(({ page }) => page > pages)) throw refusal(`The scan ends with page ${pages}.`, "page");
+  const copy = hidden.length > 0 ? "redacted" : hasProtected ? "withheld" : "whole";
+  return { copy, "counter-hidden": JSON.stringify(hidden) };
+}
+
+async function openNext(
+  { context, register, clerk }: Desk,
+  mark: string,
+  step: Pick<CounterStep, "name" | "values" | "lines" | "refers">,
+): Promise<CounterAnswer> {
+  await makeRoom(context);
+  return context.transact(async (tx) => {
+    const earlier = await findDrawn(tx, register, mark);
+    if (earlier !== undefined) return { number: earlier, isRepeated: true };
+    const now = tx.now();
+    const record = await nextNumber(tx, register, now);
+    const values = { ...step.values, recorded: localTime(now, tx.timeZone) };
+    const opening = { ...step, register, record, version: 0, clerk, values, instruments: [mark] };
+    await takeStep(tx, opening, (application) => noteDraw(tx, register, mark, application));
+    return { number: record, isRepeated: false };
+  });
+}
+
+/** A scan is recorded only once. @throws MALFORMED_REQUEST, MALFORMED_STEP */
+export async function record(desk: Desk, given: NewInstrument, { pages, paper }: Scan): Promise<CounterAnswer> {
+  const { lines, values, refers, hidden = [] } = given;
+  checkEntered(given);
+  if (values["kind"] === undefined && desk.profile.fields["kind"] !== undefined)
+    throw refusal("Say what kind of instrument it is.", "kind");
+  await checkReferences(desk.context, desk.register, given);
+  const bill = billFor(desk.profile, { pages, lines, values });
+  const shielded = lines.flatMap(({ name, isProtected }) => (isProtected ? tidyText(name) : []));
+  const own = {
+    pages: String(pages),
+    fee: writeMoney({ amount: bill.total, currency: bill.currency }),
+    "counter-bill": JSON.stringify(bill),
+    "counter-scan": given.scan,
+    ...publicCopy(hidden, pages, shielded.length > 0),
+    protected: shielded.join(nameSeparator) || undefined,
+  };
+  return openNext(desk, paper, { name: "record", lines, refers, values: { ...values, ...own } });
+}
+
+/** The paper goes back to whoever brought it, so nothing of it is kept but the reason. */
+export async function reject(desk: Desk, { reason, request }: NewRejection): Promise<CounterAnswer> {
+  if (tidyText(reason) === "") throw refusal("A rejection needs a reason.", "reason");
+  return openNext(desk, encodeHex(sha256(encodeUtf8(`rejection ${request}`))), { name: "reject", values: { reason } });
+}

@@ -1,0 +1,67 @@
+/**
+ * The scans that a counter has taken in, as they arrived, in the vault. A scan's id is a keyed hash of the file: the same
+ * file gets the same id, and only staff learn it. The log has nothing but hashes that are salted with it.
+ */
+import { AttestryError, concatBytes, decodeHex, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
+import { fieldDigest, type Hash } from "@attestry/core/register";
+import { type DocumentVault, readWrapped, storeWrapped } from "../applications/documents.ts";
+import type { ReadContext } from "../state/context.ts";
+import type { Press } from "./press.ts";
+
+export interface Scan {
+  readonly pdf: Uint8Array;
+  readonly pages: number;
+  /** The salted hash that stands for the file in its step. */
+  readonly paper: Hash;
+}
+
+export interface Scans {
+  /** Stores the file, unless it is stored already. @throws MALFORMED_REQUEST */
+  store(register: string, file: Uint8Array, who: string): Promise<Scan & { readonly id: Hash }>;
+  /** @param press reads it, unless it was read a moment ago @throws NOT_FOUND, POLICY_ERASED */
+  open(register: string, id: Hash, who: string, press: Press): Promise<Scan>;
+}
+
+const contentType = "application/vnd.attestry.register-scan";
+/** Scans that stay in memory, since a clerk looks at one page after another. */
+const mostRecent = 3;
+
+const subjectOf = (register: string, id: Hash): string => `scan ${encodeHex(sha256(encodeUtf8(`${register} ${id}`)))}`;
+const headOf = (id: Hash): Uint8Array =>
+  encodeUtf8(
+    `Message-ID: <${id}@attestry.invalid>\r\nMIME-Version: 1.0\r\nContent-Type: application/octet-stream\r\nContent-Transfer-Encoding: binary\r\n\r\n`,
+  );
+const paperOf = (id: Hash, file: Uint8Array): Hash =>
+  fieldDigest(decodeHex(id).subarray(0, 16), "scan", encodeHex(sha256(file)));
+
+export function createScans(context: ReadContext, vault: DocumentVault, own: Press): Scans {
+  const recent = new Map<Hash, Scan>();
+
+  function remember(id: Hash, scan: Scan): Scan {
+    if (recent.set(id, scan).size > mostRecent) recent.delete(recent.keys().next().value as Hash);
+    return scan;
+  }
+
+  return {
+    async store(register, file, who) {
+      const read = await own.run("read", file);
+      const id = (await context.secrets()).messageIdOf(`scan ${register} ${encodeHex(sha256(file))}`);
+      const about = { contentType, subject: subjectOf(register, id) };
+      const actor = { who, purpose: `the counter of the register ${register}` };
+      await storeWrapped(context, vault, { message: concatBytes(headOf(id), file), name: "scan", about, actor });
+      return { id, ...remember(id, { ...read, paper: paperOf(id, file) }) };
+    },
+    async open(register, id, who, press) {
+      const { state } = context.issuer;
+      const [index] = await state.indexesOf(contentType, subjectOf(register, id));
+      if (index === undefined)
+        throw new AttestryError("NOT_FOUND", "The counter has no such scan. Drop the file again.");
+      const object = encodeHex((await state.log.entry(index)).statement.digest);
+      const known = (await vault.object(object)).state === "whole" ? recent.get(id) : undefined;
+      if (known !== undefined) return known;
+      const actor = { who, purpose: `a copy from the register ${register}` };
+      const file = await readWrapped(vault, object, actor, headOf(id).length);
+      return remember(id, { ...(await press.run("read", file)), paper: paperOf(id, file) });
+    },
+  };
+}

@@ -1,0 +1,93 @@
+/** The steps that the notary takes for a clerk at the counter, as the register's keeper (docs/format/register.md). */
+import { AttestryError, tidyText } from "@attestry/core";
+import type { IndexLine } from "@attestry/core/client";
+import { type ChangeDraft, draftChange } from "@attestry/core/internal/draft";
+import { clockAt } from "@attestry/core/internal/time-zone";
+import { type Change, type Hash, partyField, type RecordState, refersKind, type Step } from "@attestry/core/register";
+import { followedNames } from "../alerts/names.ts";
+import { applyAsNotary } from "../applications/applications.ts";
+import type { ReadContext, Transaction } from "../state/context.ts";
+
+export interface CounterStep extends Pick<Step, "register" | "record" | "version" | "name"> {
+  readonly clerk: string;
+  readonly values: Readonly<Record<string, string | undefined>>;
+  readonly lines?: readonly IndexLine[] | undefined;
+  /** The ids of the entries that end. */
+  readonly ended?: readonly string[] | undefined;
+  readonly refers?: readonly string[] | undefined;
+  readonly instruments?: readonly Hash[];
+}
+
+/** Separates the names in the field `protected`. */
+export const nameSeparator = " | ";
+
+/** The clock in the agency's zone, with its offset: 2026-12-28T22:04:00-08:00. */
+export function localTime(seconds: number, zone: string | undefined): string {
+  const clock = clockAt(seconds, zone ?? "UTC");
+  const ahead = Date.parse(`${clock}Z`) - seconds * 1000;
+  return clock + (ahead < 0 ? "-" : "+") + new Date(Math.abs(ahead)).toISOString().slice(11, 16);
+}
+
+/** A protected person's line has no party: nothing in it depends on their name. */
+function addLine(draft: ChangeDraft, { role, name, isProtected }: IndexLine): Change {
+  return { verb: "add", kind: role, ...(!isProtected && { party: draft.hashed(partyField, name) }) };
+}
+
+/**
+ * Registers the step.
+ * @param beforeRegistering is called with the application's number
+ * @throws MALFORMED_REQUEST if the rules do not allow it
+ */
+export async function takeStep(
+  tx: Transaction,
+  { clerk, values, lines = [], ended = [], refers = [], instruments = [], ...named }: CounterStep,
+  beforeRegistering?: (application: number) => Promise<void>,
+): Promise<void> {
+  const { rules } = await tx.beginRegister(named.register);
+  if (rules.ledger !== undefined)
+    throw new AttestryError(
+      "POLICY_FORBIDDEN",
+      "A counter gives its numbers at once, so its register cannot be on a ledger.",
+    );
+  const draft = draftChange(tidyText);
+  const change: Change[] = [
+    ...(named.version === 0 ? [{ verb: "open", holders: [] } as const] : []),
+    ...ended.map((entry): Change => ({ verb: "end", entry })),
+    ...lines.map((line) => addLine(draft, line)),
+    ...[...new Set(refers)].map((record) => draft.link(refersKind, record, false)),
+    ...Object.entries({ ...values, clerk }).flatMap(([field, value]) =>
+      value === undefined ? [] : draft.set(field, value),
+    ),
+  ];
+  const step = {
+    ...named,
+    rules: rules.hash,
+    change,
+    instruments,
+    applicant: tx.notaryParty,
+    at: { number: 1, time: 0 },
+  };
+  const followed = await followedNames(
+    tx,
+    named.register,
+    lines.flatMap(({ name, isProtected }) => (isProtected ? [] : name)),
+  );
+  const { application } = await applyAsNotary(tx, step, draft.values, async (received) => {
+    await beforeRegistering?.(received.number);
+    return followed.length === 0
+      ? received
+      : { ...received, notes: [{ kind: "names", followed, time: received.time }] };
+  });
+  if (application.state !== "registered")
+    throw new AttestryError("MALFORMED_REQUEST", `The register's rules do not allow this. ${application.message}`);
+}
+
+/** The values of a record's fields, whoever may see them. Erased ones are missing. */
+export async function valuesOf(context: ReadContext, record: RecordState): Promise<Record<string, string | undefined>> {
+  const opened = await (await context.secrets()).open(
+    record.fields.map(({ digest }) => digest),
+    undefined,
+    [record],
+  );
+  return Object.fromEntries(record.fields.map(({ name, digest }) => [name, opened(digest)?.value]));
+}

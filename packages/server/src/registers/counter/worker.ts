@@ -1,0 +1,50 @@
+/** The thread of `press.ts`. */
+import { isAttestryError } from "@attestry/core";
+import type { HiddenArea } from "@attestry/core/client";
+import { serve } from "@attestry/files/internal/serve";
+import { scanRefusal } from "../../documents/scan/refusal.ts";
+import { countPages, flatten, pngOfPage } from "../../documents/scan/render.ts";
+import { isTiff, pdfOfTiff } from "../../documents/scan/tiff.ts";
+import { createSheet, type Row, type SheetOptions } from "../../documents/sheet.ts";
+import { type Endorsement, endorse } from "../../pades/endorsement.ts";
+
+/** A receipt, or the notice of a rejection. */
+export interface Slip extends SheetOptions {
+  readonly sections: readonly { readonly heading: string; readonly rows: readonly Row[] }[];
+  readonly footer: string;
+}
+
+export interface Jobs {
+  /** The scan as a PDF. */
+  read(file: Uint8Array): Promise<{ readonly pdf: Uint8Array; readonly pages: number }>;
+  picture(pdf: Uint8Array, page: number): Promise<Uint8Array | undefined>;
+  stamp(pdf: Uint8Array, endorsement: Endorsement, hidden: readonly HiddenArea[]): Promise<Uint8Array>;
+  slip(slip: Slip): Promise<Uint8Array>;
+}
+
+const jobs: Jobs = {
+  async read(file) {
+    if (!isTiff(file) && !Buffer.from(file.subarray(0, 1024)).includes("%PDF-")) throw scanRefusal("not_scan");
+    const pdf = isTiff(file) ? await pdfOfTiff(file) : file;
+    return { pdf, pages: await countPages(pdf) };
+  },
+  picture: pngOfPage,
+  async stamp(pdf, endorsement, hidden) {
+    try {
+      const stamped = hidden.length === 0 ? endorse(pdf, endorsement) : undefined;
+      if (stamped !== undefined) return stamped;
+    } catch (error) {
+      // A file that can be shown but not added to is stamped as pictures, like one that has a signature.
+      if (!isAttestryError(error) || error.code !== "USAGE_FILE") throw error;
+    }
+    return endorse(await flatten(pdf, hidden), endorsement) as Uint8Array;
+  },
+  async slip({ sections, footer, ...options }) {
+    const sheet = await createSheet(options);
+    sheet.banner(options.title, options.subject, "");
+    for (const { heading, rows } of sections) sheet.section(heading, (section) => section.rows(rows));
+    return sheet.finish(footer, (page, count) => `${page} / ${count}`);
+  },
+};
+
+serve(([job, ...given]: [keyof Jobs, ...never[]]) => (jobs[job] as (...given: never[]) => unknown)(...given));
