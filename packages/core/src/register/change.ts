@@ -98,7 +98,11 @@ const verbs: { readonly [V in Verb]: (context: ChangeContext, change: ChangeOf<V
     own.entries = own.entries.map((e) => (e.party === from.party ? { ...e, party: to.party } : e));
   },
 
-  add({ own, rules, step, now }, { verb: _, ...added }, at) {
+  add(context, { verb: _, ...given }, at) {
+    const { own, rules, rule, step, now } = context;
+    const { rank: keptRank, ...added } = rule.checks.includes("assigns")
+      ? assign(context, given)
+      : { ...given, rank: undefined };
     const kind = rules.entries[added.kind];
     if (kind === undefined) refuse("CHANGE", `This register has no entry kind "${added.kind}".`);
     const isOfSomebody = kind.ranked || kind.unless === "holder" || kind.reserves !== undefined;
@@ -113,7 +117,7 @@ const verbs: { readonly [V in Verb]: (context: ChangeContext, change: ChangeOf<V
       id: `${step.at.number}.${at}`,
       ...added,
       ...(until !== undefined && { until }),
-      ...(kind.ranked && { rank: (charges(own).at(-1)?.rank ?? 0) + 1 }),
+      ...(kind.ranked && { rank: keptRank ?? (charges(own).at(-1)?.rank ?? 0) + 1 }),
     };
     own.entries = [...own.entries, entry];
   },
@@ -139,6 +143,24 @@ const verbs: { readonly [V in Verb]: (context: ChangeContext, change: ChangeOf<V
     own.links = [...own.links, link];
   },
 };
+
+/** An assigned entry keeps its rank and its terms. Only its holder changes, so nobody else is worse off. */
+function assign({ record, step }: ChangeContext, given: Omit<Entry, "id" | "rank">): Omit<Entry, "id"> {
+  const ended = step.change.find((one) => one.verb === "end")?.entry;
+  const old = record?.entries.find(({ id }) => id === ended);
+  if (old === undefined) refuse("ENTRY", `There is no entry ${ended} to assign. Check the record's current entries.`);
+  if (given.party === undefined || given.party === old.party) refuse("PARTY", `Name who takes the ${old.kind} over.`);
+  const changed = (["kind", "amount", "currency", "until"] as const).find(
+    (term) => (given[term] ?? old[term]) !== old[term],
+  );
+  if (changed !== undefined)
+    refuse(
+      "CHANGE",
+      `An assignment changes only the holder of the ${old.kind}. Leave its ${changed === "until" ? "end" : changed} as it is.`,
+    );
+  const { id: _, party: __, digest: ___, ...terms } = old;
+  return { ...terms, party: given.party, ...(given.digest !== undefined && { digest: given.digest }) };
+}
 
 /** Reassigns the charges' existing ranks in a new order. */
 function rank(entries: readonly Entry[], order: readonly string[]): Entry[] {
@@ -168,6 +190,9 @@ export function carryOut(input: StepContext): Outcome {
     ending: [],
   };
   own.state = rule.to ?? own.state;
+  const isOnce = (wanted: Verb): boolean => step.change.filter(({ verb }) => verb === wanted).length === 1;
+  if (rule.checks.includes("assigns") && !(isOnce("end") && isOnce("add")))
+    refuse("CHANGE", "An assignment ends one entry, and adds one for its new holder.");
   for (const [at, change] of step.change.entries()) {
     checkAllowed(rule, change, step.name);
     verbs[change.verb](context, change as never, at);

@@ -1,9 +1,11 @@
 /** Writes the parts of a change that a person asks for, from the command's options or the portal's form. */
+
 import { encodeBase64Url } from "../bytes.ts";
 import { hashOfValue, nameFieldOf } from "./names.ts";
 import { type Hash, type Holding, isByName, type Party } from "./record.ts";
 import { type Share, share } from "./share.ts";
 import type { Change } from "./step.ts";
+import type { ChangeOf } from "./verbs.ts";
 
 export interface ChangeDraft {
   /** The plain values whose salted hashes were made so far. They go to the notary beside the step. */
@@ -16,6 +18,15 @@ export interface ChangeDraft {
   move(from: Holding, to: Party, share: Share, name: string | undefined): Change[];
   /** The share of a joint holder who has died goes to the others in equal parts, and stays joint. */
   toSurvivors(from: Holding, whole: Share, holders: readonly Holding[]): Change[];
+  /**
+   * A new entry, with its holder's name or its text. An entry has room for one, so beside a text the name is a field.
+   * @param isKnown the record has that party already, whose name must not change
+   */
+  add(
+    entry: Omit<ChangeOf<"add">, "verb" | "digest">,
+    told: { name?: string | undefined; text?: string | undefined },
+    isKnown: boolean,
+  ): Change[];
   link(kind: string, record: string, isHidden: boolean): Change;
 }
 
@@ -36,6 +47,12 @@ export function draftChange(tidy: (typed: string, field: string) => string = (ty
       const others = holders.filter(({ party, joint }) => joint === from.joint && party !== from.party);
       const part = (): Share => share([BigInt(above), BigInt(below) * BigInt(others.length)]);
       return others.map(({ party }) => ({ verb: "move", from, to: { ...from, party }, share: part() }));
+    },
+    add(entry, { name, text }, isKnown) {
+      if (text === undefined)
+        return [{ verb: "add", ...entry, ...(name !== undefined && { digest: draft.hashed("name", name) }) }];
+      const named = entry.party === undefined || isKnown ? [] : draft.name(entry.party, name);
+      return [{ verb: "add", ...entry, digest: draft.hashed("text", text) }, ...named];
     },
     link: (kind, record, isHidden) => ({
       verb: "link",

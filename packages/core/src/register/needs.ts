@@ -50,7 +50,10 @@ export function readSigning(
   return {
     ...context,
     signed: new Set(approvals),
-    losers: findLosers(outcome, rules),
+    // An assignment leaves the debt and its rank as they are, so only its holder gives anything up.
+    losers: context.rule.checks.includes("assigns")
+      ? new Set(outcome.ended.flatMap(({ party }) => party ?? []))
+      : findLosers(outcome, rules),
     takers: findTakers(outcome),
     order,
     isOrdered: (order !== undefined && !isOnLedger) || isOfCourt(approvals, rules),

@@ -103,7 +103,7 @@ export interface EntryRule {
 export const partyWords = ["losers", "owner", "taker", "holder", "applicant", "order"] as const;
 
 /** The extra checks that a step's rule can ask for in `checks`. */
-export const checkNames = ["survivors", "not joint", "leaves joint", "same owners", "by name"] as const;
+export const checkNames = ["survivors", "not joint", "leaves joint", "same owners", "by name", "assigns"] as const;
 export type CheckName = (typeof checkNames)[number];
 
 /** One required approval, as a list of offices or party words. Any one of them is enough. */

@@ -31,6 +31,7 @@ export function byCommand({ home, server, people }: Office): Way {
       parcel: record === undefined && task.to && numbered(task.on),
       add: kind,
       for: whose && people[whose].party,
+      "for-name": task.forName,
       end: entries.find((entry) => entry.kind === task.end)?.id,
       set: Object.entries(set).map((pair) => pair.join("=")),
       ranks: task.swapsRanks && entries.map(({ id }) => id).reverse(),

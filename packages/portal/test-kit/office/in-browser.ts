@@ -71,6 +71,7 @@ function actionsOf(task: Task, { people }: Office): Action[] {
       parcels: record === undefined && to ? numbered(task.on) : undefined,
       kind,
       "whose-code": whose && whose !== task.by[0] ? people[whose].party : undefined,
+      "whose-name": task.forName,
       links: task.successor && numbered(task.successor),
       ...Object.fromEntries(Object.entries(set).map(([field, value]) => [`set-${field}`, value])),
     }),

@@ -17,6 +17,8 @@ export interface Move {
   readonly to?: Who;
   /** The kind of a new entry, and its holder. */
   readonly add?: readonly [kind: string, whose?: Who];
+  /** The name of the new entry's holder, who has no key. */
+  readonly forName?: string;
   /** The kind of the entry that ends; the first, if there are several. */
   readonly end?: string;
   readonly set?: Readonly<Record<string, string>>;
@@ -50,7 +52,8 @@ const land: Walk = {
 #2,Ed,1/3,a,,,#2,100
 #3,Flo,1,,,,#3,100
 #4,Gus,1,,,,#4,100
-#5,Hal,1,,,,#5,100`,
+#5,Hal,1,,,,#5,100
+#7,Ivy,1,,Old Bank,5000 EUR,#7,100`,
   moves: [
     { step: "identify", on: "1", by: ["owner", ...both], from: "Ana" },
     { step: "identify", on: "1", by: ["bank", ...both], from: "Old Bank" },
@@ -80,6 +83,13 @@ const land: Walk = {
     { step: "replace-key", on: "3", by: ["buyer", ...both], from: "heir" },
     { step: "dealing-on-paper", on: "4", by: ["clerk", ...both], add: ["mortgage", "lender"] },
     { step: "dealing-by-attorney", on: "4", by: ["clerk", "buyer", ...both], from: "Gus", to: "buyer" },
+    { step: "assign", on: "4", by: ["lender", "officer"], end: "mortgage", add: ["mortgage", "bank"] },
+    { step: "file-lien", on: "4", by: ["heir", ...both], add: ["lien", "lender"] },
+    { step: "release-lien", on: "4", by: ["lender", "officer"], end: "lien" },
+    { step: "assign-on-paper", on: "7", by: ["clerk", ...both], end: "mortgage", add: ["mortgage", "lender"] },
+    { step: "file-lien", on: "7", by: ["clerk", ...both], add: ["lien"], forName: "Tax Office" },
+    { step: "release-lien-on-paper", on: "7", by: ["clerk", ...both], end: "lien" },
+    { step: "split-on-paper", on: "7", by: ["clerk", "surveyor", ...both], into: { "7a": 60, "7b": 40 } },
     { step: "freeze", on: "5", by: ["judge"], add: ["freeze"] },
     { step: "carry-out-order", on: "5", by: ["judge", "officer"], from: "Hal", to: "owner" },
     { step: "unfreeze", on: "5", by: ["judge"], end: "freeze" },
