@@ -27,6 +27,7 @@ const parts: Readonly<Record<string, () => Promise<Bench>>> = {
   registers: async () => (await import("./registers.ts")).benchRegisters,
   "register-ledger": async () => (await import("./register-ledger.ts")).benchRegisterLedger,
   county: async () => (await import("./county.ts")).benchCounty,
+  "register-search": async () => (await import("./register-search.ts")).benchRegisterSearch,
   "register-size": async () => (await import("./register-size.ts")).benchRegisterSize,
   "register-size-postgres": async () => (await import("./register-size.ts")).benchRegisterSizeOnPostgres,
   recordings: async () => (await import("./recordings.ts")).benchRecordings,

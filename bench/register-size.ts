@@ -39,7 +39,7 @@ export const benchRegisterSizeOnPostgres: Bench = async ({ folder, quick }) => {
   }
 };
 
-/** The notary is started again after the import, so that the queries begin without an index of words. */
+/** The notary is started again after the import, so that the memory of the queries is measured apart. */
 async function benchRegister(data: string, name: string, count: number, database?: string): Promise<Figure[]> {
   async function withNotary(most: number, measure: (client: RegisterClient) => Promise<Figure[]>, during: string) {
     const notary = await startNotary(data, [

@@ -1,7 +1,8 @@
 /** Reads an office's tables and maps as records to import. The command line and the portal share it. */
+
+export { encodeCell } from "@attestry/core/internal/cell";
 export type { Database } from "./files/geopackage.ts";
 export { openTable } from "./files/open.ts";
-export { encodeCell } from "./register/cell.ts";
 export { fieldNameOf } from "./register/field-name.ts";
 export type { Mapping } from "./register/mapping.ts";
 export { mappingJson, parseMapping } from "./register/mapping-file.ts";

@@ -104,6 +104,12 @@ const pages: readonly PageEntry[] = [
       es: () => import("./words/es/register-identification.ts"),
     },
   ),
+  page(
+    "registers",
+    /^\/registers\/(?<register>[^/]+)\/day-book$/,
+    () => import("./pages/registers/day-book/index.tsx"),
+    registerWords,
+  ),
   page("registers", extractPath, () => import("./pages/registers/extract/index.tsx"), {
     en: () => import("./words/en/register-extract.ts"),
     es: () => import("./words/es/register-extract.ts"),

@@ -1,11 +1,13 @@
 /** `attestry register`: registers of land, births and court orders, whose changes must follow a rule file. */
 
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { type Command, Option } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { writeWithProof } from "../files/write-file.ts";
 import { examples } from "../help.ts";
 import { type ApplyOptions, type ApproveOptions, applyFor, approveApplication } from "../register/apply.ts";
 import { addDataCommands } from "../register/data-commands.ts";
+import { addDayBook } from "../register/day-book.ts";
 import { addDocuments, applicationNumber } from "../register/documents.ts";
 import { addFollow } from "../register/follow.ts";
 import { addIdentify, approveAll } from "../register/identify.ts";
@@ -100,12 +102,20 @@ function addShow(command: Command): void {
     "Shows a record and its history, as far as the register's rules show them to your role or your --key.",
   );
   action<Options>(show, async ({ output }, options, register, number) => {
-    const record = await (await readerWithKey(options, output)).record(register as string, number as string);
-    output.value(record);
-    printRecord(record, output);
+    const client = await readerWithKey(options, output);
+    const record = await client.record(register as string, number as string);
+    // A notary of an earlier version has no such route.
+    const links = await client
+      .linkedFrom(record.register, record.number)
+      .catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
+    output.value({ ...record, ...(links?.linkedFrom.length && { linkedFrom: links.linkedFrom }) });
+    printRecord(record, output, links?.linkedFrom);
+    if (links?.incomplete)
+      output.note("The notary is still indexing, so records that link to this one may be missing.");
     return 0;
   });
   addFind(command);
+  addDayBook(command);
   const extract = addReaderKey(recordCommand(command, "extract"));
   extract.description(
     "Writes a certified extract as a PDF, and its proof beside it. With --key it writes your own extract: the PDF alone, with what you may see. attestry verify checks them.",
@@ -152,6 +162,7 @@ function addApplications(command: Command): void {
   apply.option("--for <key>", "the added entry's beneficiary if --to receives a share, such as the buyer's lender");
   apply.option("--for-name <name>", "the name that belongs to --for; it is kept encrypted");
   apply.option("--amount <amount>", "a mortgage's amount and currency: '250,000.00 EUR'");
+  apply.option("--text <text>", "what the new entry is for, such as a right of way");
   apply.option("--until <day>", "the entry expires at the start of this day");
   apply.option(
     "--end <entry...>",

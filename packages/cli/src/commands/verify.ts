@@ -45,6 +45,8 @@ interface Options {
   readonly policy?: string;
   readonly ledger?: readonly string[];
   readonly data?: string;
+  readonly key?: string;
+  readonly tokenFile?: string;
 }
 
 export function configure(command: Command): void {
@@ -73,6 +75,8 @@ export function configure(command: Command): void {
       "check EVM anchors with this JSON-RPC node; may be repeated",
       (url: string, before: readonly string[] = []) => [...before, url],
     )
+    .option("--key <file>", "for a paper of a closed record: ask as the party or official with this private key")
+    .option("--token-file <file>", "for a paper of a closed record: ask with this registrar's or auditor's token")
     .option("--data <dir>", "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--json", "print one JSON object per file, each on its own line");
   command.addHelpText(
@@ -80,6 +84,7 @@ export function configure(command: Command): void {
     `${examples(
       ["attestry verify deed.pdf", "with deed.pdf.proof; asks the notary for later statements"],
       ["attestry verify deed.pdf --offline --trust court.json", "for a court's expert: no network, and agreed trust"],
+      ["attestry verify declaration.pdf --key mother.pem", "a paper behind a step of a record that is not public"],
       ["attestry verify scans/ --proof proofs --json", "a whole folder; JSON for a script"],
       ["attestry verify - --proof deed.pdf.proof < deed.pdf", "from standard input"],
     )}\nExit codes: 0 all verified · 1 a negative verdict · 2 wrong usage or an unreadable file · 3 unknown\n`,
@@ -146,7 +151,15 @@ async function openVerifyContext(options: Options, reach: typeof reachNotary, ou
     if (process.stderr.isTTY) output.note(`\r\x1b[2KWaiting up to ${seconds} s for the notary at ${url} …`);
   });
   let reached: Promise<Reached> | undefined;
-  return { pins, trust, ledgers, reach: () => (reached ??= reach({ url, timeout: seconds * 1000, fetch: send })) };
+  const isNamed = (options.key ?? options.tokenFile) !== undefined;
+  const headers = isNamed ? await (await import("../register/pass.ts")).viewerHeaders(options, output) : {};
+  const viewer = async (): Promise<typeof headers> => headers;
+  return {
+    pins,
+    trust,
+    ledgers,
+    reach: () => (reached ??= reach({ url, timeout: seconds * 1000, fetch: send, viewer })),
+  };
 }
 
 async function verifyFiles(

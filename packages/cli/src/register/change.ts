@@ -33,6 +33,7 @@ export interface ChangeOptions {
   readonly forName?: string;
   readonly amount?: string;
   readonly until?: string;
+  readonly text?: string;
   readonly name?: string;
   readonly end?: readonly string[];
   readonly set?: readonly string[];
@@ -83,7 +84,7 @@ export function readChange(given: ChangeOptions, { name, rule, record, others }:
       (entry): Change => ({ verb: "end", entry }),
     ),
     // The new entry comes after the entries that end, so that a new loan gets the rank of the loan that it pays off.
-    ...readAdded(options, draft),
+    ...readAdded(options, record, draft),
     ...(options.set ?? []).map((text) => draft.set(...readPair("--set", "NAME=VALUE", text))),
     ...(options.link ?? []).map((text) => draft.link(...readPair("--link", "KIND=RECORD", text), hidesLink(rule))),
     ...(options.ranks === undefined || options.into !== undefined
@@ -231,24 +232,24 @@ function toSurvivors(record: RecordNow, dead: string, draft: ChangeDraft): Chang
   throw new AttestryError("USAGE", `--from: "${dead}" holds nothing jointly with others. Apply for an inheritance.`);
 }
 
-function readAdded(options: ChangeOptions, draft: ChangeDraft): Change[] {
+function readAdded(options: ChangeOptions, record: RecordNow, draft: ChangeDraft): Change[] {
   const { from, add, amount, until } = options;
+  if (add === undefined && options.text !== undefined)
+    throw new AttestryError("USAGE", "--text is the text of a new entry. Name its kind with --add.");
   if (add === undefined) return [];
   const time = until === undefined ? undefined : endOfEntry(until);
   // With --from, a share is transferred: --to and --name then mean the share's recipient, not the new entry's party.
   const [to, name] = from === undefined ? [options.to, options.name] : [];
   const [key, whose] = [options.for ?? to, options.forName ?? name];
   const party = key === undefined ? undefined : partyFrom(key, options.for === undefined ? "--to" : "--for");
-  return [
-    {
-      verb: "add",
-      kind: add,
-      ...(party && { party }),
-      ...(amount !== undefined && readAmount(amount)),
-      ...(time !== undefined && { until: time }),
-      ...(whose !== undefined && { digest: draft.hashed("name", whose) }),
-    },
-  ];
+  const entry = {
+    kind: add,
+    ...(party && { party }),
+    ...(amount !== undefined && readAmount(amount)),
+    ...(time !== undefined && { until: time }),
+  };
+  const isKnown = [...record.holders, ...record.entries].some((one) => one.party === party);
+  return draft.add(entry, { name: whose, text: options.text }, isKnown);
 }
 
 /** A bare integer is in minor units of an unspecified currency. With a currency, it is an ordinary amount. */

@@ -1,8 +1,10 @@
 /** Opens the user's key for the commands of `attestry register`, and signs the passes that authenticate reads. */
+
 import type { Signer } from "@attestry/core";
 import type { RegisterClient } from "@attestry/core/client";
 import { encodePass, isPublicRegister, parseRules, passHash, passSeconds, signApproval } from "@attestry/core/register";
 import type { Command } from "commander";
+import { bearerToken } from "../settings/administrator.ts";
 import { contactNotary } from "../settings/contact.ts";
 import { type IdentityOptions, openIdentity } from "../settings/identity.ts";
 import { dataFolder, serverUrl } from "../settings/settings.ts";
@@ -69,6 +71,15 @@ export async function openParty(
 ): Promise<{ readonly signer: Signer; readonly client: RegisterClient }> {
   const { signer, origin } = await openKey(options, output);
   return { signer, client: reader(options, () => signPass(signer, origin)) };
+}
+
+/** The headers by which a notary knows the user of `--key` or `--token-file`. No other token is sent unasked. */
+export async function viewerHeaders(options: ReadingOptions, output: Output): Promise<Record<string, string>> {
+  const key = options.key === undefined ? undefined : await openKey(options, output);
+  return {
+    ...(key && { "x-attestry-pass": await signPass(key.signer, key.origin) }),
+    ...(options.tokenFile && { authorization: `Bearer ${bearerToken(options, "a registrar's token")}` }),
+  };
 }
 
 /** Signs a pass, with which the notary of the log `origin` recognizes the key's holder for a short time. */

@@ -1,30 +1,47 @@
 /** `attestry register find`: searches for records by free text, or by a whole name or parcel number. */
+
 import { AttestryError } from "@attestry/core";
+import type { FoundRecord, SearchFilter } from "@attestry/core/client";
 import { pause } from "@attestry/core/retry";
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
 import { addAdministratorOptions } from "../settings/administrator.ts";
+import { wholeNumber } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { common, withRole } from "./notary.ts";
 import { addReaderKey, type ReadingOptions, readerWithKey } from "./pass.ts";
 import { printPending } from "./print.ts";
 
-interface FindOptions extends ReadingOptions {
+interface FindOptions extends ReadingOptions, Omit<SearchFilter, "most"> {
+  readonly most?: string;
   readonly holder?: string;
   readonly parcel?: string;
+}
+
+interface Found {
+  readonly records: readonly Pick<FoundRecord, "number" | "about" | "matches">[];
+  readonly more?: boolean | undefined;
 }
 
 export function addFind(command: Command): void {
   const find = addReaderKey(addAdministratorOptions(common(command.command("find"))));
   find.argument("[words...]", "a number, or words of a place, a name or a date");
-  find.description("Finds records. Words find at most 50; names and dates are found only for those who may see them.");
+  find.description(
+    "Finds records, also by names that they once had. Names and dates are found only for those who may see them.",
+  );
   find.option("--holder <name>", "instead of words: all records of the holder with this whole name");
   find.option("--parcel <number>", "instead of words: all records with exactly this parcel");
+  find.option("--role <role>", "only names in this role: holder, a kind of entry such as mortgage, or a field");
+  find.option("--kind <kind>", "only records with a step of this name, or of this kind");
+  find.option("--from <day>", "only records with a step on or after this day, like 2026-01-31");
+  find.option("--to <day>", "only records with a step on or before this day");
+  find.option("--most <count>", "how many records to list, up to 1000 (default: 50)");
   find.addHelpText(
     "after",
     examples(
       ["attestry register find land Moreau", "by a surname"],
+      ["attestry register find land Savings --role mortgage --from 2026-01-01", "a lender, past or present"],
       ["attestry register find land Mill Lane", "by part of an address"],
       ["attestry register find births Diaz 2026-11-02", "a child, by its name or a parent's, and its date of birth"],
     ),
@@ -35,21 +52,37 @@ export function addFind(command: Command): void {
 }
 
 async function findRecords(register: string, text: string, options: FindOptions, output: Output): Promise<ExitCode> {
-  const { holder, parcel } = options;
-  if ([holder, parcel, text || undefined].filter((one) => one !== undefined).length !== 1)
+  const { holder, parcel, role, kind, from, to } = options;
+  const most = options.most === undefined ? undefined : wholeNumber(options.most, "--most", 1, 1000);
+  const isSearch = (text || (role ?? kind ?? from ?? to)) !== undefined;
+  if ([holder, parcel, isSearch || undefined].filter((one) => one !== undefined).length !== 1)
     throw new AttestryError("USAGE", "Give --holder or --parcel, and not both; or give words to search for.");
   const client = await readerWithKey(options, output);
-  const found =
-    text === ""
-      ? (await withRole(options).find(register, holder === undefined ? { parcel: parcel ?? "" } : { holder })).map(
-          (number) => ({ number, about: [] }),
-        )
-      : (await whenIndexed(() => client.lookUp(register, text), output)).records;
+  const filter = { role, kind, from, to, most } as SearchFilter;
+  const byWhole = async (): Promise<Found> => {
+    const numbers = await withRole(options).find(
+      register,
+      holder === undefined ? { parcel: parcel ?? "" } : { holder },
+    );
+    return { records: numbers.map((number) => ({ number })) };
+  };
+  const { records: found, more }: Found = await (isSearch
+    ? whenIndexed(() => client.lookUp(register, text, filter), output)
+    : byWhole());
   // A declaration of a birth has no record until it is accepted.
   const { applications: pending = [] } =
     register === "births" && text !== "" ? await client.applications(register, { q: text }) : {};
-  output.value({ records: found.map(({ number }) => number), ...(pending.length > 0 && { pending }) });
-  for (const { number, about = [] } of found) output.line(plain([number, ...about].join("  ")));
+  output.value({
+    records: found.map(({ number }) => number),
+    ...(more && { more }),
+    ...(pending.length > 0 && { pending }),
+  });
+  for (const { number, about = [], matches = [] } of found) {
+    const others = matches.filter(({ name }) => !about.includes(name));
+    const named = others.map(({ name, role, isFormer }) => `${name} (${isFormer ? "former " : ""}${role})`);
+    output.line(plain([number, ...about, ...named].join("  ")));
+  }
+  if (more) output.note("There may be more. Add words or a filter, or list more with --most.");
   const hasNothing = found.length + pending.length === 0;
   if (hasNothing) output.line("No records found.");
   if (hasNothing && text !== "") output.note("Names and dates are found only for those who may see them.");
@@ -57,7 +90,7 @@ async function findRecords(register: string, text: string, options: FindOptions,
   return hasNothing ? 1 : 0;
 }
 
-/** Asks again until the notary has indexed the register's words, which it does once after each start. */
+/** Asks again until the notary has indexed the registers, as after an import or an erasure. */
 export async function whenIndexed<T extends { readonly incomplete?: boolean | undefined }>(
   ask: () => Promise<T>,
   output: Output,

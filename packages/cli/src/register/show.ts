@@ -1,13 +1,14 @@
 /** Prints a register's record on a terminal. */
 
-import type { RecordLink, RegisterEntry, RegisterRecord } from "@attestry/core/client";
+import type { LinkingRecord, RecordLink, RegisterEntry, RegisterRecord, StepChange } from "@attestry/core/client";
+import { isNews } from "@attestry/core/internal/day-book";
 import { frozenBy } from "@attestry/core/register";
 import { warnIfBehind } from "../settings/behind.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { count } from "../terminal/progress.ts";
 import { moneyText } from "./money.ts";
 
-export function printRecord(record: RegisterRecord, output: Output): void {
+export function printRecord(record: RegisterRecord, output: Output, linkedFrom: readonly LinkingRecord[] = []): void {
   const { register, number, version, state, holders, entries, parcels, fields, links = [], steps, decidedBy } = record;
   output.line(output.style("bold", plain(`${register} ${number}`)) + plain(`: ${state}, version ${version}`));
   warnIfBehind(record, output);
@@ -25,10 +26,24 @@ export function printRecord(record: RegisterRecord, output: Output): void {
   for (const { name, value } of fields) output.line(`  ${plain(`${name}: ${(value ?? "(not shown)").slice(0, 200)}`)}`);
   for (const link of links)
     for (const named of frozenBy([link])) output.line(`  freezes     ${plain(freezeText(named, link))}`);
-  for (const { version: made, name, registeredAt, entryIndex, application, closed, opened, represented } of steps) {
+  for (const one of linkedFrom)
+    output.line(plain(`  linked from ${one.register} ${one.record} (${one.recordKind ?? one.kind})`));
+  for (const {
+    version: made,
+    name,
+    registeredAt,
+    entryIndex,
+    application,
+    closed,
+    opened,
+    represented,
+    changes = [],
+  } of steps) {
     output.line(
       `  version ${String(made).padEnd(3)} ${plain(name)}, application ${application}, ${registeredAt.slice(0, 10)}, entry ${entryIndex} of the log`,
     );
+    for (const change of changes.filter((one) => isNews(one, made, record)))
+      output.line(`              ${plain(changeText(change))}`);
     if (represented !== undefined) {
       const { office = "representative", party = "", ground } = represented;
       output.line(
@@ -48,6 +63,21 @@ export function printRecord(record: RegisterRecord, output: Output): void {
   output.line(`  Decided by ${plain(decidedBy)}.`);
 }
 
+export function changeText({ verb, role, from, to, share, amount, currency, text }: StepChange): string {
+  if (verb === "set") return `${role}: ${text}`;
+  if (verb === "rekey") return `${to ?? from ?? "a party"} gets a key`;
+  const sum = amount === undefined ? "" : ` of ${moneyText({ amount, currency })}`;
+  const what = share === undefined ? `${role}${sum}` : `share ${share}`;
+  const parts = [
+    verb === "end" ? `${what} ends` : what,
+    from !== undefined && `${verb === "end" ? "for" : "from"} ${from}`,
+    to !== undefined && `to ${to}`,
+    verb === "move" && from === undefined && to === undefined && "changes hands",
+    text !== undefined && `("${text}")`,
+  ];
+  return parts.filter(Boolean).join(" ");
+}
+
 function freezeText(
   { register, number }: { readonly register: string; readonly number: string },
   { frozen, application }: RecordLink,
@@ -58,11 +88,12 @@ function freezeText(
   return frozen === false ? `${title}: not frozen now` : title;
 }
 
-function entryText({ id, name, party, rank, amount, currency, until, order }: RegisterEntry): string {
+function entryText({ id, name, text, party, rank, amount, currency, until, order }: RegisterEntry): string {
   const whose = name ?? party;
   return [
     id,
     ...(whose === undefined ? [] : [whose]),
+    ...(text === undefined ? [] : [`"${text}"`]),
     ...(rank === undefined ? [] : [`rank ${rank}`]),
     ...(amount === undefined ? [] : [`amount ${moneyText({ amount, currency })}`]),
     ...(until === undefined ? [] : [`until ${until.slice(0, 10)}`]),

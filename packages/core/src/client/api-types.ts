@@ -433,6 +433,47 @@ export interface CustodyEntry {
   readonly recordClass?: string;
 }
 
+/** The registered steps of some days, in the order of the log */
+export interface DayBook {
+  /** A day in the agency's time zone: 2026-12-31 */
+  readonly from: string;
+  /** A day in the agency's time zone: 2026-12-31 */
+  readonly to: string;
+  readonly timeZone: string;
+  readonly lines: readonly DayBookLine[];
+  /** Set if there is another page */
+  readonly next?: number;
+  /** The notary is still indexing, so records may be missing. Ask again shortly */
+  readonly incomplete?: boolean;
+  /** Why the notary may lack entries of its log; the answer may then be out of date */
+  readonly behind?: string;
+}
+
+/** A registered step */
+export interface DayBookLine {
+  readonly application: number;
+  readonly record: string;
+  readonly name: string;
+  /** The value that it gave the field `kind`, or else its name */
+  readonly kind: string;
+  /** ISO 8601 */
+  readonly registeredAt: string;
+  /** A day in the agency's time zone: 2026-12-31 */
+  readonly day: string;
+  readonly entryIndex: number;
+  readonly changes: readonly StepChange[];
+}
+
+/** Which days to list; default: today */
+export interface DayBookQuery {
+  /** A day in the agency's time zone: 2026-12-31 */
+  readonly from?: string;
+  /** A day in the agency's time zone: 2026-12-31 */
+  readonly to?: string;
+  /** `next` of the page before */
+  readonly after?: number;
+}
+
 /** A code that enrolls one device, once */
 export interface DeviceCode {
   /** 1 to 64 letters, digits, dots, dashes, underscores and inner spaces */
@@ -597,6 +638,17 @@ export interface FoundRecord {
   readonly parcels: readonly RegisterParcel[];
   /** Its names, place and date, as far as the caller may see them */
   readonly about?: readonly string[];
+  /** The names and values that have all the words */
+  readonly matches?: readonly {
+    readonly name: string;
+    readonly role: string;
+    /** The record no longer has it */
+    readonly isFormer?: boolean;
+  }[];
+  /** Its field `kind` */
+  readonly kind?: string;
+  /** The day in its field `recorded` */
+  readonly day?: string;
 }
 
 /** What a scan found, one group of it, or that a guard has stopped reporting */
@@ -749,6 +801,16 @@ export interface IndexLine {
   readonly isProtected?: boolean;
 }
 
+/** A record that links to another */
+export interface LinkingRecord {
+  readonly register: string;
+  readonly record: string;
+  /** The kind of link */
+  readonly kind: string;
+  /** The linking record's field `kind` */
+  readonly recordKind?: string;
+}
+
 /** A confirmed address that gets alerts */
 export interface MailSubscription {
   /** The address's first letter and its domain, such as `a***@example.org` */
@@ -882,6 +944,32 @@ export interface OldRecord {
   readonly refers?: readonly string[];
 }
 
+/** A registered step that has a paper among its documents */
+export interface PaperStep {
+  readonly register: string;
+  readonly record: string;
+  readonly application: number;
+  readonly name: string;
+  /** ISO 8601 */
+  readonly registeredAt: string;
+  /** A day in the agency's time zone: 2026-12-31 */
+  readonly day: string;
+  readonly entryIndex: number;
+  /** The registered step, base64url, whose SHA-256 is in that entry. Only if the caller may see all of it */
+  readonly step?: string;
+  /** The later step that ended its effect */
+  readonly ended?: {
+    readonly application: number;
+    readonly name: string;
+    /** ISO 8601 */
+    readonly registeredAt: string;
+    /** A day in the agency's time zone: 2026-12-31 */
+    readonly day: string;
+    /** Some of it is still in effect */
+    readonly isPartly?: boolean;
+  };
+}
+
 /** A user who is signed in at the portal */
 export interface PortalSession {
   /** Identifies the session; not a credential */
@@ -934,6 +1022,8 @@ export interface RegisterEntry {
   /** 32 bytes, lower-case hexadecimal */
   readonly party?: string | undefined;
   readonly name?: string;
+  /** What it is for; shown to those who see names */
+  readonly text?: string;
   readonly rank?: number | undefined;
   /** Number of the underlying court order */
   readonly order?: string;
@@ -1044,6 +1134,7 @@ export interface RegisterStep {
   readonly entryIndex: number;
   /** SHA-256 of the supporting documents */
   readonly instruments: readonly string[];
+  readonly changes?: readonly StepChange[];
   /** Who acted for the parties without a key, and on what: a signed paper, a power of attorney */
   readonly represented?: {
     readonly ground: string;
@@ -1119,6 +1210,20 @@ export interface ScanAnswer {
   readonly pages: number;
   /** The instrument that it is recorded as already */
   readonly number?: string;
+}
+
+/** Narrows a search. The days are those of a record's field `recorded`, or else of its steps */
+export interface SearchFilter {
+  /** `holder`, a kind of entry, or a searchable field */
+  readonly role?: string;
+  /** The name of a step, or a value of the field `kind` */
+  readonly kind?: string;
+  /** A day in the agency's time zone: 2026-12-31 */
+  readonly from?: string;
+  /** A day in the agency's time zone: 2026-12-31 */
+  readonly to?: string;
+  /** How many records; default: 50 */
+  readonly most?: number;
 }
 
 /** What the public no longer sees of an instrument. `hidden` replaces the earlier areas */
@@ -1242,12 +1347,61 @@ export interface StatusHistory {
   }[];
 }
 
+/** One change that a step made. Names and values are there for those who may see them */
+export interface StepChange {
+  /** move: a share or a charge went from one to another. rekey: a party got a key, or a new one */
+  readonly verb: "add" | "end" | "move" | "rekey" | "set";
+  /** `holder`, the kind of entry, or the field's name */
+  readonly role: string;
+  /** Who gave it up */
+  readonly from?: string;
+  /** Who got it */
+  readonly to?: string;
+  /** 1/2 */
+  readonly share?: string;
+  /** In the smallest unit of the currency */
+  readonly amount?: number;
+  /** ISO 4217 */
+  readonly currency?: string;
+  /** The entry's text, or the beginning of the field's value */
+  readonly text?: string;
+}
+
+/** How many steps were registered, by period and kind */
+export interface StepCounts {
+  /** A day in the agency's time zone: 2026-12-31 */
+  readonly from: string;
+  /** A day in the agency's time zone: 2026-12-31 */
+  readonly to: string;
+  readonly timeZone: string;
+  readonly counts: readonly {
+    /** 2026, 2026-12 or 2026-12-31 */
+    readonly period: string;
+    /** As in the day book */
+    readonly kind: string;
+    readonly count: number;
+  }[];
+  /** The notary is still indexing, so records may be missing. Ask again shortly */
+  readonly incomplete?: boolean;
+  /** Why the notary may lack entries of its log; the answer may then be out of date */
+  readonly behind?: string;
+}
+
+/** Which days to count; default: today */
+export interface StepCountsQuery {
+  /** A day in the agency's time zone: 2026-12-31 */
+  readonly from?: string;
+  /** A day in the agency's time zone: 2026-12-31 */
+  readonly to?: string;
+  readonly per?: "day" | "month" | "year";
+}
+
 /** Parties without a key who have a name */
 export interface UnidentifiedParties {
   readonly parties: readonly NamedParty[];
   /** There are more. Ask again once these have applications */
   readonly more?: boolean;
-  /** The notary is still indexing words, so records may be missing. Ask again shortly */
+  /** The notary is still indexing, so records may be missing. Ask again shortly */
   readonly incomplete?: boolean;
   /** Why the notary may lack entries of its log; the answer may then be out of date */
   readonly behind?: string;

@@ -3,15 +3,16 @@
  * on?
  */
 
-import { decodeBase64, equalBytes } from "../bytes.ts";
-import { type AttestryError, isAttestryError } from "../errors.ts";
+import { decodeBase64, encodeHex, equalBytes } from "../bytes.ts";
+import { AttestryError, isAttestryError } from "../errors.ts";
 import { followKeys, namesKeys } from "../log-keys/follow.ts";
 import { isInUse } from "../log-keys/pins.ts";
 import type { SignedOperator } from "../statement/operator.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
 import { emptyTrust, type Trust } from "../trust.ts";
-import type { EnrolledIssuer } from "./api-types.ts";
+import type { EnrolledIssuer, PaperStep } from "./api-types.ts";
 import { showsTrustedKeys } from "./ask-later.ts";
+import { createSend } from "./http.ts";
 import {
   followPin,
   keysBeside,
@@ -25,7 +26,7 @@ import {
   sameKeys,
   showsPin,
 } from "./known-logs.ts";
-import { createNotaryClient, type NotaryClient, type NotaryClientOptions } from "./notary-client.ts";
+import { createNotaryClient, getJson, type NotaryClient, type NotaryClientOptions } from "./notary-client.ts";
 import type { MirrorCopy, NotaryStatus } from "./resources.ts";
 import { type AnswerWatch, type WatchedFetch, watchAnswers } from "./signed-answers.ts";
 
@@ -46,6 +47,14 @@ export interface ReachedNotary {
   issuers(): Promise<readonly EnrolledIssuer[]>;
   /** Whether the log has this entry and no later statement about it; false if unsure. See `reachNotaryForMany`. */
   isUnchanged?(entry: { readonly index: number; readonly leafHash: Uint8Array }): Promise<boolean>;
+  /** The registered steps that have a document with this SHA-256. A mirror cannot say. @throws NOT_FOUND, UNAVAILABLE_* */
+  findPaper?(digest: Uint8Array): Promise<FoundPaper>;
+}
+
+interface FoundPaper {
+  readonly steps: readonly PaperStep[];
+  readonly incomplete?: boolean;
+  readonly behind?: string;
 }
 
 /** The result of contacting a notary: a connection, or the reason why there is none. */
@@ -75,13 +84,21 @@ export async function reachWatched(options: NotaryClientOptions, answers: Watche
       url,
       ...opened,
       operator: await readOperator(shown),
-      ...(opened.mirror === undefined && { answers }),
+      ...(opened.mirror === undefined && { answers, findPaper: (digest: Uint8Array) => findPaper(options, digest) }),
       issuers: () => (issuers ??= listIssuers()),
     };
   } catch (error) {
     if (isAttestryError(error)) return { url, error };
     throw error;
   }
+}
+
+async function findPaper(options: NotaryClientOptions, digest: Uint8Array): Promise<FoundPaper> {
+  const [send, headers] = [createSend(options), (await options.viewer?.()) ?? {}];
+  const path = `/v1/papers/${encodeHex(digest)}`;
+  const found = await getJson<FoundPaper>((exchange) => send({ ...exchange, headers }), path, ["steps"]);
+  if (Array.isArray(found.steps) && found.steps.every((step) => typeof step?.record === "string")) return found;
+  throw new AttestryError("UNAVAILABLE_SERVER", "The notary's answer about its registers cannot be read.");
 }
 
 /** @throws MALFORMED_* if the status's operator statement is damaged */

@@ -32,7 +32,7 @@ export async function reachNotaryForMany(options: NotaryClientOptions): Promise<
   const answers = watchAnswers(options.fetch);
   const reached = await reachWatched(options, answers);
   if ("error" in reached) return reached;
-  const { notary } = reached;
+  const { notary, findPaper } = reached;
   const enqueue = createQueue();
   const stateOf = gatherStates(createSend({ ...options, fetch: answers.fetch }));
   return {
@@ -43,6 +43,7 @@ export async function reachNotaryForMany(options: NotaryClientOptions): Promise<
       statusProof: (index, maxAge) => enqueue(() => notary.statusProof(index, maxAge)),
       find: (query) => enqueue(() => notary.find(query)),
     },
+    ...(findPaper && { findPaper: (digest: Uint8Array) => enqueue(() => findPaper(digest)) }),
     async isUnchanged({ index, leafHash }) {
       if (reached.mirror !== undefined) return false; // a mirror has no such route
       const state = await stateOf(index);

@@ -47,6 +47,11 @@ export interface NotaryClientOptions extends HttpOptions {
    * signed an answer. To refuse the keys, throw; the pending call rejects with that error.
    */
   readonly checkKeys?: (status: NotaryStatus) => void;
+  /**
+   * The headers that say who is verifying: `authorization` or `x-attestry-pass`. They are sent only to ask which
+   * registered steps have a paper, so that those of closed records are found too.
+   */
+  readonly viewer?: (() => Promise<Readonly<Record<string, string>>>) | undefined;
 }
 
 /**

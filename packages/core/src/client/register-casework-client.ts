@@ -6,7 +6,18 @@ import { encodeHex } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
 import type { Hash, Party } from "../register/index.ts";
-import type { ApplicationDocument, ApplicationState, FoundRecord, UnidentifiedParties } from "./api-types.ts";
+import type {
+  ApplicationDocument,
+  ApplicationState,
+  DayBook,
+  DayBookQuery,
+  FoundRecord,
+  LinkingRecord,
+  SearchFilter,
+  StepCounts,
+  StepCountsQuery,
+  UnidentifiedParties,
+} from "./api-types.ts";
 import type { Send } from "./http.ts";
 import { getJson, postJson } from "./notary-client.ts";
 
@@ -21,7 +32,17 @@ export interface CaseworkClient {
   lookUp(
     register: string,
     text: string,
-  ): Promise<{ readonly records: readonly FoundRecord[]; readonly incomplete?: boolean }>;
+    filter?: SearchFilter,
+  ): Promise<{ readonly records: readonly FoundRecord[]; readonly more?: boolean; readonly incomplete?: boolean }>;
+  /** The records of any register that link to this one. */
+  linkedFrom(
+    register: string,
+    number: string,
+  ): Promise<{ readonly linkedFrom: readonly LinkingRecord[]; readonly incomplete?: boolean }>;
+  /** A page of registered steps. @throws POLICY_FORBIDDEN unless the caller may see every record and step */
+  dayBook(register: string, query?: DayBookQuery): Promise<DayBook>;
+  /** @throws as `dayBook` */
+  counts(register: string, query?: StepCountsQuery): Promise<StepCounts>;
   /**
    * The parties without a key whose names have these words, with their records. For registrars and auditors.
    * @param isLost finds the parties with a key instead, for somebody who has lost their key
@@ -55,7 +76,12 @@ export function createCaseworkClient(send: Send): CaseworkClient {
   const at = (register: string, rest: string): string => `/v1/registers/${encodeURIComponent(register)}/${rest}`;
   const documentsAt = (register: string, number: number): string => at(register, `applications/${number}/documents`);
   return {
-    lookUp: (register, q) => getJson(send, at(register, `search?${new URLSearchParams({ q })}`), ["records"]),
+    lookUp: (register, q, filter) =>
+      getJson(send, at(register, `search?${queryOf({ q: q || undefined, ...filter })}`), ["records"]),
+    linkedFrom: (register, number) =>
+      getJson(send, at(register, `records/${encodeURIComponent(number)}/links`), ["linkedFrom"]),
+    dayBook: (register, query = {}) => getJson(send, at(register, `day-book?${queryOf(query)}`), ["lines"]),
+    counts: (register, query = {}) => getJson(send, at(register, `counts?${queryOf(query)}`), ["counts"]),
     unidentified: (register, name, isLost) =>
       getJson(send, at(register, `parties?${new URLSearchParams({ name, ...(isLost && { key: "lost" }) })}`), [
         "parties",
@@ -82,4 +108,9 @@ export function createCaseworkClient(send: Send): CaseworkClient {
     ask: (register, application, text) =>
       postJson(send, at(register, `applications/${application}/requests`), { text }),
   };
+}
+
+export function queryOf(query: object): URLSearchParams {
+  const given = Object.entries(query).filter(([, value]) => value !== undefined);
+  return new URLSearchParams(given.map(([name, value]) => [name, String(value)]));
 }

@@ -32,7 +32,7 @@ import type {
 } from "./api-types.ts";
 import { createSend, type HttpOptions, type Send } from "./http.ts";
 import { getJson, postJson } from "./notary-client.ts";
-import { type CaseworkClient, createCaseworkClient } from "./register-casework-client.ts";
+import { type CaseworkClient, createCaseworkClient, queryOf } from "./register-casework-client.ts";
 import type { CertificateDraft, NewCourtOrder, SignedAnswer } from "./register-resources.ts";
 
 export interface RegisterClient extends CaseworkClient {
@@ -297,11 +297,6 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
       return { pdf: decodeBase64(answer.pdf), proof: decodeBase64(answer.proof) };
     },
   };
-}
-
-function queryOf(query: object): URLSearchParams {
-  const given = Object.entries(query).filter(([, value]) => value !== undefined);
-  return new URLSearchParams(given.map(([name, value]) => [name, String(value)]));
 }
 
 function answered({ reason, approval }: SignedAnswer): WrittenApproval & { readonly reason: string } {

@@ -1,8 +1,8 @@
 /** Column mappings, and the functions that read a row's values according to a mapping. */
 import { AttestryError } from "@attestry/core";
+import { decodeCell } from "@attestry/core/internal/cell";
 import { hasNoHead } from "../table/heads.ts";
 import { isSameName, type Table } from "../table/table.ts";
-import { decodeCell } from "./cell.ts";
 import { areDays, type DayOrder, dayOrderOf, dayOrders, isZeroDay, parseDay, withoutTime } from "./dates.ts";
 import type { DecimalMark } from "./numbers.ts";
 import { answer, type MappingJson, type Question, Unreadable } from "./question.ts";

@@ -1,9 +1,9 @@
 // Tests numbers, dates and areas as offices write them: each is read correctly or asked about, never guessed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { decodeCell, encodeCell } from "@attestry/core/internal/cell";
 import { gatherRecords } from "../../test-kit/whole.ts";
 import { readTable } from "../table/table.ts";
-import { decodeCell, encodeCell } from "./cell.ts";
 import { dayOrderOf, parseDay } from "./dates.ts";
 import { decimalMarkOf, parseArea } from "./numbers.ts";
 import { proposeMapping, usualMapping } from "./propose-mapping.ts";

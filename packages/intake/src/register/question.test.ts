@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { encodeCell } from "@attestry/core/internal/cell";
 import { encodeStep, isNameField, parseStep } from "@attestry/core/register";
 import fc from "fast-check";
 import { runs } from "../../../core/test-kit/runs.ts";
 import { plan } from "../../test-kit/tables.ts";
 import { readTable } from "../table/table.ts";
-import { encodeCell } from "./cell.ts";
 import { mappingJson } from "./mapping-file.ts";
 import { chooseMapping } from "./plan.ts";
 import { type MappingJson, withAnswer } from "./question.ts";

@@ -9,13 +9,17 @@ import type { Answer, Link, Pin, Question, Warning } from "./question.ts";
  * @throws MALFORMED_TRUST_FILE; USAGE_FILE when the file cannot be read any more
  */
 export async function judge(
-  { notary, hash, file: content, name, proof: saved, link, paper, trust }: Question,
+  { notary, hash, file: content, name, proof: saved, link, paper, trust, pass }: Question,
   send?: typeof fetch,
   onRead?: (bytes: number) => void,
 ): Promise<Answer> {
   const proof = saved && decodeSavedProof(saved);
   const file = trust.file === undefined ? undefined : parseTrustFile(trust.file);
-  const reaching = reachNotary({ url: notary, ...(send && { fetch: send }) });
+  const reaching = reachNotary({
+    url: notary,
+    viewer: async () => (pass ? { "x-attestry-pass": pass } : {}),
+    ...(send && { fetch: send }),
+  });
   let pins: readonly Pin[] = trust.pins;
   let firstContact: LogKeys | undefined;
   const add = (keys: LogKeys): void => {
@@ -43,7 +47,7 @@ export async function judge(
     ...answer,
     basis: file !== undefined ? "trust_file" : isUnknown ? "nothing" : "noted",
     notedOn: file === undefined ? notedOn : undefined,
-    record: report && nameOf(report),
+    record: answer.behindSteps?.[0]?.record ?? (report && nameOf(report)),
     recording:
       isSigned && proof && segments
         ? await (await import("./recording.ts")).describeRecording(proof, segments)

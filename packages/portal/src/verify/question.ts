@@ -28,6 +28,8 @@ export interface Question {
   /** Bytes of a given proof file. */
   readonly proof?: Uint8Array;
   readonly link?: Link;
+  /** Shows who is asking, so that a paper of their own closed record is found. */
+  readonly pass?: string | undefined;
   readonly trust: TrustInput;
 }
 

@@ -1,5 +1,7 @@
 /** The page's interface to the verifier: starts its worker and exchanges messages with it. */
+
 import { AttestryError } from "@attestry/core";
+import { currentPass } from "../current-pass.ts";
 import { scriptUrl } from "../trusted-url.ts";
 import type { Answer, Question, RecordQuestion } from "./question.ts";
 import type { ReadTrustFile, VerifyMessage, VerifyRequest } from "./worker.ts";
@@ -33,7 +35,7 @@ export function prepareVerifier(): void {
  *   started
  */
 export async function ask(question: Question, options: AskOptions = {}): Promise<Answer> {
-  const message = await send({ question }, options);
+  const message = await send({ question: { ...question, pass: currentPass() } }, options);
   if ("answer" in message) return message.answer;
   throw failure(message);
 }

@@ -39,7 +39,12 @@ export interface ExtractWords {
   readonly fields: {
     readonly kept: string;
   };
-  readonly history: { readonly heading: string; readonly step: (about: StepWords) => string };
+  readonly history: {
+    readonly heading: string;
+    readonly step: (about: StepWords) => string;
+    readonly ended: string;
+    readonly rekey: (name: string | undefined) => string;
+  } & Readonly<Record<"share" | "from" | "to" | "of", (text: string) => string>>;
   /** Who acted for the parties without a key, and on what. */
   readonly represented: (who: string, ground: string) => string;
   readonly grounds: Readonly<Record<string, string>>;
@@ -109,6 +114,12 @@ const en: ExtractWords = {
   },
   history: {
     heading: "History",
+    share: (share) => `Share ${share}`,
+    from: (name) => `from ${name}`,
+    to: (name) => `to ${name}`,
+    of: (name) => `for ${name}`,
+    ended: "ended",
+    rekey: (name = "A party") => `${name} got a passkey`,
     step: ({ name, application, lodged, registered, entry }) =>
       `${name}: application ${application} of ${lodged}, recorded ${registered}, entry ${entry} of the log`,
   },
@@ -186,6 +197,12 @@ const es: ExtractWords = {
   },
   history: {
     heading: "Historial",
+    share: (share) => `Parte ${share}`,
+    from: (name) => `de ${name}`,
+    to: (name) => `a ${name}`,
+    of: (name) => `a favor de ${name}`,
+    ended: "terminó",
+    rekey: (name = "Una parte") => `${name} obtuvo una llave de acceso`,
     step: ({ name, application, lodged, registered, entry }) =>
       `${name}: solicitud ${application} del ${lodged}, inscrita el ${registered}, asiento ${entry} de la bitácora pública`,
   },

@@ -1,5 +1,5 @@
 /** The pages of an extract from a register: the record's content, its history, and how to verify it. */
-import type { ApplicationSummary, RegisterRecord } from "@attestry/core/client";
+import type { ApplicationSummary, RegisterRecord, StepChange } from "@attestry/core/client";
 import {
   choiceLabel,
   type Force,
@@ -149,8 +149,9 @@ function holderRows({ holders }: RegisterRecord, { words: { holders: said } }: T
 }
 
 function entryRows({ entries }: RegisterRecord, { words: { entries: said }, label: say, time, money }: Text): Row[] {
-  return entries.map(({ id, kind, name, rank, amount, currency, until }) => {
+  return entries.map(({ id, kind, name, text, rank, amount, currency, until }) => {
     const facts = [
+      ...(text === undefined ? [] : [text]),
       ...(rank === undefined ? [] : [said.rank(rank)]),
       ...(amount === undefined ? [] : [currency === undefined ? said.amount(amount) : money({ amount, currency })]),
       ...(until === undefined ? [] : [said.until(time(until))]),
@@ -164,18 +165,33 @@ function parcelRows({ parcels }: RegisterRecord, { words }: Text): Row[] {
   return parcels.map(({ number, area }) => row(number, area === undefined ? number : words.parcels.area(area)));
 }
 
-function historyRows({ record: { steps } }: ExtractOptions, { words, label, date }: Text): Row[] {
+function historyRows({ record: { steps } }: ExtractOptions, text: Text): Row[] {
+  const { words, label, date } = text;
   const grounds = new Map(Object.entries(words.grounds));
-  return steps.map(({ version, name, application, lodgedAt, registeredAt, entryIndex, represented }) => {
+  return steps.map(({ version, name, application, lodgedAt, registeredAt, entryIndex, represented, changes = [] }) => {
     const about = { application, lodged: date(lodgedAt), registered: date(registeredAt), entry: entryIndex };
-    return row(
-      words.version(version),
-      words.history.step({ ...about, name: label("steps", name) }),
-      represented &&
-        words.represented(
-          label("offices", represented.office ?? "clerk"),
-          grounds.get(represented.ground) ?? represented.ground,
-        ),
-    );
+    const ground = represented && (grounds.get(represented.ground) ?? represented.ground);
+    // Former values are printed only as the terms of a sale. A corrected one may be what a person has left behind.
+    const told = changes.filter(({ verb }) => verb !== "set" || changes.some((one) => one.verb === "move"));
+    const notes = [
+      ...told.map((change) => `${sayChange(change, text)}.`),
+      ...(ground === undefined ? [] : [words.represented(label("offices", represented?.office ?? "clerk"), ground)]),
+    ];
+    const step = words.history.step({ ...about, name: label("steps", name) });
+    return row(words.version(version), step, notes.length === 0 ? undefined : notes.join(" "));
   });
+}
+
+function sayChange(
+  { verb, role, from, to, share, amount, currency, text }: StepChange,
+  { words, label, money }: Text,
+): string {
+  const said = words.history;
+  if (verb === "set") return `${label("fields", role)}: ${text}`;
+  if (verb === "rekey") return said.rekey(to ?? from);
+  const sum =
+    amount !== undefined && (currency === undefined ? words.entries.amount(amount) : money({ amount, currency }));
+  const names = [from && (verb === "end" ? said.of : said.from)(from), to && said.to(to)].filter(Boolean).join(" ");
+  const what = [share === undefined ? label("entries", role) : said.share(share), sum, text, names];
+  return [...what, verb === "end" && said.ended].filter(Boolean).join(", ");
 }

@@ -21,6 +21,8 @@ export interface DataFolder {
   readonly map: string;
   /** The index of files' hashes. It is also a cache that can be rebuilt from the log. */
   readonly digests: string;
+  /** The folder of the registers' search index: a cache too, and encrypted. */
+  readonly searchIndex: string;
   /** Credentials, sessions, administrative actions. */
   readonly access: string;
   /** How users sign in at the portal; written by the operator. */
@@ -85,6 +87,7 @@ export function dataFolder(folder: string): DataFolder {
     issuers: join(folder, "issuers.db"),
     map: join(folder, "map.db"),
     digests: join(folder, "digests.cache"),
+    searchIndex: join(folder, "search.cache"),
     securityLog: join(folder, "security.log"),
     access: join(folder, "access.db"),
     portal: join(folder, "portal.json"),

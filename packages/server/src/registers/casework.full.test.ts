@@ -157,7 +157,7 @@ async function startSale(t: TestContext, options: Parameters<typeof startRegiste
   return { ...stage, owner, buyer, deed, hash, asked, sale: await stage.apply(asked, buyer) };
 }
 
-test("only a document's sender and the examiners can read it, and examiners can ask for more", async (t) => {
+test("only a deed's parties and the examiners can read it, and examiners can ask for more", async (t) => {
   const { server, registrar, anybody, apply, approve, officer, surveyor, owner, buyer, deed, hash, asked, sale } =
     await startSale(t);
   const as = (who: Person): RegisterClient => clientOf(server, who);
@@ -167,13 +167,8 @@ test("only a document's sender and the examiners can read it, and examiners can 
   await assert.rejects(anybody.addDocument(...about, deed, "a\u202efdp.exe"), { code: "MALFORMED_REQUEST" });
   for (const name of ["deed.pdf", "again.pdf"]) await anybody.addDocument(...about, deed, name);
   const auditor = createRegisterClient({ url: server.url, token: await tokenWith(server, "auditor") });
-  for (const reader of [registrar, auditor, as(officer), as(buyer)])
+  for (const reader of [registrar, auditor, as(officer), as(buyer), as(owner)])
     assert.deepEqual(new Uint8Array(await reader.readDocument(...about, hash)), deed);
-  await assert.rejects(as(owner).readDocument(...about, hash), forbidden);
-  assert.deepEqual(
-    (await as(owner).documents(...about)).map(({ state, name }) => [state, name]),
-    [["withheld", undefined]],
-  );
   for (const stranger of [anybody, as(surveyor)])
     await assert.rejects(stranger.readDocument(...about, hash), { code: "NOT_FOUND" });
   const thief = person();

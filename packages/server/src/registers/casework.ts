@@ -25,7 +25,7 @@ import { noApplication, type RegisterContext } from "./state/context.ts";
 import { type Relation, relationTo } from "./view/application.ts";
 import { listDeclared } from "./view/declared.ts";
 import { findNamedHolders } from "./view/named-holders.ts";
-import type { SearchResult } from "./view/queries.ts";
+import type { SearchResult } from "./view/search.ts";
 import { type Shown, viewFor } from "./view/view.ts";
 
 /** The viewer, and the application that they ask about. */

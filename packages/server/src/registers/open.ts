@@ -21,6 +21,7 @@ import type { Registers } from "./registers.ts";
 import { connectLedger } from "./rules/ledger-connection.ts";
 import { createRuleRenewals } from "./rules/ledger-renewal.ts";
 import { checkSettings, deferPageChanges } from "./rules/pending-work.ts";
+import { openSearchIndex } from "./search/open.ts";
 import { createSecretsKey, type RegistersLocation } from "./secrets/key.ts";
 import { createAllowance, type StrangerLimits } from "./state/allowance.ts";
 import { isDecided, isPending } from "./state/application.ts";
@@ -29,7 +30,6 @@ import { createLikenessIndex } from "./state/likeness-index.ts";
 import { openRegisterState } from "./state/open.ts";
 import { openProfiles } from "./state/profile.ts";
 import { checkNewest, type RegistersUpgrade, startRegisters } from "./state/start.ts";
-import { createWordIndex } from "./state/word-index.ts";
 import { readKey } from "./store/secrets.ts";
 import { openRegisterStore } from "./store.ts";
 
@@ -134,7 +134,13 @@ export async function openRegisters({
     },
   });
   const allowance = createAllowance(now, strangerLimits);
-  const words = createWordIndex(store, () => key.secrets());
+  const words = await openSearchIndex({
+    folder: location.folder.searchIndex,
+    store,
+    state: issuer.state,
+    secrets: () => key.secrets(),
+    logger,
+  });
   opening.defer(words.close);
   const likenesses = createLikenessIndex(store, reader, secrets);
   opening.defer(likenesses.close);

@@ -34,10 +34,13 @@ import type { Answer, Answered, Registers } from "./registers.ts";
 import { approveRules, listProposals, proposeOfficials, proposeRules } from "./rules/proposals.ts";
 import { noApplication, noRecord, type RegisterContext } from "./state/context.ts";
 import { withSharedValues } from "./state/shared-values.ts";
+import { countSteps, readDayBook } from "./view/day-book.ts";
 import { ifVisible, type SignedRequest, withSigner } from "./view/gate.ts";
 import { findNeighbours } from "./view/index-map.ts";
 import { createOwnRecords } from "./view/own.ts";
-import { listApplications, listNews, search } from "./view/queries.ts";
+import { findPaper } from "./view/papers.ts";
+import { listApplications, listNews } from "./view/queries.ts";
+import { findLinking, search } from "./view/search.ts";
 import { type Shown, type View, viewFor } from "./view/view.ts";
 
 /** Maximum records that `find` returns. */
@@ -109,10 +112,19 @@ export function createRegisters(
       const record = await own.readRecord(number);
       return (record && (await findNeighbours(context, own, record))) ?? fail(noRecord(register, number));
     },
-    async search(register, text, viewer) {
+    async search(register, text, viewer, filter) {
       const shared = withSharedValues(context);
-      return search(shared, viewFor(shared, register, viewer), text);
+      return search(shared, viewFor(shared, register, viewer), text, filter);
     },
+    async linkedFrom(register, number, viewer, viewerIn) {
+      const own = view(register, viewer);
+      const record = await own.readRecord(number);
+      if (record === undefined || (await own.found(record)) === undefined) throw noRecord(register, number);
+      return findLinking(withSharedValues(context), record, viewerIn);
+    },
+    dayBook: async (register, query, viewer) => readDayBook(withSharedValues(context), view(register, viewer), query),
+    counts: async (register, query, viewer) => countSteps(context, view(register, viewer), query),
+    findPaper: (hash, viewerIn) => findPaper(context, hash, viewerIn),
     find: async (register, by, viewer) =>
       view(register, viewer).everything(() =>
         "parcel" in by

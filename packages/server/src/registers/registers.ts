@@ -5,6 +5,8 @@
 import type {
   ApplicationState,
   CourtOrder,
+  DayBook,
+  DayBookQuery,
   ErasureAnswer,
   ExportPage,
   ExtractStatus,
@@ -17,6 +19,9 @@ import type {
   RegisterValue,
   RulesChange,
   RulesProposal,
+  SearchFilter,
+  StepCounts,
+  StepCountsQuery,
   VersionStatus,
 } from "@attestry/core/client";
 import type { Party, Rules, WrittenApproval } from "@attestry/core/register";
@@ -36,11 +41,15 @@ import type { Imported, ImportOptions } from "./import/import.ts";
 import type { NewOrder } from "./orders/orders.ts";
 import type { Erase } from "./records/erase.ts";
 import type { OwnRecords } from "./view/own.ts";
-import type { ApplicationQuery, NewsQuery, SearchResult, ShownPage } from "./view/queries.ts";
+import type { PaperSteps } from "./view/papers.ts";
+import type { ApplicationQuery, NewsQuery, ShownPage } from "./view/queries.ts";
+import type { Linking, SearchResult } from "./view/search.ts";
 import type { Shown } from "./view/view.ts";
 
 /** Called first; the change is made only after it resolves. */
 type Announce = () => Promise<void>;
+/** The caller as a viewer of that register. */
+type ViewerIn = (register: string) => Promise<Viewer>;
 export type Answered = Promise<Shown<ApplicationState>>;
 export type Answer = (register: string, number: number, answer: SignedAnswer, viewer: Viewer) => Answered;
 
@@ -72,7 +81,14 @@ export interface Registers extends OwnRecords {
   record(register: string, number: string, viewer: Viewer): Promise<Shown<RegisterRecord>>;
   /** The records around this one, nearest first. */
   neighbours(register: string, number: string, viewer: Viewer): Promise<Shown<MappedRecord>[]>;
-  search(register: string, text: string, viewer: Viewer): Promise<SearchResult>;
+  search(register: string, text: string, viewer: Viewer, filter?: SearchFilter): Promise<SearchResult>;
+  linkedFrom(register: string, number: string, viewer: Viewer, viewerIn: ViewerIn): Promise<Linking>;
+  /** @throws POLICY_FORBIDDEN unless the viewer may see every record and step */
+  dayBook(register: string, query: DayBookQuery, viewer: Viewer): Promise<Shown<DayBook>>;
+  /** @throws as `dayBook` */
+  counts(register: string, query: StepCountsQuery, viewer: Viewer): Promise<Shown<StepCounts>>;
+  /** @param hash SHA-256 of a document */
+  findPaper(hash: string, viewerIn: ViewerIn): Promise<PaperSteps>;
   /** Numbers of the records with this holder or parcel. Case, accents and punctuation of a name are ignored. */
   find(
     register: string,

@@ -37,6 +37,8 @@ export interface Request {
   /** Register, record and step. */
   readonly about: readonly [string, string, string];
   readonly change?: readonly Change[];
+  /** SHA-256 of the supporting document. */
+  readonly instrument?: string;
   /** Fields to set. */
   readonly set?: Readonly<Record<string, string>>;
   /** Whether the register assigns the record's number. The step must then name the record `new`. */
@@ -56,7 +58,10 @@ export function countyAt({ url, token }: Pick<TestServer, "url" | "token">): Cou
   return {
     admin,
     anybody,
-    async apply({ about: [register, record, name], change = [], set = {}, assign }, ...people) {
+    async apply(
+      { about: [register, record, name], change = [], set = {}, assign, instrument = "1".repeat(64) },
+      ...people
+    ) {
       const values: RegisterValue[] = [];
       const fields = Object.entries(set).map(([field, value]): Change => {
         const salt = randomBytes(16);
@@ -65,7 +70,7 @@ export function countyAt({ url, token }: Pick<TestServer, "url" | "token">): Cou
       });
       const { version } = await admin.record(register, record).catch(() => ({ version: 0 }));
       const about = { register, rules: (await anybody.rules(register)).hash, record, version, name };
-      const by = { instruments: ["1".repeat(64)], applicant: people[0].party, at: { number: 0, time: 0 } };
+      const by = { instruments: [instrument], applicant: people[0].party, at: { number: 0, time: 0 } };
       let state = await anybody.apply(
         register,
         encodeStep({ ...about, change: [...change, ...fields], ...by }),

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { text } from "node:stream/consumers";
 import type { TestContext } from "node:test";
-import { encodeUtf8, sha256 } from "@attestry/core";
+import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { type ApplicationState, createRegisterDataClient } from "@attestry/core/client";
 import { type Change, orderHash } from "@attestry/core/register";
 import type { ServerOptions } from "../../src/app/server.ts";
@@ -46,6 +46,8 @@ export function drawSecrets(seed: string): [Secret, Secret] {
   });
   return [draw("JV-17", true), draw("JV-99", false)];
 }
+
+export const paperOf = ({ name }: Secret): string => encodeHex(sha256(encodeUtf8(name)));
 
 export interface World {
   readonly server: TestServer;
@@ -103,7 +105,9 @@ export async function diverge(
     await assert.rejects(anybody.follow(register, follower.url), { code: "POLICY_FORBIDDEN" });
   const hashes = new Map<string, string>();
   const apply: typeof county.apply = async (request, ...signers) => {
-    const state = await county.apply(request, ...signers);
+    // A hidden step has a paper of its own, which anybody may hold.
+    const isHidden = request.about[0] === "births" || request.about[1].startsWith(order);
+    const state = await county.apply({ ...request, ...(isHidden && { instrument: paperOf(secret) }) }, ...signers);
     hashes.set(`${request.about[0]} ${state.application}`, hashOf(state));
     return state;
   };

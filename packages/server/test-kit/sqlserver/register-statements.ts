@@ -53,6 +53,7 @@ import {
   newestStep,
   readHistories,
   readSteps,
+  readStepsAt,
   scanEntries,
   scanSteps,
 } from "../../src/registers/store/steps.ts";
@@ -174,6 +175,7 @@ export async function callAll(store: RegisterStore, isFound: boolean): Promise<v
     readSteps: () => readSteps(store, register, record),
     scanEntries: () => scanEntries(store, 0, 5),
     scanSteps: () => scanSteps(store, 0, 5),
+    readStepsAt: () => readStepsAt(store, [1, 2]),
     newestStep: () => newestStep(store),
     addPending: () => addPending(store, [pending], [secret]),
     listPending: () => listPending(store),

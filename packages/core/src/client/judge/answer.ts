@@ -10,7 +10,7 @@ import type { ReadRowProof } from "../../row/proof.ts";
 import type { Trust } from "../../trust.ts";
 import type { VerifyOptions } from "../../verify/options.ts";
 import type { Check, Report, Verdict } from "../../verify/report.ts";
-import type { EnrolledIssuer } from "../api-types.ts";
+import type { EnrolledIssuer, PaperStep } from "../api-types.ts";
 import type { Reached, Warning } from "../check-notary.ts";
 import type { Pins } from "../known-logs.ts";
 import type { LedgerNode } from "../ledger-nodes.ts";
@@ -84,9 +84,18 @@ export type Outcome = Verdict | "registered" | "other_file" | "unreachable";
  * Why no verdict could be reached for a file that came without a proof: no notary was asked, or the notary shows
  * untrusted keys, may lack the entry, has too many entries of the content to check, or returns a damaged proof.
  * `issuer_in_doubt` can also occur with a proof file: a server says that the issuer was revoked before the entry, and
- * does not prove it.
+ * does not prove it. `indexing`: the registers cannot say yet whether a step has the file. `step_unproven`: a step has
+ * it, but may not be shown whole, which its proof needs.
  */
-export type Obstacle = "not_asked" | "other_keys" | "behind" | "too_many" | "damaged_copy" | "issuer_in_doubt";
+export type Obstacle =
+  | "not_asked"
+  | "other_keys"
+  | "behind"
+  | "too_many"
+  | "damaged_copy"
+  | "issuer_in_doubt"
+  | "indexing"
+  | "step_unproven";
 
 export interface Answer {
   readonly verdict: Verdict;
@@ -133,6 +142,11 @@ export interface Answer {
   readonly row?: ReadRowProof["row"] | null | undefined;
   /** The facts in an extract's QR code, if the register issued them. */
   readonly paper?: PaperFacts | undefined;
+  /**
+   * For a paper without an entry of its own: the registered steps that have it among their documents. With a `report`,
+   * which is that of the first, each is proven. That a later step `ended` its effect is the notary's word.
+   */
+  readonly behindSteps?: readonly PaperStep[] | undefined;
   /** For a verified manifest: how its folder differs from it; null if this version cannot read it. */
   readonly folder?: ManifestReport | null | undefined;
   /**

@@ -22,18 +22,25 @@ import { isPdf, pdfReader, readStart, readText, rehasher } from "./read.ts";
 export async function judgeContent(exhibit: Exhibit, context: JudgeContext): Promise<Answer> {
   const { paper, content, name = "" } = exhibit;
   if (paper !== undefined) return (await import("./paper.ts")).judgeFacts(paper, exhibit.proof, context);
-  if (content === undefined) return withChallenge(await judge(exhibit, context), exhibit);
+  if (content === undefined)
+    return withChallenge(await orByStep(await judge(exhibit, context), exhibit, context), exhibit);
   const start = exhibit.start ?? (await readStart(content));
   const asFile = (): Promise<Answer> => judgeFile({ ...exhibit, start }, context);
 
   // A credential and a row's proof make claims. Registering one as a plain file proves none of them.
   const text = await readText(content, start);
   const claimed = text && (await (await import("./claims.ts")).judgeClaims(text, exhibit, context, asFile));
-  const answer = withChallenge(claimed || (await asFile()), exhibit);
+  const answer = withChallenge(claimed || (await orByStep(await asFile(), exhibit, context)), exhibit);
   if (claimed || answer.report !== undefined || !isContainerName(name)) return answer;
   const { judgeDocuments } = await import("./container.ts");
   const judgeInner = (inner: Exhibit): Promise<Answer> => judgeContent(inner, { ...context, rehash: undefined });
   return { ...answer, contents: await judgeDocuments(name, content, judgeInner) };
+}
+
+/** A file without an entry of its own may be a document of a register's step. */
+async function orByStep(answer: Answer, { digest, proof, record }: Exhibit, context: JudgeContext): Promise<Answer> {
+  if (answer.verdict !== "not_found" || digest === undefined || (proof ?? record) !== undefined) return answer;
+  return (await import("./step.ts")).judgeByStep(answer, digest, context);
 }
 
 /** Whoever asks for a holder's signature must not get a pass without one, whatever the content turns out to be. */

@@ -1,8 +1,14 @@
-/** Words for what a credential or the proof of a row says. */
+/** Words for what a credential or the proof of a row says, and for the steps behind which a paper stands. */
+import type { PaperStep } from "../api-types.ts";
 import type { Answer } from "../judge/answer.ts";
 
 /** Adds the claims to the summary, if they are genuine. */
-export function describeClaims(summary: string, { verdict, credential, row, report }: Answer): string {
+export function describeClaims(summary: string, { verdict, credential, row, report, behindSteps }: Answer): string {
+  if (behindSteps !== undefined) {
+    const proven =
+      verdict === "verified" ? `That step is proven in entry ${report?.entry?.index} of the log.` : summary;
+    return `${describeSteps(behindSteps)} ${proven}`;
+  }
   if (credential !== undefined) {
     const { register, record, version, claims, hidden } = credential;
     const said = claims.map(({ name, value }) => `${name}: ${describeValue(value)}`).join("; ");
@@ -16,6 +22,15 @@ export function describeClaims(summary: string, { verdict, credential, row, repo
   const values = Object.entries(row.values).map(([name, value]) => `${name}: ${JSON.stringify(value)}`);
   const said = `At scan ${row.scan} of the guard ${row.guard}, the table ${row.table} had this row: ${values.join("; ")}.`;
   return `${summary} ${said}${describeHidden(row.hidden, "column")}`;
+}
+
+export function describeSteps(steps: readonly PaperStep[]): string {
+  const sentences = steps.map(({ register, record, name, day, ended }, at) => {
+    const registered = `${at === 0 ? "Registered" : "Also registered"} on ${register} ${record}, on ${day}, with the step "${name}".`;
+    if (ended === undefined) return registered;
+    return `${registered} The step "${ended.name}" of ${ended.day} has ended ${ended.isPartly ? "part of " : ""}its effect.`;
+  });
+  return sentences.join(" ");
 }
 
 function describeHidden(count: number, noun: string): string {

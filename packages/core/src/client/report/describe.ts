@@ -7,7 +7,7 @@ import type { Reached, Warning } from "../check-notary.ts";
 import type { Answer } from "../judge/answer.ts";
 import type { Pin } from "../known-logs.ts";
 import { maxLookedUp } from "../look-up.ts";
-import { describeClaims } from "./claims.ts";
+import { describeClaims, describeSteps } from "./claims.ts";
 import type { FileReport } from "./file-report.ts";
 import { describeMirror } from "./mirror-age.ts";
 import { describeAttachments, describeCopies } from "./related.ts";
@@ -66,10 +66,10 @@ function describeFindings(answer: Answer, { reached, source, sought, ...words }:
     ...besideWarnings(answer),
     ...sealWarnings(answer),
   ];
-  const { verdict, report, ended, ownEntry, revisionLength, segments, seals, credential, row } = answer;
+  const { verdict, report, ended, ownEntry, revisionLength, segments, seals, credential, row, behindSteps } = answer;
   if (report === undefined) {
     const treeSize = reached !== undefined && "status" in reached ? reached.status.treeSize : 0;
-    return { ...withoutProof(answer, who, treeSize, sought), warnings };
+    return { ...withoutProof(answer, who, treeSize, sought), ...(behindSteps && { behindSteps }), warnings };
   }
   const checks = report.checks.map((check) =>
     check.name === "later" || check.name === "status" ? explainLater(check, answer.why) : check,
@@ -77,7 +77,17 @@ function describeFindings(answer: Answer, { reached, source, sought, ...words }:
   const summary = describeClaims(withSegments(summaryOf(answer, report, who), verdict, segments, report), answer);
   const proof = answer.isProofInside ? "the file itself" : (source ?? who);
   const found = { revisionLength, segments, seals, ...(row && { row }), ...(credential && shownOf(credential)) };
-  const told = { ...report, summary, checks, proof, ended, ownEntry, ...found, warnings };
+  const told = {
+    ...report,
+    summary,
+    checks,
+    proof,
+    ended,
+    ownEntry,
+    ...found,
+    ...(behindSteps && { behindSteps }),
+    warnings,
+  };
   if (verdict !== "verified" || !isUnanswered(answer, report)) return told;
   const caveat = `It may have been revoked or replaced since. ${answer.why ?? ""}`.trimEnd();
   return { ...told, summary: `${summary} ${caveat}`, unanswered: true };
@@ -153,7 +163,7 @@ const nextStep =
   "Ask the agency for the proof or for the original file: a scan, a photo or a messenger's copy never matches.";
 
 function withoutProof(
-  { outcome, obstacle, why, isSearchUnsigned }: Answer,
+  { outcome, obstacle, why, isSearchUnsigned, behindSteps = [] }: Answer,
   who: string,
   treeSize: number,
   sought: string | undefined,
@@ -176,6 +186,12 @@ function withoutProof(
     }
     case "damaged_copy":
       return open(`${who} has this content, but its copy of the proof is not valid: ${why} ${saysNothing}`);
+    case "indexing":
+      return open(
+        `${missing}, and ${who} cannot tell yet whether its registers have this paper. Try again in a few minutes.`,
+      );
+    case "step_unproven":
+      return open(`${describeSteps(behindSteps)} That is the word of ${who}: the proof shows the whole step, which is not public. A party gets it with --key, the office with --token-file.`, who); // biome-ignore format: one line
     default:
   }
   if (outcome !== "not_found") return open(`${missing}, and none could be fetched: ${why} ${saysNothing}`);

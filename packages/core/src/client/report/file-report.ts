@@ -1,4 +1,5 @@
 /** A verdict in words, as the command, the library and the notary's route give it. */
+
 import type { ManifestReport } from "../../document/manifest.ts";
 import type { CameraSignature } from "../../recording/camera/index.ts";
 import type { SegmentsReport } from "../../recording/differences.ts";
@@ -6,6 +7,7 @@ import type { Binding } from "../../register/credential/binding.ts";
 import type { ShownCredential } from "../../register/credential/credential.ts";
 import type { ReadRowProof } from "../../row/proof.ts";
 import type { Check, Report } from "../../verify/report.ts";
+import type { PaperStep } from "../api-types.ts";
 import type { CopiedRecord, InnerSeal } from "../judge/answer.ts";
 import type { Withdrawal } from "../record-status.ts";
 
@@ -35,6 +37,8 @@ export interface FileReport extends Omit<Report, "checks"> {
   };
   /** What the proof of a guarded row shows, if it is verified. */
   readonly row?: ReadRowProof["row"];
+  /** The registered steps that have the file among their documents, if it has no entry of its own. */
+  readonly behindSteps?: readonly PaperStep[] | undefined;
   /** If the file is a manifest: how its folder differs from it. */
   readonly manifest?: ManifestReport | undefined;
   /** For a mail or ZIP archive without a proof: the documents in it. */

@@ -38,6 +38,7 @@ export function reportJson(file: string | undefined, report: FileReport): object
     manifest: report.manifest,
     credential,
     row: report.row,
+    behindSteps: report.behindSteps,
     camera,
     checks: checks.map(checkJson),
     ...(statement && { statement: statementJson(statement) }),

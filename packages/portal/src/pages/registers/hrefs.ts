@@ -16,8 +16,12 @@ export function readRoute({ parts }: Route): { readonly register: string; readon
   return { register: part("register"), number: part("number") };
 }
 
-export function searchHref(register: string, text = ""): string {
-  return `/registers?${new URLSearchParams({ in: register, ...(text !== "" && { q: text }) })}`;
+export function searchHref(register: string, text = "", filter: Readonly<Record<string, string>> = {}): string {
+  return `/registers?${new URLSearchParams({ in: register, ...(text !== "" && { q: text }), ...filter })}`;
+}
+
+export function dayBookHref(register: string, given?: Readonly<Record<string, string>>): string {
+  return at(register, `day-book${given === undefined ? "" : `?${new URLSearchParams(given)}`}`);
 }
 
 export function recordHref(register: string, number: string): string {

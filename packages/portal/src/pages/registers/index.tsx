@@ -12,16 +12,26 @@ import { useRemote } from "../../remote.ts";
 import { fetchSession, mayIn } from "../../session.ts";
 import { useShell } from "../../shell.ts";
 import { About } from "./about.tsx";
-import { registers } from "./api.ts";
+import { fetchRules, registers } from "./api.ts";
 import type { RegisterWords } from "./context.ts";
-import { declareHref, ownHref, passkeyHref, readRoute, recordHref, searchHref, workHref } from "./hrefs.ts";
+import { type Filter, Filters, isInOrder, readFilter } from "./filters.tsx";
+import {
+  dayBookHref,
+  declareHref,
+  ownHref,
+  passkeyHref,
+  readRoute,
+  recordHref,
+  searchHref,
+  workHref,
+} from "./hrefs.ts";
 import { Identify } from "./identify.tsx";
 import { PendingFound } from "./pending-found.tsx";
-import { say, titleOf } from "./terms.ts";
+import { inRegister, say, sayValue, titleOf } from "./terms.ts";
 import "../../style/registers.scss";
 
-/** The most records that the notary returns for a search. */
-const most = 50;
+/** The records that a search lists at first, and the most that the notary returns. */
+const [usual, most] = [50, 1000];
 
 export function Page({ words, route }: PageProps<RegisterWords>): VNode {
   const { value: all, problem } = useRemote(() => registers.registers(), "registers");
@@ -29,6 +39,8 @@ export function Page({ words, route }: PageProps<RegisterWords>): VNode {
   const { query } = route;
   const register = query.get("in") ?? (readRoute(route).register || all?.[0]?.name) ?? "";
   const text = query.get("q") ?? "";
+  const filter = readFilter(query);
+  const isAsked = text !== "" || Object.keys(filter).length > 0;
   const isStaff = session !== undefined && mayIn(session, register, "register:read");
   if (all?.length === 0)
     return (
@@ -44,7 +56,7 @@ export function Page({ words, route }: PageProps<RegisterWords>): VNode {
       {problem && (problem.code === "NOT_FOUND" ? <p>{words.search.noRegisters}</p> : <Problem error={problem} />)}
       {!all && !problem && <p role="status">{words.loading}</p>}
       {all?.every(({ name }) => name !== register) && <p>{words.search.noSuchRegister}</p>}
-      {text === "" && all?.every(({ records, uncounted }) => uncounted || records === 0) && (
+      {!isAsked && all?.every(({ records, uncounted }) => uncounted || records === 0) && (
         <FirstStep words={words.first} href="/manual/registers">
           <p>
             {words.first.command} <code>attestry register import {all[0]?.name} FILE.csv</code>
@@ -53,17 +65,18 @@ export function Page({ words, route }: PageProps<RegisterWords>): VNode {
       )}
       {all && (
         <Search
-          key={`${register} ${text}`}
-          words={words.search}
-          terms={words.terms}
+          key={`${register} ${query}`}
+          words={words}
           all={all}
-          given={{ register, text }}
+          given={{ register, text, filter }}
           isStaff={isStaff}
         />
       )}
-      {text !== "" && <Found words={words} register={register} text={text} isStaff={isStaff} />}
-      {text !== "" && !isStaff && <Identify terms={words.terms} register={register} />}
-      {all && text === "" && (
+      {isAsked && (
+        <Found key={String(query)} words={words} register={register} text={text} filter={filter} isStaff={isStaff} />
+      )}
+      {isAsked && !isStaff && <Identify terms={words.terms} register={register} />}
+      {all && !isAsked && (
         <Registers
           words={words}
           all={all}
@@ -75,20 +88,23 @@ export function Page({ words, route }: PageProps<RegisterWords>): VNode {
 }
 
 interface SearchProps {
-  readonly words: RegisterWords["search"];
-  readonly terms: RegisterWords["terms"];
+  readonly words: RegisterWords;
   readonly all: readonly RegisterSummary[];
-  readonly given: { readonly register: string; readonly text: string };
+  readonly given: { readonly register: string; readonly text: string; readonly filter: Filter };
   readonly isStaff: boolean;
 }
 
-function Search({ words, terms, all, given, isStaff }: SearchProps): VNode {
+function Search({ words: own, all, given, isStaff }: SearchProps): VNode {
+  const { search: words, terms } = own;
   const { navigate } = useShell();
   const [typed, setTyped] = useState(given);
+  const { register, filter } = typed;
+  const { value: rules } = useRemote(() => fetchRules(register), register);
   const submit = (event: Event): void => {
     event.preventDefault();
-    if (typed.text.trim() === "") document.querySelector<HTMLElement>("#record")?.focus();
-    else navigate(searchHref(typed.register, typed.text.trim()));
+    const isEmpty = typed.text.trim() === "" && Object.keys(filter).length === 0;
+    if (isEmpty || !isInOrder(filter)) document.querySelector<HTMLElement>(isEmpty ? "#record" : "#filter-to")?.focus();
+    else navigate(searchHref(register, typed.text.trim(), filter));
   };
   return (
     // biome-ignore lint/a11y/useSemanticElements: no browser reads out <search> yet
@@ -98,7 +114,7 @@ function Search({ words, terms, all, given, isStaff }: SearchProps): VNode {
         label={words.register}
         options={all.map((one) => [one.name, titleOf(terms, one)])}
         value={typed.register}
-        onChange={(register) => setTyped({ ...typed, register })}
+        onChange={(chosen) => setTyped({ ...typed, register: chosen, filter: {} })}
       />
       <TextField
         id="record"
@@ -106,6 +122,12 @@ function Search({ words, terms, all, given, isStaff }: SearchProps): VNode {
         hint={isStaff ? words.hintForStaff : words.hint}
         value={typed.text}
         onInput={(text) => setTyped({ ...typed, text })}
+      />
+      <Filters
+        words={inRegister(own, register)}
+        rules={rules}
+        filter={filter}
+        onChange={(next) => setTyped({ ...typed, filter: next })}
       />
       <button type="submit" class="usa-button">
         {words.go}
@@ -118,14 +140,20 @@ interface FoundProps {
   readonly words: RegisterWords;
   readonly register: string;
   readonly text: string;
+  readonly filter: Filter;
   readonly isStaff: boolean;
 }
 
-function Found({ words, register, text, isStaff }: FoundProps): VNode {
+function Found({ words, register, text, filter, isStaff }: FoundProps): VNode {
   const [round, setRound] = useState(0);
-  const { value: answer, problem } = useRemote(() => registers.lookUp(register, text), `${register} ${text} ${round}`);
+  const [wanted, setWanted] = useState(usual);
+  const { value: answer, problem } = useRemote(
+    () => registers.lookUp(register, text, { ...filter, ...(wanted > usual && { most: wanted }) }),
+    `${register} ${text} ${round} ${wanted}`,
+  );
   const { value: pending } = useRemote(
-    async () => (register === "births" ? (await registers.applications(register, { q: text })).applications : []),
+    async () =>
+      register === "births" && text !== "" ? (await registers.applications(register, { q: text })).applications : [],
     `${register} ${text}`,
   );
   const found = answer?.records;
@@ -139,7 +167,7 @@ function Found({ words, register, text, isStaff }: FoundProps): VNode {
         {!found && !problem && words.loading}
         {found && (hasNothing ? search.none : search.found(found.length))}
         {hasNothing && !isStaff && <> {search.noNames}</>}
-        {found?.length === most && <> {search.most}</>}
+        {answer?.more && <> {search.most}</>}
       </p>
       {answer?.incomplete && (
         <p>
@@ -154,6 +182,15 @@ function Found({ words, register, text, isStaff }: FoundProps): VNode {
           <FoundOne key={record.number} words={words} register={register} record={record} />
         ))}
       </ul>
+      {answer?.more && wanted < most && (
+        <button
+          type="button"
+          class="usa-button usa-button--outline"
+          onClick={() => setWanted(Math.min(most, wanted * 4))}
+        >
+          {words.history.filter.more}
+        </button>
+      )}
       <PendingFound words={words} register={register} applications={pending ?? []} />
       <p>
         <a href={searchHref(register)}>{search.all}</a>
@@ -168,15 +205,30 @@ interface FoundOneProps {
   readonly record: FoundRecord;
 }
 
-function FoundOne({ words, register, record: { number, state, parcels, about } }: FoundOneProps): VNode {
+function FoundOne({ words, register, record }: FoundOneProps): VNode {
+  const { number, state, parcels, about, matches = [], kind, day } = record;
+  const {
+    terms,
+    history: { filter },
+  } = inRegister(words, register);
+  const roleOf = (role: string): string =>
+    role === "holder" ? filter.holder : say(Object.hasOwn(terms.fields, role) ? terms.fields : terms.entries, role);
   return (
     <li class="found__one">
       <h3>
         <a href={recordHref(register, number)}>{number}</a>
       </h3>
       <About texts={about} />
+      {matches
+        .filter(({ name, isFormer }) => isFormer || !about?.includes(name))
+        .map(({ name, role, isFormer }) => (
+          <p key={`${role} ${name}`}>
+            {roleOf(role)}
+            {isFormer && ` (${filter.former})`}: {name}
+          </p>
+        ))}
       <p>
-        {say(words.terms.states, state)}
+        {[sayValue(terms, kind), day, say(terms.states, state)].filter(Boolean).join(" · ")}
         {parcels.length > 0 && ` · ${words.search.parcels(parcels.map((parcel) => parcel.number).join(", "))}`}
       </p>
     </li>
@@ -208,6 +260,12 @@ function Registers({ words, all, isStaff }: RegistersProps): VNode {
                     ? search.empty
                     : search.records(records.toLocaleString(language))}
                 {!takesApplications(name) && ` · ${search.unstaffed}`}
+                {!uncounted && records > 0 && (
+                  <>
+                    {" · "}
+                    <a href={dayBookHref(name)}>{words.history.dayBook.title}</a>
+                  </>
+                )}
                 {isStaff(name) && (
                   <>
                     {" · "}

@@ -1,19 +1,11 @@
 /** The pass by which the notary recognizes a party in this tab. It is signed with their passkey, and expires. */
+
 import { encodePass, type Party, partyOf, passHash, passSeconds } from "@attestry/core/register";
 import { notary } from "../../api.ts";
+import { currentPass, storageKey } from "../../current-pass.ts";
 import { signAsOwner } from "../../passkeys.ts";
 
-const storageKey = "attestry.pass";
-
-/** Undefined if there is none, or it is about to expire. */
-export function currentPass(): string | undefined {
-  try {
-    const [until, pass] = (sessionStorage.getItem(storageKey) ?? "").split(" ");
-    return Number(until) > Date.now() / 1000 + 60 ? pass : undefined;
-  } catch {
-    return undefined; // harmless: optional; the browser allows no storage
-  }
-}
+export { currentPass };
 
 /**
  * Signs a pass with the user's passkey, and stores it for this tab.

@@ -66,7 +66,8 @@ export function createPeople(sources: Sources): People {
     const name = change.verb === "set" || change.verb === "add" ? known.get(change.digest ?? "") : undefined;
     if (name === undefined) continue;
     if (change.verb === "set" && change.field?.startsWith("name of ")) names.set(change.field, name);
-    if (change.verb === "add" && change.party !== undefined) names.set(change.party, name);
+    const isText = values.some(({ field, value }) => field === "text" && value === name);
+    if (change.verb === "add" && change.party !== undefined && !isText) names.set(change.party, name);
   }
   return {
     nameOf: (party) =>

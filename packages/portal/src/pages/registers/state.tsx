@@ -56,7 +56,14 @@ function isSame(a: Holder, b: Holder): boolean {
 }
 
 /** Charges in order of priority, then the rest. */
-export function Entries({ terms, people, state, other, mark }: StateProps): VNode | null {
+export function Entries({
+  terms,
+  people,
+  state,
+  other,
+  mark,
+  texts,
+}: StateProps & { readonly texts?: ReadonlyMap<string, string | undefined> }): VNode | null {
   const ranked = charges(state);
   const entries = [...ranked, ...state.entries.filter(({ rank }) => rank === undefined)];
   if (entries.length === 0) return null;
@@ -67,6 +74,7 @@ export function Entries({ terms, people, state, other, mark }: StateProps): VNod
         return (
           <li key={entry.id} class={isMarked ? "charges__one charges__one--marked" : "charges__one"}>
             <EntryLine terms={terms} people={people} entry={entry} />
+            {texts?.get(entry.id) && `: ${texts.get(entry.id)}`}
             {isMarked && <Mark text={mark} />}
           </li>
         );

@@ -32,6 +32,10 @@ export function headlineOf(
   );
   if (outcome === "not_found" && isEnded) return { ...usual, title: words.copy.ended };
   if (outcome === "not_found" && answer.isSearchUnsigned) return { ...usual, sentence: words.unsignedSearch.not_found };
+  if (answer.behindSteps !== undefined && outcome === "verified") {
+    const isOver = answer.behindSteps.every(({ ended }) => ended !== undefined && !ended.isPartly);
+    return { title: isOver ? words.step.endedTitle : usual.title, sentence: words.step.sentence };
+  }
   if (answer.row !== undefined && (outcome === "verified" || outcome === "altered"))
     return { ...usual, sentence: words.row[outcome] };
   if (recording === undefined) return usual;

@@ -1,6 +1,7 @@
 /** The result of a verification: the verdict, who, when and where, every check, and the next steps. */
 
 import { encodeHex } from "@attestry/core";
+import type { PaperStep } from "@attestry/core/client";
 import { Fragment, type Ref, type VNode } from "preact";
 import { isMirror } from "../../mirror.ts";
 import { Checks } from "../../parts/checks.tsx";
@@ -46,6 +47,9 @@ export function Result({ words, subject, answer, heading }: ResultProps): VNode 
         report={report}
         heading={heading}
       >
+        {answer.behindSteps?.map((step) => (
+          <BehindStep key={step.entryIndex} words={words.step} step={step} />
+        ))}
         <Beside words={words} answer={answer} />
         {(answer.recording ?? report?.statement?.isRecording) && report?.statement && (
           <Namesakes statement={report.statement} />
@@ -71,6 +75,21 @@ export function Result({ words, subject, answer, heading }: ResultProps): VNode 
         <FileRecording recording={answer.recording} content={subject.file.content} />
       )}
     </>
+  );
+}
+
+/** The registered step that has the file among its documents. */
+function BehindStep({ words, step }: { words: VerifyWords["step"]; step: PaperStep }): VNode {
+  const { register, record, day, ended } = step;
+  const { language } = useShell();
+  const spell = (one: string): string =>
+    new Date(one).toLocaleDateString(language, { dateStyle: "long", timeZone: "UTC" });
+  return (
+    <p>
+      <strong>{words.registered(record, spell(day))}</strong>{" "}
+      {ended && words[ended.isPartly ? "partly" : "ended"](spell(ended.day))}{" "}
+      <a href={`/registers/${encodeURIComponent(register)}/records/${encodeURIComponent(record)}`}>{words.open}</a>
+    </p>
   );
 }
 
@@ -204,7 +223,7 @@ function Compared({
   subject: { file, proof },
   answer,
 }: Pick<ResultProps, "words" | "subject" | "answer">): VNode | null {
-  const signed = answer.report?.statement && encodeHex(answer.report.statement.digest);
+  const signed = answer.behindSteps ? undefined : answer.report?.statement && encodeHex(answer.report.statement.digest);
   const { facts } = words.verdicts;
   if (file === undefined && proof === undefined && signed === undefined) return null;
   return (

@@ -264,6 +264,8 @@ export const words = {
       noOutlines: "This file has no outlines of parcels in GeoJSON.",
       outlined: (found: number, all: number): string => `The file has the outlines of ${found} of ${all} parcels.`,
     },
+    entryText: "What it is for",
+    entryTextHint: "You may leave it empty. For example: a right of way along the north side.",
     until: "Last day",
     untilHint: "Leave it empty if it does not expire.",
     links: {

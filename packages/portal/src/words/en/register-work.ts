@@ -20,6 +20,7 @@ export const words = {
   code: "Your passkey",
   nothing:
     "No applications are pending. Those that people send from a record’s page appear here; you can also start one below.",
+  dayBook: "Day book and counts",
   older: "Earlier ones",
   unlisted: {
     heading: "Not listed yet",

@@ -1,11 +1,14 @@
 /** English words of the pages that show registers: the search, and a record. */
+
 import type { RecordOnLedger } from "@attestry/core/client";
+import { history } from "./register-history.ts";
 import { terms } from "./register-terms.ts";
 
 export const words = {
   title: "Registers",
   intro: "See who holds what today, which applications are pending, and the full history. You need no account.",
   terms: terms as typeof terms,
+  history: history as typeof history,
   loading: "Loading…",
   first: {
     heading: "There are no public records here yet",

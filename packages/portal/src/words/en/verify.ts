@@ -172,7 +172,18 @@ export const words = {
     keys_changed:
       "The keys of this notary are not the ones that this browser saved at first contact. Somebody may be impersonating it. Ask its operator before you continue.",
   },
+  step: {
+    sentence: "This file is exactly the document behind a registered step. Nothing in it has changed.",
+    endedTitle: "Verified. A later step has ended its effect.",
+    registered: (record: string, day: string): string => `Registered on record ${record}, on ${day}.`,
+    ended: (day: string): string => `A later step, of ${day}, has ended its effect.`,
+    partly: (day: string): string => `A later step, of ${day}, has ended part of its effect.`,
+    open: "See the record and its history",
+  },
   obstacles: {
+    indexing: "The notary cannot tell yet whether its registers have this paper. Try again in a few minutes.",
+    step_unproven:
+      "The register knows this paper. The proof shows the whole step, so only its parties and the office get it.",
     behind:
       "This notary has no record of this content, but its copy of the log may be old. That says nothing about the file. Ask the agency.",
     other_keys:

@@ -270,6 +270,8 @@ export const words: typeof en = {
       noOutlines: "Este archivo no tiene contornos de parcelas en GeoJSON.",
       outlined: (found, all) => `El archivo tiene el contorno de ${found} de ${all} parcelas.`,
     },
+    entryText: "Para qué es",
+    entryTextHint: "Puede dejarlo vacío. Por ejemplo: un derecho de paso por el lado norte.",
     until: "Último día",
     untilHint: "Déjelo vacío si no termina por sí mismo.",
     links: {

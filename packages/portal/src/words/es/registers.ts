@@ -1,11 +1,14 @@
 /** Spanish words of the pages that show registers. */
+
 import type { words as en } from "../en/registers.ts";
+import { history } from "./register-history.ts";
 import { terms } from "./register-terms.ts";
 
 export const words: typeof en = {
   title: "Registros",
   intro: "Vea qué consta hoy, qué se ha solicitado y cómo se llegó a ello. No necesita ninguna cuenta.",
   terms,
+  history,
   loading: "Cargando…",
   first: {
     heading: "Todavía no hay inscripciones públicas",

@@ -170,7 +170,19 @@ export const words: typeof en = {
     keys_changed:
       "Las claves de este servicio no son las que este navegador anotó en el primer contacto. Alguien puede estar haciéndose pasar por él. Pregunte a su operador antes de seguir.",
   },
+  step: {
+    sentence: "Este archivo es exactamente el documento de un paso inscrito. Nada ha cambiado en él.",
+    endedTitle: "Verificado. Un paso posterior puso fin a su efecto.",
+    registered: (record, day) => `Consta en la inscripción ${record} desde el ${day}.`,
+    ended: (day) => `Un paso posterior, del ${day}, puso fin a su efecto.`,
+    partly: (day) => `Un paso posterior, del ${day}, puso fin a una parte de su efecto.`,
+    open: "Ver la inscripción y su historial",
+  },
   obstacles: {
+    indexing:
+      "El servicio aún no puede decir si sus registros tienen este documento. Vuelva a intentarlo en unos minutos.",
+    step_unproven:
+      "El registro conoce este documento. La prueba muestra el paso entero, así que solo la reciben sus partes y la oficina.",
     behind:
       "Este servicio no tiene ningún asiento de este contenido, pero su copia de la bitácora puede ser antigua. Eso no dice nada sobre el archivo. Pregunte a la agencia.",
     other_keys:

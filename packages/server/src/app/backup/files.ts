@@ -26,6 +26,7 @@ const leftOut = new Set([
   "lost+found",
   "map.db",
   "digests.cache",
+  "search.cache",
   "outbox.json",
   "audit.failed",
   lastBackupName,

@@ -1,6 +1,6 @@
 /**
- * The notary's own verdict. The judge asks this server's public routes, without credentials and from the caller's
- * address. So it learns nothing that the caller could not, and the caller's rate limits bound its work.
+ * The notary's own verdict. The judge asks this server's public routes from the caller's address, with the caller's
+ * credentials only for the registers. So it learns nothing that the caller could not, and the caller's rate limits bound its work.
  */
 import { AttestryError, decodeSavedProof, sha256 } from "@attestry/core";
 import { contentOf, type Exhibit, judgeContent, reachNotary } from "@attestry/core/client/judge";
@@ -26,7 +26,11 @@ export async function verifyRoutes(app: FastifyInstance, { notary, publicUrl }: 
     const given = request.body.proof;
     const proof = given === undefined ? undefined : decodeSavedProof(parseBase64(given, "proof"));
     const { fetch, check } = askSelf(app, request.ip);
-    const reached = await reachNotary({ url: publicUrl ?? addressOf(request), fetch });
+    const reached = await reachNotary({
+      url: publicUrl ?? addressOf(request),
+      fetch,
+      viewer: async () => viewerOf(request),
+    });
     const context = { trust: await notary.ownTrust(), pins: { list: () => [], add() {} }, reach: async () => reached };
     const answer = await judgeContent({ ...exhibit, proof }, context);
     check();
@@ -53,6 +57,11 @@ export async function verifyRoutes(app: FastifyInstance, { notary, publicUrl }: 
       return judge(request, { digest: sha256(pdf), content: contentOf(pdf) });
     },
   });
+}
+
+function viewerOf({ headers }: FastifyRequest): Record<string, string> {
+  const given = ["authorization", "x-attestry-pass"].map((name) => [name, headers[name]]);
+  return Object.fromEntries(given.filter(([, value]) => typeof value === "string"));
 }
 
 /** A `fetch` that this server answers itself. `check` throws if it could not answer a request. */

@@ -3,6 +3,7 @@
  * Each record gets an application of its own, since a ledger and an extract check every step by itself. These
  * applications are found, lodged and approved as a set.
  */
+
 import type { NamedParty } from "@attestry/core/client";
 import { isByName, isSameIdentification, partiesOf, type RecordState, type Rules } from "@attestry/core/register";
 import { isExaminer } from "../audience/grants.ts";
@@ -12,6 +13,7 @@ import { openTexts } from "../records/texts.ts";
 import type { Application } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
 import { skipMismatch } from "../state/mismatch.ts";
+import { withSharedValues } from "../state/shared-values.ts";
 import { signersOf } from "./approvals.ts";
 
 export interface Unidentified {
@@ -36,11 +38,12 @@ export async function findUnidentified(
   isLost: boolean,
 ): Promise<Unidentified> {
   const { register } = rules;
-  const isComplete = await context.words.catchUp(register);
+  const isComplete = await context.words.catchUp();
   const parties: NamedParty[] = [];
-  for await (const found of searchByWords(context, register, name, ["names"], Number.POSITIVE_INFINITY)) {
+  const search = { register, text: name, grants: ["names"], fields: [] };
+  for await (const hits of searchByWords(withSharedValues(context), search, Number.POSITIVE_INFINITY)) {
     if (parties.filter(({ pending }) => pending === undefined).length >= mostParties) return { parties, more: true };
-    for (const record of found.filter(({ state }) => rules.held.includes(state)))
+    for (const record of hits.map((hit) => hit.record).filter(({ state }) => rules.held.includes(state)))
       parties.push(...(await findIn(context, record, wordsOf(name), isLost).catch(skipMismatch([]))));
   }
   return { parties, ...(!isComplete && { incomplete: true }) };

@@ -213,7 +213,8 @@ async function registerPages(
     });
   };
   // A person who passes the PDF on cannot see the embedded proof, so that proof discloses only the names on the pages.
-  const names = new Set([...shown.holders, ...shown.entries].map(({ name }) => name));
+  const former = shown.steps.flatMap(({ changes = [] }) => changes.flatMap(({ from, to }) => [from, to]));
+  const names = new Set([...[...shown.holders, ...shown.entries].map(({ name }) => name), ...former]);
   const onPages = history.values.filter(({ value }) => names.has(value));
   const sealed = sealPdf(pdf, await prove(pdf, onPages));
   return { pdf: sealed, proof: await prove(sealed, describe === undefined ? history.values : onPages) };

@@ -5,11 +5,11 @@
 import type { RecordState } from "@attestry/core/register";
 import { plainName } from "./plain-name.ts";
 
-const alike = new Set(["name", "mother", "father", "parent", "date-of-birth"]);
+export const likenessFields: readonly string[] = ["name", "mother", "father", "parent", "date-of-birth"];
 
 /** Whether the field is compared to find duplicates. Two records that match in two such fields are flagged. */
 export function isLikenessField(name: string): boolean {
-  return alike.has(name);
+  return likenessFields.includes(name);
 }
 
 /** Whether the field is one of the compared fields that siblings do not usually share. */

@@ -1,5 +1,5 @@
 /** The location of land, which is public and searchable. */
-import { nameFieldOf, type RecordState } from "@attestry/core/register";
+import { type Grants, isGranted, nameFieldOf, type RecordState } from "@attestry/core/register";
 import { measureJson } from "../../system/json-shape.ts";
 
 /** The deepest nesting allowed in an outline's JSON. A collection of multipolygons has seven levels. */
@@ -8,6 +8,11 @@ export const maxOutlineDepth = 8;
 /** Whether a field's value is a location. */
 export function isPlaceField(name: string): boolean {
   return name === "place" || name === "address";
+}
+
+/** A grant of "place" or "address" applies only to land. In other records such a field may be somebody's home. */
+export function isFieldGranted({ parcels }: RecordState, name: string, grants: Grants): boolean {
+  return isGranted(grants, "field", isPlaceField(name) && parcels.length === 0 ? undefined : name);
 }
 
 /** Whether a field with this name contains the record's outline. */

@@ -1,7 +1,6 @@
 /** The words by which a record is found, and how a search compares them with what somebody has typed. */
-import { isDay, isNameField, nameFieldOf, type Party, partiesOf, type RecordState } from "@attestry/core/register";
-import { isLikenessField } from "./likeness.ts";
-import { isPlaceField } from "./places.ts";
+import { isDay, isNameField, nameFieldOf, type Party, type RecordState } from "@attestry/core/register";
+import { likenessFields } from "./likeness.ts";
 import { findTypedDates } from "./typed-dates.ts";
 
 /** Letters that Unicode does not decompose, with their usual ASCII spellings. */
@@ -110,14 +109,11 @@ export function wordedFieldsOf({ fields }: RecordState): RecordState["fields"] {
   return fields.filter(({ name }) => isWordedField(name));
 }
 
-export function isWordedField(name: string): boolean {
-  return isPlaceField(name) || isLikenessField(name) || name === "place-of-birth";
-}
+/** The fields that are searched in every register. A profile names more. */
+export const wordedFields: readonly string[] = ["place", "address", "place-of-birth", ...likenessFields];
 
-/** Every hash in the record whose value is searchable. */
-export function wordedHashesOf(record: RecordState): string[] {
-  const names = [...partiesOf(record)].flatMap((party) => nameHashesOf(record, party));
-  return [...names, ...wordedFieldsOf(record).map(({ digest }) => digest)];
+export function isWordedField(name: string): boolean {
+  return wordedFields.includes(name);
 }
 
 /** Whether a value that was stored under this field is a name. */

@@ -1,4 +1,5 @@
 /** Describes a record for display, from the parts that the viewer is granted. Other values are not decrypted. */
+
 import type { RegisterRecord, RegisterStep } from "@attestry/core/client";
 import {
   current,
@@ -16,13 +17,15 @@ import {
 } from "@attestry/core/register";
 import { isoTime } from "../../system/iso-time.ts";
 import { parseOutline } from "../fields/map-cells.ts";
-import { isPlaceField, outlinesOf } from "../fields/places.ts";
+import { isFieldGranted, outlinesOf } from "../fields/places.ts";
 import type { Secrets } from "../secrets/secrets.ts";
 import { noRecord, type ReadContext } from "../state/context.ts";
 import type { HistoryStep } from "../state/history.ts";
+import { describeChanges } from "./chronicle.ts";
 import { hasExpired } from "./expiry.ts";
 import { describeFreezes } from "./freezes.ts";
 import { decidedByOf, describeLedgerStatus } from "./ledger-status.ts";
+import { textField } from "./mentions.ts";
 
 /**
  * Describes all parts of a record, for extracts and credentials.
@@ -54,9 +57,13 @@ export async function describeRecord(
     isGranted(grants, "names") ? context.secrets().then((secrets) => openNames(secrets, [record])) : undefined,
     hasHistory ? context.reader.readSteps(register, number) : [],
   ]);
-  const { nameOf, openValue } = names?.(record) ?? nobody;
+  const { nameOf, openValue, openText } = names?.(record) ?? nobody;
   const outline = findOutline(open, record);
-  const steps = history.map((step, at) => describeStep(context, step, at, number, grants));
+  const changes = await describeChanges(context, stored, history, grants);
+  const steps = history.map((step, at) => ({
+    ...describeStep(context, step, at, number, grants),
+    ...(changes[at]?.length && { changes: changes[at] }),
+  }));
   const links = granted("links", record.links).flatMap(({ kind, record: other, digest }) => {
     const linked = other ?? openValue(digest);
     return linked === undefined ? [] : [{ kind, record: linked }];
@@ -75,7 +82,8 @@ export async function describeRecord(
     })),
     entries: granted("entries", record.entries).map(({ digest, until, ...entry }) => ({
       ...entry,
-      ...named(openValue(digest) ?? nameOf(entry.party)),
+      ...named((openText(digest) === undefined ? openValue(digest) : undefined) ?? nameOf(entry.party)),
+      ...(openText(digest) !== undefined && { text: openText(digest) as string }),
       ...(until === undefined ? {} : { until: isoTime(until) }),
       ...ordered(record, steps, entry.id),
     })),
@@ -113,11 +121,6 @@ function ordered({ reliances }: RecordState, steps: readonly RegisterStep[], ent
 
 type Open = (digest: string | undefined) => string | undefined;
 
-/** A grant of "place" or "address" applies only to land. In other records such a field may be somebody's home. */
-export function isFieldGranted({ parcels }: RecordState, name: string, grants: Grants): boolean {
-  return isGranted(grants, "field", isPlaceField(name) && parcels.length === 0 ? undefined : name);
-}
-
 async function openFields(context: ReadContext, record: RecordState, grants: Grants): Promise<Open> {
   const fields = record.fields.filter(({ name }) => !isNameField(name) && isFieldGranted(record, name, grants));
   if (fields.length === 0) return nobody.openValue;
@@ -154,9 +157,11 @@ export async function openOutline(
 export interface Names {
   nameOf(party: Party | undefined): string | undefined;
   readonly openValue: Open;
+  /** Undefined unless the value is an entry's text. */
+  readonly openText: Open;
 }
 
-const nobody: Names = { nameOf: () => undefined, openValue: () => undefined };
+const nobody: Names = { nameOf: () => undefined, openValue: () => undefined, openText: () => undefined };
 
 /** Looks up the names and values of several records at once, and returns a function that gives those of one record. */
 export async function openNames(
@@ -176,6 +181,7 @@ export async function openNames(
   const openValue: Open = (digest) => (digest === undefined ? undefined : opened(digest)?.value);
   return ({ fields }) => ({
     openValue,
+    openText: (digest) => (digest && opened(digest)?.field === textField ? openValue(digest) : undefined),
     nameOf(party) {
       if (party === undefined) return undefined;
       const field = fields.find(({ name }) => name === nameFieldOf(party));

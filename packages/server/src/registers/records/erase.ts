@@ -31,7 +31,7 @@ export async function eraseValues(
   request: Erase,
 ): Promise<ErasureAnswer> {
   const { rules } = context.rules.current(register);
-  return context.transact(async (tx) => {
+  const answer = await context.transact(async (tx) => {
     const digests = await findDigests(tx, await tx.secrets(), [register, number], request);
     // The custodian who erases may lack the right to read records, so neither error below tells an unknown record from
     // an unknown value.
@@ -47,6 +47,8 @@ export async function eraseValues(
     const entryIndex = await tx.erase(body);
     return { erased: digests.length, entryIndex };
   });
+  await context.words.forgetErased();
+  return answer;
 }
 
 /**

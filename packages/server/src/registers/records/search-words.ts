@@ -1,77 +1,192 @@
 /** Finds records by informal input: a surname, part of an address, a number without its dashes, a date in any order. */
-import { type Grants, isGranted, type Party, partiesOf, type RecordState } from "@attestry/core/register";
-import { compact, hasWords, isLetters, readingsOf, searchableWordsOf } from "../fields/words.ts";
+
+import type { FoundRecord, SearchFilter } from "@attestry/core/client";
+import { dayAt } from "@attestry/core/internal/time-zone";
+import {
+  type Grants,
+  isGranted,
+  type Party,
+  partiesOf,
+  type RecordState,
+  recordsOf,
+  searchedFields,
+} from "@attestry/core/register";
+import { isPlaceField } from "../fields/places.ts";
+import { compact, hasWords, isLetters, readingsOf, searchableWordsOf, wordedFields } from "../fields/words.ts";
+import { beginningWith, exactly, keyOf, type Part } from "../index/keys.ts";
+import type { Condition, Wanted } from "../index/segments.ts";
 import type { ReadContext } from "../state/context.ts";
+import type { HistoryStep } from "../state/history.ts";
 import { skipMismatch } from "../state/mismatch.ts";
-import type { Term } from "../state/word-keys.ts";
-import { type Depth, depths } from "../state/word-table.ts";
-import { openTexts } from "./texts.ts";
+import { readProfile } from "../state/profile.ts";
+import { openMentions, type Told } from "./chronicle.ts";
+import { dayField, kindField } from "./mentions.ts";
+
+/** A search of one register, within what is granted. */
+export interface Search extends Omit<SearchFilter, "most"> {
+  readonly register: string;
+  readonly text: string;
+  readonly grants: Grants;
+  /** The fields that are searched, besides the parties' names. */
+  readonly fields: readonly string[];
+}
+
+/** A record that a search found, and why. */
+export interface Hit {
+  readonly record: RecordState;
+  readonly why: Pick<FoundRecord, "matches" | "kind" | "day">;
+}
 
 /** The number of candidate records that are checked in one batch. */
-const batchLength = 50;
+const batchLength = 51;
+const mostMatches = 8;
+
+export async function searchedFieldsOf(context: ReadContext, register: string): Promise<string[]> {
+  return [...new Set([...wordedFields, ...searchedFields(await readProfile(context, register))])];
+}
 
 /**
- * Yields, in batches, the records whose granted parts have the text's words: first whole-word matches, then prefix
- * matches. It searches what the index has, so call `WordIndex.catchUp` first.
+ * Yields, in batches, the records that match: first by whole words, then by their beginnings. It searches what the index
+ * has, so call `SearchIndex.catchUp` first.
  * @param most the maximum number of candidates to check
+ * @returns whether more candidates were left unchecked
  */
 export async function* searchByWords(
   context: ReadContext,
-  register: string,
-  text: string,
-  grants: Grants,
+  search: Search,
   most: number,
-): AsyncGenerator<RecordState[]> {
-  const readings = readingsOf(text);
-  const isNumber = ({ number }: { readonly number: string }): boolean => compact(number) === compact(text);
-  const check = async (records: readonly RecordState[]): Promise<RecordState[]> => {
-    const textsOf = await openTexts(context, records, grants);
-    return records.filter((record) => {
-      const { names, fields } = textsOf(record);
-      const words = [...names.values(), ...fields].flatMap(searchableWordsOf);
-      const hasNumber = isNumber(record) || (isGranted(grants, "parcels") && record.parcels.some(isNumber));
-      return hasNumber || readings.some((typed) => hasWords(words, typed));
-    });
-  };
-  const checkEach = async (records: readonly RecordState[]): Promise<RecordState[]> =>
-    (await Promise.all(records.map((record) => check([record]).catch(skipMismatch([]))))).flat();
-  const candidates = listCandidates(context, register, text, depthOf(grants)).take(most);
-  for (let numbers = nextBatch(candidates); numbers.length > 0; numbers = nextBatch(candidates)) {
-    const records = await context.reader.readIntact(register, numbers);
-    // One damaged name must not hide the other records.
-    yield (await check(records).catch(skipMismatch(undefined))) ?? (await checkEach(records));
+): AsyncGenerator<Hit[], boolean> {
+  const seen = new Set<string>();
+  for (const conditions of conditionsOf(search))
+    for await (const numbers of suggest(context, conditions)) {
+      const unseen = numbers.filter((number) => seen.size < seen.add(number).size);
+      yield await examineAll(context, await context.reader.readIntact(search.register, unseen), search);
+      if (seen.size >= most) return true;
+    }
+  return false;
+}
+
+/** Yields, in batches, the numbers of the records that the index suggests. They are not checked, and may repeat. */
+export async function* suggest(
+  { words }: ReadContext,
+  conditions: readonly Condition[],
+  wanted?: Pick<Wanted, "except">,
+): AsyncGenerator<string[]> {
+  for (let after: number | undefined, most = 4 * batchLength; ; most *= 4) {
+    const entries = words.find(conditions, { ...wanted, after, most });
+    for (let at = 0; at < entries.length; at += batchLength) {
+      const steps = await words.stepsAt(entries.slice(at, at + batchLength));
+      yield [...new Set(steps.flatMap(({ parsed }) => recordsOf(parsed)))];
+    }
+    if (entries.length < most) return;
+    after = entries.at(-1);
   }
 }
 
-function nextBatch(candidates: Iterator<string>): string[] {
-  return Iterator.from({ next: () => candidates.next() }).take(batchLength).toArray(); // biome-ignore format: one line
+/**
+ * Leaves out the records that do not match. One damaged record does not hide the others.
+ * @param isSure the text is known to match, so only the filters can leave a record out
+ */
+export async function examineAll(
+  context: ReadContext,
+  records: readonly RecordState[],
+  search: Search,
+  isSure = false,
+): Promise<Hit[]> {
+  const hits = records.map((record) => examine(context, record, search, isSure).catch(skipMismatch(undefined)));
+  return (await Promise.all(hits)).filter((hit) => hit !== undefined);
 }
 
-function depthOf(grants: Grants): Depth {
-  if (isGranted(grants, "names") || isGranted(grants, "field")) return depths.values;
-  return ["place", "address"].some((name) => isGranted(grants, "field", name)) ? depths.places : depths.numbers;
+async function examine(context: ReadContext, record: RecordState, search: Search, isSure: boolean) {
+  const { register, text, grants, fields, role, kind, from, to } = search;
+  const needsSteps = isGranted(grants, "step") && (record.version > 1 || (kind ?? from ?? to) !== undefined);
+  const history = needsSteps ? await context.reader.readSteps(register, record.number).catch(skipMismatch([])) : [];
+  const told = await openMentions(context, record, history, grants, new Set([...fields, kindField, dayField]));
+  const textOf = (name: string): string | undefined =>
+    told.find((one) => one.of === "field" && one.role === name && !one.isFormer)?.text;
+  const own = { kind: textOf(kindField), day: textOf(dayField)?.slice(0, 10) };
+  if (!fitsFilter(search, own, history, context.timeZone)) return undefined;
+
+  const searched = told.filter((one) => (one.of !== "field" || fields.includes(one.role)) && (role ?? one.role) === one.role); // biome-ignore format: one line
+  const readings = readingsOf(text);
+  const has = (some: readonly Told[]): boolean => {
+    const words = some.flatMap((one) => searchableWordsOf(one.text));
+    return readings.some((typed) => hasWords(words, typed));
+  };
+  const matching = text === "" ? searched.filter(() => role !== undefined) : searched.filter((one) => has([one]));
+  const isNumber = ({ number }: { readonly number: string }): boolean => compact(number) === compact(text);
+  const hasNumber = isNumber(record) || (isGranted(grants, "parcels") && record.parcels.some(isNumber));
+  const isFound = matching.length > 0 || (role === undefined && (isSure || text === "" || hasNumber || has(searched)));
+  if (!isFound) return undefined;
+  const matches = matching.slice(0, mostMatches).map(({ text: name, role, isFormer }) => ({ name: name.slice(0, 200), role, ...(isFormer && { isFormer }) })); // biome-ignore format: one line
+  const why = { ...(matches.length > 0 && { matches }), ...(own.kind && { kind: own.kind }), ...(own.day && { day: own.day }) }; // biome-ignore format: one line
+  return { record, why };
 }
 
-function* listCandidates({ words }: ReadContext, register: string, text: string, depth: Depth): Generator<string> {
-  const seen = new Set<string>();
-  const readings = depth === depths.numbers ? [] : readingsOf(text);
+/** A record's own kind and day count if it has them. Otherwise one of its steps must fit. */
+function fitsFilter(
+  { kind, from, to }: Search,
+  own: { readonly kind: string | undefined; readonly day: string | undefined },
+  history: readonly HistoryStep[],
+  zone: string | undefined,
+): boolean {
+  const fits = (name: string | undefined, day: string | undefined): boolean =>
+    (kind === undefined || kind === own.kind || kind === name) &&
+    ((from ?? to) === undefined || (day !== undefined && day >= (from ?? day) && day <= (to ?? day)));
+  return (
+    fits(undefined, own.day) ||
+    history.some(({ parsed, registered }) => fits(parsed.name, own.day ?? dayAt(registered.entered, zone ?? "UTC")))
+  );
+}
+
+/** The questions to the index, in the order in which their answers are listed. */
+function conditionsOf(search: Search): Condition[][] {
+  const { register, text, role, kind, from, to } = search;
+  const parts = partsOf(search);
+  const filters: Condition[] = [];
+  if (role !== undefined && !search.fields.includes(role)) filters.push([exactly(keyOf(register, "role", role))]);
+  else if (role !== undefined && text === "") filters.push(parts.map((part) => beginningWith(keyOf(register, part))));
+  if (kind !== undefined) filters.push([exactly(keyOf(register, "kind", kind))]);
+  // The index has the days of UTC, which differ from the agency's by one at most.
+  if ((from ?? to) !== undefined)
+    filters.push([[keyOf(register, "day", from && shift(from, -1)), keyOf(register, "day", to ? shift(to, 1) : "~")]]);
+  if (text === "") return filters.length === 0 ? [] : [filters];
+
+  const byWords = (typed: readonly string[], isBeginning: (word: string) => boolean): Condition[] => {
+    // If only short words were typed, the longest of them must match as a whole.
+    const [whole] = typed.every(isShort) ? typed.toSorted((a, b) => b.length - a.length) : [];
+    const rangeOf = (word: string) => (word !== whole && isBeginning(word) ? beginningWith : exactly);
+    // The longest word is likely to be the rarest, and a segment that lacks it is left at once.
+    const words = [...new Set(typed)].sort((a, b) => b.length - a.length);
+    return words.map((word) => parts.map((part) => rangeOf(word)(keyOf(register, part, word))));
+  };
+  const readings = parts.length === 0 ? [] : readingsOf(text);
   const withLongWord = readings.filter((typed) => typed.some((word) => isLetters(word) && !isShort(word)));
-  const searches: (readonly [readonly Term[], Depth])[] = [
-    [/\d/.test(text) ? [{ text: compact(text) }] : [], depths.numbers],
-    ...readings.map((typed) => [termsOf(typed, isShort), depth] as const),
-    ...withLongWord.map((typed) => [termsOf(typed, isLetters), depth] as const),
+  return [
+    ...(/\d/.test(text) ? [[[exactly(keyOf(register, "number", compact(text)))]]] : []),
+    ...readings.map((typed) => byWords(typed, isShort)),
+    ...withLongWord.map((typed) => byWords(typed, isLetters)),
+  ].map((conditions) => [...conditions, ...filters]);
+}
+
+/** Words of other parts are never read, so the response time does not depend on a name that the user may not see. */
+function partsOf({ grants, fields, role }: Search): Part[] {
+  const granted = fields.filter((name) => isGranted(grants, "field", name) && (role ?? name) === name);
+  const hidden = isGranted(grants, "field") ? granted.filter(isPlaceField) : [];
+  const hasNames = isGranted(grants, "names") && (role === undefined || !fields.includes(role));
+  return [
+    ...(hasNames ? (["name"] as const) : []),
+    ...granted.map((name) => `field ${name}` as const),
+    ...hidden.map((name) => `private ${name}` as const),
   ];
-  for (const search of searches)
-    for (const number of words.find(register, ...search)) if (seen.size < seen.add(number).size) yield number;
 }
 
 /** A word of one or two letters may be an initial. */
 const isShort = (word: string): boolean => isLetters(word) && word.length <= 2;
 
-/** The terms to look up in the index. If only short words were typed, the longest of them must match as a whole. */
-function termsOf(typed: readonly string[], isBeginning: (word: string) => boolean): Term[] {
-  const [whole] = typed.every(isShort) ? typed.toSorted((a, b) => b.length - a.length) : [];
-  return [...new Set(typed)].map((text) => ({ text, isBeginning: text !== whole && isBeginning(text) }));
+function shift(day: string, days: number): string {
+  const shifted = new Date(Date.parse(day) + days * 86_400_000).toISOString();
+  return /^\d/.test(shifted) ? shifted.slice(0, 10) : day;
 }
 
 /**
@@ -79,19 +194,20 @@ function termsOf(typed: readonly string[], isBeginning: (word: string) => boolea
  * still being built, and records in which they have only an entry may be missing.
  */
 export async function findRecordsOf(
-  { reader, words }: ReadContext,
+  context: ReadContext,
   register: string,
   parties: readonly Party[],
   limit: number,
 ): Promise<{ readonly records: RecordState[]; readonly isComplete: boolean }> {
-  const isComplete = await words.catchUp(register);
-  const { atLeast: held } = await reader.findRecords(
-    register,
-    parties.map((party) => `party:${party}`),
-    limit,
-  );
-  const entered = parties.flatMap((text) => [...words.find(register, [{ text }], depths.values)]);
-  const candidates = [...new Set([...held, ...entered])].sort().slice(0, limit);
-  const records = await reader.readIntact(register, candidates);
+  const { reader, words } = context;
+  const isComplete = await words.catchUp();
+  const { atLeast: held } = await reader.findRecords(register, parties.map((party) => `party:${party}`), limit); // biome-ignore format: one line
+  const candidates = new Set(held);
+  const hasKey = parties.map((party) => exactly(keyOf(register, "key", party)));
+  for await (const numbers of suggest(context, [hasKey])) {
+    for (const number of numbers) candidates.add(number);
+    if (candidates.size >= held.length + limit) break;
+  }
+  const records = await reader.readIntact(register, [...candidates].sort().slice(0, limit));
   return { records: records.filter((record) => parties.some((party) => partiesOf(record).has(party))), isComplete };
 }

@@ -1,8 +1,8 @@
 /** The names and values by which people recognize a record, as far as the viewer may see them. */
 import { type Grants, isGranted, type Party, partiesOf, type RecordState } from "@attestry/core/register";
+import { isFieldGranted } from "../fields/places.ts";
 import { isName, nameHashesOf, wordedFieldsOf } from "../fields/words.ts";
 import type { ReadContext } from "../state/context.ts";
-import { isFieldGranted } from "./describe.ts";
 
 export interface Texts {
   readonly names: ReadonlyMap<Party, string>;

@@ -3,6 +3,7 @@
  * has only a hash is taken from a backup, if the hash matches. Each row is saved as evidence before it is deleted or
  * replaced.
  */
+import { rmSync } from "node:fs";
 import { equalBytes, isAttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { Logger } from "pino";
@@ -62,6 +63,7 @@ export async function repairRegisters(parts: RepairRegistersParts): Promise<Regi
   const older = parts.older && openRegisterStore(parts.older, { readOnly: true });
   const backup = opened.adopt(await older?.catch(fallbackIf(hasCode("NOT_FOUND"), undefined)), (one) => one?.close());
   const mended = new Set<string>();
+  rmSync(folder.searchIndex, { recursive: true, force: true }); // it lacks whatever was damaged when it was built
 
   /** Repeats the comparison until it changes nothing. The last examiner then knows what is lost. */
   async function mend(collections: readonly Collection<object, Examiner>[], given: ExaminerParts) {

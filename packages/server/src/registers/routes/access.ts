@@ -6,7 +6,7 @@ import type { FastifyRequest } from "fastify";
 import type { Access } from "../../access/access.ts";
 import type { ActionName, Facts } from "../../access/action-event.ts";
 import { principalIfAny, principalOf } from "../../access/hook.ts";
-import { can } from "../../access/roles.ts";
+import { can, inRegister, type Principal } from "../../access/roles.ts";
 import { anybody, type Viewer, withParties } from "../audience/viewer.ts";
 import type { Registers } from "../registers.ts";
 import type { RegisterParams } from "./values.ts";
@@ -14,9 +14,11 @@ import type { RegisterParams } from "./values.ts";
 export const tags: string[] = ["registers"];
 export const security: { administrator: string[] }[] = [{ administrator: [] }];
 
-/** The caller as a viewer, by the roles of their account alone. */
-export function accountOf(request: FastifyRequest): Viewer {
-  const principal = principalIfAny(request);
+/** The caller as a viewer, by the roles of their account alone. @param register default: the one in the address */
+export function accountOf(request: FastifyRequest, register?: string): Viewer {
+  const own = principalIfAny(request);
+  const addressed = (request.params as Partial<RegisterParams>).register;
+  const principal = own && register !== undefined && register !== addressed ? inOther(own, addressed, register) : own;
   if (principal === undefined || !can(principal, "register:read")) return anybody;
   const isOfficer = can(principal, "register:decide");
   const isAuditor = !isOfficer || principal.roles.has("auditor");
@@ -26,14 +28,23 @@ export function accountOf(request: FastifyRequest): Viewer {
   };
 }
 
+/** The request's principal has the roles that count only in the addressed register, which must not count in another. */
+function inOther(principal: Principal, addressed: string | undefined, register: string): Principal {
+  const here = principal.limited?.filter((one) => one.register === addressed).map(({ role }) => role);
+  return inRegister({ ...principal, roles: principal.roles.difference(new Set(here)) }, register);
+}
+
 /**
  * Identifies the viewer by account and by pass.
  * @throws NOT_FOUND, POLICY_UNAUTHORISED for a pass that is not valid
  */
-export async function viewerOf(registers: Registers, request: FastifyRequest): Promise<Viewer> {
-  const pass = request.headers["x-attestry-pass"];
-  if (typeof pass !== "string") return accountOf(request);
-  return withParties(accountOf(request), await registers.checkPass((request.params as RegisterParams).register, pass));
+export async function viewerOf(
+  registers: Registers,
+  request: FastifyRequest,
+  register: string = (request.params as RegisterParams).register,
+): Promise<Viewer> {
+  const [pass, account] = [request.headers["x-attestry-pass"], accountOf(request, register)];
+  return typeof pass === "string" ? withParties(account, await registers.checkPass(register, pass)) : account;
 }
 
 /**

@@ -9,10 +9,11 @@ import type { Case, Casework } from "../casework.ts";
 import type { Registers } from "../registers.ts";
 import { accountOf, security, tags, viewerOf } from "./access.ts";
 import { type ApplicationParams, applicationParams, applicationSchema } from "./application-schemas.ts";
-import { incomplete, searchAnswer } from "./schemas.ts";
+import { searchAnswer } from "./history-schemas.ts";
 import {
   behind,
   hash,
+  incomplete,
   name,
   positive,
   type RecordParams,

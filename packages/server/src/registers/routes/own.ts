@@ -7,7 +7,8 @@ import { addressOf } from "../../notary/routes/certificates.ts";
 import type { Registers } from "../registers.ts";
 import { tags, viewerOf } from "./access.ts";
 import type { RegisterRouteContext } from "./context.ts";
-import { type ExtractBody, extractBody, language, searchAnswer } from "./schemas.ts";
+import { searchAnswer } from "./history-schemas.ts";
+import { type ExtractBody, extractBody, language } from "./schemas.ts";
 import { name, type RecordParams, type RegisterParams, recordParams, registerParams, strict } from "./values.ts";
 
 const pdfAnswer = Type.Object({ pdf: Type.String() }, { description: "A sealed PDF, base64" });

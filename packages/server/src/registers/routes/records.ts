@@ -20,9 +20,6 @@ import {
   recordSchema,
   registerList,
   rulesSchema,
-  type SearchQuery,
-  searchAnswer,
-  searchQuery,
   type VersionParams,
   type VersionQuery,
   versionParams,
@@ -53,19 +50,6 @@ export function addRegisterRecords(
       response: { 200: rulesSchema, ...failures },
     },
     handler: async ({ params }) => registers.rules(params.register),
-  });
-
-  app.get<{ Params: RegisterParams; Querystring: SearchQuery }>("/v1/registers/:register/search", {
-    schema: {
-      tags,
-      summary: "Search records",
-      description: "At most 50. Registrars and auditors can also search by names and dates.",
-      params: registerParams,
-      querystring: searchQuery,
-      response: { 200: searchAnswer, ...failures },
-    },
-    handler: async (request) =>
-      registers.search(request.params.register, request.query.q, await viewerOf(registers, request)),
   });
 
   app.get<{ Params: RegisterParams; Querystring: FindQuery }>("/v1/registers/:register/records", {

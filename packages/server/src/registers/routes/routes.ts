@@ -2,6 +2,7 @@
  * The routes of registers. Everybody may read what is public and sign applications. Importing and unsigned refusals
  * require a registrar, and extracts of whole records a registrar or an auditor.
  */
+
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { forbidCaching } from "../../http/no-store.ts";
@@ -13,6 +14,7 @@ import type { RegisterRouteContext } from "./context.ts";
 import { addRegisterCounter } from "./counter.ts";
 import { addRegisterData } from "./data.ts";
 import { addRegisterDuties } from "./duties.ts";
+import { addRegisterHistory } from "./history.ts";
 import { addMailAlerts } from "./mail.ts";
 import { addRegisterNews } from "./news.ts";
 import { addRegisterOrders } from "./orders.ts";
@@ -29,6 +31,7 @@ export async function registerRoutes(app: FastifyInstance, context: RegisterRout
   replaceErrors(app, behind);
   markWhenBehind(app, behind);
   addRegisterRecords(app, registers, context);
+  addRegisterHistory(app, registers);
   addOwnRecords(app, registers, context);
   addRegisterApplications(app, registers);
   if (context.vault !== undefined) await addRegisterCasework(app, registers, registers.casework(context.vault));

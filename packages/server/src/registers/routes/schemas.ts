@@ -1,9 +1,11 @@
 /** JSON schemas of registers and their records. */
+
 import type { OldRecord } from "@attestry/core/client";
-import { type TBoolean, type TOptional, type TSchema, Type } from "typebox";
+import { type TSchema, Type } from "typebox";
 import { resource } from "../../http/resource.ts";
 import { applicationSummary } from "./application-schemas.ts";
 import { oldRecord } from "./data-schemas.ts";
+import { stepChanges } from "./history-schemas.ts";
 import { behind, hash, name, number, parcel, positive, strict, text, time, uint } from "./values.ts";
 
 export interface FindQuery {
@@ -133,32 +135,6 @@ export const rulesSchema: TSchema = resource("RegisterRules", "The rule file in 
   text: Type.String({ description: "The rule file (JSON); its SHA-256 is the hash" }),
 });
 
-export const incomplete: TOptional<TBoolean> = Type.Optional(
-  Type.Boolean({ description: "The notary is still indexing words, so records may be missing. Ask again shortly" }),
-);
-
-export interface SearchQuery {
-  readonly q: string;
-}
-export const searchQuery: TSchema = Type.Object(
-  { q: { ...text, description: "A record or parcel number, or words of a place, a name or a date" } },
-  strict,
-);
-export const searchAnswer: TSchema = Type.Object({
-  records: Type.Array(
-    resource("FoundRecord", "A record that a search found", {
-      number: Type.String(),
-      state: Type.String(),
-      parcels: Type.Array(parcel),
-      about: Type.Optional(
-        Type.Array(Type.String(), { description: "Its names, place and date, as far as the caller may see them" }),
-      ),
-    }),
-  ),
-  incomplete,
-  behind,
-});
-
 export const mapAnswer: TSchema = Type.Object({
   records: Type.Array(
     resource("MappedRecord", "A record on the index map", {
@@ -194,6 +170,7 @@ export const recordSchema: TSchema = resource(
         kind: Type.String(),
         party: Type.Optional(hash),
         name: Type.Optional(Type.String()),
+        text: Type.Optional(Type.String({ description: "What it is for; shown to those who see names" })),
         rank: Type.Optional(uint),
         order: Type.Optional(Type.String({ description: "Number of the underlying court order" })),
         amount: Type.Optional({ ...uint, description: "In the smallest unit of the currency" }),
@@ -233,6 +210,7 @@ export const recordSchema: TSchema = resource(
         registeredAt: time,
         entryIndex: uint,
         instruments: Type.Array(hash, { description: "SHA-256 of the supporting documents" }),
+        changes: Type.Optional(stepChanges),
         represented: Type.Optional(
           Type.Object(
             { ground: Type.String(), office: Type.Optional(Type.String()), party: Type.Optional(hash) },

@@ -1,5 +1,5 @@
 /** Shared value schemas and route parameters of the register API. */
-import { type TOptional, type TSchema, type TString, Type } from "typebox";
+import { type TBoolean, type TOptional, type TSchema, type TString, Type } from "typebox";
 import { resource } from "../../http/resource.ts";
 
 export const strict: { readonly additionalProperties: false } = { additionalProperties: false };
@@ -47,4 +47,8 @@ export const recordParams: TSchema = Type.Object({ register: name, number }, str
 /** The member of an answer that says why the notary is behind. `markWhenBehind` sets it. */
 export const behind: TOptional<TString> = Type.Optional(
   Type.String({ description: "Why the notary may lack entries of its log; the answer may then be out of date" }),
+);
+
+export const incomplete: TOptional<TBoolean> = Type.Optional(
+  Type.Boolean({ description: "The notary is still indexing, so records may be missing. Ask again shortly" }),
 );

@@ -59,6 +59,8 @@ export interface Sealer {
   lookUpsOf(name: string): readonly Uint8Array[];
   /** The search key of the outlines in a square of the index map. */
   lookUpOfCell(cell: string): Uint8Array;
+  /** Encrypts the files of the search index. */
+  readonly indexKey: KeyObject;
   /** A made-up hash for a missing item. An item always gets the same one, and it cannot be told from a real hash. */
   decoyOf(item: string): Hash;
   /** The id of a stored document's message. A document always gets the same one, and it looks random. */
@@ -108,6 +110,7 @@ export function createSealer(dataKey: Uint8Array): Sealer {
     lookUpOf,
     lookUpsOf: (name) => [lookUpOf(name), keyed(plainName(name))],
     lookUpOfCell: keyed,
+    indexKey: createSecretKey(deriveKey(dataKey, "register index")),
     decoyOf: (item) => createHmac("sha256", deriveKey(dataKey, "register decoys")).update(item).digest("hex"),
     messageIdOf: (document) =>
       createHmac("sha256", deriveKey(dataKey, "register documents")).update(document).digest("hex"),

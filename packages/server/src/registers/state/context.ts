@@ -9,14 +9,14 @@ import type { LikenessIndex } from "./likeness-index.ts";
 import type { Profiles } from "./profile.ts";
 import type { RegisterReader } from "./reader.ts";
 import type { RuleBook } from "./rule-book.ts";
+import type { SearchIndex } from "./search-index.ts";
 import type { CheckedSecrets } from "./values.ts";
-import type { WordIndex } from "./word-index.ts";
 import type { RegisterWriter } from "./writer.ts";
 
 /** The context that is available both inside and outside a transaction. */
 export interface ReadContext {
   readonly reader: RegisterReader;
-  readonly words: WordIndex;
+  readonly words: SearchIndex;
   readonly likenesses: LikenessIndex;
   readonly rules: RuleBook;
   readonly profiles: Profiles;

@@ -61,3 +61,9 @@ export function scanSteps({ db, dialect }: RegisterSql, after: number, limit: nu
 export function newestStep({ db, dialect }: RegisterSql): Promise<LoggedStep | undefined> {
   return take(dialect, db.selectFrom("steps").selectAll().orderBy("entry", "desc"), 1).executeTakeFirst();
 }
+
+/** The steps at these entries of the log, in its order. */
+export async function readStepsAt({ db, dialect }: RegisterSql, entries: readonly number[]): Promise<LoggedStep[]> {
+  const pages = inPieces(dialect, entries).map((some) => db.selectFrom("steps").selectAll().where("entry", "in", some));
+  return (await Promise.all(pages.map((page) => page.execute()))).flat().sort((a, b) => a.entry - b.entry);
+}

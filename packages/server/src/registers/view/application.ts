@@ -4,6 +4,7 @@ import type { ApplicationState, ApplicationWarning, RegisterValue } from "@attes
 import {
   askedParties,
   coversDecisions,
+  forceOf,
   type Grants,
   hashesIn,
   isGranted,
@@ -45,6 +46,8 @@ export interface Relation {
    * rule file says.
    */
   readonly readsFreeText: boolean;
+  /** Whether the viewer decides the step that must follow this one, and so reads what this one has brought. */
+  readonly decidesNext?: boolean;
   /** The parties whose keys the viewer may see: officials, and the records' parties. If undefined, all keys. */
   readonly known?: ReadonlySet<Party>;
   /** Set if only strangers have signed the application, so that the values they chose are hidden from the viewer. */
@@ -71,6 +74,8 @@ export async function relationTo(
   const open = rules.visibility.confidentialBy === undefined ? rules.visibility.public : [];
   const grants = [...open, ...ownGrants(rules, viewer, holdsAll(viewer, step, records) ? records : [])];
   const { isParty, hadRight } = await findPart(context, rules, viewer, application, records);
+  if (!isParty && decidesNext(rules, viewer, application, records))
+    return { viewer, grants, isParty: true, readsFreeText: true, decidesNext: true };
   const readsFreeText = isParty || hadRight || viewer.roles.includes("officers");
   const isVisible = isParty || isGranted([...open, ...ownGrants(rules, viewer, records)], "application", step.name);
   if (!isVisible && sent === undefined) return undefined;
@@ -108,6 +113,28 @@ async function findPart(
   const found = isKnown ? await recordsAsFound(context, application, records) : [];
   const hadRight = isRecordParty(viewer, found);
   return { isParty: hadRight && askedParties(rules, step, found).values().some(isOwn), hadRight };
+}
+
+/**
+ * Whether the application has left its record waiting for a step that the viewer's office decides, as an order waits for
+ * its seal. Once that step is taken, the office reads no more of it than before.
+ */
+function decidesNext(
+  rules: Rules,
+  viewer: Viewer,
+  { step, state }: Application,
+  records: readonly RecordState[],
+): boolean {
+  const waiting = records.find(({ number }) => number === step.record)?.state;
+  if (state !== "registered" || waiting === undefined || rules.steps[step.name]?.to !== waiting) return false;
+  if (step.version !== 0 || forceOf(rules, waiting) !== "provisional") return false;
+  return Object.entries(rules.steps).some(
+    ([name, { from, to }]) =>
+      from.includes(waiting) &&
+      to !== undefined &&
+      forceOf(rules, to) === "full" &&
+      isExaminer(rules, viewer, { ...step, name }),
+  );
 }
 
 /** The texts that are shown in place of free text. */

@@ -5,6 +5,7 @@ import {
   coversDecisions,
   type Grants,
   isGranted,
+  isRepresented,
   type Party,
   partiesIn,
   type RecordState,
@@ -174,18 +175,23 @@ export async function showTexts(context: ReadContext, record: RecordState, grant
 }
 
 /**
- * The viewer's access to a document. A document may be a passport or a loan's terms, so only its sender, examiners and
- * staff can read it. The other parties see only that it exists.
+ * The viewer's access to a document. It may be a passport or a loan's terms, so only its sender, examiners and staff can
+ * read it, and the other parties see that it exists. But they read a deed that the step names, since they sign for it,
+ * unless it only shows a ground to the office, as a passport or a death certificate does.
  */
 export function accessTo(
   rules: Rules,
   { step }: Application,
   relation: Relation,
-  { by }: DocumentNote,
+  { by, hash }: DocumentNote,
 ): DocumentAccess {
   const { viewer, isParty } = relation;
   const staff = viewer.roles.flatMap((role) => rules.visibility[role]);
   const isStaff = isGranted(staff, "field") && isGranted(staff, "names");
   if (isStaff || isExaminer(rules, viewer, step) || by.some((party) => viewer.parties.includes(party))) return "read";
+  const rule = rules.steps[step.name];
+  const isDeed =
+    rule !== undefined && (rule.ground === undefined || isRepresented(rule) || rule.checks.includes("assigns"));
+  if (relation.decidesNext || (isParty && isDeed && step.instruments.includes(hash))) return "read";
   return isParty ? "list" : "none";
 }

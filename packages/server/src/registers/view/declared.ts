@@ -1,27 +1,36 @@
-/** The births that are declared, but for whose registration nobody has applied. No list of applications shows them. */
-import { isDeclared, isGranted, type RecordState } from "@attestry/core/register";
+/** The records that wait for the office's next step, such as declared births, and for which nobody has applied. */
+
+import { isGranted, type RecordState } from "@attestry/core/register";
+import { exactly, keyOf } from "../index/keys.ts";
+import { suggest } from "../records/search-words.ts";
 import type { ReadContext } from "../state/context.ts";
 import { skipMismatch } from "../state/mismatch.ts";
+import { readProfile } from "../state/profile.ts";
 import { fieldsSetBy, textsOf } from "./about.ts";
-import type { SearchResult } from "./queries.ts";
+import type { SearchResult } from "./search.ts";
 import type { View } from "./view.ts";
 
 /** The most records in one answer. */
 const mostListed = 100;
 
 /** Empty unless the viewer may see the state and the applications of every record. */
-export async function listDeclared({ reader, words }: ReadContext, view: View): Promise<SearchResult> {
+export async function listDeclared(context: ReadContext, view: View): Promise<SearchResult> {
+  const { reader, words } = context;
   const { register } = view.rules;
   const seesAll = (["record", "state", "application"] as const).every((part) => isGranted(view.grants, part));
-  if (!seesAll || !isDeclared({ register, state: "declared" })) return { records: [] };
-  const isComplete = await words.catchUp(register);
+  const { states } = await readProfile(context, register);
+  const waiting = Object.keys(states).filter((state) => states[state]?.next !== undefined);
+  if (!seesAll || waiting.length === 0) return { records: [] };
+  const isComplete = await words.catchUp();
   const records: SearchResult["records"][number][] = [];
-  for (const number of words.declared(register)) {
+  const inState = waiting.map((state) => exactly(keyOf(register, "state", state)));
+  const batches = await Array.fromAsync(suggest(context, [inState], { except: [exactly(keyOf(register, "past"))] }));
+  for (const number of new Set(batches.flat())) {
     if (records.length === mostListed) break;
     const [record] = await reader.readIntact(register, [number]);
-    if (record === undefined || !isDeclared(record)) continue;
-    const waiting = await reader.listWaiting(register, [number]).catch(skipMismatch(undefined));
-    const found = waiting?.length === 0 ? await view.found(record, true).catch(skipMismatch(undefined)) : undefined;
+    if (record === undefined || !waiting.includes(record.state)) continue;
+    const pending = await reader.listWaiting(register, [number]).catch(skipMismatch(undefined));
+    const found = pending?.length === 0 ? await view.found(record, {}).catch(skipMismatch(undefined)) : undefined;
     if (found === undefined) continue;
     const about = found.about ?? (await showDeclared(view, record).catch(skipMismatch([])));
     records.push(about.length === 0 ? found : { ...found, about });

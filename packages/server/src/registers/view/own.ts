@@ -89,7 +89,7 @@ export function createOwnRecords(context: RegisterContext, notary: IssueExtractO
       const view = viewFor(context, register, viewer);
       // Saying that the index is still being built would reveal to anybody with a key that a hidden register is large.
       const seesAll = seesAllRecords(view.rules, viewer);
-      if (!seesAll && viewer.parties.length > 0) await context.words.complete(register);
+      if (!seesAll && viewer.parties.length > 0) await context.words.complete();
       const { records, isComplete } = await findOwnRecords(context, register, viewer.parties);
       const found = await Promise.all(records.map((record) => view.found(record).catch(skipMismatch(undefined))));
       return {

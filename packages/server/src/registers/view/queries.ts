@@ -1,17 +1,15 @@
 /**
  * Lists and searches. They skip what the view hides, so that neither a page's length nor its end reveals hidden data.
  */
-import { AttestryError, tidyText } from "@attestry/core";
-import type { ApplicationSummary, FoundRecord, RegisterNews } from "@attestry/core/client";
-import { isGranted, isPartlyGranted, isPublicRegister, type Party, type RecordState } from "@attestry/core/register";
+import { AttestryError } from "@attestry/core";
+import type { ApplicationSummary, RegisterNews } from "@attestry/core/client";
+import { isGranted, isPartlyGranted, isPublicRegister, type Party } from "@attestry/core/register";
 import { signersOf } from "../applications/approvals.ts";
 import { canApprove } from "../applications/describe.ts";
 import { isAskedForMore } from "../applications/documents.ts";
 import { isTogether } from "../applications/identification.ts";
-import { isOfficial, namesAny, ownGrants, seesAllRecords } from "../audience/grants.ts";
+import { isOfficial, namesAny, ownGrants } from "../audience/grants.ts";
 import { hasWords, readingsOf, searchableWordsOf } from "../fields/words.ts";
-import { searchRecords } from "../records/search.ts";
-import { searchByWords } from "../records/search-words.ts";
 import type { Application } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
 import { skipMismatch } from "../state/mismatch.ts";
@@ -107,42 +105,6 @@ function showEach<T, S>(
 function isAbout({ about = [] }: ApplicationSummary, text: string): boolean {
   const words = about.flatMap(searchableWordsOf);
   return readingsOf(text).some((typed) => typed.length > 0 && hasWords(words, typed));
-}
-
-/** The most records that a search returns, and the most that it examines if some are hidden from the viewer. */
-const [mostFound, mostExamined] = [50, 1000];
-
-export interface SearchResult {
-  readonly records: readonly Shown<FoundRecord>[];
-  /** The index of words is still being built, so a search for part of a name or place may miss records. */
-  readonly incomplete?: true;
-}
-
-/** Searches only in what the viewer may see. Matches of a complete number, name or place come first. */
-export async function search(context: ReadContext, view: View, typed: string): Promise<SearchResult> {
-  const { rules, viewer, grants } = view;
-  if (!isGranted(grants, "record") && viewer.parties.length === 0) return { records: [] };
-  const [{ register }, text] = [rules, tidyText(typed)];
-  const seesAll = seesAllRecords(rules, viewer);
-  // A confidential record must not be found by a field that is public in other records.
-  const searched = rules.visibility.confidentialBy === undefined ? grants : ownGrants(rules, viewer);
-  const found = new Map<string, Shown<FoundRecord>>();
-  const add = async (records: readonly RecordState[]): Promise<void> => {
-    const unseen = records.filter(({ number }) => !found.has(number));
-    for (const one of await showEach(unseen, (record) => view.found(record, true)))
-      if (one !== undefined && found.size < mostFound) found.set(one.number, one);
-  };
-  await add(await searchRecords(context, register, text, searched, seesAll ? mostFound : mostExamined));
-  const isNumber = found.size > 0 && /\d/.test(text) && !text.includes(" ");
-  // The word index is used only for viewers who may see all records: whether it is complete would reveal how large a
-  // hidden register is.
-  if (!seesAll || isNumber || found.size === mostFound) return { records: [...found.values()] };
-  const isComplete = await context.words.catchUp(register);
-  for await (const records of searchByWords(context, register, text, searched, mostExamined)) {
-    await add(records);
-    if (found.size === mostFound) break;
-  }
-  return { records: [...found.values()], ...(!isComplete && { incomplete: true }) };
 }
 
 /** Filters events by record and id. */

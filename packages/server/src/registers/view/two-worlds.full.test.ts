@@ -21,7 +21,7 @@ import {
   type OpenApi,
   withoutRandom,
 } from "../../../test-kit/registers/probes.ts";
-import { diverge, drawSecrets, people, type World } from "../../../test-kit/registers/worlds.ts";
+import { diverge, drawSecrets, paperOf, people, type World } from "../../../test-kit/registers/worlds.ts";
 import { can, roles } from "../../access/roles.ts";
 import { leastAge } from "../../log/status/roots.ts";
 
@@ -87,10 +87,11 @@ test("adoptions, confidential orders, names and reasons affect no response to a 
       application: register === "births" ? upTo(9, 3) : upTo(register === "land" ? 7 : 4),
       version: upTo(2),
       q: ["B", "JV", "C", secrets[0].name],
+      ...(register !== "" && { role: ["holder"], kind: ["replace", "make"], from: ["2020-01-01"] }),
       holder: [secrets[0].name],
       state: ["waiting", "registered", "refused"],
       party: [senior.party],
-      sha256: [extract],
+      sha256: template.startsWith("/v1/papers") ? secrets.map(paperOf) : [extract],
       subject: [...subjects, "register:*"],
       index: upTo(last, template.endsWith("{index}") ? 0 : last),
     })[name];

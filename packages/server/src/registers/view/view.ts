@@ -18,7 +18,14 @@ import type {
   RegisterRecord,
   RegisterSummary,
 } from "@attestry/core/client";
-import { type Grants, isGranted, type RecordState, type Rules, versionStatus } from "@attestry/core/register";
+import {
+  type Grants,
+  isGranted,
+  type Part,
+  type RecordState,
+  type Rules,
+  versionStatus,
+} from "@attestry/core/register";
 import { isoTime } from "../../system/iso-time.ts";
 import type { Outcome } from "../applications/advance.ts";
 import { createDescriber, describeOutcome } from "../applications/describe.ts";
@@ -32,6 +39,7 @@ import { describeRecord, openOutline, showState } from "../records/describe.ts";
 import { hasExpired } from "../records/expiry.ts";
 import { compareWithLedger, isConfirmed } from "../records/ledger-check.ts";
 import { decidedByOf } from "../records/ledger-status.ts";
+import type { Hit } from "../records/search-words.ts";
 import type { Application } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
 import { skipMismatch } from "../state/mismatch.ts";
@@ -67,9 +75,24 @@ export interface View {
   readOrder(number: string): Promise<CourtOrder>;
   summary(): Promise<Shown<RegisterSummary>>;
   record(record: RecordState): Promise<Shown<RegisterRecord> | undefined>;
-  /** @param withTexts adds the names and the place, by which people recognize a record */
-  found(record: RecordState, withTexts?: boolean): Promise<Shown<FoundRecord> | undefined>;
+  /** @param why what a search found in it; adds also the names and the place, by which people recognize a record */
+  found(record: RecordState, why?: Hit["why"]): Promise<Shown<FoundRecord> | undefined>;
   mapped(record: RecordState): Promise<Shown<MappedRecord> | undefined>;
+  /**
+   * Marks what `describe` makes of these records. It gets the viewer's grants on each, none for a hidden one, and must
+   * keep to them.
+   */
+  within<T>(
+    records: readonly RecordState[],
+    describe: (grants: Grants[]) => Promise<T | undefined>,
+  ): Promise<Shown<T> | undefined>;
+  /** Whether the viewer may see these parts of every record, confidential or not. */
+  seesThroughout(parts: readonly Part[]): boolean;
+  /**
+   * Marks what `describe` makes of any records. It gets the viewer's grants on every record, and must keep to them.
+   * @throws POLICY_FORBIDDEN unless `seesThroughout`
+   */
+  throughout<T>(parts: readonly Part[], describe: (grants: Grants) => Promise<T>): Promise<Shown<T>>;
   /**
    * Whether an issued extract of that version is still current. Anybody who holds an extract may learn this, even of a
    * hidden record.
@@ -110,6 +133,7 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
 
   /** The viewer's grants for every record, confidential or not. */
   const everywhere = rules.visibility.confidentialBy === undefined ? grants : own;
+  const seesThroughout: View["seesThroughout"] = (parts) => parts.every((part) => isGranted(everywhere, part));
   const hidingDamage = <T>(part: "record" | "application", read: Promise<T>): Promise<T | undefined> =>
     isGranted(everywhere, part) ? read : read.catch(skipMismatch(undefined));
 
@@ -200,13 +224,23 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
         applications: applications.filter((one) => one !== undefined),
       });
     },
-    async found(record, withTexts = false) {
+    async found(record, why) {
       const granted = await grantsOn(record);
       if (granted === undefined) return undefined;
       const parcels = isGranted(granted, "parcels") ? record.parcels : [];
-      const about = withTexts ? await showTexts(context, record, granted) : [];
+      const about = why ? await showTexts(context, record, granted) : [];
       const { state } = await showState(context, record, granted);
-      return shown({ number: record.number, state, parcels, ...(about.length > 0 && { about }) });
+      return shown({ number: record.number, state, parcels, ...(about.length > 0 && { about }), ...why });
+    },
+    async within(records, describe) {
+      const described = await describe(await Promise.all(records.map(async (one) => (await grantsOn(one)) ?? [])));
+      return described === undefined ? undefined : shown(described);
+    },
+    seesThroughout,
+    async throughout(parts, describe) {
+      if (seesThroughout(parts)) return shown(await describe(everywhere));
+      const message = `This lists steps of every record of "${register}", and its rules do not show you all. Sign in as its registrar or auditor.`;
+      throw new AttestryError("POLICY_FORBIDDEN", message);
     },
     async mapped(record) {
       const granted = await grantsOn(record);
@@ -293,4 +327,10 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
 export function coversRecord(grants: Grants): boolean {
   const parts = ["record", "state", "step", "holders", "entries", "parcels", "links"] as const;
   return parts.every((part) => isGranted(grants, part));
+}
+
+/** Whether the grants show every part that the bytes of a step can have. */
+export function coversStep(grants: Grants): boolean {
+  const parts = ["record", "holders", "entries", "parcels", "links", "field names"] as const;
+  return parts.every((part) => isGranted(grants, part) || (part === "field names" && isGranted(grants, "field")));
 }

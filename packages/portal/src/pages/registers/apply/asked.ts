@@ -7,7 +7,6 @@ import {
   type Change,
   findFieldProblem,
   isByName,
-  isRepresented,
   mayNameTaker,
   parseMoney,
   partyField,
@@ -113,11 +112,11 @@ function readMove({ form, draft, applicant, record, change, wrong, move, toSurvi
   }
 }
 
-function readEntry({ form, draft, rules, applicant, change, wrong, hashed, partyOf }: Sheet): void {
+function readEntry({ form, draft, rules, record, applicant, change, wrong, add, partyOf }: Sheet): void {
   const { kind, whose } = draft;
   const rule = rules.entries[kind];
   if (rule === undefined || !form.adds.includes(kind)) return;
-  const isNamed = whose.code.trim() !== "" || (isRepresented(form.rule) && rule.burdens);
+  const isNamed = whose.code.trim() !== "" || (mayNameTaker(form.rule) && rule.burdens);
   // A lender or beneficiary is named explicitly. A claim belongs to the applicant. An official's entry has no holder
   // unless one is named.
   const isOwn = rule.own || (form.isForParties && rule.unless !== "order");
@@ -127,14 +126,20 @@ function readEntry({ form, draft, rules, applicant, change, wrong, hashed, party
   const money = rule.ranked && draft.amount.trim() !== "" ? parseMoney(draft.amount, draft.currency) : undefined;
   if (typeof money === "string") wrong.add("amount");
   const name = tidyText(whose.name);
-  change.push({
-    verb: "add",
+  const entry = {
     kind,
     ...(party !== undefined && { party }),
     ...(typeof money === "object" && money),
     ...(draft.until !== "" && rule.reserves === undefined && { until: endOf(draft.until) }),
-    ...(name !== "" && !isByName(party ?? "") && { digest: hashed("name", name) }),
-  });
+  };
+  const isKnown = [...(record?.holders ?? []), ...(record?.entries ?? [])].some((one) => one.party === party);
+  change.push(
+    ...add(
+      entry,
+      { name: (!isByName(party ?? "") && name) || undefined, text: tidyText(draft.text) || undefined },
+      isKnown,
+    ),
+  );
 }
 
 /**

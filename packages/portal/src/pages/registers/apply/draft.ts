@@ -47,6 +47,8 @@ export interface Draft {
   readonly currency: string;
   /** When a new entry expires: "2027-03-01". */
   readonly until: string;
+  /** What the new entry is for. */
+  readonly text: string;
   readonly end: readonly string[];
   /** New values of fields, by the field's name. */
   readonly set: Readonly<Record<string, string>>;
@@ -80,6 +82,7 @@ export const emptyDraft: Draft = {
   amount: "",
   currency: "",
   until: "",
+  text: "",
   end: [],
   set: {},
   ranks: [],

@@ -1,6 +1,6 @@
 /** Form parts for a record's entries: a new mortgage, restriction or notice, and those that end. */
 import { recordStateOf } from "@attestry/core/client";
-import { currencies, formatMoney, isRepresented, parseMoney } from "@attestry/core/register";
+import { currencies, formatMoney, mayNameTaker, parseMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import { useShell } from "../../../shell.ts";
@@ -15,6 +15,7 @@ export function EntryPart({ words, form, rules, draft, wrong, change }: PartProp
   const rule = rules.entries[kind];
   // The form offers no expiry date for a kind of entry whose holder must approve some steps.
   const hasSay = Object.values(rules.steps).some(({ needs }) => needs.flat().includes(kind));
+  const assigns = form.rule.checks.includes("assigns"); // the entry keeps its terms
   return (
     <section aria-labelledby="entry">
       <h2 id="entry">{form.givers.length > 0 ? apply.optionalEntry : apply.entry}</h2>
@@ -31,13 +32,22 @@ export function EntryPart({ words, form, rules, draft, wrong, change }: PartProp
           id="whose"
           who={rule.ranked ? apply.lender : apply.whose}
           {...(!rule.burdens && { hint: form.isForParties ? apply.whoseHint : apply.whoseHintForOfficials })}
-          {...(isRepresented(form.rule) && { hint: apply.codeHintForRepresented })}
+          {...(mayNameTaker(form.rule) && { hint: apply.codeHintForRepresented })}
           isWrong={wrong.has("whose")}
           person={draft.whose}
           onChange={(whose) => change({ whose })}
         />
       )}
-      {rule !== undefined && rule.reserves === undefined && !hasSay && (
+      {rule?.burdens && !assigns && (
+        <TextField
+          id="entry-text"
+          label={apply.entryText}
+          hint={apply.entryTextHint}
+          value={draft.text}
+          onInput={(text) => change({ text })}
+        />
+      )}
+      {rule !== undefined && rule.reserves === undefined && !hasSay && !assigns && (
         <TextField
           id="until"
           label={apply.until}
@@ -47,7 +57,7 @@ export function EntryPart({ words, form, rules, draft, wrong, change }: PartProp
           onInput={(until) => change({ until })}
         />
       )}
-      {rule?.ranked && <AmountFields words={words} draft={draft} wrong={wrong} change={change} />}
+      {rule?.ranked && !assigns && <AmountFields words={words} draft={draft} wrong={wrong} change={change} />}
     </section>
   );
 }

@@ -49,6 +49,7 @@ export function findForms(rules: Rules, record: RegisterRecord | undefined): Ste
   return Object.entries(rules.steps).flatMap(([name, rule]) => {
     if (!rule.from.includes(record?.state ?? "none") || (record === undefined && rule.opens !== undefined)) return [];
     const form = formOf(name, rule, rules, record);
+    if (rule.checks.includes("assigns") && form.ends.length === 0) return [];
     const parts = [form.givers, form.adds, form.ends, form.sets];
     const hasWork = form.opens || form.closes || form.ranks || parts.some((some) => some.length > 0);
     return hasWork || rule.change.length === 0 ? [form] : [];

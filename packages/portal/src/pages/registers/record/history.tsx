@@ -1,11 +1,15 @@
 /** A record's history: each step, newest first, with its log entry and supporting documents. */
+
 import type { RegisterRecord, RegisterStep } from "@attestry/core/client";
+import { isNews } from "@attestry/core/internal/day-book";
 import type { VNode } from "preact";
 import { Hash } from "../../../parts/hash.tsx";
 import { Time } from "../../../parts/time.tsx";
+import { useShell } from "../../../shell.ts";
 import type { RegisterWords } from "../context.ts";
 import { applicationHref } from "../hrefs.ts";
 import { say } from "../terms.ts";
+import { changeText } from "./change-text.ts";
 import { Others } from "./others.tsx";
 
 export function History({ words, record }: { readonly words: RegisterWords; readonly record: RegisterRecord }): VNode {
@@ -15,7 +19,7 @@ export function History({ words, record }: { readonly words: RegisterWords; read
       <h2 id="history">{said.history}</h2>
       <ol class="history" reversed>
         {record.steps.toReversed().map((step) => (
-          <Step key={step.version} words={words} register={record.register} step={step} />
+          <Step key={step.version} words={words} record={record} step={step} />
         ))}
       </ol>
       <p class="registers__small">
@@ -27,11 +31,13 @@ export function History({ words, record }: { readonly words: RegisterWords; read
 
 interface StepProps {
   readonly words: RegisterWords;
-  readonly register: string;
+  readonly record: RegisterRecord;
   readonly step: RegisterStep;
 }
 
-function Step({ words, register, step }: StepProps): VNode {
+function Step({ words, record, step }: StepProps): VNode {
+  const [{ register }, { language }] = [record, useShell()];
+  const changes = step.changes?.filter((change) => isNews(change, step.version, record)) ?? [];
   const { record: said, terms } = words;
   const {
     version,
@@ -51,6 +57,13 @@ function Step({ words, register, step }: StepProps): VNode {
       <p>
         <Time at={registeredAt} day /> · {said.version(version)}
       </p>
+      {changes.length > 0 && (
+        <ul class="history__changes">
+          {changes.map((change, at) => (
+            <li key={at}>{changeText(words, change, language)}</li>
+          ))}
+        </ul>
+      )}
       {step.represented !== undefined && (
         <p>
           {said.represented(

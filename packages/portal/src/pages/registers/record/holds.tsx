@@ -48,7 +48,12 @@ export function Holds({ words, terms, people, record, rules, state, isStaff }: H
         </p>
       ))}
       {isHeld && <h2>{hasCharges ? said.charges : said.entries}</h2>}
-      <Entries terms={terms} people={people} state={state} />
+      <Entries
+        terms={terms}
+        people={people}
+        state={state}
+        texts={new Map(record.entries.map(({ id, text }) => [id, text]))}
+      />
       {state.entries.length === 0 && <p>{said.none}</p>}
     </section>
   );

@@ -26,6 +26,7 @@ import { Follow } from "./follow.tsx";
 import { History } from "./history.tsx";
 import { Holds } from "./holds.tsx";
 import { IndexMap } from "./index-map.tsx";
+import { LinkedFrom } from "./linked-from.tsx";
 import { Others } from "./others.tsx";
 import { Pending } from "./pending.tsx";
 import "../../../style/registers.scss";
@@ -143,6 +144,7 @@ function Found({ words, record, rules, isStaff }: FoundProps): VNode {
       {(isWhole || record.applications.length > 0) && (
         <Pending words={words} record={record} people={people} rules={rules} />
       )}
+      <LinkedFrom words={words} record={record} />
       {last && <History words={words} record={record} />}
       {isPublic && <Follow words={words} register={register} number={number} />}
     </>

@@ -18,6 +18,7 @@ import { Declared } from "../declared.tsx";
 import {
   applicationHref,
   applyHref,
+  dayBookHref,
   identificationHref,
   importHref,
   passkeyHref,
@@ -112,6 +113,9 @@ function Work({ words: usual, route }: PageProps<Words>): VNode {
         </p>
       )}
       {register === "births" && <Declared terms={words.terms} />}
+      <p>
+        <a href={dayBookHref(register)}>{words.dayBook}</a>
+      </p>
       <Unlisted words={words} register={register} rules={rules} />
       <Proposals words={words} register={register} />
       <Begin words={words} register={register} rules={rules} />

@@ -1,0 +1,106 @@
+/**
+ * Measures a search by name in a recorder's index at two sizes, ten times apart: the first after a start, and the next.
+ * One register grows from the smaller size to the larger. Only what is missing is imported, so with `--keep=DIR` the
+ * next run takes seconds. ATTESTRY_BENCH_INSTRUMENTS sets the larger size.
+ */
+import { cpSync, existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { createRegisterClient, type OldRecord, type RegisterClient } from "@attestry/core/client";
+import { pause } from "@attestry/core/retry";
+import { dataFolder } from "../packages/server/src/folder/data-folder.ts";
+import { type Bench, type Figure, median, seconds } from "./figure.ts";
+import { startNotary } from "./notary.ts";
+
+const register = "instruments";
+const [batchLength, starts, asked] = [4000, 3, 30];
+
+/** As little as an index needs, since the import takes most of the time. */
+const rules = JSON.stringify({
+  ...{ register, version: 1, title: "Instruments", states: ["recorded"], officials: { keeper: [] } },
+  entries: { grantor: {}, grantee: {} },
+  visibility: { public: ["all"], officers: ["all"] },
+  steps: { "take-over": { from: ["none"], to: "recorded", needs: ["keeper"], change: ["open", "add"] } },
+});
+
+const given = "James Mary Robert Patricia John Jennifer Michael Linda David Ana".split(" ");
+const syllables = "ber cal dor fin gar hol jan kel lor man".split(" ");
+
+/** Each person is on four instruments, however large the register is. One in a hundred is called Smith. */
+function nameOf(person: number): string {
+  const own = String(person).padStart(6, "0").replace(/\d/g, (digit) => syllables[Number(digit)] ?? ""); // biome-ignore format: one line
+  return `${given[person % 10]} ${person % 100 === 7 ? "Smith" : own}`;
+}
+
+function instrumentOf(at: number): OldRecord {
+  const entries = ["grantor", "grantee"].map((kind, role) => ({ kind, name: nameOf((at >> 1) + role) }));
+  return { number: `I${String(at).padStart(7, "0")}`, holders: [], entries };
+}
+
+export const benchRegisterSearch: Bench = async ({ folder, quick }) => {
+  const most = Number(process.env["ATTESTRY_BENCH_INSTRUMENTS"] ?? (quick ? 100_000 : 1_000_000));
+  const [small = "", large = ""] = [most / 10, most].map((count) => join(folder, `register-search-${count}`));
+  const figures = await fill(small, most / 10);
+  if (!existsSync(large)) cpSync(small, large, { recursive: true });
+  figures.push(...(await fill(large, most)));
+  const [few, many] = [await measure(small, most / 10), await measure(large, most)];
+  const ratio = (name: string, value: number, limit: NonNullable<Figure["limit"]>): Figure => ({ name, value, unit: "ms", limit, target: { of: "ratio", atMost: 3 } }); // biome-ignore format: one line
+  const smaller = `among ${most / 10}`;
+  return [
+    ...figures,
+    ratio(`search by a name among ${most} instruments`, many.next, { name: smaller, value: few.next }),
+    ratio(`search by a common surname among ${most}`, many.common, { name: smaller, value: few.common }),
+    ratio(`first search after a start, ${smaller}`, few.first, { name: "the next", value: few.second }),
+    ratio(`first search after a start, among ${most}`, many.first, { name: "the next", value: many.second }),
+  ];
+};
+
+async function withNotary<T>(data: string, use: (client: RegisterClient) => Promise<T>): Promise<T> {
+  const notary = await startNotary(data, ["--no-ledger"]);
+  try {
+    const token = readFileSync(dataFolder(data).adminToken, "utf8").trim();
+    return await use(createRegisterClient({ url: notary.url, token, timeout: 600_000 }));
+  } finally {
+    await notary.stop();
+  }
+}
+
+function fill(data: string, count: number): Promise<Figure[]> {
+  return withNotary(data, async (client) => {
+    const stored = (await client.registers()).find(({ name }) => name === register)?.records;
+    if (stored === undefined) await client.proposeRules(register, rules);
+    const missing = count - (stored ?? 0);
+    const importing = await seconds(async () => {
+      for (let from = stored ?? 0; from < count; from += batchLength) {
+        const records = Array.from({ length: Math.min(batchLength, count - from) }, (_, at) => instrumentOf(from + at));
+        const { imported, refused } = await client.importRecords(register, { records });
+        if (imported !== records.length) throw new Error(`an instrument was refused: ${refused[0]?.why}`);
+      }
+    });
+    const indexing = await seconds(async () => {
+      while ((await client.lookUp(register, "Nobody")).incomplete) await pause(250);
+    });
+    const rates = { import: missing / importing, indexing: missing / indexing };
+    return missing <= 0 ? [] : Object.entries(rates).map(([what, value]) => ({ name: `${what} up to ${count}`, value, unit: "records/s" })); // biome-ignore format: one line
+  });
+}
+
+/** Medians, in milliseconds. Each search by name is for another person. */
+async function measure(data: string, count: number): Promise<Record<"first" | "second" | "next" | "common", number>> {
+  const times = { first: [], second: [], next: [], common: [] } as Record<string, number[]>;
+  let turn = 0;
+  const nextName = (): string => nameOf(100 * ((++turn * 7919) % Math.floor(count / 200)) + 11);
+  for (let start = 0; start < starts; start++)
+    await withNotary(data, async (client) => {
+      async function time(kind: string, text: string, least: number): Promise<void> {
+        const began = performance.now();
+        const { records, incomplete } = await client.lookUp(register, text);
+        times[kind]?.push(performance.now() - began);
+        if (incomplete || records.length < least) throw new Error(`an incomplete answer for ${text}`);
+      }
+      await client.registers(); // as the search page does when it opens
+      for (const kind of ["first", "second", ...Array<string>(asked).fill("next")]) await time(kind, nextName(), 4);
+      for (let at = 0; at < asked / 3; at++) await time("common", "Smith", Math.min(50, count / 100));
+    });
+  const of = (kind: string): number => median(times[kind] ?? []);
+  return { first: of("first"), second: of("second"), next: of("next"), common: of("common") };
+}

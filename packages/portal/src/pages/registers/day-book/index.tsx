@@ -1,0 +1,218 @@
+/** A register's day book, and its counts by kind and period. The address holds the days. */
+import { AttestryError } from "@attestry/core";
+import type { DayBook, DayBookQuery, StepCounts, StepCountsQuery } from "@attestry/core/client";
+import { countsTable, dayBookTable, readDayBook } from "@attestry/core/internal/day-book";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import type { PageProps } from "../../../page.ts";
+import { Failure } from "../../../parts/failure.tsx";
+import { ChoiceField, TextField } from "../../../parts/field.tsx";
+import { saveFile } from "../../../parts/save-file.ts";
+import { Time } from "../../../parts/time.tsx";
+import { useRemote } from "../../../remote.ts";
+import { useShell } from "../../../shell.ts";
+import { useAction } from "../../../use-action.ts";
+import { registers } from "../api.ts";
+import type { RegisterWords } from "../context.ts";
+import { dayBookHref, readRoute, recordHref, searchHref } from "../hrefs.ts";
+import { Identify } from "../identify.tsx";
+import { changeText } from "../record/change-text.ts";
+import { inRegister, say, sayValue, titleOf } from "../terms.ts";
+import "../../../style/registers.scss";
+
+const periods = ["day", "month", "year"] as const;
+
+export function Page({ words: usual, route }: PageProps<RegisterWords>): VNode {
+  const { register } = readRoute(route);
+  const words = inRegister(usual, register);
+  const said = words.history.dayBook;
+  const { from, to, after, per: asked } = Object.fromEntries(route.query);
+  const days: DayBookQuery = { ...(from && { from }), ...(to && { to }) };
+  const per = periods.find((one) => one === asked) ?? "day";
+  const { value, problem } = useRemote(
+    () =>
+      Promise.all([
+        registers.dayBook(register, { ...days, ...(after && { after: Number(after) }) }),
+        registers.counts(register, { ...days, per }),
+      ]),
+    `${register} ${route.query}`,
+  );
+  const [book, counts] = value ?? [];
+  const shown = { from: book?.from ?? from ?? "", to: book?.to ?? to ?? "", per };
+  return (
+    <div class="registers">
+      <p class="registers__up">
+        <a href={searchHref(register)}>{titleOf(words.terms, { name: register, title: register })}</a>
+      </p>
+      <h1>{said.title}</h1>
+      {book && <p class="intro">{said.intro(book.timeZone)}</p>}
+      <Days key={JSON.stringify(shown)} words={words} register={register} given={shown} />
+      {problem && <Failure words={said} error={problem} />}
+      {problem?.code === "POLICY_FORBIDDEN" && <Identify terms={words.terms} register={register} always />}
+      <p role="status">
+        {!value && !problem && words.loading}
+        {book?.incomplete ? said.incomplete : book?.lines.length === 0 && said.nothing}
+      </p>
+      {counts && counts.counts.length > 0 && <Counts words={words} register={register} counts={counts} />}
+      {book && book.lines.length > 0 && <Lines words={words} register={register} book={book} />}
+      {book?.next !== undefined && (
+        <p>
+          <a href={dayBookHref(register, { ...shown, after: String(book.next) })}>{said.later}</a>
+        </p>
+      )}
+    </div>
+  );
+}
+
+interface PartProps {
+  readonly words: RegisterWords;
+  readonly register: string;
+}
+
+function Days({
+  words,
+  register,
+  given,
+}: PartProps & { readonly given: Record<keyof StepCountsQuery, string> }): VNode {
+  const { navigate } = useShell();
+  const { dayBook: said, filter } = words.history;
+  const [typed, setTyped] = useState(given);
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    navigate(dayBookHref(register, typed));
+  };
+  return (
+    <form class="registers__days" onSubmit={submit}>
+      <TextField
+        id="from"
+        label={filter.from}
+        isDay
+        value={typed.from}
+        onInput={(from) => setTyped({ ...typed, from })}
+      />
+      <TextField id="to" label={filter.to} isDay value={typed.to} onInput={(to) => setTyped({ ...typed, to })} />
+      <ChoiceField
+        id="per"
+        label={said.per}
+        options={periods.map((per) => [per, said.periods[per]])}
+        value={typed.per}
+        onChange={(per) => setTyped({ ...typed, per })}
+      />
+      <button type="submit" class="usa-button">
+        {said.show}
+      </button>
+    </form>
+  );
+}
+
+/** A kind is a step's name, or a value of the field `kind`. */
+function kindText({ terms }: RegisterWords, kind: string): string {
+  return Object.hasOwn(terms.steps, kind) ? say(terms.steps, kind) : (sayValue(terms, kind) ?? kind);
+}
+
+const save = (table: string, name: string): void => saveFile(new Blob([table], { type: "text/csv" }), `${name}.csv`);
+
+function Counts({ words, register, counts: all }: PartProps & { readonly counts: StepCounts }): VNode {
+  const { language } = useShell();
+  const { dayBook: said } = words.history;
+  const { counts, from, to, incomplete } = all;
+  return (
+    <section aria-labelledby="counts">
+      <h2 id="counts">{said.counts}</h2>
+      <table class="day-book">
+        <Head names={[said.columns.period, said.columns.kind, said.columns.count]} />
+        <tbody>
+          {counts.map(({ period, kind, count }) => (
+            <tr key={`${period} ${kind}`}>
+              <td>{period}</td>
+              <td>{kindText(words, kind)}</td>
+              <td>{count.toLocaleString(language)}</td>
+            </tr>
+          ))}
+          <tr>
+            <th scope="row" colSpan={2}>
+              {said.total}
+            </th>
+            <td>{counts.reduce((sum, { count }) => sum + count, 0).toLocaleString(language)}</td>
+          </tr>
+        </tbody>
+      </table>
+      {!incomplete && (
+        <button
+          type="button"
+          class="usa-button usa-button--outline"
+          onClick={() => save(countsTable(all), `${register}-counts-${from}-${to}`)}
+        >
+          {said.saveCounts}
+        </button>
+      )}
+    </section>
+  );
+}
+
+function Lines({
+  words,
+  register,
+  book: { lines, from, to, incomplete },
+}: PartProps & { readonly book: DayBook }): VNode {
+  const { language } = useShell();
+  const { dayBook: said } = words.history;
+  const { columns } = said;
+  const saving = useAction();
+  const saveAll = async (): Promise<void> => {
+    const whole = await readDayBook(registers, register, { from, to });
+    if (whole.incomplete) throw new AttestryError("UNAVAILABLE_STORAGE", said.incomplete);
+    save(dayBookTable(whole), `${register}-day-book-${from}-${to}`);
+  };
+  return (
+    <section aria-labelledby="lines">
+      <h2 id="lines">{said.lines}</h2>
+      <table class="day-book">
+        <Head names={[columns.time, columns.record, columns.kind, columns.what]} />
+        <tbody>
+          {lines.map(({ application, record, kind, registeredAt, changes }) => (
+            <tr key={application}>
+              <td>
+                <Time at={registeredAt} />
+              </td>
+              <td>
+                <a href={recordHref(register, record)}>{record}</a>
+              </td>
+              <td>
+                {kindText(words, kind)}
+                <br />
+                <span class="registers__small">{words.record.application(application)}</span>
+              </td>
+              <td>{changes.map((change) => changeText(words, change, language)).join("; ")}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {saving.error && <Failure words={said} error={saving.error} />}
+      {!incomplete && (
+        <button
+          type="button"
+          class="usa-button usa-button--outline"
+          disabled={saving.busy}
+          onClick={() => void saving.run(saveAll)}
+        >
+          {said.saveLines}
+        </button>
+      )}
+    </section>
+  );
+}
+
+function Head({ names }: { readonly names: readonly string[] }): VNode {
+  return (
+    <thead>
+      <tr>
+        {names.map((name) => (
+          <th key={name} scope="col">
+            {name}
+          </th>
+        ))}
+      </tr>
+    </thead>
+  );
+}

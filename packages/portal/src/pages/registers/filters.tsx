@@ -1,0 +1,56 @@
+/** The filters of a search: the role of a name, the kind of step or record, and the days. */
+import type { Rules } from "@attestry/core/register";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { ChoiceField, TextField } from "../../parts/field.tsx";
+import type { RegisterWords } from "./context.ts";
+import { say, sayValue } from "./terms.ts";
+
+const names = ["role", "kind", "from", "to"] as const;
+
+/** A filter that is not set is left out. */
+export type Filter = { readonly [Name in (typeof names)[number]]?: string };
+
+export function readFilter(query: URLSearchParams): Filter {
+  return Object.fromEntries(names.flatMap((name) => (query.get(name) ? [[name, query.get(name)]] : [])));
+}
+
+export const isInOrder = ({ from, to }: Filter): boolean => !from || !to || from <= to;
+
+interface FiltersProps {
+  readonly words: RegisterWords;
+  readonly rules: Rules | undefined;
+  readonly filter: Filter;
+  onChange(filter: Filter): void;
+}
+
+export function Filters({ words: { terms, history }, rules, filter, onChange }: FiltersProps): VNode {
+  const said = history.filter;
+  const [isOpen] = useState(Object.keys(filter).length > 0);
+  const field = (name: keyof Filter) => ({ id: `filter-${name}`, label: said[name], value: filter[name] ?? "" });
+  const change = (name: keyof Filter) => (value: string) =>
+    onChange(readFilter(new URLSearchParams({ ...filter, [name]: value })));
+  const roles = [
+    ...(rules?.held.length ? [["holder", said.holder] as const] : []),
+    ...Object.keys(rules?.entries ?? {}).map((kind) => [kind, say(terms.entries, kind)] as const),
+  ];
+  const kinds =
+    rules?.fields["kind"]?.of?.map((kind) => [kind, sayValue(terms, kind) ?? kind] as const) ??
+    Object.keys(rules?.steps ?? {}).map((step) => [step, say(terms.steps, step)] as const);
+  return (
+    <details class="registers__filters" open={isOpen}>
+      <summary>{said.heading}</summary>
+      <div class="registers__days">
+        <ChoiceField {...field("role")} options={[["", said.any], ...roles]} onChange={change("role")} />
+        <ChoiceField {...field("kind")} options={[["", said.any], ...kinds]} onChange={change("kind")} />
+        <TextField {...field("from")} isDay onInput={change("from")} />
+        <TextField
+          {...field("to")}
+          isDay
+          error={isInOrder(filter) ? undefined : said.wrongOrder}
+          onInput={change("to")}
+        />
+      </div>
+    </details>
+  );
+}

@@ -1,0 +1,35 @@
+/** The records that link to this one, such as the release of a mortgage. */
+import type { RegisterRecord } from "@attestry/core/client";
+import type { VNode } from "preact";
+import { Problem } from "../../../parts/problem.tsx";
+import { useRemote } from "../../../remote.ts";
+import { registers } from "../api.ts";
+import type { RegisterWords } from "../context.ts";
+import { recordHref } from "../hrefs.ts";
+import { say, sayValue } from "../terms.ts";
+
+interface LinkedFromProps {
+  readonly words: RegisterWords;
+  readonly record: RegisterRecord;
+}
+
+export function LinkedFrom({ words, record: { register, number } }: LinkedFromProps): VNode | null {
+  const { value, problem } = useRemote(() => registers.linkedFrom(register, number), `${register} ${number}`);
+  if (problem === undefined && !value?.incomplete && !value?.linkedFrom.length) return null;
+  return (
+    <section aria-labelledby="linked-from">
+      <h2 id="linked-from">{words.history.linkedFrom}</h2>
+      {problem && <Problem error={problem} />}
+      {value?.incomplete && <p>{words.history.linksIncomplete}</p>}
+      <ul>
+        {value?.linkedFrom.map((one) => (
+          <li key={`${one.register}/${one.record}`}>
+            <a href={recordHref(one.register, one.record)}>{one.record}</a>
+            {one.register !== register && ` · ${say({}, one.register)}`}
+            {one.recordKind !== undefined && ` · ${sayValue(words.terms, one.recordKind)}`}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

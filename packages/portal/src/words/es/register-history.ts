@@ -1,0 +1,57 @@
+/** Spanish words for a register's history. */
+import type { history as en } from "../en/register-history.ts";
+
+export const history: typeof en = {
+  change: {
+    share: (share) => (share === "1/1" ? "La totalidad" : `Una parte de ${share}`),
+    from: (name) => `de ${name}`,
+    to: (name) => `a ${name}`,
+    for: (name) => `a favor de ${name}`,
+    moved: "cambió de titular",
+    ended: "terminó",
+    rekey: (name) => `${name ?? "Una parte"} obtuvo una llave de acceso`,
+  },
+  filter: {
+    heading: "Acotar la búsqueda",
+    role: "Calidad del nombre",
+    holder: "Titular",
+    kind: "Clase",
+    any: "Cualquiera",
+    from: "Primer día",
+    to: "Último día",
+    wrongOrder: "El último día es anterior al primero.",
+    former: "antes",
+    more: "Mostrar más",
+  },
+  linkedFrom: "Inscripciones que remiten a esta",
+  linksIncomplete: "El registro aún se está indexando, así que pueden faltar inscripciones que remiten a esta.",
+  dayBook: {
+    title: "Libro diario",
+    intro: (zone) => `Todo lo inscrito, por su orden. Los días son los de la zona horaria ${zone}.`,
+    show: "Mostrar",
+    per: "Contar por",
+    periods: { day: "Día", month: "Mes", year: "Año" },
+    counts: "Recuento",
+    lines: "Inscrito",
+    nothing: "No se inscribió nada en esos días.",
+    incomplete: "El registro aún se está indexando, así que esto no está completo. Vuelva a mostrarlo en unos minutos.",
+    columns: {
+      period: "Período",
+      kind: "Clase",
+      count: "Cantidad",
+      time: "Hora",
+      application: "Solicitud",
+      record: "Inscripción",
+      what: "Qué cambió",
+    },
+    total: "En total",
+    later: "Asientos posteriores",
+    saveCounts: "Guardar el recuento (CSV)",
+    saveLines: "Guardar el libro diario (CSV)",
+    errors: {
+      POLICY_FORBIDDEN: "El libro diario de este registro no es público. Inicie sesión como su registrador o auditor.",
+      MALFORMED_REQUEST: "Elija un primer día, y un último día que no sea anterior.",
+      NOT_FOUND: "Esta oficina no lleva ese registro.",
+    },
+  },
+};

@@ -1,0 +1,181 @@
+/**
+ * One segment of the search index: sorted keys, each with the log entries that have it. It is written once, in pages
+ * that are encrypted and authenticated (AES-256-GCM), so its file shows neither a word nor how often one occurs.
+ *
+ *     file = page… || directory || length of the directory (4 bytes)
+ *     page = length of the list (4 bytes) || JSON list of [key, bytes of its entries] || entries (5 bytes each)
+ */
+import { createCipheriv, createDecipheriv, type KeyObject, randomBytes, randomUUID } from "node:crypto";
+import { closeSync, fstatSync, openSync, readSync } from "node:fs";
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { writeAtomically } from "@attestry/files";
+
+export type Item = readonly [key: string, entries: Buffer];
+
+/** Which steps a segment covers. */
+export interface Span {
+  /** Those whose log entries are above `after`, up to `last`. */
+  readonly after: number;
+  readonly last: number;
+  readonly steps: number;
+  /** SHA-256 of the last step, which ties the segment to one history. */
+  readonly lastHash: string;
+  /** The log entry of the newest erasure when the steps were read; 0 for none. */
+  readonly erasure: number;
+}
+
+export interface Segment {
+  readonly span: Span;
+  /** Undefined if it is only in memory. */
+  readonly path: string | undefined;
+  /** The items whose keys are in that range, ends included; default: all. @throws if a page is damaged */
+  read(from?: string, to?: string): Generator<Item, undefined>;
+  close(): void;
+}
+
+interface Directory {
+  readonly id: string;
+  readonly span: Span;
+  /** For each page: its last key, and where it ends. */
+  readonly lastKeys: string[];
+  readonly ends: number[];
+}
+
+export const entryLength = 5;
+const pageLength = 4096;
+
+export function encodeEntries(entries: readonly number[]): Buffer {
+  const bytes = Buffer.allocUnsafe(entries.length * entryLength);
+  for (const [at, entry] of entries.entries()) bytes.writeUIntBE(entry, at * entryLength, entryLength);
+  return bytes;
+}
+
+/**
+ * @param items sorted by key
+ * @param path undefined keeps the segment in memory
+ * @throws the system's error, or what `items` throws
+ */
+export async function writeSegment(key: KeyObject, span: Span, items: Iterable<Item>, path?: string): Promise<Segment> {
+  const pieces = encode(key, span, items);
+  if (path !== undefined) {
+    await writeAtomically(path, pieces, { mode: 0o600, folderMode: 0o700 });
+    return openSegment(key, path);
+  }
+  const bytes = Buffer.concat(await Array.fromAsync(pieces));
+  return parseSegment(key, bytes.length, (from, to) => bytes.subarray(from, to));
+}
+
+/** @throws if the file is missing or damaged, or was written under another key */
+export function openSegment(key: KeyObject, path: string): Segment {
+  let file = openSync(path, "r");
+  const close = (): void => {
+    if (file >= 0) closeSync(file);
+    file = -1;
+  };
+  const slice = (from: number, to: number): Buffer => {
+    const bytes = Buffer.allocUnsafe(to - from);
+    return bytes.subarray(0, readSync(file, bytes, 0, bytes.length, from));
+  };
+  try {
+    return { ...parseSegment(key, fstatSync(file).size, slice), path, close };
+  } catch (error) {
+    close();
+    throw error;
+  }
+}
+
+/** The items of consecutive segments, as those of one. */
+export function* mergeItems(segments: readonly Segment[]): Generator<Item> {
+  const readers = segments.map((segment) => segment.read());
+  const heads = readers.map((reader) => reader.next().value);
+  for (;;) {
+    let least: string | undefined;
+    for (const head of heads) if (head !== undefined && (least === undefined || head[0] < least)) least = head[0];
+    if (least === undefined) return;
+    const parts: Buffer[] = [];
+    for (const [at, head] of heads.entries()) {
+      if (head?.[0] !== least) continue;
+      parts.push(head[1]);
+      heads[at] = readers[at]?.next().value;
+    }
+    yield [least, parts.length === 1 ? (parts[0] as Buffer) : Buffer.concat(parts)];
+  }
+}
+
+async function* encode(key: KeyObject, span: Span, items: Iterable<Item>): AsyncGenerator<Buffer> {
+  const directory: Directory = { id: randomUUID(), span, lastKeys: [], ends: [] };
+  let [page, length, sealed]: [Item[], number, Buffer[]] = [[], 0, []];
+  function endPage(): void {
+    const list = Buffer.from(JSON.stringify(page.map(([name, entries]) => [name, entries.length])));
+    const plain = Buffer.concat([lengthOf(list), list, ...page.map(([, entries]) => entries)]);
+    const bytes = seal(key, `${directory.id} ${directory.ends.length}`, plain);
+    directory.lastKeys.push(page.at(-1)?.[0] ?? "");
+    directory.ends.push((directory.ends.at(-1) ?? 0) + bytes.length);
+    sealed.push(bytes);
+    [page, length] = [[], 0];
+  }
+  for (const item of items) {
+    const own = item[0].length + item[1].length;
+    // A common word gets a page of its own, so that a search for its neighbours does not decrypt it.
+    if (page.length > 0 && length + own > pageLength) endPage();
+    page.push(item);
+    length += own;
+    if (sealed.length < 32) continue;
+    yield Buffer.concat(sealed.splice(0));
+    await nextTurn();
+  }
+  if (page.length > 0) endPage();
+  const last = seal(key, "directory", Buffer.from(JSON.stringify(directory)));
+  yield Buffer.concat([...sealed, last, lengthOf(last)]);
+}
+
+function parseSegment(key: KeyObject, size: number, slice: (from: number, to: number) => Buffer): Segment {
+  const start = size - 4 - slice(size - 4, size).readUInt32BE();
+  if (start < 0) throw new RangeError("The segment is cut short.");
+  const { id, span, lastKeys, ends }: Directory = JSON.parse(unseal(key, "directory", slice(start, size - 4)).toString()); // biome-ignore format: one line
+
+  function firstPageFor(from: string): number {
+    let [low, high] = [0, lastKeys.length];
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if ((lastKeys[middle] as string) < from) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+
+  function* read(from = "", to?: string): Generator<Item, undefined> {
+    for (let number = firstPageFor(from); number < ends.length; number++) {
+      const page = unseal(key, `${id} ${number}`, slice(ends[number - 1] ?? 0, ends[number] as number));
+      let at = 4 + page.readUInt32BE();
+      for (const [name, length] of JSON.parse(page.toString("utf8", 4, at)) as [string, number][]) {
+        if (to !== undefined && name > to) return;
+        if (name >= from) yield [name, page.subarray(at, at + length)];
+        if (name === to) return;
+        at += length;
+      }
+    }
+  }
+
+  return { span, path: undefined, read, close() {} };
+}
+
+function lengthOf({ length }: Buffer): Buffer {
+  const bytes = Buffer.alloc(4);
+  bytes.writeUInt32BE(length);
+  return bytes;
+}
+
+/** @param place binds the bytes to their place, so that pages cannot be exchanged */
+function seal(key: KeyObject, place: string, plain: Buffer): Buffer {
+  const nonce = randomBytes(12);
+  const cipher = createCipheriv("aes-256-gcm", key, nonce).setAAD(Buffer.from(place));
+  return Buffer.concat([nonce, cipher.update(plain), cipher.final(), cipher.getAuthTag()]);
+}
+
+function unseal(key: KeyObject, place: string, sealed: Buffer): Buffer {
+  const decipher = createDecipheriv("aes-256-gcm", key, sealed.subarray(0, 12), { authTagLength: 16 });
+  const plain = decipher.setAAD(Buffer.from(place)).setAuthTag(sealed.subarray(-16)).update(sealed.subarray(12, -16));
+  decipher.final();
+  return plain;
+}

@@ -1,0 +1,102 @@
+/** Every name and value that a record has or once had, by its hashes. It decrypts nothing, and knows no viewer. */
+import {
+  type Change,
+  type Hash,
+  isNameField,
+  nameFieldOf,
+  type Party,
+  type RecordState,
+  type Step,
+} from "@attestry/core/register";
+import { isOutlineField } from "../fields/places.ts";
+import type { HistoryStep } from "../state/history.ts";
+
+/** A step that sets these fields has their values as its kind and its day, such as a deed from an old book. */
+export const kindField = "kind";
+export const dayField = "recorded";
+
+export const holderRole = "holder";
+
+/** The field name under which an entry's text is stored. Under `name` it is the name of the entry's holder. */
+export const textField = "text";
+
+export interface Mention {
+  readonly of: "holder" | "entry" | "field";
+  /** `holder`, the kind of entry, or the field's name. */
+  readonly role: string;
+  /** What may stand for it. A party can have had several names: the newest comes first. */
+  readonly hashes: readonly Hash[];
+  /** The record no longer has it. */
+  readonly isFormer: boolean;
+  /** The position in the history of the step that brought it. */
+  readonly at: number;
+}
+
+/** The changes of a step that concern this record, each with its position in the step. */
+export function changesOn(number: string, { record, change }: Step): (readonly [at: number, Change])[] {
+  return [...change.entries()].filter(([, one]) => {
+    const isOfOther = one.verb === "open" || one.verb === "close" || one.verb === "end";
+    return ((isOfOther ? one.record : undefined) ?? record) === number;
+  });
+}
+
+/** The hash to which the step sets a field of its own record. */
+export function setBy({ change }: Step, field: string): Hash | undefined {
+  return change.flatMap((one) => (one.verb === "set" && one.field === field && one.digest) || []).at(-1);
+}
+
+function fieldsIn(change: Change): RecordState["fields"] {
+  if (change.verb === "open") return change.fields ?? [];
+  return change.verb === "set" && change.field && change.digest ? [{ name: change.field, digest: change.digest }] : [];
+}
+
+/**
+ * The hashes that may stand for a party's name, the newest first.
+ * @param upTo the position of the last step that counts; default: all, and the record as it is now
+ */
+export function namesIn(record: RecordState, history: readonly HistoryStep[]): (party: Party, upTo?: number) => Hash[] {
+  const set = history.flatMap(({ parsed }, at) =>
+    changesOn(record.number, parsed).flatMap(([, one]) => fieldsIn(one).map((field) => ({ ...field, at }))),
+  );
+  // A successor inherits names that none of its own steps sets.
+  const inherited = record.fields.filter(({ digest }) => !set.some((one) => one.digest === digest));
+  const byField = Map.groupBy([...inherited.map((field) => ({ ...field, at: 0 })), ...set], ({ name }) => name);
+  return (party, upTo = history.length) => {
+    const named = (byField.get(nameFieldOf(party)) ?? []).filter(({ at }) => at <= upTo);
+    return [...named.map(({ digest }) => digest).reverse(), party];
+  };
+}
+
+/** @param history the record's steps, oldest first; without them only what the record has now is listed */
+export function listMentions(record: RecordState, history: readonly HistoryStep[]): Mention[] {
+  const namesOf = namesIn(record, history);
+  const found = new Map<string, Mention>();
+  function visit(at: number, isFormer: boolean, has: Has): void {
+    const add = (of: Mention["of"], role: string, party?: Party, digest?: Hash): void => {
+      const id = `${of} ${role} ${party} ${digest}`;
+      const hashes = [...(party === undefined ? [] : namesOf(party)), ...(digest === undefined ? [] : [digest])];
+      if (hashes.length > 0) found.set(id, { of, role, hashes, isFormer, at: found.get(id)?.at ?? at });
+    };
+    for (const { party } of has.holders ?? []) add("holder", holderRole, party);
+    for (const { kind, party, digest } of has.entries ?? []) add("entry", kind, party, digest);
+    for (const { name, digest } of has.fields ?? [])
+      if (!isNameField(name) && !isOutlineField(name)) add("field", name, undefined, digest);
+  }
+  for (const [at, { parsed }] of history.entries())
+    for (const [, one] of changesOn(record.number, parsed)) visit(at, true, broughtBy(one, record));
+  visit(0, false, record);
+  return [...found.values()];
+}
+
+interface Has {
+  readonly holders?: readonly { readonly party: Party }[];
+  readonly entries?: readonly Pick<RecordState["entries"][number], "kind" | "party" | "digest">[];
+  readonly fields?: RecordState["fields"];
+}
+
+function broughtBy(change: Change, { holders }: RecordState): Has {
+  if (change.verb === "add") return { entries: [change] };
+  if (change.verb === "open") return { holders: change.holders, fields: fieldsIn(change) };
+  // In a record without holders, a move only gives an entry's holder a key.
+  return change.verb === "move" && holders.length > 0 ? { holders: [change.to] } : { fields: fieldsIn(change) };
+}

@@ -1,0 +1,93 @@
+/** The day book, and counts by kind and period. Both are about registered steps, by the days of the agency's time zone. */
+import { AttestryError } from "@attestry/core";
+import type { DayBook, DayBookLine, DayBookQuery, StepCounts, StepCountsQuery } from "@attestry/core/client";
+import { dayAt, endOfDay, startOfDay } from "@attestry/core/internal/time-zone";
+import { isGranted, type Part } from "@attestry/core/register";
+import { isoTime } from "../../system/iso-time.ts";
+import { parseTimeKey, timeRange } from "../index/keys.ts";
+import type { Range } from "../index/segments.ts";
+import { describeChanges } from "../records/chronicle.ts";
+import { kindField } from "../records/mentions.ts";
+import type { ReadContext } from "../state/context.ts";
+import type { HistoryStep } from "../state/history.ts";
+import { checkDays } from "./search.ts";
+import type { Shown, View } from "./view.ts";
+
+const pageLength = 200;
+const periodLengths = { day: 10, month: 7, year: 4 } as const;
+
+const zoneOf = ({ timeZone }: ReadContext): string => timeZone ?? "UTC";
+
+/** The days that are asked for, by default today, and their range in the index. @throws MALFORMED_REQUEST */
+function daysOf(context: ReadContext, { rules }: View, query: Pick<DayBookQuery, "from" | "to">) {
+  checkDays(query);
+  const timeZone = zoneOf(context);
+  const today = dayAt(context.now(), timeZone);
+  const { from = query.to ?? today, to = from > today ? from : today } = query;
+  const range: Range = timeRange(rules.register, startOfDay(from, timeZone), endOfDay(to, timeZone) || context.now());
+  return { range, days: { from, to, timeZone } };
+}
+
+/** A list of all steps would show a hidden record by its gap, so it is only for those from whom none is hidden. */
+const parts: readonly Part[] = ["record", "step"];
+
+/**
+ * The steps in the order of the log. A damaged one is an error, since a day book must not look whole without it.
+ * @throws POLICY_FORBIDDEN, MALFORMED_REQUEST, UNAVAILABLE_MISMATCH
+ */
+export function readDayBook(context: ReadContext, view: View, query: DayBookQuery): Promise<Shown<DayBook>> {
+  return view.throughout(parts, async (grants) => {
+    const { reader, words } = context;
+    const { range, days } = daysOf(context, view, query);
+    const isComplete = await words.catchUp();
+    const entries = words.find([[range]], { after: query.after, most: pageLength + 1 });
+    const page = entries.slice(0, pageLength);
+    const stored = await words.stepsAt(page);
+    if (stored.length < page.length) throw new AttestryError("UNAVAILABLE_MISMATCH");
+
+    async function describe({ entry, parsed: { record: number } }: HistoryStep): Promise<DayBookLine> {
+      const { register } = view.rules;
+      const [record, history] = [await reader.readRecord(register, number), await reader.readSteps(register, number)];
+      const at = history.findIndex((step) => step.entry === entry);
+      const step = history[at];
+      if (record === undefined || step === undefined) throw new AttestryError("UNAVAILABLE_MISMATCH");
+      const changes = (await describeChanges(context, record, history, grants, (one) => one === step))[at] ?? [];
+      const [{ name }, { entered }] = [step.parsed, step.registered];
+      const kind = changes.findLast(({ verb, role }) => verb === "set" && role === kindField)?.text ?? name;
+      const when = { registeredAt: isoTime(entered), day: dayAt(entered, days.timeZone) };
+      return { application: step.number, record: number, name, kind, ...when, entryIndex: entry, changes };
+    }
+
+    return {
+      ...days,
+      lines: await Promise.all(stored.map(describe)),
+      ...(entries.length > pageLength && { next: page.at(-1) as number }),
+      ...(!isComplete && { incomplete: true }),
+    };
+  });
+}
+
+/**
+ * Counts in the index, whose steps were compared with the log when they were added: reading a year's steps again would
+ * take minutes.
+ * @throws POLICY_FORBIDDEN, MALFORMED_REQUEST
+ */
+export function countSteps(context: ReadContext, view: View, query: StepCountsQuery): Promise<Shown<StepCounts>> {
+  return view.throughout([...parts, "count"], async (grants) => {
+    const { range, days } = daysOf(context, view, query);
+    const isComplete = await context.words.catchUp();
+    const seesKinds = isGranted(grants, "field", kindField);
+    const counted = new Map<string, StepCounts["counts"][number]>();
+    const periods = new Map<number, string>();
+    for (const [key, count] of context.words.count(range)) {
+      const { time, name, kind: given } = parseTimeKey(key);
+      const period = periods.get(time) ?? dayAt(time, days.timeZone).slice(0, periodLengths[query.per ?? "day"]);
+      periods.set(time, period);
+      const kind = (seesKinds && given) || name;
+      const id = `${period} ${kind}`;
+      counted.set(id, { period, kind, count: count + (counted.get(id)?.count ?? 0) });
+    }
+    const counts = [...counted.keys()].sort().flatMap((id) => counted.get(id) ?? []);
+    return { ...days, counts, ...(!isComplete && { incomplete: true }) };
+  });
+}

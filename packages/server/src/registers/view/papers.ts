@@ -1,0 +1,78 @@
+/** Finds the registered steps that a paper stands behind. A step that is hidden is answered like none. */
+import { encodeBase64Url } from "@attestry/core";
+import type { PaperStep } from "@attestry/core/client";
+import { dayAt } from "@attestry/core/internal/time-zone";
+import { type Hash, isGranted, isPartlyGranted, recordsOf } from "@attestry/core/register";
+import { isoTime } from "../../system/iso-time.ts";
+import type { Viewer } from "../audience/viewer.ts";
+import { exactly, paperKey } from "../index/keys.ts";
+import { findEnding } from "../records/effect.ts";
+import type { ReadContext } from "../state/context.ts";
+import type { HistoryStep } from "../state/history.ts";
+import { skipMismatch } from "../state/mismatch.ts";
+import { coversStep, type Shown, type View, viewFor } from "./view.ts";
+
+/** One deed may be for several titles, and the file of an import is behind thousands. */
+const [mostShown, mostExamined] = [8, 200];
+
+export interface PaperSteps {
+  readonly steps: readonly Shown<PaperStep>[];
+  readonly incomplete?: true;
+}
+
+/** Oldest first, in each register. @param viewerIn an account's roles may count in one register only */
+export async function findPaper(
+  context: ReadContext,
+  hash: Hash,
+  viewerIn: (register: string) => Promise<Viewer>,
+): Promise<PaperSteps> {
+  const { words, rules } = context;
+  const isComplete = await words.catchUp();
+  const steps: Shown<PaperStep>[] = [];
+  for (const register of rules.registers) {
+    const entries = words.find([[exactly(paperKey(register, hash))]], { most: mostExamined });
+    if (entries.length === 0) continue;
+    const view = viewFor(context, register, await viewerIn(register));
+    if (!isPartlyGranted(view.grants, "step") && view.viewer.parties.length === 0) continue;
+    for (const candidate of await words.stepsAt(entries)) {
+      const describing = steps.length < mostShown ? describe(context, view, candidate, hash) : undefined;
+      // Damage is an error only for those who may know of every step.
+      const step = await (view.seesThroughout(["record", "step"])
+        ? describing
+        : describing?.catch(skipMismatch(undefined)));
+      if (step !== undefined) steps.push(step);
+    }
+  }
+  return { steps, ...(!isComplete && { incomplete: true }) };
+}
+
+async function describe(context: ReadContext, view: View, candidate: HistoryStep, hash: Hash) {
+  const { register } = view.rules;
+  const records = await context.reader.readRecords(register, recordsOf(candidate.parsed));
+  return view.within(records, async ([grants = [], ...others]): Promise<PaperStep | undefined> => {
+    const [record] = records;
+    if (record === undefined || !isGranted(grants, "step", candidate.parsed.name)) return undefined;
+    const history = await context.reader.readSteps(register, record.number);
+    const at = history.findIndex(({ entry }) => entry === candidate.entry);
+    const step = history[at];
+    if (!step?.parsed.instruments.includes(hash)) return undefined;
+    const when = ({ number, parsed, registered }: HistoryStep) => ({
+      application: number,
+      name: parsed.name,
+      registeredAt: isoTime(registered.entered),
+      day: dayAt(registered.entered, context.timeZone ?? "UTC"),
+    });
+    // The proof is of the step's bytes, which show all its parts, and any court order behind it.
+    const seesAll = [grants, ...others].every(coversStep) && (step.registered.orders.length === 0 || view.viewer.roles.length > 0); // biome-ignore format: one line
+    const ending = findEnding(view.rules, record, history, at);
+    const isTold = ending !== undefined && isGranted(grants, "step", ending.step.parsed.name);
+    return {
+      register,
+      record: record.number,
+      ...when(step),
+      entryIndex: step.entry,
+      ...(seesAll && { step: encodeBase64Url(step.step) }),
+      ...(isTold && { ended: { ...when(ending.step), ...(ending.isPartly && { isPartly: true }) } }),
+    };
+  });
+}
