@@ -1,4 +1,4 @@
-/** `attestry register`: registers of land, births and court orders, whose changes must follow a rule file. */
+/** `attestry register`: registers, whose changes must follow a rule file. */
 
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { type Command, Option } from "commander";
@@ -17,6 +17,7 @@ import { addOrder } from "../register/order.ts";
 import { addOwn, writeDocument } from "../register/own.ts";
 import { addReaderKey, type ReadingOptions, readerWithKey } from "../register/pass.ts";
 import { print } from "../register/print.ts";
+import { addProfiles } from "../register/profile.ts";
 import { addRules } from "../register/rules.ts";
 import { addFind } from "../register/search.ts";
 import { printRecord } from "../register/show.ts";
@@ -60,6 +61,7 @@ export function configure(command: Command): void {
   addDocuments(command);
   addDuties(command);
   addRules(command);
+  addProfiles(command);
   addDataCommands(command);
   addFollow(command);
   addWork(command);

@@ -110,7 +110,12 @@ export async function complete(given: Given, data: string, isNew: boolean, ask?:
     if (answers["tlsCert"]) await question("tlsKey", String(file), "Which file has its private key?");
   }
   await question("timeZone", new Intl.DateTimeFormat().resolvedOptions().timeZone.replace(/^Etc\/Unknown$/, "UTC"));
-  if (isNew) await question("registers", "none");
+  if (isNew)
+    await question(
+      "registers",
+      "none",
+      `Which registers does it keep: ${[...setUp.templates().keys()].join(", ")}, or none?`,
+    );
   await question("backupTo", `${data}-backups`);
   if (!existsSync(join(data, "notices.json")))
     await question("mailServer", "none", "Which mail server sends notices of failures? Such as mail.example.gov:587.");

@@ -10,14 +10,14 @@ import {
 } from "@attestry/core/client";
 import {
   type AskedFor,
+  certifiedBy,
   describeVacancies,
   encodeStep,
   findVacancies,
   isAsAsked,
-  isCertifyStep,
-  isDeclared,
   isPublicRegister,
   notifiedRecord,
+  type Profile,
   parseRules,
   parseStep,
   partyOf,
@@ -35,7 +35,8 @@ import { readDocuments, storeDocuments } from "./documents.ts";
 import { withNamedHolder } from "./holder.ts";
 import { openApplicant, openParty, type SigningOptions } from "./pass.ts";
 import { print, printWarnings } from "./print.ts";
-import { type ApplicationWords, factsOf, nameLimitText, registrationCommand, requestText, wordsFor } from "./words.ts";
+import { findProfile } from "./profile.ts";
+import { type ApplicationWords, factsOf, nameLimitText, nextStepText, requestText, wordsFor } from "./words.ts";
 
 export interface ApplyOptions extends SigningOptions, ChangeOptions {
   readonly instrument?: readonly string[];
@@ -100,7 +101,7 @@ export async function submitApplication(
       : await withNamedHolder(client, register, found, rule.replaces ? undefined : options.from);
   const others = await Promise.all((options.with ?? []).map((other) => client.record(register, other)));
   const cure =
-    "entitle" in rules.steps ? ' For a birth that you did not declare, ask a clerk for the step "entitle".' : "";
+    "entitle" in rules.steps ? ' For a record that you did not apply for, ask a clerk for the step "entitle".' : "";
   if (record.version === 0 && !rule.from.includes("none"))
     throw new AttestryError(
       "NOT_FOUND",
@@ -128,6 +129,7 @@ export async function submitApplication(
     record: isWhole(record) ? recordStateOf(record) : undefined,
     others: others.map(recordStateOf),
   };
+  const profile = await findProfile(client, register);
   const lodged = await lodge(client, { ...known, draft }, values, options.assign);
   if (lodged.state === "refused") return { state: lodged };
   const step = parseStep(decodeBase64Url(lodged.step));
@@ -138,7 +140,7 @@ export async function submitApplication(
       ...(options.store === true && instruments.length > 0 ? [addCommand(register, lodged.application)] : []),
     ]);
   });
-  return { state, words: { ...words, ...remarksOn(rules, step) } };
+  return { state, words: { ...words, ...remarksOn(rules, profile, step) } };
 }
 
 function addCommand(register: string, application: number): string {
@@ -176,13 +178,18 @@ export async function lodge(
  * registered yet), the step that must follow, the offices in which nobody can approve it, and the command that writes
  * its certificate.
  */
-function remarksOn(rules: Rules, step: Step): Pick<ApplicationWords, "leaves" | "next" | "vacancies" | "certificate"> {
+function remarksOn(
+  rules: Rules,
+  profile: Profile | undefined,
+  step: Step,
+): Pick<ApplicationWords, "leaves" | "next" | "vacancies" | "certificate"> {
   const { register, record, name, applicant } = step;
   const { to: leaves, needs = [] } = rules.steps[name] ?? {};
+  const [next, [kind]] = [profile?.states[leaves ?? ""]?.next, certifiedBy(rules, name)];
   return {
     ...(rules.held.length === 0 && leaves !== undefined && leaves !== "registered" && { leaves }),
-    ...(isDeclared({ register, state: leaves ?? "" }) && { next: registrationCommand(record) }),
-    ...(isCertifyStep(register, name) && {
+    ...(next !== undefined && { next: nextStepText(rules, record, next) }),
+    ...(kind !== undefined && {
       certificate: `attestry register certificate ${register} ${record} --key KEY.pem --out FILE.pdf`,
     }),
     vacancies: describeVacancies(findVacancies(rules, needs, applicant)),
@@ -295,7 +302,7 @@ export async function describeApplication(
   return {
     application,
     step,
-    words: { ...words, ...remarksOn(rules, step) },
+    words: { ...words, ...remarksOn(rules, await findProfile(client, register), step) },
     facts: factsOf(application.facts ?? (isWhole(found) ? found.fields : [])),
   };
 }

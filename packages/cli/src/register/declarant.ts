@@ -1,14 +1,15 @@
-/** Gives a parent who declares a birth the right to see it and to order certificates, as the portal's form does. */
-import { type Change, isDeclared, type Party, type Rules, type StepRule } from "@attestry/core/register";
+/** Gives whoever applies for a new record, as a parent does for a birth, the right to see it and to order certificates, as the portal's form does. */
+import type { Change, Party, Rules, StepRule } from "@attestry/core/register";
 
 /** Returns the change unchanged if it already entitles somebody, or if the applicant is an official. */
 export function withDeclarantEntitled(
   change: readonly Change[],
-  { register, officials }: Rules,
+  { officials }: Rules,
   rule: StepRule,
   applicant: Party,
 ): readonly Change[] {
-  const mayEntitle = isDeclared({ register, state: rule.to ?? "" }) && rule.change.includes("add entitled");
+  const mayEntitle =
+    rule.from.includes("none") && rule.needs.flat().includes("applicant") && rule.change.includes("add entitled");
   const isOfficial = Object.values(officials).some((parties) => parties.includes(applicant));
   const isAsked = change.some((one) => one.verb === "add" && one.kind === "entitled");
   return mayEntitle && !isOfficial && !isAsked

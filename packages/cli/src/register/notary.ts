@@ -13,8 +13,11 @@ export interface RegisterOptions extends AdministratorOptions {
 
 /** `<register>`, `--server` and `--json`. */
 export function common(command: Command): Command {
+  return addNotary(command.argument("<register>", "its name, such as land"));
+}
+
+export function addNotary(command: Command): Command {
   return command
-    .argument("<register>", "land, births, court-orders, or one created by a rule file")
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--json", "print one JSON object");
 }

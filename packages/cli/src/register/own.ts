@@ -1,5 +1,6 @@
 /** `attestry register mine`, `certificate`: a person's own records and documents, by their key. */
 import { AttestryError } from "@attestry/core";
+import type { RegisterClient } from "@attestry/core/client";
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { writeFileWhole } from "../files/write-file.ts";
@@ -11,6 +12,7 @@ import { printPending } from "./print.ts";
 export interface DocumentOptions extends ReadingOptions {
   readonly out: string;
   readonly lang: string;
+  readonly kind?: string;
 }
 
 export function addOwn(command: Command): void {
@@ -34,9 +36,10 @@ export function addOwn(command: Command): void {
 
   const certificate = addReaderKey(recordCommand(command, "certificate"));
   certificate.description(
-    "Writes a birth certificate, once the step certify is registered. Give the --key that signed that step, or a registrar's token.",
+    "Writes a certificate, for those to whom the register's rules give it. For a birth, give the --key that signed the step certify, or a registrar's token.",
   );
   certificate.requiredOption("--out <file>", "where to write the PDF");
+  certificate.option("--kind <name>", "which of the register's certificates (default: the first that you may get)");
   certificate.option("--lang <code>", "en or es", "en");
   action<DocumentOptions>(certificate, ({ output }, options, register, number) =>
     writeDocument("certificate", [register as string, number as string], options, output),
@@ -52,7 +55,8 @@ export async function writeDocument(
 ): Promise<ExitCode> {
   const { out, lang } = options;
   if (lang !== "en" && lang !== "es") throw new AttestryError("USAGE", `--lang takes en or es, not "${lang}".`);
-  writeFileWhole(out, await (await readerWithKey(options, output))[kind](register, number, lang));
+  const issue: RegisterClient["certificate"] = (await readerWithKey(options, output))[kind];
+  writeFileWhole(out, await issue(register, number, lang, options.kind));
   output.value({ file: out });
   output.line(`Wrote ${plain(out)}`);
   return 0;

@@ -8,7 +8,6 @@ import {
   parseRules,
   type Rules,
   type StepRule,
-  shippedRules,
   signApproval,
   withAdditions,
 } from "@attestry/core/register";
@@ -193,7 +192,7 @@ async function changeRules(register: string, options: RulesOptions, output: Outp
 }
 
 async function update(register: string, options: RulesOptions, output: Output): Promise<ExitCode> {
-  const shipped = shippedRules.get(register);
+  const shipped = (await reader(options).templates()).find(({ name }) => name === register)?.rules;
   if (shipped === undefined)
     throw new AttestryError("USAGE", `Attestry ships no rules for "${register}". Use --propose.`);
   const client = withRole(options, administrator);

@@ -12,6 +12,7 @@ import { type Output, plain } from "../terminal/output.ts";
 import { common, withRole } from "./notary.ts";
 import { addReaderKey, type ReadingOptions, readerWithKey } from "./pass.ts";
 import { printPending } from "./print.ts";
+import { findProfile } from "./profile.ts";
 
 interface FindOptions extends ReadingOptions, Omit<SearchFilter, "most"> {
   readonly most?: string;
@@ -69,9 +70,11 @@ async function findRecords(register: string, text: string, options: FindOptions,
   const { records: found, more }: Found = await (isSearch
     ? whenIndexed(() => client.lookUp(register, text, filter), output)
     : byWhole());
-  // A declaration of a birth has no record until it is accepted.
-  const { applications: pending = [] } =
-    register === "births" && text !== "" ? await client.applications(register, { q: text }) : {};
+  // What the public applies for, such as the declaration of a birth, has no record until it is accepted.
+  const { steps = {} } = (text === "" ? undefined : await findProfile(client, register)) ?? {};
+  const { applications: pending = [] } = Object.values(steps).some((one) => one.offered)
+    ? await client.applications(register, { q: text })
+    : {};
   output.value({
     records: found.map(({ number }) => number),
     ...(more && { more }),

@@ -11,6 +11,7 @@ import {
   type Need,
   nameFieldOf,
   type Party,
+  type Rules,
 } from "@attestry/core/register";
 import { moneyText } from "./money.ts";
 
@@ -176,9 +177,10 @@ export function requestText({ text, askedAt, answeredAt }: ApplicationRequest): 
   return `asked for more on ${askedAt.slice(0, 10)}${text && `: ${text}`} (${answer})`;
 }
 
-/** Tells the user how a birth that has been declared is then registered, with the command. */
-export function registrationCommand(record: string): string {
-  return `A clerk applies for the registration, and an officer approves it: attestry register apply births ${record} register --key KEY.pem`;
+/** Tells the user who takes the step that must follow, with the command. */
+export function nextStepText({ register, steps }: Rules, record: string, step: string): string {
+  const offices = steps[step]?.needs.map((need) => need.join(" or ")).join(" and ");
+  return `The office applies for the next step, and its ${offices} approves it: attestry register apply ${register} ${record} ${step} --key KEY.pem`;
 }
 
 /** Picks the fields that say which land or which child a record is about, each as "name: value". */

@@ -1,8 +1,8 @@
 /** `attestry register work`, `object`, `withdraw`: lists pending applications, objects to them and withdraws them. */
 
 import { decodeBase64Url, encodeHex, sha256 } from "@attestry/core";
-import type { ApplicationQuery, ApplicationSummary, RegisterClient } from "@attestry/core/client";
-import { type AnswerKind, answerHash, signApproval } from "@attestry/core/register";
+import type { ApplicationQuery, ApplicationSummary, FoundRecord, RegisterClient } from "@attestry/core/client";
+import { type AnswerKind, answerHash, parseRules, readable, signApproval } from "@attestry/core/register";
 import { type Command, Option } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { addAdministratorOptions } from "../settings/administrator.ts";
@@ -14,8 +14,9 @@ import { addSigner, common } from "./notary.ts";
 import { partyFrom } from "./party.ts";
 import { addReaderKey, openParty, type ReadingOptions, readerWithKey, type SigningOptions } from "./pass.ts";
 import { print } from "./print.ts";
+import { findProfile } from "./profile.ts";
 import { whenIndexed } from "./search.ts";
-import { awaitedTexts, registrationCommand, requestText } from "./words.ts";
+import { awaitedTexts, nextStepText, requestText } from "./words.ts";
 
 const states = ["waiting", "received", "registered", "refused"] as const;
 
@@ -113,8 +114,7 @@ async function list(register: string, options: WorkOptions, output: Output): Pro
   const more = lists.some((one) => one.more);
   const behind = lists[0]?.behind;
   const isWholeList = state === "waiting" && options.awaits === undefined && options.record === undefined;
-  const declared =
-    isWholeList && register === "births" ? (await whenIndexed(() => client.declared(register), output)).records : [];
+  const declared = isWholeList ? (await whenIndexed(() => client.declared(register), output)).records : [];
   const answer = {
     applications,
     ...(more && { more }),
@@ -149,7 +149,22 @@ async function list(register: string, options: WorkOptions, output: Output): Pro
       output.line(`        ${output.style("red", "objection")}${reason === "" ? "" : `: ${plain(reason)}`}`);
   }
   if (more) output.line("There are older applications too. Narrow the list with --record or --awaits.");
-  if (declared.length > 0) output.line(`Declared, and not yet registered. ${registrationCommand("NUMBER")}`);
-  for (const { number, about = [] } of declared) output.line(`        ${plain([number, ...about].join("  "))}`);
+  if (declared.length > 0) await printAwaiting(client, register, declared, output);
   return 0;
+}
+
+/** The records for whose next step nobody has applied, by their states. */
+async function printAwaiting(
+  client: RegisterClient,
+  register: string,
+  records: readonly FoundRecord[],
+  output: Output,
+): Promise<void> {
+  const [rules, profile] = [parseRules((await client.rules(register)).text), await findProfile(client, register)];
+  for (const [state, found] of Map.groupBy(records, (one) => one.state)) {
+    const next = profile?.states[state]?.next ?? "STEP";
+    const heading = `${readable(state)}, and not yet ${rules.steps[next]?.to ?? "decided"}.`;
+    output.line(plain(`${heading} ${nextStepText(rules, "NUMBER", next)}`));
+    for (const { number, about = [] } of found) output.line(`        ${plain([number, ...about].join("  "))}`);
+  }
 }

@@ -168,6 +168,21 @@ export const registerScenarios: Readonly<Record<string, Scenario>> = {
     };
   },
 
+  "register new": async (office, id) => ({
+    args: `${id} --template licences`,
+    isDone: async () =>
+      (await office.get(`/v1/registers/${id}/rules`)).register === id &&
+      (await office.get(`/v1/registers/${id}/profile`)).version === 1,
+  }),
+
+  async "register profile"(office, id) {
+    const text = JSON.stringify({ register: "court-orders", title: id });
+    return {
+      args: `court-orders --propose ${await office.write(`${id}.json`, text)}`,
+      isDone: async () => (await office.get("/v1/registers/court-orders/profile")).text === text,
+    };
+  },
+
   async "register appoint"(office, id) {
     await staffed(office);
     const officials = async (): Promise<string> => JSON.stringify(await office.must("register rules births"));

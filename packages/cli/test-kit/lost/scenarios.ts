@@ -37,7 +37,7 @@ export const sendingNoChange: readonly string[] = [
   ),
   ...below("network", "accept down files invite join new remove renew replace status up upgrade"),
   ...below("proof", "absence check export refresh"),
-  ...below("register", "day-book disclose export find mine show steps work"),
+  ...below("register", "day-book disclose export find mine show steps templates work"),
   ...below("renew", "files key"),
   ...below("staff", "list"),
   ...below("service", "install start status stop uninstall"),

@@ -131,6 +131,7 @@ export function compareRules(before: Rules, next: Rules): RulesDifference[] {
     "expires",
     "days",
     "holidays",
+    "ordersFrom",
     "apart",
     "amend",
     "fields",

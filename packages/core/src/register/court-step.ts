@@ -6,10 +6,8 @@ import { encodeHex, encodeUtf8 } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import type { Order } from "./order.ts";
 import type { Entry, Hash, Link, RecordState } from "./record.ts";
+import { courtRegister } from "./rules/defaults.ts";
 import { type Change, changeHash, recordSubject, type Step } from "./step.ts";
-
-/** The name of a court's own register of orders. */
-export const courtRegister = "court-orders";
 
 /**
  * One name for three things: the kind of link from an order to a record that it freezes, the kind of entry on that
@@ -57,14 +55,21 @@ export function isAboutFreeze(
   );
 }
 
-/** Whether the step may affect other registers' records. */
-export function isForOthers({ register, name, change }: Step): boolean {
-  return register === courtRegister && (endings.includes(name) || linksOf(change).length > 0);
+/** Whether the step may affect the records of registers that take their orders from its register. */
+export function isForOthers({ name, change }: Step): boolean {
+  return endings.includes(name) || linksOf(change).length > 0;
 }
 
-/** The step that the court's step requires on this record: adding its freeze or ending it. Undefined if none. */
-export function orderedBy(step: Step, record: RecordState): OrderedStep | undefined {
-  if (step.register !== courtRegister) return undefined;
+/**
+ * The step that the court's step requires on this record: adding its freeze or ending it. Undefined if none.
+ * @param ordersFrom as in the rules of the record's register
+ */
+export function orderedBy(
+  step: Step,
+  record: RecordState,
+  ordersFrom: string = courtRegister,
+): OrderedStep | undefined {
+  if (step.register !== ordersFrom) return undefined;
   const mark = markOf(step.register, step.record);
   const own = freezesBy({ register: step.register, number: step.record }, record);
   const isNamed = frozenBy(linksOf(step.change)).some(

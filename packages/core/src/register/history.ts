@@ -23,6 +23,7 @@ import { parseRules } from "./rule-file.ts";
 import type { Rules } from "./rules.ts";
 import { parseStep, recordSubject, type Step, stepContentType } from "./step.ts";
 import { closedSubject } from "./subject.ts";
+import { canExpire } from "./validity.ts";
 
 export interface History {
   /** The notary's earlier keys, each with the proof of the entry that replaced it. */
@@ -82,6 +83,8 @@ export interface ProvenEntry {
 export type ProveEntry = (proof: Uint8Array, digest: Uint8Array) => Promise<ProvenEntry>;
 
 export interface CheckedHistory {
+  /** The record's last day in force: undefined if it does not expire, and empty if the history hides that day. */
+  readonly lastDay?: string | undefined;
   readonly record: RecordState;
   readonly steps: number;
   /** The erasures by lawful order, oldest first. */
@@ -162,6 +165,7 @@ export async function checkHistory(
   return {
     record,
     steps: steps.length,
+    lastDay: lastDayOf(record, files.at(-1), known),
     erasures: erased,
     nameOf: (party) => nameOf(party, record, known, replaced),
     ledger: expectedVersion(record, files.at(-1), ledger),
@@ -235,4 +239,13 @@ function nameOf(
 
 function broken(message: string): AttestryError {
   return new AttestryError("VERIFY_REGISTER", message);
+}
+
+function lastDayOf(
+  record: RecordState,
+  rules: Rules | undefined,
+  known: ReadonlyMap<Hash, string>,
+): string | undefined {
+  const field = rules && canExpire(rules, record.state) && record.fields.find(({ name }) => name === rules.expires);
+  return field ? (known.get(field.digest) ?? "") : undefined;
 }

@@ -32,7 +32,6 @@ export { type LedgerStep, ledgerStep } from "./contract/sending.ts";
 export { type LedgerStepContext, takeStep } from "./contract/take.ts";
 export { billFor, counterData, counterFields, hasCounter, refersKind } from "./counter.ts";
 export {
-  courtRegister,
   freezesBy,
   frozenBy,
   isAboutFreeze,
@@ -118,6 +117,7 @@ export {
 export { createReplay, type Replay } from "./replay.ts";
 export { isRepresented, mayNameTaker, representingOffices } from "./representation.ts";
 export { appoint, newVersion, parseRules, withNames } from "./rule-file.ts";
+export { courtRegister } from "./rules/defaults.ts";
 export { birthRules, courtOrderRules, landRules, shippedRules } from "./rules/shipped.ts";
 export {
   allows,

@@ -65,6 +65,7 @@ export interface CheckedStep {
  * @param page where passkeys approve (`Rules.page`)
  * @param parsed the step, if the caller has already parsed it
  * @param record the record as it was before the step
+ * @param ordersFrom as in the rules
  * @throws MALFORMED_STEP, VERIFY_SIGNATURE, VERIFY_REGISTER
  */
 export async function checkRegisteredStep(
@@ -72,6 +73,7 @@ export async function checkRegisteredStep(
   page?: string | undefined,
   parsed: Step = parseStep(step),
   record?: RecordState | undefined,
+  ordersFrom?: string,
 ): Promise<CheckedStep> {
   return {
     step: parsed,
@@ -80,7 +82,7 @@ export async function checkRegisteredStep(
     orders: await Promise.all(
       orders.map(async (one) => ({
         order: one.order,
-        approvals: await checkApprovals(signedFor(one, record), one.approvals, page),
+        approvals: await checkApprovals(signedFor(one, record, ordersFrom), one.approvals, page),
         state: "in force" as const,
       })),
     ),
@@ -89,9 +91,9 @@ export async function checkRegisteredStep(
 }
 
 /** The hash that the court signed: of the order, or of the step in the court's own register that implies the order. */
-function signedFor({ order, by }: RegisteredOrder, record: RecordState | undefined): Hash {
+function signedFor({ order, by }: RegisteredOrder, record: RecordState | undefined, ordersFrom?: string): Hash {
   if (by === undefined) return orderHash(order);
-  const asked = record && orderedBy(parseStep(by), record)?.order;
+  const asked = record && orderedBy(parseStep(by), record, ordersFrom)?.order;
   if (asked !== undefined && equalBytes(encodeOrder(asked), encodeOrder(order))) return encodeHex(sha256(by));
   const message = `The court's order ${order.number} does not ask for this step of ${order.records.join(", ")}.`;
   throw new AttestryError("VERIFY_REGISTER", message);

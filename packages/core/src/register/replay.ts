@@ -61,7 +61,13 @@ export function createReplay(rules: readonly Rules[], known: Iterable<RecordStat
     if (file === undefined) return refuse("other rules were in force by then.");
     if (file.version < version) refuse("newer rules were in force by then.");
     if (numbers.has(at.number)) refuse("another step has its number.");
-    const { step, ...checked } = await checkRegisteredStep(registered, file.page, parsed, records.get(record));
+    const { step, ...checked } = await checkRegisteredStep(
+      registered,
+      file.page,
+      parsed,
+      records.get(record),
+      file.ordersFrom,
+    );
     const decision = decide({ rules: file, record: records.get(record), others: othersOf(step), step, ...checked });
     if (decision.decision !== "register") return refuse(decision.message);
     for (const after of [decision.record, ...decision.others]) remember(after, file);

@@ -12,7 +12,7 @@ import { parseFieldRules } from "./field-rules.ts";
 import type { LedgerAddress } from "./ledger-address.ts";
 import { parseNumbers, usualNumbers } from "./numbers.ts";
 import type { Hash, Party } from "./record.ts";
-import { defaultCertificates, defaultVisibility } from "./rules/defaults.ts";
+import { courtRegister, defaultCertificates, defaultVisibility } from "./rules/defaults.ts";
 import { checkNames, type Rules } from "./rules.ts";
 import { checkRules } from "./rules-check.ts";
 import { flag, label, name, named, names, numberFrom, refuseRules, rulesRefusal } from "./rules-json.ts";
@@ -108,6 +108,7 @@ const ruleFile = object({
   holidays: names,
   officials: named(list(textThat(/^[0-9a-f]{64}$/, "a key's thumbprint: 64 lower-case hexadecimal digits"))),
   names: named(label),
+  ordersFrom: v.optional(name, courtRegister),
   apart: names,
   amend: needs,
   approvals: list(

@@ -61,6 +61,8 @@ export interface Rules {
   readonly fields: Readonly<Record<string, FieldRule>>;
   /** The form of the record numbers that the office assigns: "B-{year}-{application}". */
   readonly numbers: string;
+  /** The register in which a court keeps its orders. Its steps can freeze this register's records. */
+  readonly ordersFrom: string;
   /** Who sees what. A file without this member gets restrictive defaults. */
   readonly visibility: Visibility;
   /** By their kinds. */

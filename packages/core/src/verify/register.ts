@@ -15,6 +15,7 @@ import { equalBytes } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
 import type { Erasure } from "../register/erasure.ts";
 import { checkHistory, type ExpectedVersion, type ProveEntry } from "../register/history.ts";
+import { isPast } from "../register/validity.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
 import type { LaterStatus } from "./later.ts";
 import type { Check } from "./report.ts";
@@ -31,6 +32,14 @@ class Open extends Error {}
 function describeErasure({ record, digests, order, time }: Erasure): string {
   const what = digests.length === 1 ? "1 value" : `${digests.length} values`;
   return ` ${what} of ${record} erased on ${new Date(time * 1000).toISOString().slice(0, 10)} by the order with SHA-256 ${order}.`;
+}
+
+/** By the extract's own time, since this device's clock proves nothing. A later expiry is a revocation in the log. */
+function describeState(state: string, lastDay: string | undefined, issuedAt: number): string {
+  if (lastDay === undefined) return state;
+  if (lastDay === "") return "with a last day in force that this proof does not show";
+  const inLatestZone = isoTime(issuedAt - 12 * 3600).slice(0, 10);
+  return `${isPast(lastDay, inLatestZone) ? "expired" : "not in force"} after ${lastDay}`;
 }
 
 /**
@@ -68,10 +77,11 @@ export async function examineRegister(
         "It is an extract from a register, and the record's history did not come with the proof. Get a new extract.",
       );
     try {
-      const { record, steps, erasures, nameOf, ledger } = await checkHistory(history, extract, issuer, prove);
+      const { record, steps, erasures, nameOf, ledger, lastDay } = await checkHistory(history, extract, issuer, prove);
       const inForce = ledger === undefined ? undefined : await checkLedger(ledger, ledgers);
       const holders = record.holders.map(({ party, share }) => `${share.join("/")} ${nameOf(party) ?? party}`);
-      const { register, number, version, state } = record;
+      const { register, number, version } = record;
+      const state = describeState(record.state, lastDay, statement.issuedAt ?? 0);
       const held = holders.length === 0 ? "" : ` Holders: ${holders.join("; ")}.`;
       const onIt = record.entries.map(({ id, kind, party, until }) => {
         const whose = party === undefined ? undefined : nameOf(party);

@@ -6,6 +6,7 @@ import { agencyFile } from "./agency.ts";
 
 export { checkNoDemo, checkNoWitness, createDataFolder, dataFolder } from "../folder/data-folder.ts";
 export { tlsOptions } from "../http/tls.ts";
+export { templates } from "../registers/state/templates.ts";
 export { parseOption } from "../settings/file.ts";
 export { type NewSettings, writeSettings } from "../settings/template.ts";
 export { writePrivateFile } from "../system/private-file.ts";

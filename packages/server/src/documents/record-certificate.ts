@@ -21,6 +21,8 @@ export interface RecordCertificateOptions
   readonly types: Rules["fields"];
   /** When the record was registered: seconds of Unix time. Undefined for a record from an older register. */
   readonly registeredAt: number | undefined;
+  /** That day as the older register had it. */
+  readonly registeredOn?: string | undefined;
   readonly certifier: Certifier | undefined;
   /** A preview, which says so and is not signed. */
   readonly isSpecimen?: boolean;
@@ -78,6 +80,9 @@ export async function createRecordCertificate(options: RecordCertificateOptions)
     line("P", isLong ? `${label}: ${value}` : value, isLong ? 11 : 13, colour.ink, isLong ? 4 : 7);
   }
   const date = (seconds: number): string => spellDate(seconds, options);
+  const { registeredOn } = options;
+  if (registeredOn !== undefined)
+    line("P", words.registered(spellValue(options, "", registeredOn)), 9.5, colour.quiet, 0);
   line("P", registeredAt === undefined ? words.takenOver : words.registered(date(registeredAt)), 9.5, colour.quiet, 6);
 
   doc.y = Math.max(doc.y, page.height - page.bottom - 215);

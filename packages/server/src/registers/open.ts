@@ -14,6 +14,7 @@ import { createMailAlerts } from "./alerts/mail.ts";
 import { createAlerts } from "./alerts/webhooks.ts";
 import { advanceAlone, reconsider, reconsiderWaiting } from "./applications/advance.ts";
 import { createCounter } from "./counter/counter.ts";
+import { createExpiry } from "./extracts/expiry.ts";
 import { createRegisterLedgers } from "./ledger/ledgers.ts";
 import { createRegisters } from "./operations.ts";
 import { doubtOfEntry, doubtOfRecord } from "./records/ledger-doubts.ts";
@@ -64,6 +65,9 @@ export interface OpenRegistersOptions extends RegistersLocation {
 
 /** Milliseconds between checks for applications whose time limit has passed. */
 const interval = 15 * 60_000;
+
+/** Milliseconds between checks whether a new day has begun. */
+const expiryInterval = 10_000;
 
 /** Milliseconds between checks for rule files or a new key from another notary that shares the database. */
 const rulesInterval = 500;
@@ -187,6 +191,10 @@ export async function openRegisters({
   const { peers } = notary;
   const whileLeading = (): unknown => peers?.has(leading) === false || reconsiderAll();
   opening.defer(every("processing applications", interval, whileLeading, { logger }).stop);
+  const endExpired = createExpiry(context, store);
+  const expireWhileLeading = (): unknown => peers?.has(leading) === false || endExpired();
+  await endExpired().catch((error: unknown) => logger.error({ err: error }, "expired papers could not be revoked"));
+  opening.defer(every("revoking expired papers", expiryInterval, expireWhileLeading, { logger }).stop);
   // Another notary that has stopped may have been sending steps to a ledger, or alerts to subscribers. Its work is
   // resumed here.
   peers?.inherit("registers", reconsiderAll);
@@ -210,6 +218,7 @@ export async function openRegisters({
     ...createRegisters(context, notary, alerts),
     mailAlerts,
     counter: (vault) => createCounter(context, notary, vault),
+    endExpired,
     connectLedger: (registers, host) =>
       connectLedger({ context, log: partyOf(notary.signForLedger.publicKey), logger }, registers, host),
     async reachedAt(url) {

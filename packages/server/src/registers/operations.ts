@@ -50,7 +50,7 @@ export function createRegisters(
   context: RegisterContext,
   notary: IssueExtractOptions["notary"],
   { follow, unfollow }: Alerts,
-): Omit<Registers, "close" | "reachedAt" | "connectLedger" | "mailAlerts" | "counter"> {
+): Omit<Registers, "close" | "reachedAt" | "connectLedger" | "mailAlerts" | "counter" | "endExpired"> {
   const { reader, rules: book } = context;
   const view = (register: string, viewer: Viewer): View => viewFor(context, register, viewer);
 

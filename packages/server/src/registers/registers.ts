@@ -172,6 +172,9 @@ export interface Registers extends OwnRecords {
   importRecords(register: string, options: ImportOptions): Promise<Imported>;
   erase(register: string, number: string, request: Erase): Promise<ErasureAnswer>;
 
+  /** Resolves once the papers of records that expired before today are revoked. */
+  endExpired(): Promise<void>;
+
   /** The rule file in force. Rules and proposals are public. */
   rules(register: string): RegisterRules;
   /** Rule changes that await approval. */

@@ -28,8 +28,9 @@ const office: SettingGroup = {
     },
     registers: {
       flags: "--registers <names>",
-      description: "the registers that the office keeps, separated by commas, or none (unset: all that are shipped)",
-      question: "Which registers does it keep: land, births, court-orders, or none?",
+      description:
+        "the registers that the office keeps, separated by commas, or none (unset: land, births, court-orders)",
+      question: "Which registers does it keep?",
       example: "land, births, court-orders",
       list: "commas",
     },

@@ -1,10 +1,13 @@
 /** What wallets and verifiers read about this issuer (OpenID4VCI 1.0 §12.2, RFC 8414, SD-JWT VC §6). */
+import { labelOf, type Profile } from "@attestry/core/register";
 
 export const preAuthorizedGrant = "urn:ietf:params:oauth:grant-type:pre-authorized_code";
 
 export interface Offered {
   readonly register: string;
   readonly title: string;
+  readonly profile: Profile;
+  readonly fields: readonly string[];
 }
 
 /** The `vct` of a register's credentials, which is also the address of `typeMetadata`. */
@@ -40,7 +43,11 @@ export function authorizationMetadata(base: string): object {
   };
 }
 
-export function typeMetadata(base: string, name: string, { register, title }: Offered): object {
+export function typeMetadata(base: string, name: string, { register, title, profile, fields }: Offered): object {
+  const labelled = (field: string): object => ({
+    path: ["claims", field],
+    display: ["en", "es"].map((locale) => ({ locale, label: labelOf(profile, "fields", field, locale) })),
+  });
   const shown = (member: string, label: string): object => ({
     path: [member],
     sd: "never",
@@ -51,6 +58,11 @@ export function typeMetadata(base: string, name: string, { register, title }: Of
     name: title,
     description: `What ${name} has registered in one version of a record. The holder shows or hides each member of "claims".`,
     display: [{ locale: "en", name: title }],
-    claims: [shown("register", "Register"), shown("record", "Record"), shown("version", "Version")],
+    claims: [
+      shown("register", "Register"),
+      shown("record", "Record"),
+      shown("version", "Version"),
+      ...fields.map(labelled),
+    ],
   };
 }

@@ -85,7 +85,7 @@ export async function walletRoutes(app: FastifyInstance, context: WalletRouteCon
     schema: described("The metadata of a register's credentials"),
     async handler(request) {
       const { register } = request.params;
-      return typeMetadata(baseOf(request), wallets.name, { register, title: registers.title(register) });
+      return typeMetadata(baseOf(request), wallets.name, await wallets.describe(register));
     },
   });
   app.get<{ Params: { readonly list: number } }>("/wallet/status/:list", {

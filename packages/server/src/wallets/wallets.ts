@@ -5,6 +5,7 @@
  */
 import { AttestryError, encodeBase64, encodeBase64Url, encodeUtf8, isAttestryError, sha256 } from "@attestry/core";
 import { claimsOf, issueCredential } from "@attestry/core/credential";
+import { fieldsOf, parseProfile, parseRules } from "@attestry/core/register";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
 import { newSecret } from "../access/secrets.ts";
 import type { Notary } from "../notary/notary.ts";
@@ -21,6 +22,8 @@ import { createTickets, type Offer, ticketSeconds } from "./tickets.ts";
 export interface Wallets {
   readonly name: string;
   offered(): Promise<Offered[]>;
+  /** @throws NOT_FOUND */
+  describe(register: string): Promise<Offered>;
   /** @throws NOT_FOUND; POLICY_FORBIDDEN unless the viewer may get an extract or a certificate of the record */
   offer(base: string, register: string, number: string, viewer: Viewer): Promise<{ offer: string; expiresAt: string }>;
   exchange(base: string, form: Record<string, string>): Promise<object>;
@@ -48,8 +51,14 @@ export function createWallets(parts: WalletsParts): Wallets {
   const lists = createStatusLists(issuer);
   const certified = (base: string): Promise<Certified> => certify(parts, new URL(base).hostname);
   const listAt = (base: string, list: number): string => `${base}/wallet/status/${list}`;
-  const offered = async (): Promise<Offered[]> =>
-    registers.names().map((register) => ({ register, title: registers.title(register) }));
+  async function describe(register: string): Promise<Offered> {
+    const [rules, profile] = [
+      parseRules(registers.rules(register).text),
+      parseProfile((await registers.profile(register)).text),
+    ];
+    return { register, title: profile.title?.en ?? rules.title, profile, fields: fieldsOf(rules, profile) };
+  }
+  const offered = (): Promise<Offered[]> => Promise.all(registers.names().map(describe));
 
   /** Records that the code or token was used. Resolves to false if it had been before. */
   async function use(kind: "code" | "token", { id }: Offer): Promise<boolean> {
@@ -66,6 +75,7 @@ export function createWallets(parts: WalletsParts): Wallets {
   return {
     name,
     offered,
+    describe,
     certified,
     nonce: () => tickets.make("nonce", {}),
 
@@ -114,7 +124,8 @@ export function createWallets(parts: WalletsParts): Wallets {
       };
       try {
         const { credential, leafHash } = await registers.ownCredential(offer, (record, isCertificate) => {
-          const claims = claimsOf(record, isCertificate ? comingOfAge(now()) : []);
+          const hasBirthday = isCertificate && record.fields.some(({ name }) => name === "date-of-birth");
+          const claims = claimsOf(record, hasBirthday ? comingOfAge(now()) : []);
           return issueCredential({ ...about, version: record.version, issuedAt: now(), claims }, signer);
         });
         await lists.assign(position, leafHash);
@@ -128,6 +139,7 @@ export function createWallets(parts: WalletsParts): Wallets {
     async statusList(base, list) {
       const behind = await notary.checkBehind();
       if (behind !== undefined) throw new AttestryError("UNAVAILABLE_LOG", behind);
+      await registers.endExpired();
       const [bits, { signer, chain }] = [await lists.read(list), await certified(base)];
       const header = { typ: "statuslist+jwt", alg: "ES256", x5c: chain.map((der) => encodeBase64(der)) };
       const times = { iat: now(), exp: now() + listValid, ttl: listCached };

@@ -63,8 +63,8 @@ export function fieldsOf(rules: Rules, profile: Profile | undefined, step?: stri
   const rule = rules.steps[step];
   if (rule === undefined) return [];
   const named = rule.change.flatMap((one) => /^set (?!name$|ranks$)(.+)$/.exec(one)?.[1] ?? []);
-  const asked = own(profile?.steps, step)?.fields ?? new Set([...all, ...named]);
-  return [...asked].filter((field) => allows(rule, "set", field));
+  const { fields: asked = new Set([...all, ...named]), omits = [] } = own(profile?.steps, step) ?? {};
+  return [...asked].filter((field) => allows(rule, "set", field) && !omits.some((one) => one === field));
 }
 
 /** The fields whose words find a record. */

@@ -52,7 +52,7 @@ const profileFile: Schema<Profile> = object({
   parts: named(object(term)),
   shares: flag,
   states: named(object({ ...term, next: v.optional(name), provisional: label })),
-  steps: named(object({ ...term, fields: v.optional(v.array(name)), offered: flag })),
+  steps: named(object({ ...term, fields: v.optional(v.array(name)), omits: names, offered: flag })),
   entries: named(object(term)),
   offices: named(object({ ...term, post: label })),
   fields: named(object({ ...term, choices: named(short), search: flag, long: flag })),
@@ -116,13 +116,17 @@ export function checkProfile(profile: Profile, rules: Rules): void {
     checkNames(`states.${state}.next`, next === undefined ? [] : [next], follows, "a step from this state");
   }
   for (const [step, rule] of Object.entries(rules.steps)) {
-    const { fields } = profile.steps[step] ?? {};
-    if (fields === undefined) continue;
-    const at = `steps.${step}.fields`;
-    checkNames(at, fields, (one) => allows(rule, "set", one), "a field that the step may set");
+    const { fields, omits = [] } = profile.steps[step] ?? {};
+    const at = `steps.${step}.${fields === undefined ? "omits" : "fields"}`;
+    checkNames(at, [...(fields ?? []), ...omits], (one) => allows(rule, "set", one), "a field that the step may set");
     const required = Object.entries(rules.fields).filter(([, one]) => one.required.includes(rule.to ?? ""));
     const opening = rule.from.includes("none") ? required.map(([field]) => field) : [];
-    checkNames(at, opening, (one) => fields.includes(one), "listed, but the rules require it");
+    checkNames(
+      at,
+      opening,
+      (one) => (fields?.includes(one) ?? true) && !omits.includes(one),
+      "asked for, but the rules require it",
+    );
   }
   for (const [kind, { headline, labels }] of Object.entries(profile.certificates)) {
     const isPrinted = (one: string): unknown => rules.certificates[kind]?.fields.includes(one);

@@ -41,6 +41,8 @@ export interface Profile {
   readonly steps: Terms<{
     /** The fields that its form asks for. Default: all that it may set. */
     readonly fields?: readonly string[] | undefined;
+    /** The fields that its form leaves out of that default. */
+    readonly omits: readonly string[];
     /** Whether the front page offers it to the public. */
     readonly offered: boolean;
   }>;

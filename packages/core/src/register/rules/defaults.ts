@@ -1,5 +1,5 @@
 /**
- * What a rule file means if it lacks the member `visibility` or `certificates`. Rule files from before those members are
+ * What a rule file means if it lacks the member `visibility`, `certificates` or `ordersFrom`. Rule files from before those members are
  * in logs for good, so `defaults.json` has what they meant, by register.
  */
 import { hidesLink, type Rules } from "../rules.ts";
@@ -10,8 +10,13 @@ interface Defaults {
   readonly certified?: readonly string[];
 }
 
-const defaultsOf = (register: string): Defaults | undefined =>
-  new Map<string, Defaults>(Object.entries(defaults)).get(register);
+function defaultsOf(register: string): Defaults | undefined {
+  const { "*": _, ...byRegister } = defaults;
+  return new Map<string, Defaults>(Object.entries(byRegister)).get(register);
+}
+
+/** The default of `Rules.ordersFrom`. */
+export const courtRegister: string = defaults["*"].ordersFrom;
 
 const withoutValues = ["all but values"];
 

@@ -24,6 +24,10 @@ export const words = {
     heading: "No longer current",
     text: "The extract was correct when it was issued. The record has changed since.",
   },
+  expired: {
+    heading: "Expired",
+    text: "The last day on which this record was in force has passed.",
+  },
   revoked: {
     heading: "Revoked",
     text: "The record that this extract is about is no longer valid.",

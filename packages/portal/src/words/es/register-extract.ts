@@ -25,6 +25,10 @@ export const words: typeof en = {
     heading: "Ya no está al día",
     text: "El extracto era correcto cuando se expidió. Hoy el registro dice otra cosa.",
   },
+  expired: {
+    heading: "Vencido",
+    text: "Ya pasó el último día en que esta inscripción estaba vigente.",
+  },
   revoked: {
     heading: "Revocado",
     text: "La inscripción de la que trata este extracto ya no es válida.",

@@ -1,5 +1,5 @@
 /** Decides whether an application's event is worth a mail to a subscriber, and which one. */
-import { certifiedBy, isDeclared, isGranted, type Rules, recordsOf, type Step } from "@attestry/core/register";
+import { certifiedBy, isGranted, type Rules, recordsOf, type Step } from "@attestry/core/register";
 import { signersOf } from "../applications/approvals.ts";
 import { canApprove } from "../applications/describe.ts";
 import { isAskedForMore } from "../applications/documents.ts";
@@ -7,6 +7,7 @@ import { isRecordParty, namesAny, ownGrants } from "../audience/grants.ts";
 import { anybody, withParties } from "../audience/viewer.ts";
 import type { Application } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
+import { readProfile } from "../state/profile.ts";
 import { isRequestEvent, type NewsItem } from "../store.ts";
 import { type View, viewFor } from "../view/view.ts";
 import type { Occasion } from "./letters.ts";
@@ -28,6 +29,8 @@ export async function findAlert(
 ): Promise<Alert | undefined> {
   const { register, step } = application;
   const view = viewFor(context, register, withParties(anybody, mailbox.parties));
+  const { states } = await readProfile(context, register);
+  const awaitsOffice = (state = ""): boolean => states[state]?.next !== undefined;
   const onPage = (occasion: Occasion): Alert => ({ occasion, hasPage: true });
   if (mailbox.name !== undefined) {
     const isMeant = item.state === "registered" && (await isUnderName(context, application, mailbox.name.text));
@@ -43,15 +46,15 @@ export async function findAlert(
     if (mailbox.parties.includes(step.applicant) && signersOf(application.approvals).includes(step.applicant))
       return undefined;
     if (await awaitsViewer(view, application)) return onPage("approval");
-    // Parents expect the registration of a birth that they have declared, so they are not warned of it.
-    if (view.rules.steps[step.name]?.from.every((state) => isDeclared({ register, state }))) return undefined;
+    // People expect the step that follows their own, such as the registration of a birth, so they are not warned of it.
+    if (view.rules.steps[step.name]?.from.every((state) => awaitsOffice(state))) return undefined;
   }
   // Other events go only to the people whom the step names, or who now have a right in its records. So officials get
   // only requests for approval, and a former owner gets no more mail about the title.
   const isNamed = namesAny(step, mailbox.parties);
   const records = isNamed ? [] : await context.reader.readRecords(register, recordsOf(step));
   if (!isNamed && !isRecordParty(mailbox, records)) return undefined;
-  const registered = registeredAs(view.rules, step);
+  const registered = registeredAs(view.rules, step, awaitsOffice);
   if (news !== undefined) return onPage(news.type === "registered" ? registered : news.type);
   // A record's party who may not see the application is still told of a step that they see in the record's history.
   const isInHistory =
@@ -59,10 +62,9 @@ export async function findAlert(
   return isInHistory ? { occasion: "registered", hasPage: false } : undefined;
 }
 
-function registeredAs(rules: Rules, { name }: Step): Occasion {
-  const { register, steps } = rules;
+function registeredAs(rules: Rules, { name }: Step, awaitsOffice: (state?: string) => boolean): Occasion {
   if (certifiedBy(rules, name).length > 0) return "ready";
-  return isDeclared({ register, state: steps[name]?.to ?? "" }) ? "accepted" : "registered";
+  return awaitsOffice(rules.steps[name]?.to) ? "accepted" : "registered";
 }
 
 async function awaitsViewer(view: View, application: Application): Promise<boolean> {

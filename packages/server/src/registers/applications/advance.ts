@@ -140,7 +140,7 @@ async function registerStep(tx: Transaction, rules: Rules, application: Applicat
   const { register, number, step, bytes } = application;
   const { decision, approvals, entered } = taken;
   const after = [decision.record, ...decision.others];
-  const body = encodeRegisteredStep({ step: bytes, approvals, orders: await ordersBehind(tx.reader, step), entered });
+  const body = encodeRegisteredStep({ step: bytes, approvals, orders: await ordersBehind(tx, step), entered });
   const followed = await followCourt(tx, { application, approvals, after: decision.record });
   const steps = [{ register, number, body, after, application }, ...followed.flatMap(({ event }) => event ?? [])];
   const names = await namesToCarry(tx, rules, step);

@@ -49,7 +49,8 @@ export interface Followed {
 
 /** Refuses an order on a record that cannot be frozen, before anybody signs it. @throws NOT_FOUND, MALFORMED_STEP */
 export async function checkFreezable({ reader, rules: book }: ReadContext, step: Step): Promise<void> {
-  if (!isForOthers(step)) return;
+  const isCourt = book.registers.some((one) => book.current(one).rules.ordersFrom === step.register);
+  if (!isCourt || !isForOthers(step)) return;
   for (const change of step.change) {
     if (change.verb !== "link" || change.kind !== "freeze") continue;
     const [named] = frozenBy([change]);
@@ -57,6 +58,11 @@ export async function checkFreezable({ reader, rules: book }: ReadContext, step:
       throw new AttestryError("MALFORMED_STEP", 'Write what the order freezes as REGISTER/NUMBER, like "land/4711".');
     const { register, number } = named;
     const { rules } = book.current(register);
+    if (rules.ordersFrom !== step.register)
+      throw new AttestryError(
+        "MALFORMED_STEP",
+        `${register} takes its orders from the register "${rules.ordersFrom}".`,
+      );
     if (rules.steps["freeze"] === undefined)
       throw new AttestryError(
         "MALFORMED_STEP",
@@ -76,8 +82,10 @@ export async function followCourt(tx: Transaction, court: CourtStep): Promise<Fo
   const followed: Followed[] = [];
   if (!isForOthers(step)) return followed;
   for (const { register, number } of frozenBy(court.after.links)) {
+    if (!tx.rules.registers.includes(register) || tx.rules.current(register).rules.ordersFrom !== step.register)
+      continue;
     const record = await tx.reader.readRecord(register, number);
-    const wanted = record && orderedBy(step, record);
+    const wanted = record && orderedBy(step, record, step.register);
     if (record === undefined) continue;
     if (wanted !== undefined) followed.push(await follow(tx, court, record, wanted));
     else if (court.after.state === "ended") followed.push(...(await refuseFreezes(tx, court.after, record)));

@@ -4,7 +4,7 @@
  */
 import { encodeBase64Url } from "@attestry/core";
 import type { ApplicationState, ApplicationSummary } from "@attestry/core/client";
-import { type Decision, isDeclared, type Missing, type Party, type Rules } from "@attestry/core/register";
+import type { Decision, Missing, Party, Rules } from "@attestry/core/register";
 import { isoTime } from "../../system/iso-time.ts";
 import { type Application, isDecided, isPending } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
@@ -94,11 +94,12 @@ export function createDescriber(context: ReadContext, rules: Rules): Describe {
  * register a declaration, before anybody could see a warning. So the warning stays until the record's next step.
  */
 async function warnOfDeclared(
-  { reader, rules, secrets, likenesses }: ReadContext,
+  { reader, rules, profiles, secrets, likenesses }: ReadContext,
   { register, number, state, step }: Application,
 ): Promise<Pick<ApplicationSummary, "warnings">> {
   const rule = rules.current(register).rules.steps[step.name];
-  if (state !== "registered" || !isDeclared({ register, state: rule?.to ?? "" })) return {};
+  if (state !== "registered" || rule?.to === undefined) return {};
+  if ((await profiles.parsed(register)).states[rule.to]?.next === undefined) return {};
   const [record] = await reader.readIntact(register, [step.record]);
   if (record?.version !== step.version + 1) return {};
   const warnings = await findDuplicates({ application: number, step, reader, secrets, likenesses }, record);

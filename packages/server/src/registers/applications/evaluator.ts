@@ -127,7 +127,7 @@ export function createEvaluator(
     const record = records.get(step.record);
     numbers.delete(step.record);
     const others = [...numbers].flatMap((number) => records.get(number) ?? []);
-    const orders = record === undefined ? [] : await ordersOn(reader, register, step.record);
+    const orders = record === undefined ? [] : await ordersOn({ reader, rules: book }, register, step.record);
     const given = "approvals" in signed ? signed : { approvals: signed };
     const asked = { rules: rulesOf(step), record, others, step, ...given, now: now(), orders };
     return wasAllowed ? asked : { ...asked, earlier: await earlierThan(step), objections: await objectorsTo(step) };

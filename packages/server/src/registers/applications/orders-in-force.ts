@@ -2,48 +2,46 @@
 
 import {
   changeHash,
-  courtRegister,
   parseOrder,
   type RegisteredOrder,
   readApproval,
   type SealedOrder,
   type Step,
 } from "@attestry/core/register";
-import type { RegisterReader } from "../state/reader.ts";
+import type { ReadContext } from "../state/context.ts";
 import type { StoredOrder } from "../store.ts";
 import { signersOf } from "./approvals.ts";
 
+type Reading = Pick<ReadContext, "reader" | "rules">;
+
 /** An order's status. If the court's register of orders is on this notary, it can stay (suspend) or end the order. */
 export async function stateOfOrder(
-  reader: RegisterReader,
-  { number, ended }: StoredOrder,
+  context: Reading,
+  { register, number, ended }: StoredOrder,
 ): Promise<SealedOrder["state"]> {
   if (ended !== undefined) return "ended";
-  const state = (await reader.readRecord(courtRegister, number))?.state;
+  const state = (await context.reader.readRecord(context.rules.current(register).rules.ordersFrom, number))?.state;
   return state === "stayed" || state === "ended" ? state : "in force";
 }
 
 /** All orders that name the record. */
-export async function ordersOn(reader: RegisterReader, register: string, record: string): Promise<SealedOrder[]> {
-  const orders = (await reader.listOrders(register, record)).map(async (stored) => ({
+export async function ordersOn(context: Reading, register: string, record: string): Promise<SealedOrder[]> {
+  const orders = (await context.reader.listOrders(register, record)).map(async (stored) => ({
     order: parseOrder(stored.body),
     approvals: signersOf(stored.approvals),
-    state: await stateOfOrder(reader, stored),
+    state: await stateOfOrder(context, stored),
   }));
   return Promise.all(orders);
 }
 
 /** The orders in force that require exactly this change; they are registered with the step. */
-export async function ordersBehind(
-  reader: RegisterReader,
-  { register, record, change }: Step,
-): Promise<RegisteredOrder[]> {
-  const stored = await reader.listOrders(register, record);
+export async function ordersBehind(context: Reading, { register, record, change }: Step): Promise<RegisteredOrder[]> {
+  const stored = await context.reader.listOrders(register, record);
   if (stored.length === 0) return [];
   const wanted = changeHash(change);
   const orders = stored.map(async (one) => {
     const order = parseOrder(one.body);
-    const isBehind = order.changes.includes(wanted) && (await stateOfOrder(reader, one)) === "in force";
+    const isBehind = order.changes.includes(wanted) && (await stateOfOrder(context, one)) === "in force";
     return isBehind ? [{ order, approvals: one.approvals.map(readApproval) }] : [];
   });
   return (await Promise.all(orders)).flat();

@@ -1,7 +1,7 @@
 /**
  * Decides whether a court has made a record confidential, by the field that the rule file names under `confidentialBy`.
  */
-import { courtRegister, type Grants, isGranted, type RecordState } from "@attestry/core/register";
+import { type Grants, isGranted, type RecordState } from "@attestry/core/register";
 import type { ReadContext } from "../state/context.ts";
 
 /** What is hidden from the public: nothing more than usual, the record's content, or its existence. */
@@ -26,7 +26,7 @@ export async function publicGrants(context: ReadContext, record: RecordState): P
 }
 
 /** Whether the court's own register marks the order with that number as confidential. */
-export async function isConfidentialOrder(context: ReadContext, number: string): Promise<boolean> {
-  const record = await context.reader.readRecord(courtRegister, number);
+export async function isConfidentialOrder(context: ReadContext, register: string, number: string): Promise<boolean> {
+  const record = await context.reader.readRecord(context.rules.current(register).rules.ordersFrom, number);
   return record !== undefined && (await confidentialityOf(context, record)) !== "no";
 }

@@ -19,11 +19,14 @@ import {
 import { extractLink, paperFactsOf, roomAfter } from "../../documents/extract-code.ts";
 import type { Certifier } from "../../documents/record-certificate.ts";
 import { describeRecord } from "../records/describe.ts";
+import { checkUnexpired } from "../records/expiry.ts";
 import { checkCurrentOnLedger } from "../records/ledger-check.ts";
 import type { ReadContext, RegisterContext } from "../state/context.ts";
 import type { HistoryStep } from "../state/history.ts";
 import { readProfile } from "../state/profile.ts";
 import { checkInForce, type IssueExtractOptions } from "./extracts.ts";
+
+const olderDay = { fields: ["date-of-registration"], parties: [] };
 
 /** A certificate that can be issued of a record as it is now. */
 export interface Certification {
@@ -131,14 +134,18 @@ export async function issueCertificate(
   const { rules } = context.rules.current(register);
   const [record, profile] = [await describeCertified(context, stored, rule), await readProfile(context, register)];
   checkInForce(rules, record, "certificates");
+  // An imported record may bring the day of its registration in the older register.
+  const older = registeredAt === undefined ? await describeCertified(context, stored, olderDay) : undefined;
+  const registeredOn = older?.fields[0]?.value;
   const now = context.now();
   const room = roomAfter(extractLink(base, record, language));
   const { fragment, digest } = await signPaper(paperFactsOf(record, profile, now), context.issuer.signer, room);
   const layout = { profile, kind, title: rules.title, types: rules.fields, language };
-  const pages = await notary.extract({ ...layout, record, base, fragment, now, certifier, registeredAt });
+  const pages = await notary.extract({ ...layout, record, base, fragment, now, certifier, registeredAt, registeredOn });
   return context.transact(async (tx) => {
     if ((await tx.reader.readRecord(register, number))?.version !== version)
       throw new AttestryError("CONFLICT_EXISTS", `${number} has just changed. Apply for a new certificate.`);
+    await checkUnexpired(tx, stored);
     await checkCurrentOnLedger(tx, stored);
     const about = { contentType: "application/pdf", subject: recordSubject(register, number) };
     const enter = async (file: Uint8Array, more: object = {}): Promise<number> => {

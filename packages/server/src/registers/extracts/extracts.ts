@@ -19,6 +19,7 @@ import type { ExtractStatus, RegisterRecord } from "@attestry/core/client";
 import { extractKind } from "@attestry/core/map";
 import {
   encodeHistory,
+  expiredState,
   forceOf,
   type History,
   hashesIn,
@@ -39,6 +40,7 @@ import { findNewest } from "../../log/search.ts";
 import type { Notary } from "../../notary/notary.ts";
 import { isoTime } from "../../system/iso-time.ts";
 import { describeWholeRecord } from "../records/describe.ts";
+import { hasExpired } from "../records/expiry.ts";
 import { checkCurrentOnLedger } from "../records/ledger-check.ts";
 import { relatedSteps } from "../records/related-steps.ts";
 import type { Secrets } from "../secrets/secrets.ts";
@@ -87,7 +89,8 @@ export async function issueExtract(
     const issued = await context.transact(async (tx) => {
       const stored = await tx.reader.readRecord(register, number);
       if (stored === undefined) throw noRecord(register, number);
-      return stored.version === record.version ? registerPages(tx, stored, printed, options) : undefined;
+      const isSame = (await hasExpired(tx, stored)) === (record.state === expiredState);
+      return isSame && stored.version === record.version ? registerPages(tx, stored, printed, options) : undefined;
     });
     if (issued !== undefined) return issued; // otherwise the record changed while the PDF was rendered
   }
@@ -212,10 +215,13 @@ async function registerPages(
       later,
     });
   };
-  // A person who passes the PDF on cannot see the embedded proof, so that proof discloses only the names on the pages.
+  // A person who passes the PDF on cannot see the embedded proof, so that proof discloses only what is on the pages.
   const former = shown.steps.flatMap(({ changes = [] }) => changes.flatMap(({ from, to }) => [from, to]));
   const names = new Set([...[...shown.holders, ...shown.entries].map(({ name }) => name), ...former]);
-  const onPages = history.values.filter(({ value }) => names.has(value));
+  const lastDay = shown.fields.find(({ name }) => name === tx.rules.current(register).rules.expires);
+  const onPages = history.values.filter(
+    ({ field, value }) => names.has(value) || (field === lastDay?.name && value === lastDay.value),
+  );
   const sealed = sealPdf(pdf, await prove(pdf, onPages));
   return { pdf: sealed, proof: await prove(sealed, describe === undefined ? history.values : onPages) };
 }

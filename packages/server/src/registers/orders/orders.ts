@@ -149,18 +149,18 @@ export function noOrder(register: string, number: string): AttestryError {
   return new AttestryError("NOT_FOUND", `The register "${register}" has no order ${number}.`);
 }
 
-async function describeOrder({ reader }: ReadContext, stored: StoredOrder): Promise<CourtOrder> {
+async function describeOrder(context: ReadContext, stored: StoredOrder): Promise<CourtOrder> {
   const { register, number, ended } = stored;
   const { records, until } = parseOrder(stored.body);
   const resting = new Set<string>();
-  for (const state of await reader.readRecords(register, records)) {
-    const fallen = fallenOrders(state, await ordersOn(reader, register, state.number));
+  for (const state of await context.reader.readRecords(register, records)) {
+    const fallen = fallenOrders(state, await ordersOn(context, register, state.number));
     if (fallen.some(({ order }) => order === number)) resting.add(state.number);
   }
   return {
     number,
     hash: encodeHex(sha256(stored.body)),
-    state: await stateOfOrder(reader, stored),
+    state: await stateOfOrder(context, stored),
     records,
     ...(until !== undefined && { until: new Date(until * 1000).toISOString() }),
     ...(ended !== undefined && { reason: ended }),

@@ -1,4 +1,5 @@
 /** A record's last day in force, where its rule file names a field for that. */
+import { AttestryError } from "@attestry/core";
 import { dayAt } from "@attestry/core/internal/time-zone";
 import { canExpire, isPast, type RecordState } from "@attestry/core/register";
 import type { ReadContext } from "../state/context.ts";
@@ -16,4 +17,10 @@ export async function lastDayOf(context: ReadContext, record: RecordState): Prom
 export async function hasExpired(context: ReadContext, record: RecordState): Promise<boolean> {
   const lastDay = await lastDayOf(context, record);
   return lastDay !== undefined && isPast(lastDay, dayAt(context.now(), context.timeZone ?? "UTC"));
+}
+
+/** For the moment of issuing: a paper that midnight overtook would miss that day's revocations. @throws POLICY_FORBIDDEN */
+export async function checkUnexpired(context: ReadContext, record: RecordState): Promise<void> {
+  if (await hasExpired(context, record))
+    throw new AttestryError("POLICY_FORBIDDEN", `${record.number} has just expired.`);
 }

@@ -1,13 +1,6 @@
 /** The effect of a court order on records of other registers, whose own courts may have to sign it first. */
 import type { RecordLink } from "@attestry/core/client";
-import {
-  courtRegister,
-  freezesBy,
-  frozenBy,
-  isAboutFreeze,
-  isPublicRegister,
-  type RecordState,
-} from "@attestry/core/register";
+import { freezesBy, frozenBy, isAboutFreeze, isPublicRegister, type RecordState } from "@attestry/core/register";
 import type { ReadContext } from "../state/context.ts";
 
 /** Reports for each public record in the order whether it is frozen, and which related application is pending. */
@@ -18,10 +11,11 @@ export function describeFreezes(
 ): Promise<RecordLink[]> {
   return Promise.all(
     links.map(async (link) => {
-      const [named] = order.register === courtRegister ? frozenBy([link]) : [];
+      const [named] = frozenBy([link]);
       const isPublic =
         named !== undefined &&
         rules.registers.includes(named.register) &&
+        rules.current(named.register).rules.ordersFrom === order.register &&
         isPublicRegister(rules.current(named.register).rules);
       const record = !isPublic ? undefined : await reader.readRecord(named.register, named.number);
       if (record === undefined) return link;

@@ -124,8 +124,16 @@ function draftRecord(draft: Draft, record: RecordState): NewEntry[] {
   return outdated.map(outdatedEntry);
 }
 
-export function outdatedEntry({ register, record, entry, leafHash }: Extract): NewEntry {
-  const relation = { kind: "supersedes", target: leafHash, reason: "the record has changed since" } as const;
+export const outdatedEntry = (extract: Extract): NewEntry =>
+  endingEntry(extract, "supersedes", "the record has changed since");
+export const expiredEntry = (extract: Extract): NewEntry => endingEntry(extract, "revokes", "the record has expired");
+
+function endingEntry(
+  { register, record, entry, leafHash }: Extract,
+  kind: "supersedes" | "revokes",
+  reason: string,
+): NewEntry {
+  const relation = { kind, target: leafHash, reason };
   const about = { contentType: outdatedContentType, subject: recordSubject(register, record), relation };
   const nothing = { body: new Uint8Array(), after: [], changes: [], facts: [] };
   return { kind: "outdated", register, number: entry, about, isPlain: true, ...nothing };

@@ -45,7 +45,7 @@ import {
   transition,
 } from "./application.ts";
 import type { Blinding } from "./blinding.ts";
-import { draftApplication, draftSteps, type NewStep, sharedHashes } from "./changes.ts";
+import { draftApplication, draftSteps, expiredEntry, type NewStep, sharedHashes } from "./changes.ts";
 import { type NewEntry, stateEntry } from "./entries.ts";
 import { registersSubject, rulesName } from "./facts.ts";
 import type { RegisterLogWriter } from "./log-writer.ts";
@@ -105,6 +105,8 @@ export interface RegisterWriter {
    * Records an extract, so that it is marked as outdated when its record changes. Return the extract only after this.
    */
   addExtract(extract: Extract): Promise<void>;
+  /** Revokes these papers of one record in the log, because it has expired. */
+  revokeExtracts(extracts: readonly Extract[]): Promise<void>;
   /** Begins subscriptions to alerts, or lets them follow further records. The transaction must lock those records. */
   addFollowing(register: string, all: readonly Following[]): Promise<void>;
   /** Ends the subscription, if it has not ended already. The transaction must lock all registers. */
@@ -293,6 +295,17 @@ export function createWriter(parts: WriterParts, { prover, seen, reader }: Readi
       const item = { kind: "extracts", register: extract.register, id: extract.record } as const;
       const others = (all: readonly Extract[]): Extract[] => all.filter(({ entry }) => entry !== extract.entry);
       return updateItem(item, (all = []) => [...others(all), extract].sort((a, b) => a.entry - b.entry));
+    },
+    async revokeExtracts(extracts) {
+      const [first] = extracts;
+      if (first === undefined) return;
+      const item = { kind: "extracts", register: first.register, id: first.record } as const;
+      await write(async (draft) => {
+        await update(draft, item, (all = []) =>
+          all.filter(({ entry }) => !extracts.some((one) => one.entry === entry)),
+        );
+        return [...extracts.map(expiredEntry), stateEntry(first.register, draft.take())];
+      });
     },
     addFollowing: (register, all) => writeState(register, (draft) => draftFollowing({ draft, prover }, register, all)),
     endSubscription: (register, id) => writeState(register, (draft) => draftEnding(draft, register, id)),

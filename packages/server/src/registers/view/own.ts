@@ -2,7 +2,14 @@
 import { isDeepStrictEqual } from "node:util";
 import { AttestryError } from "@attestry/core";
 import type { FoundRecord, RegisterRecord } from "@attestry/core/client";
-import { isPublicRegister, nameFieldOf, type Party, type RecordState, type Rules } from "@attestry/core/register";
+import {
+  isGranted,
+  isPublicRegister,
+  nameFieldOf,
+  type Party,
+  type RecordState,
+  type Rules,
+} from "@attestry/core/register";
 import { publicGrants } from "../audience/confidential.ts";
 import { isRecordParty, ownGrants, seesAllRecords } from "../audience/grants.ts";
 import type { Viewer } from "../audience/viewer.ts";
@@ -16,6 +23,7 @@ import {
 import { registerCredential } from "../extracts/credentials.ts";
 import { checkInForce, type IssueExtractOptions, issueExtract } from "../extracts/extracts.ts";
 import { openNames } from "../records/describe.ts";
+import { checkUnexpired } from "../records/expiry.ts";
 import { checkCurrentOnLedger } from "../records/ledger-check.ts";
 import { findOwnRecords } from "../records/own.ts";
 import { noRecord, type ReadContext, type RegisterContext } from "../state/context.ts";
@@ -122,6 +130,7 @@ export function createOwnRecords(context: RegisterContext, notary: IssueExtractO
         const stored = await tx.reader.readRecord(register, number);
         if (stored?.version !== version || shown.version !== version)
           throw new AttestryError("CONFLICT_EXISTS", `${number} has changed.`);
+        await checkUnexpired(tx, stored);
         await checkCurrentOnLedger(tx, stored);
         return { credential, leafHash: (await registerCredential(tx, stored, credential)).leafHash };
       });
@@ -141,7 +150,8 @@ export function createOwnRecords(context: RegisterContext, notary: IssueExtractO
           (rule.for === "anybody" && isOpen) || viewer.parties.some((party) => recipients.includes(party)),
       );
       if (own !== undefined) return view.ownDocument(issue(own));
-      if (ready[0] !== undefined && viewer.roles.length > 0) return view.everything(issue(ready[0]));
+      const readsValues = viewer.roles.length > 0 || isGranted(ownGrants(rules, viewer), "field");
+      if (ready[0] !== undefined && readsValues) return view.everything(issue(ready[0]));
       throw notReady(rules, number, kind);
     },
   };

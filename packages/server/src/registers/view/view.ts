@@ -169,7 +169,9 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
 
   async function mayKnowOrder(number: string, records: readonly RecordState[]): Promise<boolean> {
     if (holdsOffice(rules, viewer, "court") || isGranted(ownGrants(rules, viewer, records), "orders")) return true;
-    return isGranted(grants, "orders") && !(await isConfidentialOrder(context, number).catch(skipMismatch(true)));
+    return (
+      isGranted(grants, "orders") && !(await isConfidentialOrder(context, register, number).catch(skipMismatch(true)))
+    );
   }
 
   /** Removes links to records that the viewer may not know of. A viewer who may see every record gets all links. */

@@ -172,10 +172,10 @@ function ExtractValidity({ words, status, record, at }: ExtractValidityProps): V
         <p>{words.unknown.text}</p>
       </Notice>
     );
-  if (status.standing === "revoked")
+  if (status.standing === "revoked" || status.standing === "expired")
     return (
-      <Notice tone="bad" heading={words.revoked.heading}>
-        <p>{words.revoked.text}</p>
+      <Notice tone="bad" heading={words[status.standing].heading}>
+        <p>{words[status.standing].text}</p>
         {asOf}
       </Notice>
     );

@@ -1,0 +1,200 @@
+/** `attestry register templates`, `new`, `profile`: starts a register from a template, and changes its words. */
+import { existsSync, mkdirSync } from "node:fs";
+import { join } from "node:path";
+import { AttestryError, encodeUtf8, isAttestryError } from "@attestry/core";
+import type { CertificateDraft, RegisterClient } from "@attestry/core/client";
+import { fallbackIf } from "@attestry/core/internal/fallback";
+import {
+  checkProfile,
+  fieldsOf,
+  labelOf,
+  type Profile,
+  parseProfile,
+  parseRules,
+  privacyOf,
+  type Rules,
+} from "@attestry/core/register";
+import { type Command, Option } from "commander";
+import { action, type ExitCode } from "../command.ts";
+import { writeFileWhole } from "../files/write-file.ts";
+import { examples } from "../help.ts";
+import { addAdministratorOptions } from "../settings/administrator.ts";
+import { readText } from "../settings/settings.ts";
+import { type Output, plain } from "../terminal/output.ts";
+import { addNotary, common, type RegisterOptions, reader, withRole } from "./notary.ts";
+
+interface Options extends RegisterOptions {
+  readonly out?: string;
+  readonly propose?: string;
+  readonly template?: string;
+  readonly from?: string;
+  readonly preview?: string;
+  readonly kind?: string;
+  readonly lang: "en" | "es";
+}
+
+type Texts = { readonly rules: string; readonly profile: string };
+
+const administrator = "the administrator's token";
+
+export function addProfiles(command: Command): void {
+  const list = addNotary(command.command("templates")).description(
+    "Lists the templates that a register can start from.",
+  );
+  list.addHelpText("after", examples(["attestry register templates", "their names and steps"]));
+  action<Options>(list, async ({ output }, options) => {
+    const all = (await reader(options).templates()).map(({ name, rules }) => {
+      const { title, steps } = parseRules(rules);
+      return { name, title, steps: Object.keys(steps) };
+    });
+    output.value({ templates: all });
+    for (const { name, title, steps } of all) output.line(plain(`${name.padEnd(14)} ${title}, ${steps.length} steps`));
+    return 0;
+  });
+
+  const made = addAdministratorOptions(common(command.command("new")));
+  made.description(
+    "Makes a register from a template, or from a folder with its rules.json and profile.json. Requires an administrator.",
+  );
+  made.option("--template <name>", "start from this template (default: the one with the register's name)");
+  made.addOption(new Option("--from <folder>", "take the two files from this folder").conflicts(["template", "out"]));
+  made.option("--out <folder>", "make nothing; write the two files there, for editing");
+  addPreview(made).addHelpText(
+    "after",
+    examples(
+      ["attestry register new deaths", "a register of deaths, as it comes"],
+      ["attestry register new dogs --template licences --out dogs", "files to adapt"],
+      ["attestry register new dogs --from dogs --preview specimen.pdf", "checks them, and shows the certificate"],
+      ["attestry register new dogs --from dogs", "makes the register"],
+    ),
+  );
+  action<Options>(made, ({ output }, options, register) => makeRegister(register as string, options, output));
+
+  const profile = addAdministratorOptions(common(command.command("profile")));
+  profile.description(
+    "Shows a register's profile: its labels, layouts and fees. A new one needs no approvals, and ends no application.",
+  );
+  profile.option("--out <file>", "write the profile there, for editing");
+  profile.addOption(
+    new Option("--propose <file>", "use this profile from now on; requires an administrator").conflicts("out"),
+  );
+  addPreview(profile).addHelpText(
+    "after",
+    examples(
+      ["attestry register profile births", "its fields, and who reads each"],
+      ["attestry register profile births --out profile.json", "the profile, for editing"],
+      ["attestry register profile births --propose profile.json --preview specimen.pdf", "only shows its certificate"],
+      ["attestry register profile births --propose profile.json", "uses it"],
+    ),
+  );
+  action<Options>(profile, ({ output }, options, register) => changeProfile(register as string, options, output));
+}
+
+function addPreview(command: Command): Command {
+  return command
+    .option("--preview <pdf>", "change nothing; write a specimen of the certificate there")
+    .option("--kind <name>", "the specimen's kind of certificate (default: the first)")
+    .addOption(
+      new Option("--lang <code>", "the language of the specimen and the labels").choices(["en", "es"]).default("en"),
+    );
+}
+
+/** A notary from before profiles has none. */
+export async function findProfile(client: RegisterClient, register: string): Promise<Profile | undefined> {
+  const isMissing = (error: unknown): boolean => isAttestryError(error) && error.code === "NOT_FOUND";
+  const found = await client.profile(register).catch(fallbackIf(isMissing, undefined));
+  return found && parseProfile(found.text);
+}
+
+async function makeRegister(register: string, options: Options, output: Output): Promise<ExitCode> {
+  const { from, out } = options;
+  const texts =
+    from === undefined
+      ? await fromTemplate(register, options)
+      : { rules: readText(join(from, "rules.json")), profile: readText(join(from, "profile.json")) };
+  const [rules, profile] = [parseRules(texts.rules), parseProfile(texts.profile)];
+  if (rules.register !== register)
+    throw new AttestryError("USAGE", `The rule file is for "${rules.register}". Set its "register" to "${register}".`);
+  checkProfile(profile, rules);
+  printFields(rules, profile, options.lang, output);
+  if (out !== undefined) writeFolder(out, texts, output);
+  if (options.preview !== undefined) await writePreview(texts, options, output);
+  if (out !== undefined || options.preview !== undefined) {
+    output.value({ register, ...(out && { folder: out }), ...(options.preview && { preview: options.preview }) });
+    return 0;
+  }
+  const client = withRole(options, administrator);
+  if ((await client.registers()).some(({ name }) => name === register)) {
+    const cure = `Change it with attestry register rules ${register}, or attestry register profile ${register}.`;
+    throw new AttestryError("CONFLICT_EXISTS", `The register "${register}" exists. ${cure}`);
+  }
+  const { version, hash } = (await client.proposeRules(register, texts.rules, texts.profile)).inForce;
+  output.value({ register, version, hash });
+  const offices = Object.keys(rules.officials).flatMap((office) => (office === "keeper" ? [] : `${office}=KEY.pem`));
+  output.line(plain(`The register ${register} is open.`));
+  if (offices.length > 0)
+    output.line(plain(`Appoint its officials: attestry register appoint ${register} ${offices.join(" ")}`));
+  return 0;
+}
+
+async function fromTemplate(register: string, options: Options): Promise<Texts> {
+  const [all, { template = register }] = [await reader(options).templates(), options];
+  const found = all.find(({ name }) => name === template);
+  if (found === undefined) {
+    const names = all.map(({ name }) => name).join(", ");
+    throw new AttestryError("USAGE", `There is no template "${template}". Give --template with one of ${names}.`);
+  }
+  // Only the name is replaced, so that the files keep their layout.
+  const renamed = (text: string): string =>
+    text.replace(/"register":\s*"[^"]*"/, () => `"register": ${JSON.stringify(register)}`);
+  return { rules: renamed(found.rules), profile: renamed(found.profile) };
+}
+
+function writeFolder(folder: string, texts: Texts, output: Output): void {
+  const files = Object.entries(texts).map(([name, text]) => [join(folder, `${name}.json`), text] as const);
+  const [taken] = files.find(([path]) => existsSync(path)) ?? [];
+  if (taken !== undefined)
+    throw new AttestryError("USAGE", `${taken} exists, and may have your changes. Choose another folder.`);
+  mkdirSync(folder, { recursive: true });
+  for (const [path, text] of files) writeFileWhole(path, encodeUtf8(text));
+  output.line(plain(`Wrote ${files.map(([path]) => path).join(" and ")}`));
+}
+
+async function writePreview(texts: Texts, options: Options, output: Output): Promise<void> {
+  const { preview = "", kind, lang: language } = options;
+  const draft: CertificateDraft = { ...texts, kind, language };
+  writeFileWhole(preview, await withRole(options, administrator).previewCertificate(draft));
+  output.line(`Wrote ${plain(preview)}. Nothing was changed at the notary.`);
+}
+
+async function changeProfile(register: string, options: Options, output: Output): Promise<ExitCode> {
+  const { propose, preview, out } = options;
+  const given = propose === undefined ? undefined : readText(propose);
+  const client = reader(options);
+  const { text: rules } = await client.rules(register);
+  const { text, ...about } =
+    given === undefined || preview !== undefined
+      ? await client.profile(register)
+      : await withRole(options, administrator).proposeProfile(register, given);
+  if (preview !== undefined) await writePreview({ rules, profile: given ?? text }, options, output);
+  if (out !== undefined) writeFileWhole(out, encodeUtf8(text));
+  output.value({ ...about, profile: JSON.parse(text) });
+  if (preview !== undefined) return 0;
+  const which = about.version === 0 ? "The profile that it came with" : `Version ${about.version} of its profile`;
+  output.line(`${output.style("bold", plain(register))}: ${which} is in use.`);
+  printFields(parseRules(rules), parseProfile(text), options.lang, output);
+  if (out !== undefined) output.line(`Wrote ${plain(out)}`);
+  return 0;
+}
+
+const readers = { public: "public", parties: "for its parties and the office", office: "for the office" };
+
+function printFields(rules: Rules, profile: Profile, language: string, output: Output): void {
+  for (const field of fieldsOf(rules, profile)) {
+    const privacy = privacyOf(rules, field);
+    const facts = [readers[privacy.readers], privacy.isCertified ? "on certificates" : [], profile.fields[field]?.search ? "searchable" : []]; // biome-ignore format: one line
+    output.line(
+      plain(`  ${field.padEnd(20)} ${labelOf(profile, "fields", field, language)}: ${facts.flat().join(", ")}`),
+    );
+  }
+}
