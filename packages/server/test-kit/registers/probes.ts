@@ -3,7 +3,15 @@
 import { X509Certificate } from "node:crypto";
 import { Agent, type IncomingHttpHeaders, type IncomingMessage, type RequestOptions, request } from "node:http";
 import { decodeBase64Url, encodeBase64Url } from "@attestry/core";
-import { answerHash, type Change, encodeStep, parseStep, writeApproval } from "@attestry/core/register";
+import { ifValid } from "@attestry/core/internal/fallback";
+import {
+  answerHash,
+  type Change,
+  encodeStep,
+  parseRegisteredStep,
+  parseStep,
+  writeApproval,
+} from "@attestry/core/register";
 import { parseRevocationList } from "@attestry/core/revocation";
 import { parseCertificate } from "@attestry/core/timestamp";
 import type { HiddenRoute } from "../http/routes.ts";
@@ -224,6 +232,9 @@ export function withoutRandom(text: string): string {
 /** Tells base64 from a URL path. Base64 may lack digits, and may contain "v1/", but it does not begin like a path. */
 const isRandom = (word: string): boolean => /[\dA-Z]/.test(word) && !/^[a-z]*\/(v1|registers)\//.test(word);
 
+/** A step; or a registered one, without its signatures, which are random. */
 function readable(step: string): string {
-  return JSON.stringify(parseStep(decodeBase64Url(step)));
+  const bytes = decodeBase64Url(step);
+  const registered = ifValid(() => parseRegisteredStep(bytes));
+  return JSON.stringify([parseStep(registered?.step ?? bytes), registered?.approvals.length, registered?.orders]);
 }
