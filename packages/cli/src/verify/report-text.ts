@@ -88,7 +88,7 @@ function factLine([name, text]: readonly [string, string]): string {
 function factsOf(report: FileReport): [string, string][] {
   const { statement, issuedBy, entry, notAfter, notBefore, source, proof, camera } = report;
   const facts: [string, string][] = [];
-  if (statement !== undefined) {
+  if (statement !== undefined && report.behindSteps === undefined) {
     const name = issuedBy?.role === "notary" ? (issuedBy.name ?? `the notary ${issuedBy.origin}`) : statement.issuer;
     facts.push(["signed by", issuedBy?.isKeyHeld ? `the notary for ${name}` : name]);
     if (statement.subject !== defaultSubject(statement.digest)) facts.push(["record", statement.subject]);

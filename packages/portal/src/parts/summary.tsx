@@ -40,6 +40,7 @@ export function Summary({ words, answer, file, proofName }: SummaryProps): VNode
   const checkedAt = useMemo(() => new Date().toISOString(), [answer]);
   const caption = captions[outcome];
   const extract = extractOf(report);
+  const isOwnEntry = answer.behindSteps === undefined; // a step's signer and certificate are not those of its paper
   // The PDF certificate is fetched by entry index, so it is offered only if the entry is in this notary's log. In
   // another log, or a rewritten one, that index would be a different entry.
   const isHere = caption === undefined && contact === "reached" && warnings.length === 0 && !isMirror;
@@ -50,15 +51,19 @@ export function Summary({ words, answer, file, proofName }: SummaryProps): VNode
           <div>
             {caption !== undefined && <h3>{facts[caption]}</h3>}
             <dl>
-              <dt>{(report.issuedBy?.role ?? "issuer") === "issuer" ? summary.signer : facts.issuedBy}</dt>
-              <dd>{signerText(facts, report)}</dd>
+              {isOwnEntry && (
+                <>
+                  <dt>{(report.issuedBy?.role ?? "issuer") === "issuer" ? summary.signer : facts.issuedBy}</dt>
+                  <dd>{signerText(facts, report)}</dd>
+                </>
+              )}
               <dt>{summary.record}</dt>
               <dd>{extract === undefined ? (record ?? summary.noRecord) : words.extract.of(...extract)}</dd>
               <dt>{facts.proven}</dt>
               <dd>{report.notAfter === undefined ? facts.noTime : <Time at={report.notAfter.time} />}</dd>
             </dl>
             <p class="buttons">
-              {isHere && report.entry !== undefined && (
+              {isHere && isOwnEntry && report.entry !== undefined && (
                 <a
                   class="usa-button"
                   href={`/v1/entries/${report.entry.index}/certificate.pdf?lang=${language}`}

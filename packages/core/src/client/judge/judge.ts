@@ -3,13 +3,15 @@
  * a way to reach a notary, and only put the answer into words. The code for each kind of content is loaded when that
  * kind is met.
  */
+
 import { isContainerName } from "../../document/container-name.ts";
+import { isAttestryError } from "../../errors.ts";
 import type { Answer, Exhibit, JudgeContext } from "./answer.ts";
 import { judgeAttachments } from "./attachments.ts";
 import { findCopied } from "./copies.ts";
 import { judgePdf } from "./pdf.ts";
 import { withCheck } from "./precedence.ts";
-import { judge, tryParse } from "./proof.ts";
+import { judge, obstructed, tryParse, unreachable } from "./proof.ts";
 import { isPdf, pdfReader, readStart, readText, rehasher } from "./read.ts";
 
 /**
@@ -40,7 +42,18 @@ export async function judgeContent(exhibit: Exhibit, context: JudgeContext): Pro
 /** A file without an entry of its own may be a document of a register's step. */
 async function orByStep(answer: Answer, { digest, proof, record }: Exhibit, context: JudgeContext): Promise<Answer> {
   if (answer.verdict !== "not_found" || digest === undefined || (proof ?? record) !== undefined) return answer;
-  return (await import("./step.ts")).judgeByStep(answer, digest, context);
+  const reached = await context.reach?.();
+  if (reached === undefined || "error" in reached || reached.findPaper === undefined) return answer;
+  const instead = (other: Answer): Answer => ({ ...answer, ...other, warnings: answer.warnings });
+  try {
+    const { steps, incomplete, behind } = await reached.findPaper(digest);
+    if (steps.length > 0) return instead(await (await import("./step.ts")).judgeByStep(steps, digest, context));
+    return incomplete || behind ? instead(obstructed("indexing", "reached")) : answer;
+  } catch (error) {
+    if (!isAttestryError(error)) throw error;
+    // A notary without registers, or of an earlier version, has no such route.
+    return error.code === "NOT_FOUND" ? answer : instead(unreachable(error.message));
+  }
 }
 
 /** Whoever asks for a holder's signature must not get a pass without one, whatever the content turns out to be. */

@@ -4,45 +4,35 @@
  */
 import { decodeBase64Url, encodeHex } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
-import { isAttestryError } from "../../errors.ts";
 import { ifValid } from "../../fallback.ts";
+import { parseRegisteredStep } from "../../register/registered.ts";
+import { parseStep } from "../../register/step.ts";
 import { closedSubject, recordSubject, stepContentType } from "../../register/subject.ts";
 import type { PaperStep } from "../api-types.ts";
 import type { Answer, JudgeContext } from "./answer.ts";
 import { isGenuine } from "./precedence.ts";
-import { judge, obstructed, unreachable } from "./proof.ts";
+import { judge, obstructed } from "./proof.ts";
 
 /** The most steps that are checked. */
 const mostSteps = 8;
 
-/** @param absent the answer that the log has no entry with this hash; it stays if no register knows the paper */
-export async function judgeByStep(absent: Answer, digest: Uint8Array, context: JudgeContext): Promise<Answer> {
-  const reached = await context.reach?.();
-  if (reached === undefined || "error" in reached || reached.findPaper === undefined) return absent;
-  const instead = (answer: Answer): Answer => ({ ...absent, ...answer, warnings: absent.warnings });
-  const found = await reached.findPaper(digest).catch((error: unknown) => {
-    if (isAttestryError(error)) return error;
-    throw error;
-  });
-  // A notary without registers, or of an earlier version, has no such route.
-  if (isAttestryError(found)) return found.code === "NOT_FOUND" ? absent : instead(unreachable(found.message));
-  const steps = found.steps.slice(0, mostSteps);
-  const isSure = found.incomplete !== true && found.behind === undefined;
-  if (steps.length === 0) return isSure ? absent : instead(obstructed("indexing", "reached"));
+/** @param told the steps that the notary names: at least one */
+export async function judgeByStep(
+  told: readonly PaperStep[],
+  digest: Uint8Array,
+  context: JudgeContext,
+): Promise<Answer> {
+  const steps = told.slice(0, mostSteps);
   const answers: Answer[] = [];
   for (const step of steps) if (step.step !== undefined) answers.push(await judgeStep(step, digest, context));
-  if (answers.length === 0) return instead({ ...obstructed("step_unproven", "reached"), behindSteps: steps });
+  if (answers.length === 0) return { ...obstructed("step_unproven", "reached"), behindSteps: steps };
   const chosen = answers.find(({ verdict }) => verdict === "verified") ?? (answers[0] as Answer);
   const behindSteps = answers.flatMap((one) => (one.verdict === chosen.verdict && one.behindSteps) || []);
   // The proof file is the step's. Saved beside the paper, it would call the paper altered.
-  return instead({ ...chosen, proof: undefined, ...(behindSteps.length > 0 && { behindSteps }) });
+  return { ...chosen, proof: undefined, ...(behindSteps.length > 0 && { behindSteps }) };
 }
 
 async function judgeStep(told: PaperStep, digest: Uint8Array, context: JudgeContext): Promise<Answer> {
-  const [{ parseRegisteredStep }, { parseStep }] = await Promise.all([
-    import("../../register/registered.ts"),
-    import("../../register/step.ts"),
-  ]);
   const damaged = obstructed("damaged_copy", "reached", "The step that it names does not have this paper.");
   const bytes = ifValid(() => decodeBase64Url(String(told.step)));
   const registered = bytes && ifValid(() => parseRegisteredStep(bytes));
@@ -51,8 +41,8 @@ async function judgeStep(told: PaperStep, digest: Uint8Array, context: JudgeCont
   if (!Number.isSafeInteger(told.entryIndex) || told.entryIndex < 0) return damaged;
   const question = { digest: sha256(bytes), record: told.entryIndex, isOfEntry: true };
   const answer = await judge(question, { ...context, rehash: undefined });
-  const { statement } = answer.report ?? {};
-  if (statement === undefined) return answer.verdict === "not_found" ? damaged : answer;
+  const statement = answer.report?.statement;
+  if (answer.report === undefined || statement === undefined) return answer.verdict === "not_found" ? damaged : answer;
   if (answer.verdict === "untrusted") return answer;
   // Only the notary can use these subjects; `verify` has checked that.
   const isOfRecord = [closedSubject, recordSubject(step.register, step.record)].includes(statement.subject);
@@ -62,5 +52,11 @@ async function judgeStep(told: PaperStep, digest: Uint8Array, context: JudgeCont
   const isNear = Math.abs(Date.parse(`${told.day}T12:00Z`) / 1000 - registered.entered) <= 26 * 3600;
   const { register, record, name, at } = step;
   const proven = { register, record, name, application: at.number, registeredAt };
-  return { ...answer, behindSteps: [{ ...told, ...proven, day: isNear ? told.day : registeredAt.slice(0, 10) }] };
+  // The notary has signed the step. The paper is the parties', and must not pass for one that the agency issued.
+  const { issuedBy: _, ...report } = answer.report;
+  return {
+    ...answer,
+    report,
+    behindSteps: [{ ...told, ...proven, day: isNear ? told.day : registeredAt.slice(0, 10) }],
+  };
 }

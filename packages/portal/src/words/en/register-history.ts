@@ -6,6 +6,7 @@ export const history = {
     to: (name: string): string => `to ${name}`,
     for: (name: string): string => `for ${name}`,
     moved: "changed hands",
+    entered: "was entered for its holder",
     ended: "ended",
     rekey: (name: string | undefined): string => `${name ?? "A party"} got a passkey`,
   },

@@ -8,6 +8,7 @@ export const history: typeof en = {
     to: (name) => `a ${name}`,
     for: (name) => `a favor de ${name}`,
     moved: "cambió de titular",
+    entered: "se inscribió a nombre de su titular",
     ended: "terminó",
     rekey: (name) => `${name ?? "Una parte"} obtuvo una llave de acceso`,
   },

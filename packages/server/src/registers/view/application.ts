@@ -1,10 +1,10 @@
 /** Builds a viewer's view of an application. */
+
 import { encodeBase64Url } from "@attestry/core";
 import type { ApplicationState, ApplicationWarning, RegisterValue } from "@attestry/core/client";
 import {
   askedParties,
   coversDecisions,
-  forceOf,
   type Grants,
   hashesIn,
   isGranted,
@@ -28,6 +28,7 @@ import {
   namesAny,
   ownGrants,
 } from "../audience/grants.ts";
+import { decidesNext } from "../audience/next-step.ts";
 import { hasOwnWords, knownPartiesOf } from "../audience/own-words.ts";
 import { encodeStandIn, unnamedParty } from "../audience/stand-in.ts";
 import type { Viewer } from "../audience/viewer.ts";
@@ -74,7 +75,7 @@ export async function relationTo(
   const open = rules.visibility.confidentialBy === undefined ? rules.visibility.public : [];
   const grants = [...open, ...ownGrants(rules, viewer, holdsAll(viewer, step, records) ? records : [])];
   const { isParty, hadRight } = await findPart(context, rules, viewer, application, records);
-  if (!isParty && decidesNext(rules, viewer, application, records))
+  if (!isParty && state === "registered" && decidesNext(rules, viewer, step, records))
     return { viewer, grants, isParty: true, readsFreeText: true, decidesNext: true };
   const readsFreeText = isParty || hadRight || viewer.roles.includes("officers");
   const isVisible = isParty || isGranted([...open, ...ownGrants(rules, viewer, records)], "application", step.name);
@@ -113,28 +114,6 @@ async function findPart(
   const found = isKnown ? await recordsAsFound(context, application, records) : [];
   const hadRight = isRecordParty(viewer, found);
   return { isParty: hadRight && askedParties(rules, step, found).values().some(isOwn), hadRight };
-}
-
-/**
- * Whether the application has left its record waiting for a step that the viewer's office decides, as an order waits for
- * its seal. Once that step is taken, the office reads no more of it than before.
- */
-function decidesNext(
-  rules: Rules,
-  viewer: Viewer,
-  { step, state }: Application,
-  records: readonly RecordState[],
-): boolean {
-  const waiting = records.find(({ number }) => number === step.record)?.state;
-  if (state !== "registered" || waiting === undefined || rules.steps[step.name]?.to !== waiting) return false;
-  if (step.version !== 0 || forceOf(rules, waiting) !== "provisional") return false;
-  return Object.entries(rules.steps).some(
-    ([name, { from, to }]) =>
-      from.includes(waiting) &&
-      to !== undefined &&
-      forceOf(rules, to) === "full" &&
-      isExaminer(rules, viewer, { ...step, name }),
-  );
 }
 
 /** The texts that are shown in place of free text. */

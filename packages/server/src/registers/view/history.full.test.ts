@@ -23,7 +23,7 @@ async function verify(server: TestServer, paper: string, headers: Record<string,
     headers: { "content-type": "application/json", ...headers },
     body: JSON.stringify({ sha256: hashOfPaper(paper) }),
   });
-  return (await response.json()) as { verdict: string; summary: string };
+  return (await response.json()) as { verdict: string; summary: string; issuedBy?: object };
 }
 
 async function startCounty(t: TestContext, timeZone = "UTC") {
@@ -146,6 +146,7 @@ test("a paper behind a step is verified, with what ended its effect; of a closed
     const answer = await verify(server, paper);
     assert.equal(answer.verdict, "verified", answer.summary);
     assert.match(answer.summary, summary);
+    assert.equal(answer.issuedBy, undefined, "the agency has not issued it");
   }
 
   const entitled: Change = { verb: "add", kind: "entitled", party: mother.party };

@@ -1,0 +1,27 @@
+/** Whoever decides the step that puts a new record in force reads what the steps before it have brought. */
+import { forceOf, type RecordState, type Rules, type Step } from "@attestry/core/register";
+import { isExaminer } from "./grants.ts";
+import type { Viewer } from "./viewer.ts";
+
+/**
+ * Whether a registered step has prepared a record that now waits for the viewer's office, as an order waits for its seal.
+ * Once the record is in force, the office reads no more of it than before.
+ */
+export function decidesNext(rules: Rules, viewer: Viewer, step: Step, records: readonly RecordState[]): boolean {
+  const state = records.find(({ number }) => number === step.record)?.state;
+  if (state === undefined) return false;
+  const early = statesBeforeForce(rules);
+  if (!early.has(state) || !early.has(rules.steps[step.name]?.to ?? "")) return false;
+  return Object.entries(rules.steps).some(
+    ([name, { from, to }]) =>
+      from.includes(state) && forceOf(rules, to ?? state) === "full" && isExaminer(rules, viewer, { ...step, name }),
+  );
+}
+
+/** The states in which only a record can be that has never been in force. */
+function statesBeforeForce(rules: Rules): Set<string> {
+  const later = new Set(rules.states.filter((state) => forceOf(rules, state) === "full"));
+  for (const state of later)
+    for (const { from, to } of Object.values(rules.steps)) if (to !== undefined && from.includes(state)) later.add(to);
+  return new Set(rules.states).difference(later);
+}
