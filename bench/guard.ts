@@ -124,7 +124,10 @@ export const benchGuard: Bench = async ({ folder, quick }) => {
       },
       { name: "guard: the same, by the command's processor time", value: rows / million.processor, unit: "rows/s" },
       { name: "guard: its memory", value: million.memory, unit: "MB", target: atMost(300) },
-      { name: "guard: next scan, a thousand rows changed", value: rows / second.time, unit: "rows/s", limit },
+      {
+        name: "guard: next scan, a thousand rows changed",
+        ...{ value: rows / second.time, unit: "rows/s", limit, target: { of: "ratio", atLeast: 0.3 } },
+      },
       { name: "guard: its memory, next scan", value: second.memory, unit: "MB", target: atMost(300) },
       {
         name: `${tenfold}, time`,

@@ -1,9 +1,18 @@
 /** Hashes the rows of one bucket, which is most of a scan's work. It needs no database, so any thread can do it. */
 import { randomFillSync } from "node:crypto";
-import { cellsLength, fillCells, type Hash, hasValue, keyText, nameOfRow, numberedKey } from "../state/cells.ts";
-import { hashStoredRows, hashSubtrees, leafOf, type StoredHash, type Subtree } from "../state/tree.ts";
-import { allocatePacked, type Packed, packer, unpack } from "./packed.ts";
-import { type Line, type Lines, release, sortLines } from "./sorter.ts";
+import {
+  cellsLength,
+  fillCells,
+  type Hash,
+  hasOwnSalts,
+  hasValues,
+  keyText,
+  nameOfRow,
+  numberedKey,
+} from "../state/cells.ts";
+import { allocatePacked, type Packed, packer, unpack } from "../state/packed.ts";
+import { hashRows, hashSubtrees, type KeyedCells, leafOf, type StoredHash, type Subtree } from "../state/tree.ts";
+import { type Line, type Lines, readLines, release, type Span, sortLines } from "./sorter.ts";
 
 export interface Bucket {
   /** Each row that the source has: its key in the map, and its values as a JSON array. */
@@ -21,7 +30,7 @@ export interface Bucket {
   readonly isSameLayout: boolean;
 }
 
-/** The lists have an element for each key, in order. */
+/** The lists are in the order of the keys. */
 export type Hashed = NewRows | ComparedRows;
 
 export interface NewRows {
@@ -36,10 +45,12 @@ export interface NewRows {
 }
 
 export interface ComparedRows {
-  readonly keys: readonly string[];
-  /** Each row's values as a JSON array; null for an unchanged row, unless the guard keeps the values. */
-  readonly values: readonly (string | null)[];
-  readonly isUnchanged: readonly boolean[];
+  /** The rows that are new, or that differ from the stored ones. */
+  readonly differing: readonly Line[];
+  /** The keys of the stored rows that the source no longer has. */
+  readonly removed: readonly string[];
+  /** The other rows. The list is empty unless the guard keeps the values. */
+  readonly unchanged: readonly Line[];
   readonly storedHash: StoredHash;
   /** The further rows that have one of those keys. If one of a key's rows is unchanged, it is not among them. */
   readonly repeated: readonly Line[];
@@ -52,21 +63,25 @@ export function hashBucket(bucket: Bucket): Hashed {
   return hashed;
 }
 
-function* numbered(sorted: Iterable<Line>): Generator<Line> {
-  let [previous, count] = ["", 0];
-  for (const { key, text } of sorted) {
-    [previous, count] = [key, key === previous ? count + 1 : 0];
-    yield { key: numberedKey(key, count), text };
-  }
+function spansOf({ lines, isKeyless }: Bucket): Span[] {
+  const spans = sortLines(lines);
+  if (!isKeyless) return spans;
+  let count = 0;
+  return spans.map((span, at) => {
+    count = span.key === spans[at - 1]?.key ? count + 1 : 0;
+    return { ...span, key: numberedKey(span.key, count) };
+  });
 }
 
-function hashNew({ lines, width, keyPlaces, isKeyless, keep }: Bucket): NewRows {
-  const { count, sorted } = sortLines(lines);
+function hashNew(bucket: Bucket): NewRows {
+  const { lines, width, keyPlaces, isKeyless, keep } = bucket;
+  const spans = spansOf(bucket);
+  const count = spans.length;
   const rows = allocatePacked(count, cellsLength(width));
   randomFillSync(rows.bytes);
   const append = packer(rows);
   const [leaves, texts, kept, repeated]: [Subtree[], string[], string[], string[]] = [[], [], [], []];
-  for (const { key, text } of isKeyless ? numbered(sorted) : sorted) {
+  for (const { key, text } of readLines(lines, spans)) {
     const values: string[] = JSON.parse(text);
     const name = isKeyless ? nameOfRow(key) : keyText(keyPlaces.map((place) => values[place] as string));
     if (key === leaves.at(-1)?.key) {
@@ -82,26 +97,42 @@ function hashNew({ lines, width, keyPlaces, isKeyless, keep }: Bucket): NewRows 
   return { rows, texts, kept, repeated, hash: count === 0 ? undefined : hashSubtrees(leaves) };
 }
 
-function compare({ lines, isKeyless, keep, isSameLayout }: Bucket, packed: Packed): ComparedRows {
+function compare(bucket: Bucket, packed: Packed): ComparedRows {
+  const { lines, keep, isSameLayout } = bucket;
+  const json = Buffer.from(lines.buffer);
   const stored = [...unpack(packed)];
-  const storedHash = hashStoredRows(stored);
-  const cellsOf = new Map(isSameLayout ? stored.map(({ key, cells }) => [key, cells]) : []);
-  const [keys, values, isUnchanged, repeated]: [string[], (string | null)[], boolean[], Line[]] = [[], [], [], []];
-  const { sorted } = sortLines(lines);
-  for (const { key, text } of isKeyless ? numbered(sorted) : sorted) {
-    const cells = cellsOf.get(key);
-    const isSame =
-      cells !== undefined && (JSON.parse(text) as string[]).every((value, at) => hasValue(cells, at, value));
-    if (key === keys.at(-1)) {
-      const isBetter = isSame && !isUnchanged.at(-1);
-      repeated.push({ key, text: isBetter ? (values.at(-1) as string) : text });
-      if (!isBetter) continue;
-      for (const list of [keys, values, isUnchanged]) list.pop();
+  const [differing, unchanged, repeated, removed]: [Span[], Span[], Span[], string[]] = [[], [], [], []];
+  /** The rows whose salts are not known to be right yet. A salt with which the cell's hash came out is right. */
+  const unmatched: KeyedCells[] = [];
+  let next = 0;
+  function skipTo(key: string): KeyedCells | undefined {
+    for (let row = stored[next]; row !== undefined && row.key <= key; row = stored[next]) {
+      next += 1;
+      if (row.key === key) return row;
+      removed.push(row.key);
+      unmatched.push(row);
     }
-    keys.push(key);
-    values.push(keep || !isSame ? text : null);
-    isUnchanged.push(isSame);
+    return undefined;
   }
+  const spans = spansOf(bucket);
+  for (let from = 0, to = 1; from < spans.length; from = to++) {
+    const first = spans[from] as Span;
+    while (spans[to]?.key === first.key) to += 1;
+    const [ofKey, row] = [spans.slice(from, to), skipTo(first.key)];
+    const same =
+      row && isSameLayout ? ofKey.find(({ start, end }) => hasValues(row.cells, json, start, end)) : undefined;
+    if (same === undefined) differing.push(first);
+    else if (keep) unchanged.push(same);
+    if (same === undefined && row !== undefined) unmatched.push(row);
+    for (const span of ofKey) if (span !== (same ?? first)) repeated.push(span);
+  }
+  skipTo(afterAllKeys);
+  const isSound = stored.every(({ key }) => isKey.test(key)) && unmatched.every(({ cells }) => hasOwnSalts(cells));
+  const storedHash = isSound && hashRows(stored);
   release(packed.bytes);
-  return { keys, values, isUnchanged, storedHash, repeated };
+  const read = (some: readonly Span[]): Line[] => [...readLines(lines, some)];
+  return { differing: read(differing), removed, unchanged: read(unchanged), repeated: read(repeated), storedHash };
 }
+
+const isKey = /^[0-9a-f]{64}$/;
+const afterAllKeys = "g";

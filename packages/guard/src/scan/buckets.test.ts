@@ -2,11 +2,13 @@ import assert from "node:assert/strict";
 import { hash } from "node:crypto";
 import { test } from "node:test";
 import { hashCell } from "@attestry/core/row";
-import { hashOf, saltOf } from "../state/cells.ts";
+import fc from "fast-check";
+import { runs } from "../../../core/test-kit/runs.ts";
+import { hashOf, hasValues, makeCells, saltOf } from "../state/cells.ts";
+import { unpack } from "../state/packed.ts";
 import { hashStoredRows } from "../state/tree.ts";
-import type { Bucket, ComparedRows, NewRows } from "./bucket.ts";
+import type { Bucket, NewRows } from "./bucket.ts";
 import { hashOnTwoThreads } from "./buckets.ts";
-import { pack, unpack } from "./packed.ts";
 
 type Row = (string | null)[];
 const keyOf = ([text]: Row): string => `abc${hash("sha256", String(text)).slice(3)}`;
@@ -32,17 +34,29 @@ test("buckets get their own rows' hashes from either thread, and stay in order",
         assert.ok(hashOf(row.cells, column).equals(hashCell(saltOf(row.cells, column), value)));
     assert.equal(new Set(stored.map((row) => saltOf(row.cells, 1).toString("hex"))).size, rows.length);
     const changed = (rows[0] as Row).with(1, "");
-    return { root, changed, bucket: bucketOf(rows.with(0, changed), pack(stored)) };
+    return { root, changed, bucket: bucketOf(rows.with(0, changed), packed) };
   });
   const compared = await Array.fromAsync(hashOnTwoThreads(again));
   assert.equal(compared.length, tables.length);
   for (const [{ root, changed }, hashed] of compared) {
-    const { keys, values, isUnchanged, storedHash } = hashed as ComparedRows;
-    assert.deepEqual(
-      [storedHash, isUnchanged, values],
-      [root, keys.map((_, at) => at > 0), keys.map((_, at) => (at > 0 ? null : JSON.stringify(changed)))],
-    );
+    const differing = [{ key: keyOf(changed), text: JSON.stringify(changed) }];
+    assert.deepEqual(hashed, { storedHash: root, differing, removed: [], unchanged: [], repeated: [] });
   }
+});
+
+test("cells have the values of a line exactly if they were made from them", () => {
+  const text = fc.oneof(fc.string({ unit: "binary" }), fc.constantFrom("", "null", '"', "\\", "é".repeat(3000)));
+  const row = fc.array(fc.option(text), { minLength: 1, maxLength: 3 });
+  const fits = (made: Row, read: Row) => {
+    const json = Buffer.from(`key${JSON.stringify(read)}\n`);
+    return hasValues(makeCells(made), json, 3, json.length - 1);
+  };
+  const law = (one: Row, other: Row) => {
+    assert.ok(fits(one, one));
+    for (const read of [other, [...one, ...other], one.slice(0, -1), one.with(-1, other[0] ?? null)])
+      assert.equal(fits(one, read), JSON.stringify(one) === JSON.stringify(read));
+  };
+  fc.assert(fc.property(row, row, law), { numRuns: runs(2000) });
 });
 
 test("a thread that fails ends the scan with its error", async () => {

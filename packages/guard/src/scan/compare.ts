@@ -3,11 +3,11 @@ import { setImmediate } from "node:timers/promises";
 import { finding } from "../catalogue/differences.ts";
 import { noContent, type Row } from "../sources/source.ts";
 import { type CellSource, hasValue, isKnown, keyText, makeCells, nameOfRow } from "../state/cells.ts";
+import { unpack } from "../state/packed.ts";
 import type { Version } from "../state/rows.ts";
 import { hashRows } from "../state/tree.ts";
 import type { Bucket, ComparedRows, NewRows } from "./bucket.ts";
 import { hashHere, hashOnTwoThreads } from "./buckets.ts";
-import { pack, unpack } from "./packed.ts";
 import { release } from "./sorter.ts";
 import { keyValuesOf, type Spilled } from "./spill.ts";
 import type { Step, TableStep } from "./table.ts";
@@ -17,8 +17,6 @@ const fewestForThread = 30_000;
 
 interface Task {
   readonly prefix: string;
-  /** The bucket's stored rows. They must not be used until their hash is checked. */
-  readonly versions: readonly Version[];
   readonly bucket: Bucket;
 }
 
@@ -55,12 +53,7 @@ export async function compareTable(
     const occupied = rows.occupied();
     for (const [prefix, lines] of sorter.buckets()) {
       if (lines === undefined && !occupied.has(prefix)) continue;
-      const versions = occupied.has(prefix) ? rows.unchecked(prefix) : [];
-      yield {
-        prefix,
-        versions,
-        bucket: { ...shape, lines: lines ?? new Uint8Array(), stored: stored && pack(versions) },
-      };
+      yield { prefix, bucket: { ...shape, lines: lines ?? new Uint8Array(), stored: stored && rows.packed(prefix) } };
     }
   }
 
@@ -79,15 +72,15 @@ export async function compareTable(
     release(made.rows.bytes);
   }
 
-  function add(key: string, json: string): Version {
+  function add(key: string, json: string): void {
     const row: Row = JSON.parse(json);
     const added = { key, text: textOf(key, row), since: number, cells: makeCells(row), kept: keep ? json : null };
     table.judge({ key, text: added.text, before: undefined, values: valuesOf(row), by: byRow });
     rows.replace(undefined, added);
-    return added;
+    hasOtherRows = true;
   }
 
-  function change(before: Version, json: string): Version {
+  function change(before: Version, json: string): void {
     const { key, cells } = before;
     const row: Row = JSON.parse(json);
     const values = new Map<string, string | null>();
@@ -107,7 +100,7 @@ export async function compareTable(
       values.set(name, value);
       return value;
     });
-    if (isSameLayout && sources.every((source) => typeof source === "number")) return before;
+    if (isSameLayout && sources.every((source) => typeof source === "number")) return;
     const after = {
       key,
       text: textOf(key, row),
@@ -117,42 +110,35 @@ export async function compareTable(
     };
     if (values.size > 0) table.judge({ key, text: after.text, before, values, by: byValue });
     rows.replace(before, after);
-    return after;
   }
 
-  function storeDifferences({ prefix, versions }: Task, hashed: ComparedRows): void {
-    const { keys, values, isUnchanged } = hashed;
+  function storeDifferences(prefix: string, hashed: ComparedRows): void {
     rows.check(prefix, hashed.storedHash);
-    const left = new Map(versions.map((version) => [version.key, version]));
-    const current: Version[] = [];
-    for (const [at, key] of keys.entries()) {
-      const [before, json = null] = [left.get(key), values[at]];
-      left.delete(key);
-      if (before === undefined) current.push(add(key, json as string));
-      else if (!isUnchanged[at]) current.push(change(before, json as string));
-      else {
-        if (json !== before.kept) rows.keep(key, json);
-        current.push(before);
-      }
+    for (const { key, text } of hashed.differing) {
+      const before = rows.get(key);
+      if (before === undefined) add(key, text);
+      else change(before, text);
     }
     for (const { key, text: json } of hashed.repeated) {
       const row: Row = JSON.parse(json);
       if (isOldKey) table.judge({ key, text: textOf(key, row), before: undefined, values: valuesOf(row), by: "scan" });
       else table.noteRepeated(textOf(key, row));
     }
-    hasOtherRows ||= left.size > 0 || current.length !== versions.length;
-    for (const before of left.values()) {
+    for (const before of hashed.removed.map(rows.get) as Version[]) {
       table.judge({ key: before.key, text: before.text, before, values: undefined, by: byRow });
       rows.replace(before, undefined);
+      hasOtherRows = true;
     }
-    rows.settle(prefix, () => hashRows(current));
+    for (const { key, text } of hashed.unchanged) rows.keep(key, text);
+    if (!keep) rows.dropValues(prefix);
+    rows.settle(prefix, () => hashRows(rows.bucket(prefix)));
   }
 
   for (const text of isOldKey ? [] : nulls) table.noteRepeated(text);
   let paused = performance.now();
   for await (const [task, hashed] of (sorter.count() < fewestForThread ? hashHere : hashOnTwoThreads)(tasks())) {
     if ("rows" in hashed) storeNew(task.prefix, hashed);
-    else storeDifferences(task, hashed);
+    else storeDifferences(task.prefix, hashed);
     if (performance.now() - paused < 20) continue;
     await setImmediate();
     signal?.throwIfAborted();

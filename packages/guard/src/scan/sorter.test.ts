@@ -4,7 +4,7 @@ import { readdirSync } from "node:fs";
 import { test } from "node:test";
 import { temporaryFolder } from "../../../files/test-kit/folder.ts";
 import { prefixes } from "../state/tree.ts";
-import { createSorter, openScratchFile, sortLines } from "./sorter.ts";
+import { createSorter, openScratchFile, readLines } from "./sorter.ts";
 
 test("texts of any length come back in the order of their keys, also if a large partition is read in parts", (t) => {
   const folder = temporaryFolder(t);
@@ -24,7 +24,7 @@ test("texts of any length come back in the order of their keys, also if a large 
   assert.deepEqual([sorter.count(), buckets.map(([prefix]) => prefix)], [3000, prefixes]);
   assert.deepEqual(
     buckets.flatMap(([prefix, lines]) =>
-      [...(lines ? sortLines(lines).sorted : [])].map(({ key, text }) => [key, text, prefix]),
+      [...(lines ? readLines(lines) : [])].map(({ key, text }) => [key, text, prefix]),
     ),
     pairs.toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([key, text]) => [key, text, key.slice(0, 3)]),
   );

@@ -5,7 +5,7 @@
 import { randomUUID } from "node:crypto";
 import { closeSync, openSync, readSync, unlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { digitAt, digitOf, prefixes, prefixLength } from "../state/tree.ts";
+import { digitAt, digitOf, keyLength, prefixes, prefixLength } from "../state/tree.ts";
 
 /**
  * A line for each text of a bucket, in any order: its key, the text, and a line feed. The array has a buffer of its
@@ -29,7 +29,6 @@ export interface Sorter {
   buckets(): Generator<readonly [prefix: string, lines: Lines | undefined]>;
 }
 
-export const keyLength = 64;
 /** The size of each partition's write buffer, in bytes. */
 const blockLength = 32_768;
 
@@ -133,11 +132,15 @@ export function createSorter(scratch: ScratchFile, mostBytes = 3_000_000): Sorte
   };
 }
 
-/**
- * A bucket's lines in the order of their keys. Each line is decoded only when it is needed, so that it can be
- * garbage-collected soon after.
- */
-export function sortLines(lines: Lines): { readonly count: number; readonly sorted: Iterable<Line> } {
+/** A line's key, and where its text is among the bucket's bytes. */
+export interface Span {
+  readonly key: string;
+  readonly start: number;
+  readonly end: number;
+}
+
+/** A bucket's lines in the order of their keys. */
+export function sortLines(lines: Lines): Span[] {
   const bytes = Buffer.from(lines.buffer);
   const [starts, ranks]: [number[], number[]] = [[], []];
   for (let start = 0; start < bytes.length; start = bytes.indexOf(0x0a, start + keyLength) + 1 || bytes.length) {
@@ -152,11 +155,20 @@ export function sortLines(lines: Lines): { readonly count: number; readonly sort
   const order = [...starts.keys()].sort(
     (a, b) => (ranks[a] as number) - (ranks[b] as number) || lineAt(a).compare(lineAt(b)),
   );
-  const sorted = order.values().map((at) => {
-    const line = bytes.toString("utf8", starts[at], (starts[at + 1] ?? bytes.length) - 1);
-    return { key: line.slice(0, keyLength), text: line.slice(keyLength) };
+  return order.map((at) => {
+    const start = (starts[at] as number) + keyLength;
+    return {
+      key: bytes.toString("latin1", start - keyLength, start),
+      start,
+      end: (starts[at + 1] ?? bytes.length) - 1,
+    };
   });
-  return { count: order.length, sorted };
+}
+
+/** Each text is decoded only when it is needed, so that it can be garbage-collected soon after. */
+export function* readLines(lines: Lines, spans: readonly Span[] = sortLines(lines)): Generator<Line> {
+  const bytes = Buffer.from(lines.buffer);
+  for (const { key, start, end } of spans) yield { key, text: bytes.toString("utf8", start, end) };
 }
 
 /** Frees a buffer now. The garbage collector would let tens of megabytes of them pile up first. */

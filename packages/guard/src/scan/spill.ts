@@ -6,7 +6,7 @@ import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import type { Layout } from "../catalogue/layout.ts";
 import type { Row, Snapshot } from "../sources/source.ts";
 import { keyText, numberedKey } from "../state/cells.ts";
-import { type Sorter, sortLines } from "./sorter.ts";
+import { readLines, type Sorter } from "./sorter.ts";
 
 /** How a table's rows are told apart. */
 export interface Keying {
@@ -76,7 +76,7 @@ export async function respill(
   extend: (row: Row) => Promise<Row> | Row,
 ): Promise<Spilled> {
   for (const [, lines] of from.sorter.buckets())
-    for (const { text } of lines ? sortLines(lines).sorted : []) into.add(await extend(JSON.parse(text)));
+    for (const { text } of lines ? readLines(lines) : []) into.add(await extend(JSON.parse(text)));
   into.sorter.end();
   return { ...into, nulls: [...from.nulls, ...into.nulls] };
 }

@@ -75,19 +75,57 @@ const input = Buffer.alloc(4096, 2);
 const inputs = Array.from({ length: input.length + 1 }, (_, length) => input.subarray(0, length));
 const textAt = saltLength + 2;
 
-function hashCell(cells: Buffer, saltAt: number, text: string | null): Hash {
+function beginCell(cells: Buffer, saltAt: number, hasText: 0 | 1): void {
   for (let at = 0; at < saltLength; at++) input[1 + at] = cells[saltAt + at] as number;
-  input[textAt - 1] = text === null ? 0 : 1;
+  input[textAt - 1] = hasText;
+}
+
+function hashCell(cells: Buffer, saltAt: number, text: string | null): Hash {
+  beginCell(cells, saltAt, text === null ? 0 : 1);
   if (text === null) return sha256(inputs[textAt] as Buffer);
   if (textAt + 3 * text.length > input.length)
     return sha256(Buffer.concat([inputs[textAt] as Buffer, Buffer.from(text)]));
   return sha256(inputs[textAt + input.write(text, textAt)] as Buffer);
 }
 
-export function hasValue(cells: Buffer, column: number, text: string | null): boolean {
-  const found = hashCell(cells, saltsAt(cells) + saltLength * column, text);
+function isCell(cells: Buffer, column: number, found: Hash): boolean {
   for (let at = 0; at < 32; at++) if (cells[32 * column + at] !== found.charCodeAt(at)) return false;
   return true;
+}
+
+export function hasValue(cells: Buffer, column: number, text: string | null): boolean {
+  return isCell(cells, column, hashCell(cells, saltsAt(cells) + saltLength * column, text));
+}
+
+const [quote, backslash] = [0x22, 0x5c];
+
+/**
+ * Whether the cells have these values, which are a JSON array as `JSON.stringify` writes it, in `json` from `start` up
+ * to `end`. A short text without escapes is hashed from its bytes, since decoding it would cost as much as the hash.
+ */
+export function hasValues(cells: Buffer, json: Buffer, start: number, end: number): boolean {
+  const salts = saltsAt(cells);
+  let column = 0;
+  for (let at = start + 1; at < end - 1; column++) {
+    const salt = salts + saltLength * column;
+    if (json[at] !== quote) {
+      if (!isCell(cells, column, hashCell(cells, salt, null))) return false;
+      at += "null,".length;
+      continue;
+    }
+    let length = textAt;
+    for (let byte = json[++at] as number; byte !== quote; byte = json[++at] as number) {
+      if (byte === backslash || length === input.length) {
+        const values: (string | null)[] = JSON.parse(json.toString("utf8", start, end));
+        return cells.length === cellsLength(values.length) && values.every((one, place) => hasValue(cells, place, one));
+      }
+      input[length++] = byte;
+    }
+    beginCell(cells, salt, 1);
+    if (!isCell(cells, column, sha256(inputs[length] as Buffer))) return false;
+    at += '",'.length;
+  }
+  return cells.length === cellsLength(column);
 }
 
 /** False for a cell that the stream did not send, until the next scan reads it. */

@@ -5,11 +5,13 @@
 import type { MapPath } from "@attestry/core/map";
 import type { TableDescription } from "@attestry/core/row";
 import { type Hash, keyHasher, mapValueOf, nameOfRow, sha256, viewOf } from "./cells.ts";
+import type { Packed } from "./packed.ts";
 import { damaged, type State } from "./state.ts";
 import {
   branchesTo,
   hashRows,
   hashStoredRows,
+  keyLength,
   leafOf,
   prefixes,
   prefixLength,
@@ -34,8 +36,8 @@ export interface TableWriter {
   keyOf(text: string): string;
   /** The current rows whose keys begin with the prefix, in order. */
   bucket(prefix: string): Version[];
-  /** Like `bucket`, without the check. The caller must hash the rows, and call `check` before it uses them. */
-  unchecked(prefix: string): Version[];
+  /** The bucket's keys and cells, unchecked. The caller must hash them, and call `check` before it uses a row. */
+  packed(prefix: string): Packed;
   /** @throws VERIFY_AUDIT unless the bucket had that hash at the previous scan, or was checked before */
   check(prefix: string, hash: StoredHash): void;
   /** The prefixes of the buckets that have rows, or should have. */
@@ -45,8 +47,10 @@ export interface TableWriter {
   removed(key: string): Version | undefined;
   /** Adds, replaces or removes a row. */
   replace(before: Version | undefined, after: Version | undefined): void;
-  /** Stores or drops the values of a row that did not change. */
-  keep(key: string, kept: string | null): void;
+  /** Stores the values of a row that did not change. */
+  keep(key: string, kept: string): void;
+  /** Drops the values of a bucket's rows. */
+  dropValues(prefix: string): void;
   /** If the bucket changed, calls `hash` and remembers the result, so that `finish` need not read its rows again. */
   settle(prefix: string, hash: () => Hash | undefined): void;
   finish(): Pick<TableDescription, "rows" | "root">;
@@ -103,19 +107,34 @@ export function writeTable(
     put: db.prepare(`REPLACE INTO rows VALUES (${tbl}, ?, ?, ${scan}, ?, ?)`),
     retire: db.prepare(`REPLACE INTO earlier SELECT *, ${scan} FROM rows WHERE tbl = ${tbl} AND key = ?`),
     remove: db.prepare("DELETE FROM rows WHERE tbl = ? AND key = ?"),
-    keep: db.prepare("UPDATE rows SET kept = ? WHERE tbl = ? AND key = ?"),
+    keep: db.prepare("UPDATE rows SET kept = :kept WHERE tbl = :tbl AND key = :key AND kept IS NOT :kept"),
+    drop: db.prepare(`UPDATE rows SET kept = NULL WHERE ${inBucket} AND kept IS NOT NULL`),
+    // Rows come in the order of the primary key. In any other order, their hash would not fit.
+    packed: db.prepare(`SELECT CAST(group_concat(key || cells, '') AS BLOB) AS bytes, count(kept) AS kept,
+      min(octet_length(cells)) AS length, count(*) AS count,
+      count(*) FILTER (WHERE octet_length(key) = ${keyLength} AND typeof(cells) = 'blob') AS formed FROM rows WHERE ${inBucket}`),
   };
 
-  const unchecked = (prefix: string): Version[] => sql.bucket.all({ tbl, prefix }).map(asVersion);
+  const unfit = (): Error => damaged(`its rows of ${name} are not those of scan ${scan - 1}`);
+  /** The buckets that were found to have no values. */
+  const valueless = new Set<string>();
+
+  function packed(prefix: string): Packed {
+    const found = sql.packed.get({ tbl, prefix }) as Record<"kept" | "length" | "count" | "formed", number>;
+    const { bytes, length } = { bytes: Reflect.get(found, "bytes") ?? new Uint8Array(), length: found.length ?? 0 };
+    // Rows of different lengths could be joined into the bytes of the right ones.
+    if (found.formed !== found.count || bytes.length !== found.count * (keyLength + length)) throw unfit();
+    if (found.kept === 0) valueless.add(prefix);
+    return { bytes, length };
+  }
 
   function check(prefix: string, hash: StoredHash): void {
-    if (!checked.has(prefix) && hash !== stored.get(prefix))
-      throw damaged(`its rows of ${name} are not those of scan ${scan - 1}`);
+    if (!checked.has(prefix) && hash !== stored.get(prefix)) throw unfit();
     checked.add(prefix);
   }
 
   function bucket(prefix: string): Version[] {
-    const versions = unchecked(prefix);
+    const versions = sql.bucket.all({ tbl, prefix }).map(asVersion);
     if (!checked.has(prefix)) check(prefix, hashStoredRows(versions));
     return versions;
   }
@@ -127,7 +146,7 @@ export function writeTable(
   return {
     keyOf,
     bucket,
-    unchecked,
+    packed,
     check,
     settle,
     occupied() {
@@ -165,7 +184,10 @@ export function writeTable(
       rows += Number(old === undefined) - Number(next === undefined);
       changed.add(key.slice(0, prefixLength));
     },
-    keep: (key, kept) => void sql.keep.run(kept, tbl, key),
+    keep: (key, kept) => void sql.keep.run({ kept, tbl, key }),
+    dropValues(prefix) {
+      if (!valueless.has(prefix)) sql.drop.run({ tbl, prefix });
+    },
     finish() {
       for (const prefix of [...changed]) settle(prefix, () => hashRows(bucket(prefix)));
       const end = db.prepare("UPDATE buckets SET until = ? WHERE tbl = ? AND until = ? AND prefix = ?");

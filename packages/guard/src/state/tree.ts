@@ -12,6 +12,8 @@ export interface Subtree {
   readonly hash: Hash;
 }
 
+/** The hexadecimal digits of a key, and of a bucket's prefix. */
+export const keyLength = 64;
 export const prefixLength = 3;
 
 /** Every bucket's prefix, in order. */

@@ -3,8 +3,7 @@
  * queued rows would survive into the heap's old generation, and garbage collection would cost more per row the larger
  * the table is.
  */
-import type { KeyedCells } from "../state/tree.ts";
-import { keyLength } from "./sorter.ts";
+import { type KeyedCells, keyLength } from "./tree.ts";
 
 /** Each row has its key in hexadecimal, and then `length` bytes of cells. */
 export interface Packed {
@@ -26,19 +25,6 @@ export function packer({ bytes, length }: Packed): (key: string) => Buffer {
     return all.subarray(end - length, end);
   };
 }
-
-/**
- * Packs the rows. A damaged row (with a malformed key, or another length than the first) is skipped, which leaves a row
- * of zeros at the end, so that the bucket's check fails.
- */
-export function pack(rows: readonly KeyedCells[]): Packed {
-  const packed = allocatePacked(rows.length, rows[0]?.cells.length ?? 0);
-  const append = packer(packed);
-  for (const { key, cells } of rows) if (cells.length === packed.length && isKey.test(key)) append(key).set(cells);
-  return packed;
-}
-
-const isKey = /^[0-9a-f]{64}$/;
 
 /** Yields the rows. Their cells are views into the packed buffer, not copies. */
 export function* unpack({ bytes, length }: Packed): Generator<KeyedCells> {
