@@ -41,10 +41,24 @@ export function configure(command: Command): void {
   action<Options>(command, audit);
 }
 
+/** Each part, and what is counted in it. */
+const partNames = {
+  log: ["the log", "entries"],
+  map: ["the map of current state", ""],
+  renewals: ["renewals", ""],
+  files: ["the databases' files", ""],
+  settings: ["issuers, tokens and anchors", ""],
+  vault: ["the vault", "records"],
+  registers: ["the registers", "records"],
+} as const;
+
 async function audit({ output }: Context, options: Options): Promise<ExitCode> {
   const data = dataFolder(options.data);
-  const progress = createProgress("Auditing", !output.json, "entries");
-  let done = 0;
+  let [progress, done] = [createProgress("Auditing", false), 0];
+  function reach(count: number): void {
+    progress.addFiles(count - done);
+    done = count;
+  }
   const { auditData, noteAuditResult } = await import("@attestry/server");
   const database = databaseUrl(options.database);
   const findings = auditData({
@@ -54,8 +68,14 @@ async function audit({ output }: Context, options: Options): Promise<ExitCode> {
     witnessKeys: options.witness ?? [],
     onProgress(entries, total) {
       progress.setTotal(total, 0);
-      progress.addFiles(entries - done);
-      done = entries;
+      reach(entries);
+    },
+    onObjects: reach,
+    onRecords: reach,
+    onPart(part) {
+      const [name, unit] = partNames[part];
+      progress.end();
+      [progress, done] = [createProgress(`Auditing ${name}`, !output.json, unit), 0];
     },
   });
   // Errors that prevent the audit are thrown here, before anything is printed.

@@ -67,8 +67,10 @@ export interface ProgressState {
   readonly share: number | undefined;
 }
 
+/** @param unit empty for work in which nothing is counted */
 export function progressLine(verb: string, state: ProgressState, unit = "files"): string {
   const { files, bytes, totalFiles, seconds, share } = state;
+  if (unit === "") return `${verb}: ${duration(seconds)}`;
   const known = totalFiles > 0 ? ` of ${count(totalFiles)}` : "";
   const counts = `${count(files)}${known} ${unit}${bytes > 0 ? `, ${size(bytes)}` : ""}`;
   const rate = `${count(Math.round(files / seconds))} ${unit}/s${bytes > 0 ? `, ${size(bytes / seconds)}/s` : ""}`;

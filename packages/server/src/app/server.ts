@@ -17,6 +17,7 @@ import { sealProblem } from "./agency.ts";
 import { type AppOptions, createApp } from "./app.ts";
 import { addAuditMetrics } from "./audit/metrics.ts";
 import { openAuditing } from "./audit/schedule.ts";
+import { openUnfinishedAudits } from "./audit/unfinished.ts";
 import { parseRegisters } from "./office.ts";
 import { openBase } from "./open-base.ts";
 import { openFeatures } from "./open-features.ts";
@@ -67,6 +68,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     task,
     path: folder.lastAudit,
     actions: access.actions,
+    unfinished: openUnfinishedAudits(folder.unfinishedAudit, access.ownIssuer, access.actions, now),
     now,
     logger,
     every: options.auditEvery,

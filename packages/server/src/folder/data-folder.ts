@@ -53,6 +53,8 @@ export interface DataFolder {
   readonly mark: string;
   /** The result of the last audit that the notary ran. */
   readonly lastAudit: string;
+  /** How far the audit has come that the notary is running, or was when it stopped. */
+  readonly unfinishedAudit: string;
   /** Exists while the last `attestry audit` has failed. */
   readonly failedAudit: string;
   /** The mismatches that are not repaired yet. */
@@ -104,6 +106,7 @@ export function dataFolder(folder: string): DataFolder {
     latency: join(folder, "latency.json"),
     mark: join(folder, "notary.mark"),
     lastAudit: join(folder, "audit.json"),
+    unfinishedAudit: join(folder, "audit.progress"),
     failedAudit: join(folder, "audit.failed"),
     alarms: join(folder, "alarms.json"),
     guardReports: join(folder, "guard-reports.json"),

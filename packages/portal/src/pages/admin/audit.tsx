@@ -66,14 +66,20 @@ interface RunningProps {
 
 function Running({ words, running }: RunningProps): VNode {
   const count = useCount();
-  const { startedAt, by, entries, total, objects, findings } = running;
-  const far = [words.entries(count(entries), count(total)), ...(objects > 0 ? [words.objects(count(objects))] : [])];
+  const { startedAt, by, part = "log", entries, total, objects, records = 0, findings } = running;
+  const parts = Object.keys(words.parts);
+  const counts: Partial<Record<typeof part, string>> = {
+    log: words.entries(count(entries), count(total)),
+    vault: words.recordsSoFar(count(objects)),
+    registers: words.recordsSoFar(count(records)),
+  };
+  const far = [words.part(parts.indexOf(part) + 1, parts.length, words.parts[part]), counts[part] ?? []].flat();
   return (
     <div class="running">
       <Progress
         label={words.running}
-        share={total === 0 || entries === total ? undefined : entries / total}
-        detail={far.join(", ")}
+        share={part !== "log" || total === 0 ? undefined : entries / total}
+        detail={far.join(" ")}
       />
       <p>
         {words.began} <Time at={startedAt} />, <Name text={by} />

@@ -11,6 +11,7 @@ import { type DataFolder, dataFolder, isWitnessFolder } from "../../folder/data-
 import { namesOf, readOwnKeys } from "../../keys/own-keys.ts";
 import { type AuditSummary, auditLog } from "../../log/audit/audit.ts";
 import { createAuthorityAudit } from "../../log/audit/authority.ts";
+import { type Bookmarks, piece } from "../../log/audit/bookmarks.ts";
 import { checkFiles } from "../../log/audit/files.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import { auditKeyChanges } from "../../log/audit/key-changes.ts";
@@ -19,7 +20,7 @@ import { createNoteChecker } from "../../log/audit/notes.ts";
 import { openOwnEvents } from "../../log/audit/own-events.ts";
 import { auditPredecessors } from "../../log/audit/predecessors.ts";
 import { isCorrection } from "../../log/clock-correction.ts";
-import { createHeadVerifier, readLogPublicKeys } from "../../log/heads.ts";
+import { createHeadVerifier, type HeadVerifier, readLogPublicKeys } from "../../log/heads.ts";
 import { needsChain } from "../../log/issuers/chains.ts";
 import { lookUpKeys } from "../../log/look-up-keys.ts";
 import type { OwnState } from "../../log/map/own-state.ts";
@@ -36,6 +37,7 @@ import { earlierWitnessMark } from "../upgrade/marks.ts";
 import { type AnchorCounts, auditAnchors } from "./anchors.ts";
 import { checkCounts, readMark } from "./counts.ts";
 import { auditPart } from "./parts.ts";
+import type { AuditPart } from "./report.ts";
 import { auditSettings } from "./settings.ts";
 
 export interface AuditDataOptions {
@@ -57,6 +59,12 @@ export interface AuditDataOptions {
   readonly onProgress?: (done: number, total: number) => void;
   /** As `onProgress`, for the vault's objects. */
   readonly onObjects?: (done: number) => void;
+  /** As `onProgress`, for the registers' records. */
+  readonly onRecords?: (done: number) => void;
+  /** Called when a part begins. */
+  readonly onPart?: (part: AuditPart) => void;
+  /** What an interrupted audit has done, which is then left out. The audit adds to them. */
+  readonly bookmarks?: Bookmarks;
 }
 
 export interface DataAuditSummary extends AuditSummary {
@@ -112,9 +120,71 @@ async function* auditAll(
   folder: DataFolder,
   storage: Storage,
   store: LogStore,
-  { database, witnessKeys = [], passphrase, onProgress, onObjects }: AuditDataOptions,
+  options: AuditDataOptions,
 ): AsyncGenerator<Finding, Omit<DataAuditSummary, "findings">> {
+  const { database, passphrase, bookmarks } = options;
+  function run<Result>(part: AuditPart, steps: () => AsyncGenerator<Finding, Result>): ReturnType<typeof steps> {
+    options.onPart?.(part);
+    return piece(bookmarks, part, steps);
+  }
   const verifier = createHeadVerifier(store.origin, await readLogPublicKeys(folder.keys));
+  const { summary, certificates, unentitled, witnesses } = yield* run("log", () =>
+    auditEntries(folder, store, verifier, options),
+  );
+  const isLogWhole = summary.findings === 0;
+  yield* run("map", async function* () {
+    if (isLogWhole && summary.head !== undefined) yield* auditMapRoots(store, verifier, summary.head);
+  });
+  const renewed = yield* run("renewals", () => auditRenewals(folder.folder, store));
+  const { inherited, damage } = yield* run("files", async function* () {
+    const [own, { isShared }] = [namesOf(await readOwnKeys(folder)), storage];
+    const inherited = yield* auditPredecessors({ data: folder.folder, log: store, own, isShared });
+    const damage = await checkFiles(storage, schemas);
+    yield* damage;
+    return { inherited, damage };
+  });
+  options.onPart?.("settings");
+  using own = await openOwnEvents(store, await readOwnKeys(folder), ownKinds);
+  const beside = (yield* run("settings", () =>
+    auditPart(parts.beside, damage, auditBeside(storage, store, own, { certificates, isLogWhole })),
+  )) ?? { unknown: [], limits: [] };
+  const { auditVaultData } = await import("../../vault/audit/open.ts");
+  const vaultSteps = auditVaultData({ folder, storage, passphrase, own, bookmarks, onProgress: options.onObjects });
+  const vault = yield* run("vault", () => auditPart(parts.vault, damage, vaultSteps));
+  const { auditRegisters } = await import("../../registers/audit/audit.ts");
+  const { registersUpgrade } = await import("../upgrade/registers/index.ts");
+  const registerSteps = auditRegisters({
+    storage,
+    location: { data: folder.folder, database },
+    own,
+    isLogWhole,
+    upgrade: registersUpgrade,
+    passphrase,
+    bookmarks,
+    onProgress: options.onRecords,
+  });
+  const counted = yield* run("registers", () => auditPart(parts.registers, damage, registerSteps));
+  const registers = counted && { records: counted.records, steps: counted.steps, erased: counted.erased };
+  const limits = [...beside.unknown, ...witnesses, ...beside.limits, ...summary.limits, ...(vault?.limits ?? [])];
+  limits.push(...(counted?.limits ?? []), ...renewed, ...inherited);
+  return { ...summary, limits, unknown: beside.unknown, unentitled, vault, registers };
+}
+
+interface AuditedEntries {
+  readonly summary: AuditSummary;
+  /** The thumbprints of the keys whose statements need a stored chain of certificates. */
+  readonly certificates: ReadonlySet<string>;
+  readonly unentitled: readonly string[];
+  /** The witnesses that were not checked, as sentences. */
+  readonly witnesses: readonly string[];
+}
+
+async function* auditEntries(
+  folder: DataFolder,
+  store: LogStore,
+  verifier: HeadVerifier,
+  { witnessKeys = [], onProgress }: AuditDataOptions,
+): AsyncGenerator<Finding, AuditedEntries> {
   yield* auditKeyChanges(store, verifier.keyChanges);
   const notes = createNoteChecker(verifier, witnessKeys.map(parseVerifierKey));
   const certificates = new Set<string>();
@@ -135,34 +205,7 @@ async function* auditAll(
     isCorrection: (entry, before, head) => isCorrection(verifier.keysAt(head.size), entry, before, head),
     ...(onProgress === undefined ? {} : { onProgress }),
   });
-  if (summary.findings === 0 && summary.head !== undefined) yield* auditMapRoots(store, verifier, summary.head);
-  const renewed = yield* auditRenewals(folder.folder, store);
-  const issuers = namesOf(await readOwnKeys(folder));
-  const { isShared } = storage;
-  const inherited = yield* auditPredecessors({ data: folder.folder, log: store, own: issuers, isShared });
-  const damage = await checkFiles(storage, schemas);
-  yield* damage;
-  using own = await openOwnEvents(store, await readOwnKeys(folder), ownKinds);
-  const besideSteps = auditBeside(storage, store, own, { certificates, isLogWhole: summary.findings === 0 });
-  const beside = (yield* auditPart(parts.beside, damage, besideSteps)) ?? { unknown: [], limits: [] };
-  const { auditVaultData } = await import("../../vault/audit/open.ts");
-  const vaultSteps = auditVaultData({ folder, storage, passphrase, own, onProgress: onObjects });
-  const vault = yield* auditPart(parts.vault, damage, vaultSteps);
-  const { auditRegisters } = await import("../../registers/audit/audit.ts");
-  const { registersUpgrade } = await import("../upgrade/registers/index.ts");
-  const registerSteps = auditRegisters({
-    storage,
-    location: { data: folder.folder, database },
-    own,
-    isLogWhole: summary.findings === 0,
-    upgrade: registersUpgrade,
-    passphrase,
-  });
-  const counted = yield* auditPart(parts.registers, damage, registerSteps);
-  const registers = counted && { records: counted.records, steps: counted.steps, erased: counted.erased };
-  const limits = [...beside.unknown, ...notes.limits(), ...beside.limits, ...summary.limits, ...(vault?.limits ?? [])];
-  limits.push(...(counted?.limits ?? []), ...renewed, ...inherited);
-  return { ...summary, limits, unknown: beside.unknown, unentitled: authority.unentitled(), vault, registers };
+  return { summary, certificates, unentitled: authority.unentitled(), witnesses: notes.limits() };
 }
 
 /** Audits what is stored beside the log: administrators' settings, and data from ledgers, authorities and witnesses. */

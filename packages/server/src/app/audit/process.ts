@@ -6,22 +6,28 @@
 import { encodeHex, errorCatalogue, isAttestryError } from "@attestry/core";
 import type { Finding } from "../../log/audit/finding.ts";
 import { type AuditDataOptions, auditData, type DataAuditSummary } from "./data-folder.ts";
-import { type AuditReport, type AuditScope, maxNamed } from "./report.ts";
+import { type AuditPart, type AuditReport, type AuditScope, maxNamed } from "./report.ts";
 
-export type AuditTask = Pick<AuditDataOptions, "data" | "database" | "witnessKeys" | "passphrase">;
+export type AuditTask = Pick<AuditDataOptions, "data" | "database" | "witnessKeys" | "passphrase"> & {
+  /** Those of the audit that is continued. */
+  readonly bookmarks?: ReadonlyMap<string, unknown>;
+};
 
 export interface AuditProgress {
+  readonly part: AuditPart;
   /** The number of the log's entries that have been checked, out of `total`. */
   readonly entries: number;
   readonly total: number;
   /** The number of stored objects that have been checked. */
   readonly objects: number;
+  /** The number of the registers' records that have been replayed. */
+  readonly records: number;
   /** The number of findings so far. */
   readonly findings: number;
 }
 
 export type AuditMessage =
-  | { readonly progress: AuditProgress }
+  | { readonly progress: AuditProgress; readonly bookmarks: ReadonlyMap<string, unknown> }
   | { readonly finding: Finding }
   | { readonly ended: Pick<AuditReport, "scope" | "limits" | "unknown" | "findings"> }
   | { readonly problem: NonNullable<AuditReport["problem"]> };
@@ -30,16 +36,23 @@ export type AuditMessage =
 const interval = 200;
 
 async function audit(task: AuditTask): Promise<AuditMessage> {
-  let progress: AuditProgress = { entries: 0, total: 0, objects: 0, findings: 0 };
+  let progress: AuditProgress = { part: "log", entries: 0, total: 0, objects: 0, records: 0, findings: 0 };
+  const bookmarks = new Map(task.bookmarks);
   let told = 0;
   const note = (change: Partial<AuditProgress>): void => {
     progress = { ...progress, ...change };
-    if (Date.now() < told + interval) return;
+    if (change.part === undefined && Date.now() < told + interval) return;
     told = Date.now();
-    tell({ progress });
+    tell({ progress, bookmarks });
   };
   const steps = auditData({
     ...task,
+    bookmarks: {
+      get: (name) => bookmarks.get(name),
+      set: (name, value) => void (progress.findings === 0 && bookmarks.set(name, value)),
+    },
+    onPart: (part) => note({ part }),
+    onRecords: (records) => note({ records }),
     onProgress: (entries, total) => note({ entries, total }),
     onObjects: (objects) => note({ objects }),
   });

@@ -6,6 +6,10 @@ import { resource } from "../../http/resource.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { VaultAuditSummary } from "../../vault/audit/audit.ts";
 
+/** The parts of an audit, in their order. */
+export const auditParts = ["log", "map", "renewals", "files", "settings", "vault", "registers"] as const;
+export type AuditPart = (typeof auditParts)[number];
+
 /** The scope of an audit. */
 export interface AuditScope {
   readonly treeSize: number;

@@ -12,6 +12,7 @@ import { Registry } from "prom-client";
 import { startTestServer } from "../../../test-kit/notary.ts";
 import { addAuditMetrics } from "./metrics.ts";
 import { type Auditing, openAuditing } from "./schedule.ts";
+import { openUnfinishedAudits } from "./unfinished.ts";
 
 const day = 86_400;
 
@@ -51,7 +52,10 @@ async function prepare(t: TestContext): Promise<Scene> {
     recorded,
     open(every) {
       const path = join(server.data, "audit.json");
-      const auditing = openAuditing({ task: { data: server.data }, path, actions, now: () => now, logger, every });
+      const issuer = { seal: async () => "", isSealed: async () => false };
+      const unfinished = openUnfinishedAudits(join(server.data, "audit.progress"), issuer, actions, () => now);
+      const task = { data: server.data };
+      const auditing = openAuditing({ task, path, actions, unfinished, now: () => now, logger, every });
       t.after(() => auditing.close());
       return auditing;
     },

@@ -1,6 +1,7 @@
 /**
  * Audits that the notary runs while it serves, on request or on a schedule: one at a time, each recorded as an
- * administrative action at its start and end. The last report is stored in the data folder. Among the notaries of
+ * administrative action at its start and end. One that the notary's stop interrupts continues at its next start.
+ * The last report is stored in the data folder. Among the notaries of
  * a database, the leader keeps the schedule, and all show the newest report.
  */
 
@@ -9,6 +10,7 @@ import { rm } from "node:fs/promises";
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { every as repeat } from "@attestry/core/internal/every";
 import type { Logger } from "pino";
+import type { RecordedAction } from "../../access/action-event.ts";
 import type { ActionLog } from "../../access/record-action.ts";
 import type { Principal } from "../../access/roles.ts";
 import { leading, type Peers } from "../../peers/peers.ts";
@@ -16,6 +18,7 @@ import { lowerPriority } from "../../system/priority.ts";
 import { replacePrivateFile } from "../../system/private-file.ts";
 import type { AuditMessage, AuditProgress, AuditTask } from "./process.ts";
 import { type AuditReport, mendedNote, readReport } from "./report.ts";
+import type { UnfinishedAudit, UnfinishedAudits } from "./unfinished.ts";
 
 export interface AuditState {
   /** The running audit. */
@@ -35,7 +38,7 @@ export interface Auditing {
    * @throws as `ActionLog.record`
    */
   start(who: Principal): Promise<AuditState>;
-  /** Aborts the running audit, which leaves no report. */
+  /** Interrupts the running audit, which leaves no report. */
   close(): Promise<void>;
 }
 
@@ -43,7 +46,8 @@ export interface AuditingParts {
   readonly task: AuditTask;
   /** File of the last report. */
   readonly path: string;
-  readonly actions: Pick<ActionLog, "record" | "list">;
+  readonly actions: Pick<ActionLog, "record">;
+  readonly unfinished: UnfinishedAudits;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
   readonly logger: Logger;
@@ -54,6 +58,10 @@ export interface AuditingParts {
   /** Called with each report, as `Alarms.auditEnded`. It must not throw. */
   readonly onEnded?: (report: AuditReport | undefined, isTold?: boolean) => void;
 }
+
+type Begun = Pick<AuditReport, "startedAt" | "by">;
+/** Without the action that started an audit, its bookmarks are not stored. */
+type Resumable = Omit<UnfinishedAudit, "start"> & { readonly start: RecordedAction | undefined };
 
 /** The principal of scheduled audits. No token can have this name. */
 const schedule: Principal = { name: "notary (schedule)", kind: "local", roles: new Set(["auditor"]) };
@@ -71,7 +79,11 @@ const longestWait = 3_600_000;
 const leadersTime = 3600;
 const lastAuditNote = "last audit";
 
-export function openAuditing({ task, path, actions, now, logger, every, peers, onEnded }: AuditingParts): Auditing {
+/** Milliseconds of an audit's work that a crash may lose. */
+const savedEvery = 10_000;
+
+export function openAuditing(parts: AuditingParts): Auditing {
+  const { task, path, actions, unfinished, now, logger, every, peers, onEnded } = parts;
   let last = readReport(path);
   let running: AuditState["running"];
   let child: ChildProcess | undefined;
@@ -114,6 +126,7 @@ export function openAuditing({ task, path, actions, now, logger, every, peers, o
   const runningAnywhere = (): AuditState["running"] => running ?? peers?.heard<AuditState["running"]>("audit")[0];
 
   async function start(who: Principal): Promise<AuditState> {
+    await resuming;
     await peers?.beat().catch(() => {}); // harmless: tried again; another notary may just have started one
     if (runningAnywhere() === undefined && !closed) {
       beginning ??= begin(who).finally(() => {
@@ -126,13 +139,27 @@ export function openAuditing({ task, path, actions, now, logger, every, peers, o
 
   async function begin(who: Principal): Promise<void> {
     await actions.record(who, "audit-started", {});
+    const start = await unfinished.findStart().catch((err: unknown) => {
+      logger.warn({ err }, "this audit will not continue after a stop");
+      return undefined;
+    });
+    await run(who, { startedAt: toText(start?.time ?? now()), by: who.name }, { start, bookmarks: new Map() });
+  }
+
+  async function resume(): Promise<void> {
+    const found = await unfinished.read();
+    if (found === undefined || runningAnywhere() !== undefined) return;
+    await run(schedule, { startedAt: toText(found.start.time), by: found.start.who }, found);
+  }
+
+  async function run(who: Principal, begun: Begun, from: Resumable): Promise<void> {
     if (closed) return;
-    running = { startedAt: time(), by: who.name, entries: 0, total: 0, objects: 0, findings: 0 };
+    running = { ...begun, part: "log", entries: 0, total: 0, objects: 0, records: 0, findings: 0 };
     child = startProcess();
-    ending = awaitReport(child, who, running.startedAt).finally(() => {
+    ending = awaitReport(child, who, begun, from).finally(() => {
       running = undefined;
     });
-    child.send(task);
+    child.send({ ...task, bookmarks: from.bookmarks });
     await peers?.beat().catch(() => {}); // harmless: tried again
   }
 
@@ -147,21 +174,36 @@ export function openAuditing({ task, path, actions, now, logger, every, peers, o
     return process;
   }
 
-  async function awaitReport(child: ChildProcess, who: Principal, startedAt: string): Promise<void> {
+  async function awaitReport(
+    child: ChildProcess,
+    who: Principal,
+    begun: Begun,
+    { start, bookmarks }: Resumable,
+  ): Promise<void> {
+    let saved = Number.NEGATIVE_INFINITY;
+    async function save(): Promise<void> {
+      saved = performance.now();
+      if (start === undefined) return;
+      await unfinished
+        .write({ start, bookmarks })
+        .catch((err) => logger.warn({ err }, "the audit's progress was not stored"));
+    }
     const named: AuditReport["named"][number][] = [];
     let end: Pick<AuditReport, "scope" | "problem"> & Partial<Pick<AuditReport, "limits" | "unknown" | "findings">> = {
       problem: { code: "FATAL_INTERNAL", message: "The audit was interrupted." },
     };
     child.on("message", (message: AuditMessage) => {
       if ("finding" in message) named.push(message.finding);
-      else if ("progress" in message) running = { startedAt, by: who.name, ...message.progress };
-      else end = "ended" in message ? message.ended : message;
+      else if ("progress" in message) {
+        [running, bookmarks] = [{ ...begun, ...message.progress }, message.bookmarks];
+        if (performance.now() > saved + savedEvery) void save();
+      } else end = "ended" in message ? message.ended : message;
     });
     child.once("error", (error) => logger.error({ err: error }, "the audit's process failed"));
     await new Promise((resolve) => child.once("close", resolve));
-    if (closed) return;
+    if (closed) return await save();
     const findings = Math.max(running?.findings ?? 0, named.length);
-    await saveReport(who, { startedAt, endedAt: time(), by: who.name, findings, limits: [], ...end, named });
+    await saveReport(who, { ...begun, endedAt: time(), findings, limits: [], ...end, named });
   }
 
   /** The report's hash is in the log, so the report cannot be replaced by a more favourable one. */
@@ -172,12 +214,13 @@ export function openAuditing({ task, path, actions, now, logger, every, peers, o
     onEnded?.(report);
     if (every !== undefined) due = now() + every;
     looking.wake(untilDue());
-    const told = { findings, problem: problem?.code, by: who.name };
+    const told = { findings, problem: problem?.code, by: report.by };
     if (findings > 0) logger.error({ ...told, first: report.named[0]?.message }, "the audit found inconsistencies");
     else if (problem !== undefined) logger.error(told, "the audit did not finish");
     else logger.info(told, "audit finished: no inconsistencies");
     try {
       await replacePrivateFile(path, content);
+      await unfinished.remove();
       // harmless: optional; retried with each heartbeat
       await peers?.notes.write(lastAuditNote, report).catch(() => {});
       const facts = { findings, problem: problem?.code ?? null, report: encodeHex(sha256(encodeUtf8(content))) };
@@ -193,13 +236,14 @@ export function openAuditing({ task, path, actions, now, logger, every, peers, o
     ...(due === undefined ? {} : { next: toText(due) }),
   });
 
+  const resuming = resume().catch((err: unknown) => logger.error({ err }, "the unfinished audit could not continue"));
   peers?.tell("audit", () => running);
   peers?.onBeat(async () => {
     await follow(peers).finally(() => peers.has(leading) && runningAnywhere() === undefined && look(0));
   });
   // An audit whose notary stopped is started again, unless that audit or a later one has finished.
-  peers?.inherit<AuditState["running"]>("audit", (unfinished) => {
-    if (unfinished !== undefined && due !== undefined && unfinished.startedAt > (last?.startedAt ?? "")) due = now();
+  peers?.inherit<AuditState["running"]>("audit", (left) => {
+    if (left !== undefined && due !== undefined && left.startedAt > (last?.startedAt ?? "")) due = now();
   });
   return {
     state,
@@ -215,6 +259,7 @@ export function openAuditing({ task, path, actions, now, logger, every, peers, o
     async close(): Promise<void> {
       closed = true;
       void looking.stop();
+      await resuming;
       await beginning?.catch(() => {}); // harmless: awaited elsewhere
       child?.kill("SIGKILL");
       await ending;

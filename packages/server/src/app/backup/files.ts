@@ -22,6 +22,7 @@ const leftOut = new Set([
   "objects.volume",
   "lock",
   "reserve",
+  "audit.progress",
   "clock.json",
   "lost+found",
   "map.db",

@@ -1,7 +1,7 @@
 // Audits that are started over HTTP, while the notary keeps serving.
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { readFileSync, renameSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
@@ -125,18 +125,56 @@ test("an incomplete audit does not count as passed", async (t) => {
   assert.deepEqual((await actionsOf(server))[0]?.action, "audit-ended");
 });
 
-test("a damaged report is ignored; a stopping notary cancels its audit at once", async (t) => {
+test("a damaged report is ignored; an audit that a stop interrupts continues at the next start, once", async (t) => {
   const server = await startVaultServer(t);
-  writeFileSync(join(server.data, "audit.json"), '{"findings":0}');
-  await audit(server, "POST", { body: {} });
+  const [report, progress] = [join(server.data, "audit.json"), join(server.data, "audit.progress")];
+  writeFileSync(report, '{"findings":0}');
+  const { running } = await audit(server, "POST", { body: {} });
   await server.close();
-  assert.equal(readFileSync(join(server.data, "audit.json"), "utf8"), '{"findings":0}');
+  assert.equal(readFileSync(report, "utf8"), '{"findings":0}');
+  const stored = readFileSync(progress, "utf8");
+
   const again = await startVaultServer(t, { data: server.data });
-  assert.deepEqual(await audit(again), {});
-  assert.deepEqual(
-    (await actionsOf(again)).map(({ action }) => action),
-    ["audit-started"],
-  );
+  const { startedAt, by, findings, problem } = await runAudit(again); // finds the continued one running
+  assert.deepEqual([startedAt, by, findings, problem], [running?.startedAt, running?.by, 0, undefined]);
+  const names = async (of: VaultServer) => (await actionsOf(of)).map(({ action }) => action).reverse();
+  assert.deepEqual([await names(again), existsSync(progress)], [["audit-started", "audit-ended"], false]);
+
+  // The first audit's file says nothing of a later one, which therefore begins anew.
+  await audit(again, "POST", { body: {} });
+  await again.close();
+  writeFileSync(progress, stored);
+  const third = await startVaultServer(t, { data: server.data });
+  await runAudit(third);
+  assert.deepEqual((await names(third)).slice(2), ["audit-started", "audit-started", "audit-ended"]);
+});
+
+test("from each of its bookmarks, an audit does only the rest, and comes to the same summary", async (t) => {
+  const server = await startVaultServer(t);
+  for (const byte of [1, 2, 3]) await server.store(new Uint8Array(100).fill(byte));
+  const records = Array.from({ length: 30 }, (_, at) => ({
+    number: `${at}`,
+    holders: [{ name: "Ana", share: [1, 1] }],
+  }));
+  await createRegisterClient({ url: server.url, token: server.token }).importRecords("land", { records });
+  await server.close();
+
+  async function continueFrom(start: ReadonlyMap<string, unknown>) {
+    const [marks, states] = [new Map(start), []];
+    const set = (name, value) => void states.push(structuredClone(marks.set(name, value)));
+    const { done, value } = await auditData({
+      data: server.data,
+      bookmarks: { get: (name) => marks.get(name), set },
+    }).next();
+    assert.ok(done, value.message);
+    return { summary: structuredClone(value), states };
+  }
+  const whole = await continueFrom(new Map());
+  assert.deepEqual([whole.summary.vault.objects, whole.summary.registers.records], [3, 30]);
+  for (const [at, state] of whole.states.entries()) {
+    const rest = await continueFrom(state);
+    assert.deepEqual([rest.summary, rest.states.length], [whole.summary, whole.states.length - at - 1]);
+  }
 });
 
 test("only administrators and auditors may run or read an audit", async (t) => {

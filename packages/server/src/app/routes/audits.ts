@@ -7,7 +7,7 @@ import { forbidCaching } from "../../http/no-store.ts";
 import { resource } from "../../http/resource.ts";
 import { failures } from "../../http/schemas.ts";
 import { hideInReport } from "../alarms/closed-items.ts";
-import { type AuditReport, reportSchema } from "../audit/report.ts";
+import { type AuditReport, auditParts, reportSchema } from "../audit/report.ts";
 import type { RouteContext } from "./context.ts";
 
 const tags = ["audit"];
@@ -20,9 +20,11 @@ const auditState: TSchema = resource("AuditState", "The running audit, the last 
     Type.Object({
       startedAt: Type.String(),
       by: Type.String(),
+      part: Type.Optional(Type.Enum(auditParts, { description: "What is being audited; these follow each other" })),
       entries: Type.Integer({ minimum: 0, description: "Entries of the log audited so far" }),
       total: uint,
       objects: Type.Integer({ minimum: 0, description: "Stored objects audited so far" }),
+      records: Type.Optional(Type.Integer({ minimum: 0, description: "Records of registers replayed so far" })),
       findings: uint,
     }),
   ),

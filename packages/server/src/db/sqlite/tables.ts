@@ -10,6 +10,7 @@ import { createKysely } from "../sql/kysely.ts";
 import { isReadable, migrate, readVersion } from "../sql/migrate.ts";
 import type { AnyTables, OpenOptions, Schema, Tables } from "../sql/schema.ts";
 import { type BulkFile, createBulkWriter } from "./bulk.ts";
+import { checkPages } from "./check.ts";
 import { cannotBeUsed, folderInUse, toStorageError } from "./database.ts";
 import { createSqliteDriver } from "./driver.ts";
 import { openReadOnly } from "./read-only.ts";
@@ -23,6 +24,7 @@ const durable = `
   PRAGMA synchronous = FULL;
   PRAGMA fullfsync = ON;
   PRAGMA checkpoint_fullfsync = ON;
+  PRAGMA journal_size_limit = 67108864;
 `;
 
 /**
@@ -94,11 +96,7 @@ export function sqliteTables<DB>(database: DatabaseSync, schema: Schema<DB>, bul
       bulk && database.isOpen ? alone((connection) => bulk.write(connection, change)) : transaction(change),
     durably: transactions.durably,
     purge: () => alone(() => database.exec("PRAGMA wal_checkpoint(TRUNCATE)")),
-    check: () =>
-      alone(() => {
-        const rows = database.prepare("PRAGMA integrity_check(20)").all();
-        return rows.map((row) => String(row["integrity_check"])).filter((line) => line !== "ok");
-      }),
+    check: () => alone(() => checkPages(database).slice(0, 20)),
     close: () =>
       alone(async () => {
         await bulk?.close(); // closed first, since the connection that closes last removes the write-ahead file

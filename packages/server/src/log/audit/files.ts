@@ -7,6 +7,7 @@ import { isAttestryError } from "@attestry/core";
 import { describePlanted, findPlanted, replacesTable } from "../../db/planted.ts";
 import { migrate, readVersion } from "../../db/sql/migrate.ts";
 import type { Schema } from "../../db/sql/schema.ts";
+import { checkPages } from "../../db/sqlite/check.ts";
 import { toStorageError } from "../../db/sqlite/database.ts";
 import { openReadOnly } from "../../db/sqlite/read-only.ts";
 import { sqliteTables } from "../../db/sqlite/tables.ts";
@@ -70,8 +71,10 @@ async function checkDatabase(database: DatabaseSync, { file, tables }: DatabaseF
     found.push({ record: "storage", problem: "extra", at: { file, type, name: String(name) }, message });
   }
   if (hasOwnCheck) return found;
-  const result = String(database.prepare("PRAGMA integrity_check(1)").get()?.["integrity_check"]);
-  return result === "ok" ? found : [...found, finding(file, "unreadable", `is damaged: ${result.split("\n").at(-1)}`)];
+  const [damage] = checkPages(database);
+  return damage === undefined
+    ? found
+    : [...found, finding(file, "unreadable", `is damaged: ${damage.split("\n").at(-1)}`)];
 }
 
 /**

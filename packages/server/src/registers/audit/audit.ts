@@ -6,6 +6,7 @@ import { isAttestryError } from "@attestry/core";
 import { parseErasure, rulesContentType } from "@attestry/core/register";
 import { countRows, hasRows, selectRows } from "../../db/sql/select.ts";
 import type { Storage } from "../../db/storage.ts";
+import { type Bookmarks, piece } from "../../log/audit/bookmarks.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import { reasonOf } from "../../log/audit/scan.ts";
 import type { OwnState } from "../../log/map/own-state.ts";
@@ -45,6 +46,9 @@ export interface RegistersAuditOptions {
   readonly isLogWhole: boolean;
   readonly upgrade: RegistersUpgrade;
   readonly passphrase?: string | undefined;
+  readonly bookmarks?: Bookmarks | undefined;
+  /** Called now and then with the number of records replayed. */
+  readonly onProgress?: ((done: number) => void) | undefined;
 }
 
 type Audit<Result> = AsyncGenerator<Finding, Result>;
@@ -86,18 +90,20 @@ async function* auditStore(
   store: RegisterStore,
   options: RegistersAuditOptions,
 ): Audit<RegistersAuditSummary | undefined> {
-  const { storage, own, location } = options;
+  const { storage, own, location, bookmarks, onProgress } = options;
   const { folder } = storage;
   await own.log.refresh();
   const blinding = createBlinding({ store, state: own, path: folder.registersBlinding, readOnly: true });
   const parts = { store, own, blinding, registers: [], earlier: undefined, opens: async () => true };
-  yield* auditCollections(documentCollections, createExaminer(parts));
+  yield* piece(bookmarks, "documents", () => auditCollections(documentCollections, createExaminer(parts)));
   const files = await listRules(store);
   const stored = new Set(files.map(({ register }) => String(register)));
   yield* auditAmendments(store, stored);
-  const records = yield* checkRecords({ location, store }, stored);
+  const records = yield* piece(bookmarks, "records", () =>
+    checkRecords({ location, store, bookmarks, onProgress }, stored),
+  );
   yield* findUnstored(store);
-  yield* auditCollections([histories], createExaminer(parts));
+  yield* piece(bookmarks, "histories", () => auditCollections([histories], createExaminer(parts)));
   // A missing keyring is not reported, since an auditor's copy may have none.
   const wrapped = await readKey(store);
   if (wrapped !== undefined && fitOfKeyring(folder, wrapped) === "other") {

@@ -1,7 +1,8 @@
 /** Replays the records of a register on all cores: most of the work is checking signatures. */
 
 import { availableParallelism } from "node:os";
-import { createPool, type Pool } from "@attestry/files/internal/threads";
+import { createPool } from "@attestry/files/internal/threads";
+import type { Bookmarks } from "../../log/audit/bookmarks.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import { skipRecords } from "../store/records.ts";
 import type { RegisterStore } from "../store.ts";
@@ -17,48 +18,61 @@ export interface AuditedRecords {
   /** Where `store` is. */
   readonly location: StorageLocation;
   readonly store: RegisterStore;
+  readonly bookmarks?: Bookmarks | undefined;
+  /** Called now and then with the number of records replayed. */
+  readonly onProgress?: ((done: number) => void) | undefined;
 }
+
+/** For each register, the last range that was replayed; and the number of records up to there. */
+type Replayed = { readonly last: ReadonlyMap<string, RecordRange>; readonly records: number };
+const replayedMark = "replayed";
 
 /** Yields each inconsistency, and returns the number of records. Small registers are checked on the calling thread. */
 export async function* checkRecords(
-  { location, store }: AuditedRecords,
+  { location, store, bookmarks, onProgress }: AuditedRecords,
   registers: Iterable<string>,
   threads: number = availableParallelism(),
 ): AsyncGenerator<Finding, number> {
-  await using opened = new AsyncDisposableStack();
-  const [module, checkHere] = [new URL("./worker.ts", import.meta.url), createRangeCheck(store)];
-  let pool: Pool<RecordRange, CheckedRange> | undefined;
-  const running: Promise<CheckedRange>[] = [];
-  let records = 0;
+  const before = bookmarks?.get(replayedMark) as Replayed | undefined;
+  const last = new Map(before?.last);
+  let records = before?.records ?? 0;
+  const module = new URL("./worker.ts", import.meta.url);
+  const pool = createPool<RecordRange, CheckedRange>(module, { size: threads, depth: 2, data: location });
+  const checkHere = createRangeCheck(store);
+  const running: (readonly [RecordRange, Promise<CheckedRange>])[] = [];
 
-  async function* collect(left: number): AsyncGenerator<Finding> {
-    for (const answer of running.splice(0, running.length - left)) {
-      const checked = await answer;
-      records += checked.records;
-      yield* checked.findings;
+  async function* takeOldest(): AsyncGenerator<Finding> {
+    const [range, answer] = running.shift() as (typeof running)[number];
+    const checked = await answer;
+    yield* checked.findings;
+    records += checked.records;
+    bookmarks?.set(replayedMark, { last: new Map(last.set(range.register, range)), records } satisfies Replayed);
+    onProgress?.(records);
+  }
+
+  try {
+    for await (const range of rangesOf(store, registers, before?.last)) {
+      const answer = range.after === "" && range.to === undefined ? checkHere(range) : pool.ask(range);
+      answer.catch(() => {}); // harmless: awaited elsewhere; in its turn, unless the caller stops first
+      // Each thread has its next ranges before it finishes one, so it never waits for this thread.
+      if (running.push([range, answer]) >= 8 * threads) yield* takeOldest();
     }
+    while (running.length > 0) yield* takeOldest();
+    return records;
+  } finally {
+    await pool.stop();
   }
-
-  for await (const range of rangesOf(store, registers)) {
-    // Each thread gets its next range before it finishes the current one, so it never waits for this thread.
-    if (range.to !== undefined)
-      pool ??= opened.adopt(createPool(module, { size: threads, depth: 2, data: location }), ({ stop }) => stop()); // biome-ignore format: one line
-    const answer = pool?.ask(range) ?? checkHere(range);
-    answer.catch(() => {}); // harmless: awaited elsewhere; in its turn, unless the caller stops first
-    running.push(answer);
-    yield* collect(pool === undefined ? 0 : 8 * threads);
-  }
-  yield* collect(0);
-  return records;
 }
 
-async function* rangesOf(store: RegisterStore, registers: Iterable<string>): AsyncGenerator<RecordRange> {
-  for (const register of registers) {
-    for (let after = ""; ; ) {
+async function* rangesOf(
+  store: RegisterStore,
+  registers: Iterable<string>,
+  done: Replayed["last"] | undefined,
+): AsyncGenerator<RecordRange> {
+  for (const register of registers)
+    for (let after = done?.has(register) ? done.get(register)?.to : ""; after !== undefined; ) {
       const to = await skipRecords(store, register, after, rangeLength);
       yield { register, after, to };
-      if (to === undefined) break;
       after = to;
     }
-  }
 }

@@ -6,6 +6,7 @@
 
 import type { Tables } from "../../db/sql/schema.ts";
 import { createSealCheck } from "../../keys/seal.ts";
+import { type Bookmarks, piece } from "../../log/audit/bookmarks.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import { checkStorage } from "../../log/audit/scan.ts";
 import { auditCollections } from "../../log/state/audit.ts";
@@ -15,6 +16,7 @@ import { unlessDamaged } from "../state/history.ts";
 import { type ContentAudit, type ContentSources, checkContent, nameDamage } from "./content.ts";
 
 export interface VaultAuditOptions extends ContentSources {
+  readonly bookmarks?: Bookmarks | undefined;
   /** Called now and then with the number of objects done. */
   readonly onProgress?: ((done: number) => void) | undefined;
 }
@@ -35,11 +37,21 @@ const general = [
 const noKeys =
   "No content was decrypted, since the keys were not given; changed segments are not detected without them.";
 
+const contentMark = "vault content";
+/** The last object that was checked, and the counts up to it. */
+type ContentMark = Partial<Record<"objects" | "events" | "bytes" | "retained", number> & { after: string }>;
+
 /** Yields each finding at once, and returns the summary. The vault may be in use meanwhile. */
 export async function* auditVault(options: VaultAuditOptions): AsyncGenerator<Finding, VaultAuditSummary> {
-  const audit: ContentAudit = { ...options, bytes: 0, retained: 0, headers: new Set(), damage: [] };
-  const done = { objects: 0, events: 0, findings: 0 };
-  for await (const finding of findAll(audit, done)) {
+  const {
+    after,
+    bytes = 0,
+    retained: kept = 0,
+    ...counts
+  } = (options.bookmarks?.get(contentMark) ?? {}) as ContentMark;
+  const audit: ContentAudit = { ...options, bytes, retained: kept, headers: new Set(), damage: [] };
+  const done = { objects: 0, events: 0, ...counts, findings: 0 };
+  for await (const finding of findAll(audit, done, after)) {
     done.findings += 1;
     yield finding;
   }
@@ -51,17 +63,20 @@ export async function* auditVault(options: VaultAuditOptions): AsyncGenerator<Fi
 async function* findAll(
   audit: ContentAudit & VaultAuditOptions,
   done: Record<"objects" | "events", number>,
+  after: string | undefined,
 ): AsyncGenerator<Finding> {
-  const { catalogue, objects, keys, own } = audit;
-  for (const storage of [catalogue, objects]) yield* await checkStorage(storage);
+  const { catalogue, objects, keys, own, bookmarks } = audit;
   const tables = async <DB>() => catalogue.tables as unknown as Tables<DB>;
   const sources: VaultSources = { own, isSealed: createSealCheck(own.keys), tables, keys };
-  for await (const finding of auditCollections(vaultCollections, sources)) {
-    if (finding.at["field"] === "header") audit.headers.add(String(finding.at["object"]));
-    yield finding;
-  }
+  yield* piece(bookmarks, "vault rows", async function* () {
+    for (const storage of [catalogue, objects]) yield* await checkStorage(storage);
+    for await (const finding of auditCollections(vaultCollections, sources)) {
+      if (finding.at["field"] === "header") audit.headers.add(String(finding.at["object"]));
+      yield finding;
+    }
+  });
   const { ids, ofObject, isPending } = await derive(sources);
-  for await (const id of ids()) {
+  for await (const id of ids(after)) {
     const row = await catalogue.readObject(id).catch(unlessDamaged);
     const { history, lacking } = await ofObject(id, row?.subject);
     // A pending event has not changed the content yet. After a lost one, only the row tells of an erasure.
@@ -70,6 +85,8 @@ async function* findAll(
     if (facts !== undefined && !isUncertain) yield* checkContent(audit, facts, row);
     done.events += history?.entries.length ?? 0;
     done.objects += 1;
+    const { bytes, retained, damage } = audit; // damage becomes findings only at the end
+    if (damage.length === 0) bookmarks?.set(contentMark, { ...done, bytes, retained, after: id } satisfies ContentMark);
     audit.onProgress?.(done.objects);
   }
   yield* nameDamage(audit);

@@ -4,6 +4,7 @@ import { existsSync } from "node:fs";
 import { custodyContentType } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { Storage } from "../../db/storage.ts";
+import type { Bookmarks } from "../../log/audit/bookmarks.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { OwnState } from "../../log/map/own-state.ts";
 import type { Catalogue } from "../catalogue/catalogue.ts";
@@ -16,6 +17,7 @@ export interface AuditVaultOptions extends VaultLocation {
   readonly storage: Storage;
   /** The notary's own events, from a log that was already audited. */
   readonly own: OwnState;
+  readonly bookmarks?: Bookmarks | undefined;
   /** Called now and then with the number of objects done. */
   readonly onProgress?: ((done: number) => void) | undefined;
 }
@@ -29,6 +31,7 @@ export async function* auditVaultData({
   storage,
   own,
   onProgress,
+  bookmarks,
   ...location
 }: AuditVaultOptions): AsyncGenerator<Finding, VaultAuditSummary | undefined> {
   await using open = new AsyncDisposableStack();
@@ -39,7 +42,7 @@ export async function* auditVaultData({
   open.defer(() => vault?.objects.close());
   if (vault === undefined) return yield* auditWithout(own);
   const keys = yield* keysOf(vault.catalogue, location);
-  return yield* auditVault({ ...vault, keys, own, onProgress });
+  return yield* auditVault({ ...vault, keys, own, onProgress, bookmarks });
 }
 
 /** Audits a vault without a catalogue. If the log has custody events, the missing catalogue is a finding. */

@@ -47,8 +47,8 @@ export interface Derived {
    * only an erasure stays pending for longer.
    */
   isUnderWay(event: CustodyEvent): Promise<boolean>;
-  /** The ids that have a row or an event. */
-  ids(): AsyncIterable<string>;
+  /** The ids that have a row or an event, in order. */
+  ids(after?: string): AsyncIterable<string>;
 }
 
 interface Found {
@@ -139,8 +139,8 @@ export const derive: (sources: VaultSources) => Promise<Derived> = once(async (s
       const row = catalogue.tables.db.selectFrom("vault_object").select("events").where("id", "=", objectId);
       return action === "erased" || ((await row.executeTakeFirst())?.events ?? 0) <= sequence;
     },
-    async *ids() {
-      for (let ids = await catalogue.listIds(undefined, 500); ids.length > 0; ) {
+    async *ids(after) {
+      for (let ids = await catalogue.listIds(after, 500); ids.length > 0; ) {
         await sources.own.log.refresh();
         yield* ids;
         ids = await catalogue.listIds(ids.at(-1), 500);

@@ -2,8 +2,10 @@
  * The embedded `LogStore` driver: one SQLite file (`node:sqlite`, write-ahead log, synchronous=FULL) in a data folder.
  * A thread writes; reads use a separate connection on the calling thread.
  */
+
 import type { DatabaseSync } from "node:sqlite";
 import { AttestryError } from "@attestry/core";
+import { checkPages } from "../../../db/sqlite/check.ts";
 import { lockFolder, translate } from "../../../db/sqlite/database.ts";
 import { findRegression, openHighWaterMark, readHighWaterMark } from "../high-water.ts";
 import { type AdmittedEntry, type CurrentHead, entriesPerRun, type LogStore, type LookUpRange } from "../log-store.ts";
@@ -166,10 +168,4 @@ function lookUp(sql: Statements, key: Uint8Array, { from, to, limit, order }: Lo
     for (const row of sql[order].all(run, key, from, to, limit - found.length)) found.push(toInteger(row[0]));
   }
   return found;
-}
-
-/** SQLite's own check of its pages and keys. */
-function checkPages(db: DatabaseSync): string[] {
-  const rows = db.prepare("PRAGMA integrity_check(100)").all();
-  return rows.map((row) => String(Object.values(row)[0])).filter((line) => line !== "ok");
 }

@@ -1,0 +1,86 @@
+/**
+ * SQLite's own check of a file's pages and indexes (https://sqlite.org/pragma.html#pragma_integrity_check). While one
+ * statement reads, everything that a running notary writes piles up in the write-ahead file. So a large file is checked
+ * by many short statements.
+ */
+import type { DatabaseSync, SQLInputValue } from "node:sqlite";
+
+/** A file of up to this many bytes is checked in about a second, by one statement. */
+const small = 32 * 2 ** 20;
+const rowsAtOnce = 8192;
+
+/** Describes the damage, a line for each of the first places. @throws SQLite's errors */
+export function checkPages(db: DatabaseSync): string[] {
+  const size = db.prepare("SELECT page_count * page_size AS bytes FROM pragma_page_count, pragma_page_size").get();
+  return Number(size?.["bytes"]) <= small ? ask(db, "integrity_check") : checkInPieces(db);
+}
+
+/** As `checkPages`, but does not notice a page that no table uses. */
+export function checkInPieces(db: DatabaseSync): string[] {
+  const tables = db.prepare("SELECT name FROM pragma_table_list WHERE schema = 'main' AND type = 'table'").all();
+  return tables.flatMap(({ name }) => checkTable(db, String(name)));
+}
+
+function ask(db: DatabaseSync, pragma: string): string[] {
+  const lines = db.prepare(`PRAGMA ${pragma}`).all();
+  return lines.map((row) => String(Object.values(row)[0])).filter((line) => line !== "ok");
+}
+
+const quote = (name: string): string => `"${name.replaceAll('"', '""')}"`;
+
+interface Index {
+  readonly name: string;
+  /** Quoted, with the row's key at the end. */
+  readonly columns: readonly string[];
+  /** If this index is the table itself: its key. */
+  readonly key: readonly string[] | undefined;
+  /** Whether it has every row, by the bytes of its columns. */
+  readonly isPlain: boolean;
+}
+
+function readIndexes(db: DatabaseSync, table: string): Index[] {
+  const listed = db.prepare("SELECT name, origin, partial FROM pragma_index_list(?)").all(table);
+  return listed.map(({ name, origin, partial }) => {
+    const parts = db.prepare("SELECT * FROM pragma_index_xinfo(?) ORDER BY seqno").all(String(name));
+    const columns = parts.map((part) => (part["cid"] === -1 ? "_rowid_" : quote(String(part["name"]))));
+    const isTable = origin === "pk" && !columns.includes("_rowid_");
+    return {
+      name: String(name),
+      columns,
+      key: isTable ? columns.filter((_, at) => parts[at]?.["key"] === 1) : undefined,
+      isPlain: !partial && parts.every(({ cid, coll, desc }) => cid !== -2 && coll === "BINARY" && !desc),
+    };
+  });
+}
+
+/**
+ * The quick check reads each page once, and compares the lengths of table and indexes. What takes long is to look each
+ * row up in each index.
+ */
+function checkTable(db: DatabaseSync, table: string): string[] {
+  const indexes = readIndexes(db, table);
+  if (!indexes.every(({ isPlain }) => isPlain)) return ask(db, `integrity_check(${quote(table)})`);
+  const damage = ask(db, `quick_check(${quote(table)})`);
+  const [own, others] = [indexes.find(({ key }) => key), indexes.filter(({ key }) => !key)];
+  if (damage.length > 0 || others.length === 0) return damage;
+
+  const key = (own?.key ?? ["_rowid_"]).map((column) => `one.${column}`);
+  const lacks = ({ name, columns }: Index): string =>
+    `NOT EXISTS (SELECT 1 FROM ${quote(table)} AS same INDEXED BY ${quote(name)}
+      WHERE ${columns.map((column) => `same.${column} IS one.${column}`).join(" AND ")})`;
+  const rows = `${quote(table)} AS one ${own ? `INDEXED BY ${quote(own.name)}` : "NOT INDEXED"}`;
+  const select = (where: string) =>
+    db.prepare(
+      `SELECT CASE ${others.map((index, at) => `WHEN ${lacks(index)} THEN ${at}`).join(" ")} END, ${key.join()}
+       FROM ${rows} ${where} ORDER BY ${key.join()} LIMIT ${rowsAtOnce}`,
+      { readBigInts: true, returnArrays: true },
+    );
+  const next = select(`WHERE (${key.join()}) > (${key.map(() => "?").join()})`);
+  type Page = [lacking: bigint | null, ...key: SQLInputValue[]][];
+  for (let page = select("").all() as unknown as Page; page.length > 0; ) {
+    const [lacking] = page.find(([index]) => index !== null) ?? [];
+    if (lacking !== undefined) return [`a row of ${table} is missing from index ${others[Number(lacking)]?.name}`];
+    page = next.all(...(page.at(-1) as Page[number]).slice(1)) as unknown as Page;
+  }
+  return [];
+}

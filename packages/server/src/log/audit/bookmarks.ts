@@ -1,0 +1,24 @@
+/** How far an audit has come, so that one that was interrupted need not begin again. */
+import type { Finding } from "./finding.ts";
+
+/**
+ * Named values that can be cloned. A part of the audit writes one only after it has yielded the findings up to there. They
+ * are stored only while there is no finding, so an audit that continues has none to repeat.
+ */
+export interface Bookmarks {
+  get(name: string): unknown;
+  set(name: string, value: unknown): void;
+}
+
+/** Runs a piece of the audit, unless it is bookmarked as done, and returns its result. */
+export async function* piece<Result>(
+  bookmarks: Bookmarks | undefined,
+  name: string,
+  steps: () => AsyncGenerator<Finding, Result>,
+): AsyncGenerator<Finding, Result> {
+  const done = bookmarks?.get(name) as { readonly result: Result } | undefined;
+  if (done !== undefined) return done.result;
+  const result = yield* steps();
+  bookmarks?.set(name, { result });
+  return result;
+}
