@@ -35,8 +35,8 @@ import { type Bench, type Figure, spent } from "./figure.ts";
 import { p256VerifyRate, signatureRate } from "./limits.ts";
 
 const batchLength = 2000;
-/** How many titles are sold at the same time. */
-const titles = 256;
+/** How many titles are sold, and by how many people at the same time. */
+const [titles, people] = [256, 64];
 
 export const benchRegisters: Bench = async ({ folder, quick }) => [
   ...(await withRegisters(join(folder, "import"), (registers, checks) =>
@@ -175,10 +175,11 @@ async function benchSteps(registers: Registers, path: string, rounds: number, ch
   );
   return [
     {
-      name: "registers: steps with four approvals each, lodged, approved one by one, durable in the log",
+      name: "registers: steps with four approvals each, lodged, approved one by one, by 64 people, durable",
       value: (rounds * titles) / wall,
       unit: "steps/s",
       limit: { name: "their five P-256 checks, all cores", value: checks / 5 },
+      target: { of: "ratio", atLeast: 0.1 },
     },
     {
       name: "registers: processor time of such a step",
@@ -236,8 +237,18 @@ async function benchEngine(
   };
 }
 
+/** Each person takes the next task when their last is answered. */
+async function byPeople<Task, Answer>(tasks: readonly Task[], ask: (task: Task) => Promise<Answer>): Promise<Answer[]> {
+  const [left, answers] = [tasks.entries(), Array<Answer>(tasks.length)];
+  const work = async (): Promise<void> => {
+    for (const [at, task] of left) answers[at] = await ask(task);
+  };
+  await Promise.all(Array.from({ length: people }, work));
+  return answers;
+}
+
 /**
- * Submits all steps at once. Returns the notary's time only, without the parties' signing.
+ * Takes all steps. Returns the notary's time only, without the parties' signing.
  * @param signers an official or a holder must come first, since the notary lists only a limited number of applications
  * that only strangers have signed
  */
@@ -252,7 +263,7 @@ async function takeSteps(
   );
   let lodged: { readonly application: number; readonly step: string }[] = [];
   let { wall, processor } = await spent(async () => {
-    lodged = await Promise.all(drafts.map((draft) => registers.lodge("land", draft, [])));
+    lodged = await byPeople(drafts, (draft) => registers.lodge("land", draft, []));
   });
   for (const signer of signers) {
     const key = encodeBase64Url(encodeCoseKey(signer.publicKey));
@@ -263,9 +274,7 @@ async function takeSteps(
       }),
     );
     const taken = await spent(async () => {
-      const states = await Promise.all(
-        signed.map(({ application, approval }) => registers.approve("land", application, approval)),
-      );
+      const states = await byPeople(signed, ({ application, approval }) => registers.approve("land", application, approval));
       const wrong = states.find(({ state }) => state !== (signer === signers.at(-1) ? "registered" : "waiting"));
       if (wrong !== undefined) throw new Error(`an application is ${wrong.state}: ${wrong.message}`);
     });

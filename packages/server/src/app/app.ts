@@ -1,5 +1,5 @@
 /** The notary's HTTP server: all groups of routes over one notary. */
-import type { FastifyInstance } from "fastify";
+import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { Access } from "../access/access.ts";
 import { addAccessHook } from "../access/hook.ts";
 import { createIdentify } from "../access/identify.ts";
@@ -67,6 +67,8 @@ import { addPortal, hasPortal } from "./routes/portal.ts";
 
 export interface AppOptions extends HttpOptions {
   readonly notary: Notary;
+  /** Refuses a request, before anything else is done with it, by throwing. */
+  readonly admit?: (request: FastifyRequest) => void;
   /** Answers POST /tsa; without it that route does not exist. */
   readonly authority?: OpenedAuthority;
   /** Tokens, certificates and sessions. */
@@ -193,6 +195,8 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     installation: options.installation,
     networks: options.networks,
   };
+  const { admit } = options;
+  if (admit !== undefined) app.addHook("onRequest", async (request) => admit(request));
   const isAdmin = options.adminToken === undefined ? (): boolean => false : matcherOf(options.adminToken);
   addAccessHook(app, options.access?.identify ?? createIdentify({ isAdmin }));
   if (options.securityLog !== undefined) addSecurityHook(app, options.securityLog);

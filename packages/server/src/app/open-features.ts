@@ -19,6 +19,7 @@ import { collections } from "./collections.ts";
 import type { Base } from "./open-base.ts";
 import type { ServerOptions } from "./server-options.ts";
 import { copyAccess, findAccessUpgrade } from "./upgrade/access.ts";
+import type { LongStart } from "./upgrade/long-start.ts";
 import { earlierNotaryMark } from "./upgrade/marks.ts";
 import { adoptFirstSigner } from "./upgrade/own-keys.ts";
 import { registersUpgrade } from "./upgrade/registers/index.ts";
@@ -37,6 +38,7 @@ export async function openFeatures(
   options: ServerOptions,
   base: Base,
   opening: AsyncDisposableStack,
+  start: Pick<LongStart, "reached">,
 ): Promise<Features> {
   const { folder, agency, notary, notices, now, logger } = base;
   const { host = "127.0.0.1", serveOnly, passphrase, publicUrl, clock, database } = options;
@@ -96,7 +98,11 @@ export async function openFeatures(
     alertNetworks: options.alertNetworks,
     mail: notices.publicMail,
     strangerLimits: options.strangerLimits,
-    upgrade: registersUpgrade,
+    upgrade: {
+      ...registersUpgrade,
+      run: (state, parts) =>
+        registersUpgrade.run(state, { ...parts, onProgress: (at) => start.reached("registers", at) }),
+    },
     passphrase,
     now,
     logger,

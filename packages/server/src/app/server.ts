@@ -25,6 +25,7 @@ import { addOperationMetrics } from "./operation-metrics.ts";
 import { routeLimits } from "./routes/limits.ts";
 import type { RunningServer, ServerOptions } from "./server-options.ts";
 import { unconfirmedWarnings } from "./unconfirmed.ts";
+import { watchStart } from "./upgrade/long-start.ts";
 
 export type { RunningServer, ServerOptions };
 
@@ -51,11 +52,13 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const base = await openBase(options, opening, (name) => registers?.isPublic(name) === true);
   const { folder, agency, notary, notices, alarms, backups, authority, pdfSigning, now, logger } = base;
   const { peers } = notary;
-  const { upgradeAccess, ...features } = await openFeatures({ ...options, registers: chosen }, base, opening);
-  const { access, programs, noRegisters } = features;
-  registers = features.registers;
   const isProxied = options.trustProxy !== undefined && options.trustProxy !== false;
   const rateLimits = options.rateLimits ?? (loopback && !isProxied ? undefined : defaultRateLimits);
+  const common = { ...options, registers: undefined, notary, agency, logger, ...(rateLimits && { rateLimits }) };
+  await using start = watchStart({ ...common, host, port });
+  const { upgradeAccess, ...features } = await openFeatures({ ...options, registers: chosen }, base, opening, start);
+  const { access, programs, noRegisters } = features;
+  registers = features.registers;
   const task = {
     data: folder.folder,
     ...(database === undefined ? {} : { database }),
@@ -82,20 +85,17 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   let { tls } = options;
   addOperationMetrics({ notary, folder, securityLog, tls: () => tls, pdfExpiry: pdfSigning?.expiry });
   const app = await createApp({
-    ...options,
+    ...common,
     securityLog,
     installation: { folder, name: agency?.name, hasTls: tls !== undefined },
-    notary,
-    agency,
     authority,
     ...features,
     auditing,
     backups,
     alarms,
     notices,
-    logger,
-    ...(rateLimits && { rateLimits }),
   });
+  await start[Symbol.asyncDispose]();
   const url = await listen(app, host, port);
   const moved = options.serveOnly === true ? [] : ((await registers?.reachedAt(url)) ?? []);
   const unprinted = (await sealProblem(agency))?.join(" ");

@@ -27,6 +27,8 @@ export interface LogState {
   refresh(): Promise<void>;
   /** Calls `use` when the map covers every entry that this process knows. `use` may be called twice. */
   read<T>(use: (map: MapReader) => T): Promise<T>;
+  /** How many entries the map covers by now. */
+  entriesRead(): number;
   entry(index: number): Promise<ProvedEntry>;
   /** All entries from an index on, a run at a time. */
   scan(from: number): AsyncIterable<EntryRun>;
@@ -37,7 +39,7 @@ export interface LogState {
 }
 
 /** What it takes to read the notary's own events. */
-export type EventLog = Omit<LogState, "hashAhead" | "snapshot">;
+export type EventLog = Omit<LogState, "entriesRead" | "hashAhead" | "snapshot">;
 
 export interface OpenLogState extends LogState {
   /** Adds entries that this process has just appended, so that they need not be read again. */
@@ -195,6 +197,7 @@ export async function openLogState(options: LogStateOptions): Promise<OpenLogSta
       }
       return change(() => caughtUp(() => use(map)));
     },
+    entriesRead: () => covered.size,
     async entry(index) {
       const entry = await readProvedEntry(options, index, head());
       return { index, leafHash: leafHash(entry), statement: parseStatement(entry) };

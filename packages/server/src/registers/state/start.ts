@@ -15,6 +15,8 @@ export interface StartParts {
   readonly store: RegisterStore;
   readonly issuer: NotaryIssuer;
   readonly logger: Logger;
+  /** Is told the entry that an upgrade has come to, if that must work through the log. */
+  readonly onProgress?: (entry: number) => void;
 }
 
 /** All that knows the forms in which earlier versions stored the registers (`app/upgrade/registers/`). */

@@ -43,8 +43,6 @@ interface First {
 }
 
 const doneSubject = "registers adopted";
-/** Milliseconds between progress messages. */
-const progressInterval = 5000;
 
 /**
  * Whether registers must be adopted: the log has registers that are older than its facts, and the upgrade has not
@@ -68,15 +66,9 @@ export async function adoptRegisters(
   parts: AdoptParts,
   rules: ReadonlyMap<string, readonly LoggedRules[]>,
 ): Promise<void> {
-  const { store, issuer, logger } = parts;
+  const { store, issuer, logger, onProgress = () => {} } = parts;
   await parts.blinding.open(issuer);
   logger.warn("the registers are being derived from the log; this happens once");
-  let told = performance.now();
-  const onProgress = (entry: number): void => {
-    if (performance.now() < told + progressInterval) return;
-    told = performance.now();
-    logger.warn({ entry }, "the registers are being derived from the log");
-  };
   using derived = await deriveRegisters({ state: issuer.state, rules, store, onProgress });
   for (const { entry, why } of derived.broken)
     logger.error({ entry, why }, "a step of a register does not follow from the log");

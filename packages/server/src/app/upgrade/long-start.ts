@@ -1,0 +1,78 @@
+/**
+ * A start that must first work through the whole log, as the first after an upgrade may. Until the notary is ready, it
+ * reports its progress, and a stand-in at its address serves what verifies by itself: the log's files, receipts and proofs.
+ * It says nothing of what is current, since the features that know that are not open yet.
+ */
+import { AttestryError } from "@attestry/core";
+import { every } from "@attestry/core/internal/every";
+import type { FastifyInstance } from "fastify";
+import type { Logger } from "pino";
+import { listen, stop } from "../../http/listen.ts";
+import { type AppOptions, createApp } from "../app.ts";
+
+const tasks = { map: "reading the log", registers: "deriving the registers from the log" };
+
+export interface LongStart extends AsyncDisposable {
+  /** Notes that a task has come to that entry of the log. */
+  reached(task: keyof typeof tasks, entry: number): void;
+}
+
+export interface LongStartOptions extends AppOptions {
+  readonly logger: Logger;
+  readonly host: string;
+  readonly port: number;
+}
+
+/** With fewer entries left, the notary is ready within seconds. */
+const many = 10_000;
+const served = /^\/(healthz$|log\/|entries\/|\.well-known\/scitt-keys|v1\/entries\/:index\/proof$)/;
+
+/** Dispose of it before the notary itself listens. */
+export function watchStart(options: LongStartOptions, fewest: number = many): LongStart {
+  const { notary, logger, host, port } = options;
+  let progress: string | undefined;
+  let standIn: Promise<FastifyInstance | undefined> | undefined;
+
+  async function openStandIn(): Promise<FastifyInstance> {
+    const app = await createApp({
+      ...options,
+      admit({ method, routeOptions }) {
+        if (method !== "POST" && served.test(routeOptions.url ?? "")) return;
+        throw new AttestryError("UNAVAILABLE_SERVER", `The notary is starting. It is ${progress}. Try again later.`);
+      },
+    });
+    await listen(app, host, port);
+    return app;
+  }
+
+  function reached(task: keyof typeof tasks, entry: number): void {
+    const { size } = notary.status.head;
+    if (progress === undefined && size - entry < fewest) return;
+    const isFirst = progress === undefined;
+    progress = `${tasks[task]}: ${Math.floor((100 * entry) / size)} %`;
+    if (!isFirst) return;
+    logger.warn(`${progress}; you may stop the notary meanwhile, and nothing is lost`);
+    // harmless: tried again; the notary itself reports an address that it cannot listen on
+    if (port !== 0) standIn = openStandIn().catch(() => undefined);
+  }
+
+  function look(): void {
+    const entry = notary.state.entriesRead();
+    if (notary.status.head.size - entry >= fewest) reached("map", entry);
+  }
+
+  look();
+  const reporting = every("reporting the start's progress", 5000, () => {
+    look();
+    if (progress !== undefined) logger.warn(progress);
+  });
+  return {
+    reached,
+    async [Symbol.asyncDispose]() {
+      await reporting.stop();
+      const app = await standIn;
+      standIn = undefined;
+      if (app !== undefined) await stop(app, 1000);
+    },
+  };
+}
