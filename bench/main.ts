@@ -26,6 +26,7 @@ const parts: Readonly<Record<string, () => Promise<Bench>>> = {
   vault: async () => (await import("./vault.ts")).benchVault,
   registers: async () => (await import("./registers.ts")).benchRegisters,
   "register-ledger": async () => (await import("./register-ledger.ts")).benchRegisterLedger,
+  busy: async () => (await import("./busy.ts")).benchBusy,
   county: async () => (await import("./county.ts")).benchCounty,
   "register-search": async () => (await import("./register-search.ts")).benchRegisterSearch,
   "register-size": async () => (await import("./register-size.ts")).benchRegisterSize,
