@@ -301,11 +301,15 @@ export interface AuditState {
   readonly running?: {
     readonly startedAt: string;
     readonly by: string;
+    /** What is being audited; these follow each other */
+    readonly part?: "log" | "map" | "renewals" | "files" | "settings" | "vault" | "registers";
     /** Entries of the log audited so far */
     readonly entries: number;
     readonly total: number;
     /** Stored objects audited so far */
     readonly objects: number;
+    /** Records of registers replayed so far */
+    readonly records?: number;
     readonly findings: number;
   };
   readonly last?: AuditReport;
