@@ -274,7 +274,9 @@ async function takeSteps(
       }),
     );
     const taken = await spent(async () => {
-      const states = await byPeople(signed, ({ application, approval }) => registers.approve("land", application, approval));
+      const states = await byPeople(signed, ({ application, approval }) =>
+        registers.approve("land", application, approval),
+      );
       const wrong = states.find(({ state }) => state !== (signer === signers.at(-1) ? "registered" : "waiting"));
       if (wrong !== undefined) throw new Error(`an application is ${wrong.state}: ${wrong.message}`);
     });

@@ -54,7 +54,8 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const { peers } = notary;
   const isProxied = options.trustProxy !== undefined && options.trustProxy !== false;
   const rateLimits = options.rateLimits ?? (loopback && !isProxied ? undefined : defaultRateLimits);
-  const common = { ...options, registers: undefined, notary, agency, logger, ...(rateLimits && { rateLimits }) };
+  const { securityLog: securityLogPath = folder.securityLog, ...others } = options;
+  const common = { ...others, registers: undefined, notary, agency, logger, ...(rateLimits && { rateLimits }) };
   await using start = watchStart({ ...common, host, port });
   const { upgradeAccess, ...features } = await openFeatures({ ...options, registers: chosen }, base, opening, start);
   const { access, programs, noRegisters } = features;
@@ -80,7 +81,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   });
   opening.defer(auditing.close);
   addAuditMetrics(notary.metrics.registry, () => auditing.state().last);
-  const securityLog = openSecurityLog(options.securityLog ?? folder.securityLog, logger);
+  const securityLog = openSecurityLog(securityLogPath, logger);
   opening.defer(securityLog.close);
   let { tls } = options;
   addOperationMetrics({ notary, folder, securityLog, tls: () => tls, pdfExpiry: pdfSigning?.expiry });

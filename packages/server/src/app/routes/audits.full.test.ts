@@ -97,7 +97,9 @@ test("a report names a damaged birth record to auditors alone, and a damaged tit
   await registrar.importRecords("births", {
     records: ["Birth-1", "Birth-2", "Birth-3"].map((number) => ({ number, holders: [] })),
   });
-  await registrar.importRecords("land", { records: [{ number: "Title-1", holders: [{ name: "A", share: [1, 1] }] }] });
+  await registrar.importRecords("land", {
+    records: [{ number: "Title-1", holders: [{ name: "A", share: [1, 1] as const }] }],
+  });
   using database = new DatabaseSync(join(server.data, "registers.db"), { timeout: 10_000 });
   database.exec(`
     UPDATE records SET state = replace(state, '"version":', '"version":1') WHERE record LIKE '%-1';
@@ -160,17 +162,17 @@ test("from each of its bookmarks, an audit does only the rest, and comes to the 
   await server.close();
 
   async function continueFrom(start: ReadonlyMap<string, unknown>) {
-    const [marks, states] = [new Map(start), []];
-    const set = (name, value) => void states.push(structuredClone(marks.set(name, value)));
+    const [marks, states] = [new Map(start), [] as Map<string, unknown>[]];
+    const set = (name: string, value: unknown) => void states.push(structuredClone(marks.set(name, value)));
     const { done, value } = await auditData({
       data: server.data,
       bookmarks: { get: (name) => marks.get(name), set },
     }).next();
-    assert.ok(done, value.message);
+    assert.ok(done, JSON.stringify(value));
     return { summary: structuredClone(value), states };
   }
   const whole = await continueFrom(new Map());
-  assert.deepEqual([whole.summary.vault.objects, whole.summary.registers.records], [3, 30]);
+  assert.deepEqual([whole.summary.vault?.objects, whole.summary.registers?.records], [3, 30]);
   for (const [at, state] of whole.states.entries()) {
     const rest = await continueFrom(state);
     assert.deepEqual([rest.summary, rest.states.length], [whole.summary, whole.states.length - at - 1]);

@@ -8,7 +8,7 @@ import { watchStart } from "./long-start.ts";
 test("during a long start, proofs are served, and all else is told the progress", async (t) => {
   const { notary, batch, issuer, url } = await startTestServer(t);
   await batch(await Promise.all([1, 2, 3, 4].map(() => issuer.statement())));
-  const [port, lines, listening] = [await findPort(), [], Promise.withResolvers()];
+  const [port, lines, listening] = [await findPort(), [] as string[], Promise.withResolvers<void>()];
   function write(line: string) {
     lines.push(JSON.parse(line).msg);
     if (/listening/i.test(line)) listening.resolve();
@@ -19,9 +19,9 @@ test("during a long start, proofs are served, and all else is told the progress"
   {
     await using start = watchStart({ notary, logger, host: "127.0.0.1", port }, 3);
     start.reached("registers", notary.status.head.size - 2);
-    assert.deepEqual(lines, [], "little is left");
+    assert.equal(lines.length, 0, "little is left");
     start.reached("registers", 0);
-    assert.match(lines[0], /^deriving the registers from the log: 0 %; you may stop/);
+    assert.match(lines.join(), /^deriving the registers from the log: 0 %; you may stop/);
     await listening.promise;
     start.reached("registers", notary.status.head.size / 2);
     for (const path of ["/healthz", "/log/checkpoint"])
