@@ -24,6 +24,7 @@ const parts: Readonly<Record<string, () => Promise<Bench>>> = {
   corda: async () => (await import("./ledgers.ts")).benchCorda,
   network: async () => (await import("./network.ts")).benchNetwork,
   vault: async () => (await import("./vault.ts")).benchVault,
+  package: async () => (await import("./package.ts")).benchPackage,
   registers: async () => (await import("./registers.ts")).benchRegisters,
   "register-ledger": async () => (await import("./register-ledger.ts")).benchRegisterLedger,
   busy: async () => (await import("./busy.ts")).benchBusy,

@@ -60,6 +60,7 @@ async function build(stamp: string): Promise<void> {
   try {
     await bundle(folder);
     await compressAll(folder);
+    await (await import("./package-page.ts")).buildPackagePage(viteConfig, folder);
     await updateManual(root, folder); // after bundling, so that the service worker does not cache the manual
     writeFileSync(join(folder, stampFile), stamp);
     replaceDist(folder, stamp);

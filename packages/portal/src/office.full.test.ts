@@ -283,19 +283,26 @@ async function recordings({ clerk, home, url }: Office): Promise<void> {
 async function exportPackage({ clerk, citizen, home, url }: Office): Promise<void> {
   await clerk.goto(`${url}/vault`);
   await clerk.getByRole("link", { name: "Yard.webm" }).click();
-  await clerk.getByLabel("What do you need it for?").fill("order <b>12</b>");
-  const files = await download(clerk, "Export a package (ZIP)");
+  await press(clerk, "Export a package…");
+  await clerk.getByLabel("What it is for").fill("order <b>12</b>");
+  await press(clerk, "Make the package");
+  const link = clerk.getByRole("link", { name: "Download the package" });
+  const [saved] = await Promise.all([clerk.waitForEvent("download"), link.click()]);
+  const files = readZip(readFileSync(await saved.path()));
   for (const { name, content } of files) write(join(home, name), content);
-  assert.match(readFileSync(join(home, "certificate.pdf"), "latin1"), /^%PDF/);
-  assert.equal(files.filter(({ name }) => name.startsWith("custody/")).length, 6);
+  const folder = saved.suggestedFilename().replace(".zip", "");
+  const read = (path: string): string => readFileSync(join(home, folder, path), "utf8");
+  assert.match(read("exhibit-001/certificate.pdf"), /^%PDF/);
+  assert.equal(files.filter(({ name }) => name.includes("/custody/")).length, 6);
+  assert.ok(
+    !files.some(({ content }) => Buffer.from(content).includes("Yard")),
+    "the private name stays in the agency",
+  );
   await citizen.goto("about:blank");
-  await citizen.setContent(readFileSync(join(home, "custody-report.html"), "utf8"));
-  const report = await citizen.locator("main").innerText();
-  assert.match(report, /All 3 actions below match the log.*Exported.*order <b>12<\/b>.*Looked at.*Stored/s);
-  assert.doesNotMatch(report, /Yard/, "the private name stays in the agency");
+  await citizen.setContent(read("exhibit-001/custody-report.html"));
+  assert.match(await citizen.locator("main").innerText(), /Stored.*Looked at.*Exported.*order <b>12<\/b>/s);
   await look(citizen, "office-report");
-  const [, ...command] = (await citizen.locator("code").innerText()).split(" ");
-  const { code, stdout, stderr } = await run(command, { home });
+  const { code, stdout, stderr } = await run(["verify", folder, "--manifest", "--server", url], { home });
   assert.equal(code, 0, stdout + stderr);
 }
 

@@ -134,6 +134,10 @@ const pages: readonly PageEntry[] = [
     en: () => import("./words/en/vault.ts"),
     es: () => import("./words/es/vault.ts"),
   }),
+  page("receive", /^\/receive$/, () => import("./pages/receive/index.tsx"), {
+    en: () => import("./words/en/receive.ts"),
+    es: () => import("./words/es/receive.ts"),
+  }),
   page("guards", /^\/guards$/, () => import("./pages/guards/index.tsx"), {
     en: () => import("./words/en/guards.ts"),
     es: () => import("./words/es/guards.ts"),

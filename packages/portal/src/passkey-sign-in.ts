@@ -1,16 +1,23 @@
 /** A staff member's passkey: it signs them in, and is their key in the registers. */
-import { createStaffClient, type StaffClient } from "@attestry/core/client";
+import { createStaffClient, type SignWithPasskey, type StaffClient } from "@attestry/core/client";
 import { type Party, writeApproval } from "@attestry/core/register";
-import { rememberPasskey, signAsOwner, signWithPasskey } from "./passkeys.ts";
+import { makePasskey, rememberPasskey, signAsOwner, signWithPasskey } from "./passkeys.ts";
 import { fetchAs, type Session } from "./session.ts";
 
 export function staffAs(session: Session): StaffClient {
   return createStaffClient({ url: location.origin, fetch: fetchAs(session) });
 }
 
+/** Signs with any passkey of the person, or with a new one that gets this name. @throws USAGE when they decline */
+export async function proveOwnPasskey(name?: string): Promise<SignWithPasskey> {
+  if (name === undefined) return async (hash) => (await signAsOwner(hash)).map(writeApproval);
+  const { party } = await makePasskey(name);
+  return async (hash) => [writeApproval(await signWithPasskey(hash, new Set([party])))];
+}
+
 /** @throws USAGE when the person declines; POLICY_FORBIDDEN for a passkey that is not of the staff; POLICY_SIGN_IN */
 export async function signIn(session: Session): Promise<void> {
-  rememberPasskey(await staffAs(session).signIn(async (hash) => (await signAsOwner(hash)).map(writeApproval)));
+  rememberPasskey(await staffAs(session).signIn(await proveOwnPasskey()));
 }
 
 /** @throws as `signWithPasskey` and `StaffClient.accept` */

@@ -7,3 +7,5 @@ declare module "*?worker&url" {
 }
 declare const __ASSETS__: readonly string[];
 declare const __VERSION__: string;
+
+declare module "*.css";

@@ -1,5 +1,6 @@
 /** `attestry container`: packs files with their proofs into one signed ASiC-E container. */
 import { existsSync, statSync } from "node:fs";
+import { crc32 } from "node:zlib";
 import { AttestryError, openSealedPdf, sha256 } from "@attestry/core";
 import { checkFitsContainer, encodeAsic, type PackedFile } from "@attestry/core/internal/asic";
 import { settingGroups } from "@attestry/server/internal/settings";
@@ -65,7 +66,7 @@ async function pack({ output }: Context, options: Options, paths: readonly strin
   );
   const { createPdfSigner, stamperOfNotary } = await import("@attestry/server/pades");
   const signer = createPdfSigner(certificate, stamperOfNotary(serverUrl(options.server)));
-  writeFileWhole(out, await encodeAsic(found.flatMap(withProof), signer.signDetached), { durable: true });
+  writeFileWhole(out, await encodeAsic(found.flatMap(withProof), signer.signDetached, crc32), { durable: true });
   output.value({ out, files: found.map(({ relative }) => relative) });
   const count = found.length === 1 ? "1 file and its proof" : `${found.length} files and their proofs`;
   output.line(`${output.style("green", "✓")} ${plain(out)} has ${count}.`);

@@ -23,6 +23,7 @@ import {
   reachNotary,
   withinRate,
 } from "@attestry/core/client";
+import { hasMore, hasNewerKeys, mergeProofs } from "@attestry/core/internal/merge-proofs";
 import { describeMirror, iso } from "@attestry/core/internal/report";
 import { type Command, Option } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
@@ -33,7 +34,6 @@ import { parseProofAt, proofPath, readProofBytes } from "../files/proof.ts";
 import { walkFiles } from "../files/walk.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
-import { hasMore, hasNewerKeys, mergeProofs } from "../notarize/merge-proofs.ts";
 import { openPins } from "../settings/pins.ts";
 import { dataFolder, serverUrl, wholeNumber } from "../settings/settings.ts";
 import { plain, printError } from "../terminal/output.ts";

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseProofFile, type Signer, sha256, signStatement } from "@attestry/core";
+import { hasMore, mergeProofs } from "@attestry/core/internal/merge-proofs";
 import type { FixedAlgorithm } from "../../../core/src/crypto/port.ts";
 import { testLog, testSigner } from "../../../core/test-kit/log.ts";
 import { noise, testRecording } from "../../../core/test-kit/recording.ts";
-import { hasMore, mergeProofs } from "./merge-proofs.ts";
 
 test("the receipt with the earliest time is kept", async () => {
   const keys = new Map<FixedAlgorithm, Signer>();

@@ -397,6 +397,14 @@ export interface CourtOrder {
   readonly behind?: string;
 }
 
+/** A package, which its maker can download for a day */
+export interface CourtPackage {
+  readonly id: string;
+  /** The name of its file */
+  readonly name: string;
+  readonly size: number;
+}
+
 /** What a credential says, and whose wallet it is bound to */
 export interface CredentialRequest {
   /** Cutoff dates: the credential states whether a date is before each, without revealing it */
@@ -523,6 +531,24 @@ export interface DeviceState {
   readonly report?: DeviceReport;
   /** Seconds by which its clock was ahead of the notary's; negative if behind */
   readonly clockAhead?: number;
+}
+
+/** Exhibits that were sent to a person outside the agency */
+export interface Disclosure {
+  readonly id: string;
+  readonly recipient: string;
+  readonly address?: string;
+  readonly sender: string;
+  readonly purpose: string;
+  readonly exhibits: readonly string[];
+  /** ISO 8601 */
+  readonly madeAt: string;
+  /** ISO 8601 */
+  readonly expiresAt: string;
+  /** unsent: the mail is tried again each minute. interrupted: by a crash, or by a new key of the notary */
+  readonly state: "packing" | "unsent" | "delivered" | "received" | "withdrawn" | "expired" | "interrupted";
+  /** ISO 8601 */
+  readonly receivedAt?: string;
 }
 
 /** The token lets the device store recordings and send reports */
@@ -946,6 +972,12 @@ export interface OldRecord {
   readonly fields?: Readonly<Record<string, string>>;
   /** The records that it refers to */
   readonly refers?: readonly string[];
+}
+
+/** How many bytes of the exhibits have been checked */
+export interface PackingProgress {
+  readonly read: number;
+  readonly size: number;
 }
 
 /** A registered step that has a paper among its documents */

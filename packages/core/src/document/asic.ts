@@ -2,12 +2,13 @@
  * The layout of an ASiC-E container with CAdES (ETSI EN 319 162-1 §4.4, annex A.4): a ZIP archive of any files, a
  * manifest of their hashes, and a signature over that manifest.
  */
-import { encodeBase64, encodeUtf8 } from "../bytes.ts";
+import { concatBytes, encodeBase64, encodeUtf8 } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
 import { maxContainerLength } from "./container-name.ts";
 import { textAt } from "./search.ts";
 import type { ZipEntry } from "./zip.ts";
+import { layOutZip } from "./zip-layout.ts";
 
 const mediaType = "application/vnd.etsi.asic-e+zip";
 const [manifestName, signatureName] = ["META-INF/ASiCManifest001.xml", "META-INF/signature001.p7s"];
@@ -29,11 +30,13 @@ export function checkFitsContainer(files: number, bytes: number): void {
 
 /**
  * @param sign gives a detached CAdES signature over the bytes
- * @throws USAGE for a name that is taken, or has only digits; as `checkFitsContainer` and `sign`
+ * @param crc32 ZIP's checksum
+ * @throws USAGE for a name that is taken; as `checkFitsContainer` and `sign`
  */
 export async function encodeAsic(
   files: readonly PackedFile[],
   sign: (manifest: Uint8Array) => Promise<Uint8Array>,
+  crc32: (bytes: Uint8Array) => number,
 ): Promise<Uint8Array> {
   checkFitsContainer(
     files.length,
@@ -42,8 +45,7 @@ export async function encodeAsic(
   const taken = new Set(["mimetype"]);
   for (const { name } of files) {
     const folded = name.normalize("NFC").toLowerCase(); // as Windows and macOS compare them
-    // The library would put a name of digits alone before the media type.
-    if (taken.has(folded) || /^(meta-inf\/|\d+$|__proto__$)/.test(folded))
+    if (taken.has(folded) || folded.startsWith("meta-inf/"))
       throw new AttestryError(
         "USAGE",
         `The name ${name} cannot be used in a container. Rename that file and its proof.`,
@@ -56,9 +58,11 @@ export async function encodeAsic(
     { name: signatureName, bytes: await sign(manifest) },
   ];
   // Annex A.1: the media type comes first, so that it is at a fixed place. Nothing is compressed.
-  const { zipSync } = await import("fflate");
   const all = [{ name: "mimetype", bytes: encodeUtf8(mediaType) }, ...files, ...own];
-  return zipSync(Object.fromEntries(all.map(({ name, bytes }) => [name, bytes])), { level: 0 });
+  const { headers, end } = layOutZip(
+    all.map(({ name, bytes }) => ({ name, size: bytes.length, checksum: crc32(bytes) })),
+  );
+  return concatBytes(...all.flatMap(({ bytes }, at) => [headers[at] as Uint8Array, bytes]), ...end);
 }
 
 function encodeManifest(files: readonly PackedFile[]): Uint8Array {

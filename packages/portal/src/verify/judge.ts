@@ -15,11 +15,14 @@ export async function judge(
 ): Promise<Answer> {
   const proof = saved && decodeSavedProof(saved);
   const file = trust.file === undefined ? undefined : parseTrustFile(trust.file);
-  const reaching = reachNotary({
-    url: notary,
-    viewer: async () => (pass ? { "x-attestry-pass": pass } : {}),
-    ...(send && { fetch: send }),
-  });
+  const reaching =
+    notary === undefined
+      ? undefined
+      : reachNotary({
+          url: notary,
+          viewer: async () => (pass ? { "x-attestry-pass": pass } : {}),
+          ...(send && { fetch: send }),
+        });
   let pins: readonly Pin[] = trust.pins;
   let firstContact: LogKeys | undefined;
   const add = (keys: LogKeys): void => {
@@ -36,7 +39,7 @@ export async function judge(
     start: content instanceof Blob ? await contentOf(content).read(0, 8) : new Uint8Array(),
     ...{ name, proof, paper, record: recordOf(link) },
   };
-  const context = { trust: file, pins: { list: () => pins, add }, reach: () => reaching };
+  const context = { trust: file, pins: { list: () => pins, add }, reach: reaching && (() => reaching) };
   const { warnings, ...answer } = await judgeContent(exhibit, context);
   const { verdict, report, segments } = answer;
   const notedOn = pins.find(({ origin }) => origin === report?.entry?.origin)?.firstSeen;
@@ -52,7 +55,7 @@ export async function judge(
       isSigned && proof && segments
         ? await (await import("./recording.ts")).describeRecording(proof, segments)
         : undefined,
-    treeSize: "status" in reached ? reached.status.treeSize : undefined,
+    treeSize: reached && "status" in reached ? reached.status.treeSize : undefined,
     firstContact,
     warnings: warnings.flatMap(warningOf),
   };

@@ -15,8 +15,8 @@ export interface TrustInput {
 export type Link = { readonly hash: string } | { readonly index: number };
 
 export interface Question {
-  /** Address of the notary. */
-  readonly notary: string;
+  /** Address of the notary; undefined if none may be asked. */
+  readonly notary: string | undefined;
   /** SHA-256 of the file, hexadecimal; absent without a file to compare. */
   readonly hash?: string;
   /** The file itself, for checks that need more than its hash, such as comparing it with a recording's segments. */
@@ -34,7 +34,8 @@ export interface Question {
 }
 
 /** Asks whether the step in `lastEntry` is the record's last. */
-export interface RecordQuestion extends Pick<Question, "notary" | "trust"> {
+export interface RecordQuestion extends Pick<Question, "trust"> {
+  readonly notary: string;
   readonly register: string;
   readonly record: string;
   readonly lastEntry: number;

@@ -44,6 +44,7 @@ export type ActionName =
   | "casework-written-off"
   | "objection-set-aside"
   | "trust-published"
+  | "disclosure-changed"
   | "officials-appointed"
   | "profile-changed"
   | "rules-proposed";

@@ -48,6 +48,25 @@ export interface AccessTables {
     added_at: number;
     left_at: number | null;
   };
+  disclosures: {
+    id: string;
+    recipient: string;
+    address: string | null;
+    sender: string;
+    purpose: string;
+    language: string;
+    page: string;
+    own_key: string;
+    exhibits: string;
+    objects: string;
+    made_at: number;
+    expires_at: number;
+    state: string;
+    received_at: number | null;
+    ending: string | null;
+    ended_by: string | null;
+  };
+  packages: { id: string; kind: string; expires_at: number; content: string; seal: string | null };
   actions: { sequence: Generated<number>; event: Uint8Array; entry_index: number | null };
   invitations: { key: string; name: string; by: string; kind: string; expires_at: number; seal: string | null };
 }
@@ -170,6 +189,34 @@ async function addProfiles({ createTable }: Migrator): Promise<void> {
   await createTable("profiles", { columns: { register: "name", version: "integer", text: "long" }, key: ["register"] });
 }
 
+async function addDisclosures({ createTable }: Migrator): Promise<void> {
+  await createTable("disclosures", {
+    columns: {
+      id: "id",
+      recipient: "text",
+      "address?": "text",
+      sender: "text",
+      purpose: "text",
+      language: "id",
+      page: "text",
+      own_key: "text",
+      exhibits: "long",
+      objects: "long",
+      made_at: "integer",
+      expires_at: "integer",
+      state: "id",
+      "received_at?": "integer",
+      "ending?": "id",
+      "ended_by?": "text",
+    },
+    key: ["id"],
+  });
+  await createTable("packages", {
+    columns: { id: "id", kind: "id", expires_at: "integer", content: "long", "seal?": "text" },
+    key: ["id", "kind"],
+  });
+}
+
 const may = ["UPDATE", "DELETE"] as const;
 
 export const accessSchema: Schema<AccessTables> = {
@@ -187,6 +234,8 @@ export const accessSchema: Schema<AccessTables> = {
     webhook_progress: { may, sharedName: "access_webhook_progress", isOptional: true },
     people: { may: ["UPDATE"], sharedName: "access_person", isOptional: true },
     profiles: { may, sharedName: "access_profile", isOptional: true, sharedColumns: { text: "content" } },
+    disclosures: { may: ["UPDATE"], sharedName: "access_disclosure", isOptional: true },
+    packages: { may: ["DELETE"], sharedName: "access_package", isOptional: true },
   },
   migrations: [
     { up: createTables },
@@ -196,5 +245,6 @@ export const accessSchema: Schema<AccessTables> = {
     { up: addPrograms, isOptionalForReaders: true },
     { up: addPeople, isOptionalForReaders: true },
     { up: addProfiles, isOptionalForReaders: true },
+    { up: addDisclosures, isOptionalForReaders: true },
   ],
 };

@@ -8,6 +8,9 @@ import { sessionRoutes } from "../access/routes/sessions.ts";
 import { accessRoutes } from "../access/routes/tokens.ts";
 import { matcherOf } from "../access/secrets.ts";
 import { deviceRoutes } from "../devices/routes.ts";
+import type { Disclosing } from "../disclosure/open.ts";
+import { recipientRoutes } from "../disclosure/routes/recipient.ts";
+import { senderRoutes } from "../disclosure/routes/sender.ts";
 import type { Guards } from "../guards/guards.ts";
 import { guardRoutes } from "../guards/routes.ts";
 import { createIntake } from "../http/body.ts";
@@ -77,6 +80,8 @@ export interface AppOptions extends HttpOptions {
   readonly securityLog?: SecurityLog;
   /** The encrypted store of files; without it its routes do not exist. */
   readonly vault?: Vault;
+  /** Packages for courts, and disclosures; without it their routes do not exist. */
+  readonly disclosing?: Disclosing;
   /** Registers; without them their routes do not exist. */
   readonly registers?: Registers | undefined;
   /** Issues the registers' credentials to wallets. */
@@ -142,6 +147,8 @@ const groups = [
   labelRoutes,
   caseRoutes,
   vaultRoutes,
+  senderRoutes,
+  recipientRoutes,
   registerRoutes,
   walletRoutes,
   introductionRoutes,
@@ -179,6 +186,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     publicUrl: options.publicUrl,
     access: options.access,
     vault: options.vault,
+    disclosing: options.disclosing,
     registers: options.registers,
     noRegisters: options.noRegisters,
     wallets: options.wallets,

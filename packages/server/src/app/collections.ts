@@ -4,6 +4,7 @@
  */
 import { accessCollections } from "../access/collections/index.ts";
 import type { AccessSources } from "../access/collections/recorded.ts";
+import { disclosureRows, packageRows } from "../disclosure/collections.ts";
 import type { Collection } from "../log/state/collection.ts";
 import { peerCollections } from "../peers/collections.ts";
 import { programRows, progressRows, webhookRows } from "../programs/collections.ts";
@@ -15,5 +16,7 @@ export const collections: readonly Collection<object, AccessSources>[] = [
   webhookRows,
   progressRows,
   profileRows,
+  disclosureRows,
+  packageRows,
   ...peerCollections,
 ];

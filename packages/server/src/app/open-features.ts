@@ -2,6 +2,7 @@
 import { isAttestryError, keyThumbprint } from "@attestry/core";
 import type { Logger } from "pino";
 import { type Access, openAccess } from "../access/access.ts";
+import { type Disclosing, openDisclosing } from "../disclosure/open.ts";
 import { openAdminToken } from "../folder/data-folder.ts";
 import { openGuards } from "../guards/guards.ts";
 import { openOrCreatePublicKey } from "../keys/file-signer.ts";
@@ -27,6 +28,7 @@ import { registersUpgrade } from "./upgrade/registers/index.ts";
 /** What the routes get of each feature. */
 export interface Features extends Required<Pick<AppOptions, "guards" | "vault" | "registers" | "wallets">> {
   readonly access: Access;
+  readonly disclosing: Disclosing;
   readonly programs: ReturnType<typeof openPrograms>;
   readonly noRegisters: string | undefined;
   /** Completes the upgrade of an earlier version's data; undefined if there is none. */
@@ -82,6 +84,17 @@ export async function openFeatures(
     logger,
   });
   opening.defer(vault.close);
+  const disclosing = openDisclosing({
+    notary,
+    access,
+    vault,
+    mail: notices.namedMail,
+    agency: agency?.name ?? notary.origin,
+    portal: options.portal,
+    now,
+    logger,
+  });
+  opening.defer(disclosing.close);
   let noRegisters: string | undefined;
   const registers = await openRegisters({
     folder,
@@ -124,7 +137,7 @@ export async function openFeatures(
       name: agency?.name ?? notary.origin,
       now,
     });
-  return { access, guards, programs, vault, registers, noRegisters, wallets, upgradeAccess };
+  return { access, guards, programs, vault, disclosing, registers, noRegisters, wallets, upgradeAccess };
 }
 
 async function enrolLocalUser(

@@ -18,6 +18,7 @@ export interface ServerOptions
       | "access"
       | "authority"
       | "vault"
+      | "disclosing"
       | "registers"
       | "noRegisters"
       | "auditing"

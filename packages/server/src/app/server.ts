@@ -115,7 +115,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const startWork = async (): Promise<void> => {
     notary.startAnchoring();
     await upgradeAccess?.();
-    await Promise.all([access.start(), serveOnly || programs.start()]);
+    await Promise.all([access.start(), serveOnly || programs.start(), serveOnly || features.disclosing.start()]);
   };
   // Ledger drivers load slowly, so this is normally deferred until the server can answer its first request.
   if (access.hasUnrecorded || upgradeAccess !== undefined) await startWork();

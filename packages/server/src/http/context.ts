@@ -28,5 +28,7 @@ declare module "fastify" {
     unlimited?: boolean;
     /** The body may take any time, as long as data keeps arriving. */
     longBody?: boolean;
+    /** The agency must not learn of a request to this route: no log has a line about it, and no metric counts it. */
+    isUnwatched?: boolean;
   }
 }

@@ -56,6 +56,7 @@ export function createHttp(options: HttpOptions, hooks: HttpHooks): Http {
   const app = createFastify(options);
   countJsonBodies(app);
   let stopping = false;
+  let silent: Logger | undefined;
   app.addHook("preClose", async () => {
     stopping = true;
   });
@@ -64,8 +65,13 @@ export function createHttp(options: HttpOptions, hooks: HttpHooks): Http {
   app.addHook("onClose", async () => slow.close());
   app.addHook("onRequest", (request, reply, done) => {
     reply.raw.on("timeout", disconnectUnlessWaiting);
-    if (stopping) throw new AttestryError("UNAVAILABLE_STOPPING");
     const { config } = request.routeOptions;
+    if (config.isUnwatched === true) {
+      silent ??= pino({ level: "silent" });
+      request.log = silent;
+      reply.log = silent;
+    }
+    if (stopping) throw new AttestryError("UNAVAILABLE_STOPPING");
     if (config.unlimited !== true) reading?.take(request.ip, 1);
     if (config.longBody !== true) slow.watch(request.raw);
     done();
@@ -76,7 +82,7 @@ export function createHttp(options: HttpOptions, hooks: HttpHooks): Http {
     done();
   });
   app.setErrorHandler((error, request, reply) => {
-    hooks.onProblem?.(toProblem(error).code);
+    if (request.routeOptions.config.isUnwatched !== true) hooks.onProblem?.(toProblem(error).code);
     return sendProblem(error, request, reply);
   });
   app.setNotFoundHandler((request, reply) =>

@@ -38,6 +38,7 @@ export function addSecurityHook(app: FastifyInstance, log: SecurityLog): void {
 }
 
 export function logSecurity(request: FastifyRequest, { event, ...details }: SecurityEvent): void {
+  if (request.routeOptions.config.isUnwatched === true) return;
   request.server.securityLog?.write({ event, who: request.principal?.name, ip: request.ip, ...details });
 }
 

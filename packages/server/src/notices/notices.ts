@@ -39,6 +39,8 @@ export interface PublicMail {
 
 export interface Notices {
   readonly publicMail: PublicMail;
+  /** Mail to a person whom the staff have named. It needs only a mail server. */
+  readonly namedMail: PublicMail;
   /** The channels that were configured at the start, or when `test` was last called. */
   channels(): Channel[];
   /**
@@ -94,6 +96,13 @@ export async function openNotices({ folder, origin, timeZone, peers, logger, tim
       isOn: () => config.mail?.sendsAlerts === true,
       async send(letter) {
         if (!config.mail?.sendsAlerts) throw new AttestryError("UNAVAILABLE_SERVER", "Alerts by mail are turned off.");
+        await sendLetter(config.mail, letter);
+      },
+    },
+    namedMail: {
+      isOn: () => config.mail !== undefined,
+      async send(letter) {
+        if (!config.mail) throw new AttestryError("UNAVAILABLE_SERVER", "The notary has no mail server.");
         await sendLetter(config.mail, letter);
       },
     },

@@ -6,7 +6,7 @@ import { Type } from "typebox";
 import type { Access } from "../access/access.ts";
 import { createCookie, isForeign } from "../access/browser.ts";
 import { pageFor } from "../access/people/address.ts";
-import type { Answer } from "../access/people/challenge.ts";
+import { type Answer, answerMembers } from "../access/people/challenge.ts";
 import { type Person, principalOfPerson } from "../access/people/person.ts";
 import { beginSession } from "../access/routes/sessions.ts";
 import { deriveSecret, newSecret } from "../access/secrets.ts";
@@ -14,14 +14,6 @@ import { strict } from "../registers/routes/values.ts";
 import type { Offices } from "./offices.ts";
 
 const text = (maxLength: number) => Type.String({ maxLength });
-const signature = Type.Object(
-  { key: text(256), signature: text(256), authenticator: text(2048), client: text(5500) },
-  strict,
-);
-const answer = (maxItems: number) => ({
-  challenge: text(200),
-  signatures: Type.Array(signature, { minItems: 1, maxItems }),
-});
 const options = (members: Parameters<typeof Type.Object>[0]) => ({
   schema: { hide: true, body: Type.Object(members, strict) },
 });
@@ -51,7 +43,7 @@ export function addPasskeyRoutes(app: FastifyInstance, access: Access, offices: 
     return { challenge: await challenges.make(browser) };
   });
 
-  app.post<{ Body: Answer }>("/auth/passkey", options(answer(2)), async (request, reply) => {
+  app.post<{ Body: Answer }>("/auth/passkey", options(answerMembers(2)), async (request, reply) => {
     for (const party of await signersOf(request)) {
       const person = await people.findByParty(party);
       if (person !== undefined) return enter(request, reply, person);
@@ -71,7 +63,7 @@ export function addPasskeyRoutes(app: FastifyInstance, access: Access, offices: 
 
   app.post<{ Body: Answer & { readonly secret: string; readonly name: string } }>(
     "/auth/acceptance",
-    options({ ...answer(1), secret: text(100), name: text(200) }),
+    options({ ...answerMembers(1), secret: text(100), name: text(200) }),
     async (request, reply) => {
       const [party] = await signersOf(request);
       const person = await people.accept(request.body.secret, party as Party, request.body.name);

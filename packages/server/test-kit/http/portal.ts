@@ -8,7 +8,7 @@ import { temporaryFolder } from "../notary.ts";
 export function smallPortal(t: TestContext): Pick<ServerOptions, "portal" | "agency"> {
   const portal = temporaryFolder(t);
   mkdirSync(join(portal, "assets"));
-  for (const name of ["index.html", "assets/manual.json", "assets/font.woff2"])
+  for (const name of ["index.html", "verify-package.html", "assets/manual.json", "assets/font.woff2"])
     writeFileSync(join(portal, name), "<head></head>");
   const bytes = Buffer.from(
     "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGNgAAAAAgABSK+kcQAAAABJRU5ErkJggg==",

@@ -19,8 +19,8 @@ export interface CopyProps {
   readonly context: VaultContext;
   readonly object: VaultObject;
   /**
-   * `download` is recorded as a viewing by this user, `export` as an export. `package` is an export together with its
-   * evidence.
+   * `download` is recorded as a viewing by this user, `export` as an export. `package` is the export of a clip
+   * together with its evidence.
    */
   readonly way: "download" | "export" | "package";
   /** Set if the package is to hold only a clip of the recording. */
@@ -143,12 +143,10 @@ async function takeOut({
   way,
   purpose,
   onUsed,
-  shell,
   signal,
   onStage,
 }: TakeOut): Promise<Taken | "bad" | "broken off"> {
   const { vault } = context;
-  const pack = way === "package" ? await preparePackage({ context, object, shell, signal }) : undefined;
   const content = await (way === "download" ? vault.read(object.id, purpose) : vault.export(object.id, purpose));
   onUsed();
   // harmless: reported
@@ -158,7 +156,7 @@ async function takeOut({
   if (blob === undefined) return "broken off";
   const hash = await hashFile(blob, { signal, onBytes: (bytes) => onStage({ name: "checking", bytes }) });
   if (hash !== object.hash) return "bad";
-  return { file: pack === undefined ? blob : await pack(blob) };
+  return { file: blob };
 }
 
 async function takeOutClip(taking: TakeOut, wish: ClipWish): Promise<Taken | "bad" | "empty"> {
@@ -166,7 +164,7 @@ async function takeOutClip(taking: TakeOut, wish: ClipWish): Promise<Taken | "ba
   try {
     const clip = await exportClip({ ...taking, vault: taking.context.vault }, wish);
     taking.onUsed();
-    return { file: await pack(clip.content, clip), clip };
+    return { file: await pack(clip), clip };
   } catch (error) {
     if (isAttestryError(error) && error.code === "USAGE") return "empty";
     if (isAttestryError(error) && error.code === "VERIFY_DIGEST") return "bad";

@@ -1,4 +1,4 @@
-/** An export for a court: the file or a clip of it, its proof, its certificate, and a custody report with each event and its proof. */
+/** A clip that was cut in this browser, with its proof and the recording's certificate and custody. The notary packs what it stores. */
 import { type CheckedEvent, checkCustodyEvent, decodeBase64, readCustody } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
 import { render } from "preact";
@@ -31,20 +31,19 @@ interface Packing {
  * @returns a function that packs the content; it reads the custody at that point, so that the report includes this
  * export
  */
-export async function preparePackage(packing: Packing): Promise<(content: Blob, clip?: MadeClip) => Promise<Blob>> {
+export async function preparePackage(packing: Packing): Promise<(clip: MadeClip) => Promise<Blob>> {
   const { context, object, shell, signal } = packing;
-  const [proof, certificate, means, answer] = await Promise.all([
-    notary.proofFile(object.entryIndex),
+  const [certificate, means, answer] = await Promise.all([
     fetchCertificate(object.entryIndex, shell.language),
     findMeans(),
     judgeObject(object),
   ]);
-  return async (content, clip) => {
+  return async (clip) => {
     const custody = await context.vault.custody(object.id);
-    const name = clip?.name ?? fileName(object);
+    const { name, content, proof } = clip;
     const files: ZipFile[] = [
       { name, content },
-      { name: `${name}.proof`, content: clip?.proof ?? proof },
+      { name: `${name}.proof`, content: proof },
       { name: "certificate.pdf", content: certificate },
     ];
     const events: CheckedEvent[] = [];
@@ -82,7 +81,7 @@ function writeReport(
   origin: string,
   answer: Answer,
   events: readonly CheckedEvent[],
-  clip: MadeClip | undefined,
+  clip: MadeClip,
 ): string {
   const { report, facts } = words;
   const time = (seconds: number): string => timeText(seconds, shell.language);
@@ -90,10 +89,10 @@ function writeReport(
   const page = document.implementation.createHTMLDocument(title);
   const rows = [
     agency && { label: report.agency, value: agency.name },
-    clip && { label: report.file, value: `${clip.name} (${formatBytes(clip.content.size)})` },
-    clip && { label: report.clip, value: words.recording.range(time(clip.span.from), time(clip.span.to)) },
-    clip && { label: report.clipHash, value: clip.hash },
-    { label: clip ? report.source : report.file, value: `${fileName(object)} (${formatBytes(object.size)})` },
+    { label: report.file, value: `${clip.name} (${formatBytes(clip.content.size)})` },
+    { label: report.clip, value: words.recording.range(time(clip.span.from), time(clip.span.to)) },
+    { label: report.clipHash, value: clip.hash },
+    { label: report.source, value: `${fileName(object)} (${formatBytes(object.size)})` },
     { label: facts.hash, value: object.hash },
     { label: facts.statement, value: `${facts.entry(object.entryIndex)}, ${origin}` },
     { label: facts.id, value: object.id },
@@ -107,9 +106,9 @@ function writeReport(
         <Rows rows={rows} />
         <h2>{words.custody.heading}</h2>
         <CheckedTimeline words={words.custody} events={events} />
-        {clip && <p>{report.clipNote}</p>}
+        <p>{report.clipNote}</p>
         <p>{report.check}</p>
-        <code>{`attestry verify ${clip?.name ?? fileName(object)} custody --server ${location.origin}`}</code>
+        <code>{`attestry verify ${clip.name} custody --server ${location.origin}`}</code>
       </main>
     </ShellContext.Provider>,
     page.body,

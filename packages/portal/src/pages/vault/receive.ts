@@ -1,5 +1,6 @@
 /** Downloads content from the vault into a file. */
 import type { VaultObject } from "@attestry/core/client";
+import { savedName } from "@attestry/core/internal/saved-name";
 
 /** The URL of an object's content, for players and for range requests. */
 export function addressOf({ id }: VaultObject, purpose: string): string {
@@ -56,44 +57,6 @@ export async function receive(
   return new Blob([...pieces, ...parts], { type: "application/octet-stream" });
 }
 
-const endings: ReadonlyMap<string, string> = new Map(
-  Object.entries({
-    "application/json": "json",
-    "application/pdf": "pdf",
-    "application/zip": "zip",
-    "audio/mp4": "m4a",
-    "audio/mpeg": "mp3",
-    "audio/ogg": "ogg",
-    "audio/wav": "wav",
-    "image/gif": "gif",
-    "image/jpeg": "jpg",
-    "image/png": "png",
-    "image/tiff": "tif",
-    "image/webp": "webp",
-    "text/csv": "csv",
-    "text/plain": "txt",
-    "video/mp2t": "ts",
-    "video/mp4": "mp4",
-    "video/quicktime": "mov",
-    "video/webm": "webm",
-  }),
-);
-
-/** Formats that have no media type, and that other programs know by their extension. */
-const telemetryEnding = /\.(tlog|klv|srt|pb|jsonl)$/i;
-
-/**
- * The name under which an object is saved: its subject ("record number"), reduced to characters that every file system
- * allows, or else the start of its hash. Only harmless types get their usual extension; others get ".bin".
- */
 export function fileName(object: VaultObject): string {
-  const { subject, hash } = object;
-  const safe = subject
-    .normalize("NFC")
-    .replaceAll(/[^\p{L}\p{N}]+/gu, "-")
-    .replaceAll(/^-|-$/g, "")
-    .slice(0, 80);
-  const name = safe === "" || subject.startsWith("ni:///") ? hash.slice(0, 16) : safe;
-  const ending = endings.get(essenceOf(object)) ?? telemetryEnding.exec(subject)?.[1]?.toLowerCase() ?? "bin";
-  return `${name}.${ending}`;
+  return savedName(object.subject, object.hash, essenceOf(object));
 }

@@ -7,6 +7,8 @@ import { TextField } from "../../parts/field.tsx";
 import { useRemote } from "../../remote.ts";
 import type { VaultContext } from "./context.ts";
 import { Copy } from "./copy.tsx";
+import { HandOver } from "./hand-over/buttons.tsx";
+import { Disclosures } from "./hand-over/list.tsx";
 import { findLists } from "./player/list.ts";
 import { kindOf, Viewer } from "./viewer.tsx";
 
@@ -18,7 +20,7 @@ export interface UseProps {
 }
 
 interface Wish {
-  readonly way: "view" | "download" | "export" | "package";
+  readonly way: "view" | "download" | "export";
   readonly purpose: string;
   /** A new number for each request, so that each is handled separately. */
   readonly attempt: number;
@@ -29,6 +31,11 @@ export function Use({ context, object, onUsed }: UseProps): VNode | null {
   const [purpose, setPurpose] = useState("");
   const [wrong, setWrong] = useState(false);
   const [wish, setWish] = useState<Wish>();
+  const [changes, setChanges] = useState(0);
+  const changed = (): void => {
+    setChanges(changes + 1);
+    onUsed();
+  };
   const kind = kindOf(object);
   const isRecording = useRemote(
     async () => kind === "file" && context.may("object:read") && (await isTelemetry(context, object)),
@@ -70,12 +77,11 @@ export function Use({ context, object, onUsed }: UseProps): VNode | null {
               {words.download}
             </button>
           )}
-          {context.may("object:export") &&
-            (["export", "package"] as const).map((way) => (
-              <button key={way} type="button" class="usa-button usa-button--outline" onClick={() => ask(way)}>
-                {words[way]}
-              </button>
-            ))}
+          {context.may("object:export") && (
+            <button type="button" class="usa-button usa-button--outline" onClick={() => ask("export")}>
+              {words.export}
+            </button>
+          )}
         </div>
         {!isShown && <p class="use__note">{words.downloadNote}</p>}
         {context.may("object:export") && (
@@ -84,6 +90,11 @@ export function Use({ context, object, onUsed }: UseProps): VNode | null {
           </p>
         )}
       </form>
+      {context.may("object:export") && object.partOf === undefined && (
+        <div class="use__buttons">
+          <HandOver exhibits={[object]} onDone={changed} />
+        </div>
+      )}
       {wish?.way === "view" && (
         <Viewer key={wish.attempt} context={context} object={object} purpose={wish.purpose} onUsed={onUsed} />
       )}
@@ -96,6 +107,9 @@ export function Use({ context, object, onUsed }: UseProps): VNode | null {
           purpose={wish.purpose}
           onUsed={onUsed}
         />
+      )}
+      {context.may("object:export") && (
+        <Disclosures of={{ exhibit: object.id }} version={changes} onWithdrawn={changed} />
       )}
     </section>
   );

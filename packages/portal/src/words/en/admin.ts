@@ -358,6 +358,7 @@ export const words = {
       "token-adopted": "Token of an earlier version recorded",
       "token-revoked": "Token or certificate revoked",
       "session-ended": "Person signed out",
+      "disclosure-changed": "Step of a disclosure",
       "trust-published": "Trust file marked as published",
       "issuer-added": "Issuer enrolled",
       "issuer-revoked": "Issuer withdrawn",

@@ -365,6 +365,7 @@ export const words: typeof en = {
       "token-adopted": "Clave de acceso de una versión anterior registrada",
       "token-revoked": "Clave de acceso o certificado revocado",
       "session-ended": "Sesión cerrada por un administrador",
+      "disclosure-changed": "Paso de una entrega de pruebas",
       "trust-published": "Archivo de confianza marcado como publicado",
       "issuer-added": "Emisor inscrito",
       "issuer-revoked": "Emisor retirado",

@@ -5,6 +5,7 @@
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { signInHash } from "@attestry/core/client";
 import { checkApprovals, type Party, readApproval, type WrittenApproval } from "@attestry/core/register";
+import { type TProperties, Type } from "typebox";
 import type { NotaryIssuer } from "../notary-issuer.ts";
 import { hashSecret } from "../secrets.ts";
 
@@ -12,6 +13,16 @@ export interface Answer {
   readonly challenge: string;
   /** Two if the browser does not know which of the keys that fit the signature is the passkey's. */
   readonly signatures: readonly WrittenApproval[];
+}
+
+/** The schema of an `Answer` with that many signatures at most. */
+export function answerMembers(maxItems: number): TProperties {
+  const text = (maxLength: number) => Type.String({ maxLength });
+  const signature = Type.Object(
+    { key: text(256), signature: text(256), authenticator: text(2048), client: text(5500) },
+    { additionalProperties: false },
+  );
+  return { challenge: text(200), signatures: Type.Array(signature, { minItems: 1, maxItems }) };
 }
 
 export interface Challenges {

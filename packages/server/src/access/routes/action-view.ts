@@ -12,6 +12,7 @@ const casework: readonly string[] = [
   "values-erased",
   "application-refused",
   "objection-set-aside",
+  "disclosure-changed",
 ] satisfies ActionName[];
 
 export function showAction(recorded: RecordedAction, reader: Principal): ActionJson {

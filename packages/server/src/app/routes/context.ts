@@ -1,4 +1,5 @@
 /** The combined context of all groups of routes. */
+import type { DisclosureRouteContext } from "../../disclosure/routes/context.ts";
 import type { DataFolder } from "../../folder/data-folder.ts";
 import type { GuardRouteContext } from "../../guards/routes.ts";
 import type { StatusRouteContext } from "../../notary/routes/status.ts";
@@ -23,6 +24,7 @@ export interface Installation {
 
 export interface RouteContext
   extends VaultRouteContext,
+    DisclosureRouteContext,
     RegisterRouteContext,
     StatusRouteContext,
     NoticeRouteContext,

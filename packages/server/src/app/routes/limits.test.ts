@@ -43,7 +43,9 @@ test("every open route refuses a large body, too many requests and too many byte
     startTestServer(t, { rateLimits, trustProxy: true, ...smallPortal(t) }),
   );
   const routes = await listOpenRoutes(server);
-  const named = Object.values(routeLimits).flatMap((limit) => limit.routes.filter((one) => !one.includes(" /auth/")));
+  const named = Object.values(routeLimits).flatMap((limit) =>
+    limit.routes.filter((one) => !/ \/(auth|receive)\//.test(one)),
+  );
   assert.deepEqual(routes.map(({ method, url }) => `${method} ${url}`).sort(), named.sort(), "routeLimits names each");
 
   let clients = 0;

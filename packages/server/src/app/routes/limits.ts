@@ -5,6 +5,8 @@ import { get, KiB, type LimitTable, MiB, post, type RouteLimit, rate } from "./r
 
 type Group =
   | "read"
+  | "recipient"
+  | "received"
   | "lookUp"
   | "search"
   | "certificate"
@@ -188,6 +190,22 @@ export const routeLimits: LimitTable<Group | keyof typeof registerLimits> = {
     requests: rate(5, 200),
     bytes: rate(32 * KiB, MiB),
     applies: "always",
+  },
+  // The tries of a code are limited for each disclosure too.
+  recipient: {
+    what: "opening a disclosure's link, and confirming its receipt",
+    routes: post(...["link", "code", "session", "challenge", "passkey", "receipt"].map((act) => `/receive/:id/${act}`)),
+    body: 32 * KiB,
+    requests: rate(1, 100),
+    bytes: rate(32 * KiB, MiB),
+    applies: "always",
+  },
+  // To verify in the browser takes one request for each file.
+  received: {
+    what: "reading a disclosure",
+    routes: get("/receive/:id/contents", "/receive/:id/package.zip"),
+    body: 0,
+    requests: rate(200, 10_000),
   },
   ...registerLimits,
 };

@@ -19,6 +19,7 @@ const pages = [
   "/notarize",
   "/vault",
   "/vault/*",
+  "/receive",
   "/guards",
   "/admin",
   "/admin/*",
@@ -116,7 +117,9 @@ export function addPortal(
   // the start-up time.
   let files: ReadonlyMap<string, Asset> | undefined;
   const serve = (address: string, otherwise?: () => Asset): void => {
-    app.get<{ Params: { "*"?: string } }>(address, { config, schema }, (request, reply) => {
+    // The name of a script would tell which page was opened.
+    const isUnwatched = address === "/receive" || address === "/assets/*";
+    app.get<{ Params: { "*"?: string } }>(address, { config: { ...config, isUnwatched }, schema }, (request, reply) => {
       files ??= new Map(readAssets(folder));
       const asset = files.get(address.replace("*", () => request.params["*"] ?? "")) ?? otherwise?.();
       if (asset === undefined) reply.callNotFound();

@@ -1,19 +1,13 @@
 /** Merges an old proof file into a fresh one of the same entry, so that no evidence is lost. */
 
-import {
-  AttestryError,
-  decodeCbor,
-  encodeHex,
-  encodeProofFile,
-  equalBytes,
-  maxRenewals,
-  type ProofFile,
-  parseNote,
-  parseProofFile,
-  type Receipt,
-  withTreeEvidence,
-} from "@attestry/core";
-import { ifValid } from "@attestry/core/internal/fallback";
+import { encodeHex, equalBytes } from "../bytes.ts";
+import { decodeCbor } from "../cose/cbor.ts";
+import { AttestryError } from "../errors.ts";
+import { ifValid } from "../fallback.ts";
+import { parseNote } from "../note/note.ts";
+import { encodeProofFile, type ProofFile, parseProofFile } from "../statement/proof-file.ts";
+import { type Receipt, withTreeEvidence } from "../statement/receipt.ts";
+import { maxRenewals } from "./rule.ts";
 
 /** The most receipts and later statements in a proof file. */
 const room = 16;

@@ -1,0 +1,73 @@
+/**
+ * The notary's memory while it makes and sends a package for a court. Ten recordings share one large sidecar, so that a
+ * tenth of the package has to be stored; the notary reads and sends it ten times all the same.
+ */
+import { createHash, randomBytes, randomUUID } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { keyThumbprint, signStatement, thumbprintUri } from "@attestry/core";
+import { createVaultClient } from "@attestry/core/client";
+import { createSenderClient } from "@attestry/core/internal/disclosure";
+import { type Bench, seconds } from "./figure.ts";
+import { localSigner, startNotary } from "./notary.ts";
+
+const endings = ["mp4", "mov", "m4v", "mts", "m2ts", "ts", "avi", "mkv", "wav", "mp3"];
+const block = 10_000_000;
+
+export const benchPackage: Bench = async ({ folder, quick }) => {
+  const [data, size] = [join(folder, "package"), quick ? 1e8 : 1e9];
+  const exhibits = await storeExhibits(data, size);
+  const [small, large] = [await measure(data, exhibits.slice(0, 1)), await measure(data, exhibits)];
+  if (large.bytes < 10 * size) throw new Error("the package lacks its sidecars");
+  const name = `package: ${(10 * size) / 1e9} GB for a court`;
+  return [
+    {
+      name: `${name}, the notary's memory`,
+      value: large.memory / 1e6,
+      unit: "MB",
+      limit: { name: "a tenth of it", value: small.memory / 1e6 },
+      target: { of: "ratio", atMost: 1.2 },
+    },
+    { name: `${name}, checked, made and sent`, value: large.bytes / 1e6 / large.taken, unit: "MB/s" },
+  ];
+};
+
+async function start(data: string) {
+  const notary = await startNotary(data, ["--no-ledger"]);
+  const token = readFileSync(join(data, "admin.token"), "utf8").trim();
+  return { ...notary, token, [Symbol.asyncDispose]: notary.stop };
+}
+
+async function storeExhibits(data: string, size: number): Promise<string[]> {
+  await using notary = await start(data);
+  const [vault, signer] = [createVaultClient(notary), localSigner(data)];
+  const { issuers } = await (await fetch(`${notary.url}/v1/issuers`)).json();
+  const issuer: string = issuers[0]?.issuer ?? thumbprintUri(keyThumbprint(signer.publicKey));
+  async function store(ending: string, content: Uint8Array, times: number): Promise<string> {
+    const [id, hash] = [await vault.beginUpload({ size: content.length * times }), createHash("sha256")];
+    for (let at = 0; at < times; at++) {
+      hash.update(content);
+      await vault.append(id, at * content.length, content);
+    }
+    const claims = { issuer, subject: `unit-1/stop.${ending}`, issuedAt: Math.floor(Date.now() / 1000) };
+    return (await vault.commit(id, await signStatement({ ...claims, digest: hash.digest() }, signer), "measuring")).id;
+  }
+  await store("lrv", randomBytes(block), size / block);
+  return Array.fromAsync(endings, (ending) => store(ending, randomBytes(100), 1));
+}
+
+/** With a notary that has done nothing else. `memory` is its highest resident size (proc(5): VmHWM). */
+async function measure(data: string, exhibits: readonly string[]) {
+  await using notary = await start(data);
+  let bytes = 0;
+  const taken = await seconds(async () => {
+    const { id, size } = await createSenderClient(notary).export({ key: randomUUID(), exhibits, purpose: "measuring" });
+    const answer = await fetch(`${notary.url}/v1/packages/${id}`, {
+      headers: { authorization: `Bearer ${notary.token}` },
+    });
+    for await (const part of answer.body ?? []) bytes += part.length;
+    if (bytes !== size) throw new Error("the package was cut short");
+  });
+  const peak = /VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${notary.pid}/status`, "utf8"))?.[1];
+  return { bytes, taken, memory: Number(peak) * 1024 };
+}

@@ -1,0 +1,124 @@
+/** `@attestry/core/internal/disclosure`: the calls of those who hand evidence over, and of a disclosure's recipient. */
+import type { PackageList } from "../document/package.ts";
+import { AttestryError } from "../errors.ts";
+import type { CourtPackage, Disclosure, PackingProgress } from "./api-types.ts";
+import { createSend, createStreamingSend, type HttpOptions } from "./http.ts";
+import { getJson, postJson } from "./notary-client.ts";
+import { type SignWithPasskey, signInHash } from "./staff-client.ts";
+
+export type { CourtPackage, Disclosure, PackingProgress };
+
+export interface PackageWish {
+  /** Random. A repetition with the same key and wish makes nothing anew. */
+  readonly key: string;
+  readonly exhibits: readonly string[];
+  readonly purpose: string;
+  readonly language?: "en" | "es";
+}
+
+export interface DisclosureWish extends PackageWish {
+  readonly recipient: string;
+  readonly address?: string;
+  readonly days: number;
+}
+
+export interface Disclosed {
+  readonly disclosure: Disclosure;
+  /** To hand over, if the recipient has no address. */
+  readonly link?: string;
+}
+
+type OnProgress = (progress: PackingProgress) => void;
+
+/** For the role custodian. */
+export interface SenderClient {
+  export(wish: PackageWish, onProgress?: OnProgress): Promise<CourtPackage>;
+  disclose(wish: DisclosureWish, onProgress?: OnProgress): Promise<Disclosed>;
+  list(
+    of: Readonly<Partial<Record<"case" | "exhibit", string>>>,
+  ): Promise<{ disclosures: Disclosure[]; hasMail: boolean }>;
+  withdraw(id: string): Promise<Disclosure>;
+}
+
+export function createSenderClient(options: HttpOptions): SenderClient {
+  const send = createSend(options);
+  async function make<T>(path: string, wish: PackageWish, onProgress: OnProgress | undefined): Promise<T> {
+    for (;;) {
+      const answer = await postJson<T & { readonly progress?: PackingProgress }>(send, path, wish);
+      if (answer.progress === undefined) return answer;
+      onProgress?.(answer.progress); // the notary has waited a second before it answered
+    }
+  }
+  return {
+    export: async (wish, onProgress) =>
+      (await make<{ package: CourtPackage }>("/v1/packages", wish, onProgress)).package,
+    disclose: (wish, onProgress) => make("/v1/disclosures", wish, onProgress),
+    list: (of) => getJson(send, `/v1/disclosures?${new URLSearchParams(of)}`, ["disclosures"]),
+    withdraw: (id) => postJson(send, `/v1/disclosures/${id}/withdrawal`, {}),
+  };
+}
+
+/** A file of the package, and where it is in the archive. */
+export interface ReceivedFile {
+  readonly path: string;
+  readonly offset: number;
+  readonly size: number;
+}
+
+/** Times are whole seconds of Unix time. */
+export interface Received extends Readonly<Record<"recipient" | "sender" | "purpose" | "name", string>> {
+  readonly expiresAt: number;
+  readonly receivedAt: number | null;
+  readonly list: PackageList;
+  readonly size: number;
+  readonly files: readonly ReceivedFile[];
+}
+
+export interface OpenedLink {
+  readonly agency: string;
+  /** Whether this browser has been let in. */
+  readonly isIn: boolean;
+  /** With most of it left out. Absent if only a passkey opens the link. */
+  readonly address?: string;
+}
+
+/** It needs a `fetch` that keeps cookies. Every method throws NOT_FOUND once the disclosure is over. */
+export interface RecipientClient {
+  /** The path of the whole package. */
+  readonly packagePath: string;
+  open(): Promise<OpenedLink>;
+  /** Returns the ticket that goes with the code. */
+  sendCode(): Promise<string>;
+  enter(ticket: string, code: string): Promise<void>;
+  /** @param isNew whether the passkey is to become the recipient's */
+  enterByPasskey(sign: SignWithPasskey, isNew: boolean): Promise<void>;
+  contents(): Promise<Received>;
+  read(file: ReceivedFile): Promise<Response>;
+  /** Returns the time of the receipt. */
+  confirm(): Promise<number>;
+}
+
+/** @param fragment what follows the "#" in the link. @throws NOT_FOUND if it is not complete */
+export function createRecipientClient(options: HttpOptions, fragment: string): RecipientClient {
+  const [, id, secret] = /^([0-9a-f]{20})\.([\w-]{43})$/.exec(fragment) ?? [];
+  if (id === undefined) throw new AttestryError("NOT_FOUND", "This link is not complete.");
+  const [send, open, packagePath] = [createSend(options), createStreamingSend(options), `/receive/${id}/package.zip`];
+  const post = <T>(act: string, body = {}): Promise<T> =>
+    postJson<T>(send, `/receive/${id}/${act}`, { secret, ...body });
+  return {
+    packagePath,
+    open: () => post("link"),
+    sendCode: async () => (await post<{ ticket: string }>("code")).ticket,
+    enter: (ticket, code) => post("session", { ticket, code }),
+    async enterByPasskey(sign, isNew) {
+      const { challenge } = await post<{ challenge: string }>("challenge");
+      await post("passkey", { challenge, signatures: await sign(signInHash(challenge)), isNew });
+    },
+    contents: () => getJson(send, `/receive/${id}/contents`, ["files"]),
+    read: async ({ offset, size }) =>
+      size === 0
+        ? new Response("")
+        : open({ path: packagePath, headers: { range: `bytes=${offset}-${offset + size - 1}` } }),
+    confirm: async () => (await post<{ receivedAt: number }>("receipt")).receivedAt,
+  };
+}

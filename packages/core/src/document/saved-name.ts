@@ -1,0 +1,43 @@
+/** `@attestry/core/internal/saved-name`: the name under which an object of the vault is saved. */
+
+const endings: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    "application/json": "json",
+    "application/pdf": "pdf",
+    "application/zip": "zip",
+    "audio/mp4": "m4a",
+    "audio/mpeg": "mp3",
+    "audio/ogg": "ogg",
+    "audio/wav": "wav",
+    "image/gif": "gif",
+    "image/jpeg": "jpg",
+    "image/png": "png",
+    "image/tiff": "tif",
+    "image/webp": "webp",
+    "text/csv": "csv",
+    "text/plain": "txt",
+    "video/mp2t": "ts",
+    "video/mp4": "mp4",
+    "video/quicktime": "mov",
+    "video/webm": "webm",
+  }),
+);
+
+/** Formats that are often stored without a media type, and that other programs know by their extension. */
+const knownEnding =
+  /\.(tlog|klv|srt|pb|jsonl|gpx|geojson|nmea|ts|m2ts|mts|mp4|mov|mkv|avi|asf|wav|mp3|m4a|amr|jpe?g|png|heic|pdf|txt|docx|xlsx)$/i;
+
+/**
+ * The subject ("record number"), reduced to characters that every file system allows, or else the start of the hash.
+ * Only harmless types get their usual extension; others get ".bin".
+ * @param essence the media type in lower case, without parameters
+ */
+export function savedName(subject: string, hash: string, essence: string): string {
+  const safe = subject
+    .normalize("NFC")
+    .replaceAll(/[^\p{L}\p{N}]+/gu, "-")
+    .replaceAll(/^-|-$/g, "")
+    .slice(0, 80);
+  const name = safe === "" || subject.startsWith("ni:///") ? hash.slice(0, 16) : safe;
+  return `${name}.${endings.get(essence) ?? knownEnding.exec(subject)?.[1]?.toLowerCase() ?? "bin"}`;
+}

@@ -1,0 +1,125 @@
+/** Checks every file of a package for a court (docs/format/package.md). It asks no notary. */
+import { belowManifest, decodeTrustFile, isManifestPath, isProofFileName, manifestName } from "@attestry/core";
+import { withFolder } from "@attestry/core/client/judge";
+import { type PackageList, packageNames } from "@attestry/core/internal/package";
+import { isCompanion, maxCompanionLength, maxManifestLength, type PresentFile } from "@attestry/core/manifest";
+import type { Answer, Question } from "../../verify/question.ts";
+
+export interface PackageFile {
+  /** With "/" between its parts. */
+  readonly path: string;
+  open(): Promise<Blob>;
+}
+
+export interface Means {
+  /** A trust file that did not come in the package. */
+  readonly ownTrust?: Blob | undefined;
+  hash(file: Blob): Promise<string>;
+  ask(question: Question): Promise<Answer>;
+  /** @param share from 0 to 1 */
+  onFile(path: string, share: number): void;
+}
+
+export interface CheckedPackage {
+  /**
+   * - `whole`: it has exactly the files that the notary listed, and each is verified
+   * - `noted`: the same, but an exhibit has another verdict, or a warning of the notary
+   * - `differs`: files are missing, added or changed
+   * - `unproven`: nothing that is trusted vouches for its list of files
+   * - `none`: the folder is not that of one package
+   */
+  readonly outcome: "whole" | "noted" | "differs" | "unproven" | "none";
+  /** Paths are below the package's folder. */
+  readonly differences: Readonly<Record<"missing" | "added" | "changed", readonly string[]>>;
+  readonly answers: ReadonlyMap<string, Answer>;
+  /** Only if the manifest vouches for it. */
+  readonly list?: PackageList | undefined;
+  readonly trustHash?: string;
+}
+
+const bytesOf = async (file: Blob, most: number): Promise<Uint8Array> =>
+  new Uint8Array(await file.slice(0, most).arrayBuffer());
+
+/** @throws MALFORMED_TRUST_FILE; errors of reading */
+export async function checkPackage(given: readonly PackageFile[], means: Means): Promise<CheckedPackage> {
+  const answers = new Map<string, Answer>();
+  const lacking = (outcome: CheckedPackage["outcome"], ...missing: string[]): CheckedPackage => ({
+    ...{ outcome, answers },
+    differences: { missing, added: [], changed: [] },
+  });
+  const files = filesOfPackage(given);
+  if (files === undefined)
+    return given.some(({ path }) => isManifestPath(path)) ? lacking("none") : lacking("none", manifestName);
+  const trustFile = means.ownTrust ?? (await files.get(packageNames.trust)?.open());
+  if (trustFile === undefined) return lacking("differs", packageNames.trust);
+  const trust = { file: decodeTrustFile(await bytesOf(trustFile, maxCompanionLength)), pins: [] };
+  const trustHash = await means.hash(trustFile);
+
+  const present: PresentFile[] = [];
+  const kept = new Map<string, Blob>();
+  const documents = [...files].filter(([path]) => !(path.endsWith(".proof") && files.has(path.slice(0, -6))));
+  for (const [at, [path, { open }]] of documents.entries()) {
+    means.onFile(path, at / documents.length);
+    const file = await open();
+    if (await isLitter(path, file)) continue;
+    const hash = await means.hash(file);
+    present.push([path, hash]);
+    if (path === manifestName || path === packageNames.list) kept.set(path, file);
+    const saved = await files.get(`${path}.proof`)?.open();
+    const proof = saved && (await bytesOf(saved, maxCompanionLength));
+    if (proof !== undefined) answers.set(path, await means.ask({ notary: undefined, trust, file, hash, proof }));
+  }
+
+  const signed = answers.get(manifestName);
+  if (signed === undefined) return lacking("differs", `${manifestName}.proof`);
+  const bytes = await bytesOf(kept.get(manifestName) as Blob, maxManifestLength);
+  const { folder } = withFolder({ ...signed, warnings: [] }, { path: manifestName, bytes, files: present });
+  // Any enrolled signer can register a manifest, but only the notary makes packages.
+  if (!folder || signed.report?.issuedBy?.role !== "notary") return { ...lacking("unproven"), trustHash };
+  const odd = new Set([...folder.added, ...folder.changed]);
+  const intact = present.flatMap(([path]) => (odd.has(path) ? [] : path));
+  const listed = intact.includes(packageNames.list) ? await kept.get(packageNames.list)?.text() : undefined;
+  const list: PackageList | undefined = listed && JSON.parse(listed);
+  const exhibits = new Map(list?.exhibits.flatMap((one) => one.files.map((file) => [file.path, file])));
+  /** The file is the listed one, so the fault is in the proof beside it. */
+  const hasBadProof = (path: string): boolean => {
+    const { verdict = "verified" } = answers.get(path) ?? {};
+    return exhibits.has(path) ? verdict === "altered" || verdict === "invalid" : verdict !== "verified";
+  };
+  const differences = {
+    missing: [...folder.missing, ...intact.flatMap((path) => (answers.has(path) ? [] : `${path}.proof`))],
+    added: folder.added.filter((path) => !folder.missing.some((gone) => path === `${gone}.proof`)),
+    changed: [...folder.changed, ...intact.filter(hasBadProof).map((path) => `${path}.proof`)],
+  };
+  const isNoted = [...exhibits.values()].some(
+    ({ path, standing }) => standing !== "in_force" || answers.get(path)?.verdict !== "verified",
+  );
+  const differs = Object.values(differences).some(({ length }) => length > 0);
+  return {
+    outcome: differs ? "differs" : list === undefined ? "none" : isNoted ? "noted" : "whole",
+    differences,
+    answers,
+    list,
+    trustHash,
+  };
+}
+
+/** The files below the outermost manifest, by their paths there. Undefined unless there is exactly one. */
+function filesOfPackage(given: readonly PackageFile[]): Map<string, PackageFile> | undefined {
+  const manifests = given.map(({ path }) => path).filter(isManifestPath);
+  const top = manifests.find((one) => manifests.every((other) => other === one || belowManifest(one, other)));
+  if (top === undefined) return undefined;
+  return new Map(
+    given.flatMap((file) => {
+      const below = file.path === top ? manifestName : belowManifest(top, file.path);
+      return below === undefined ? [] : [[below.normalize("NFC"), file] as const];
+    }),
+  );
+}
+
+/** Whether the system or an office program has put the file there. */
+async function isLitter(path: string, file: Blob): Promise<boolean> {
+  const isForked = /(^|\/)\._[^/]*$/.test(path); // macOS writes one for each file on a stick, proofs included
+  if (file.size > maxCompanionLength || (isProofFileName(path) && !isForked)) return false;
+  return isCompanion(path, await bytesOf(file, maxCompanionLength));
+}

@@ -1,0 +1,84 @@
+/** `verify.html`, which comes in every package: it checks the unpacked folder, opened from disk, without a network. */
+import { isAttestryError } from "@attestry/core";
+import { render, type VNode } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { hashBlob } from "../../hash/hash-blob.ts";
+import { currentLanguage } from "../../language.ts";
+import { judge } from "../../verify/judge.ts";
+import { words as en } from "../../words/en/package.ts";
+import { words as es } from "../../words/es/package.ts";
+import { type CheckedPackage, checkPackage } from "./check.ts";
+import { Result } from "./result.tsx";
+
+type Stage =
+  | { readonly path: string; readonly share: number }
+  | { readonly checked: CheckedPackage }
+  | { readonly failure: "trust" | "reading" };
+
+function Offline(): VNode {
+  const [language, setLanguage] = useState(currentLanguage);
+  const [files, setFiles] = useState<readonly File[]>();
+  const [ownTrust, setOwnTrust] = useState<File>();
+  const [stage, setStage] = useState<Stage>();
+  const words = { en, es }[language];
+  const said = words.offline;
+  useEffect(() => {
+    document.documentElement.lang = language;
+  }, [language]);
+  useEffect(() => {
+    if (files === undefined) return;
+    let isWanted = true;
+    const show = (next: Stage): unknown => isWanted && setStage(next);
+    const given = files.map((file) => ({ path: file.webkitRelativePath, open: async () => file }));
+    const onFile = (path: string, share: number): unknown => show({ path, share });
+    checkPackage(given, { ownTrust, onFile, ask: judge, hash: (file) => hashBlob(file, () => {}) }).then(
+      (checked) => show({ checked }),
+      (error: unknown) =>
+        show({ failure: isAttestryError(error) && error.code === "MALFORMED_TRUST_FILE" ? "trust" : "reading" }),
+    );
+    return () => {
+      isWanted = false;
+    };
+  }, [files, ownTrust]);
+  const choose = ({ currentTarget }: { readonly currentTarget: HTMLInputElement }): void =>
+    setFiles([...(currentTarget.files ?? [])]);
+  return (
+    <>
+      <button
+        type="button"
+        lang={language === "en" ? "es" : "en"}
+        onClick={() => setLanguage(language === "en" ? "es" : "en")}
+      >
+        {said.otherLanguage}
+      </button>
+      <h1>{said.title}</h1>
+      <p>{said.intro}</p>
+      <label for="folder">{said.folder}</label>
+      <input id="folder" type="file" {...{ webkitdirectory: true }} onChange={choose} />
+      <label for="trust">{said.trust}</label>
+      <input id="trust" type="file" onChange={({ currentTarget }) => setOwnTrust(currentTarget.files?.[0])} />
+      <p>{said.page}</p>
+      {stage && "path" in stage && (
+        <p>
+          {words.checking} <bdi>{stage.path}</bdi>
+          <progress value={stage.share} aria-label={words.checking} />
+        </p>
+      )}
+      {stage && "failure" in stage && (
+        <p role="alert">
+          <strong>{said.failures[stage.failure]}</strong>
+        </p>
+      )}
+      {stage && "checked" in stage && (
+        <Result
+          words={words}
+          language={language}
+          checked={stage.checked}
+          basis={ownTrust ? said.ownKeys : said.enclosedKeys}
+        />
+      )}
+    </>
+  );
+}
+
+render(<Offline />, document.querySelector("main") as HTMLElement);

@@ -1,0 +1,65 @@
+/** The recipient shows who they are: with a code from their mail, or with a passkey. */
+import type { OpenedLink, RecipientClient } from "@attestry/core/internal/disclosure";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { Failure } from "../../parts/failure.tsx";
+import { TextField } from "../../parts/field.tsx";
+import { useAction } from "../../use-action.ts";
+import type { words as en } from "../../words/en/receive.ts";
+
+export type ReceiveWords = typeof en;
+
+export interface ReceiveProps {
+  readonly words: ReceiveWords;
+  readonly client: RecipientClient;
+  readonly link: OpenedLink;
+}
+
+/** @param isNew whether the passkey is made first */
+export async function enterByPasskey({ client, link }: ReceiveProps, isNew: boolean): Promise<void> {
+  const { proveOwnPasskey } = await import("../../passkey-sign-in.ts");
+  await client.enterByPasskey(await proveOwnPasskey(isNew ? link.agency : undefined), isNew);
+}
+
+export function Door(props: ReceiveProps & { onIn(): void }): VNode {
+  const { words, client, link, onIn } = props;
+  const { door } = words;
+  const [ticket, setTicket] = useState<string>();
+  const [code, setCode] = useState("");
+  const { busy, error, run } = useAction();
+  const button = (label: string, isMain: boolean, act: () => Promise<unknown>): VNode => (
+    <button
+      type="button"
+      class={isMain ? "usa-button" : "usa-button usa-button--outline"}
+      disabled={busy}
+      onClick={() => void run(act)}
+    >
+      {label}
+    </button>
+  );
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    void run(() => client.enter(ticket ?? "", code.replaceAll(/\s/g, "").slice(0, 20)).then(onIn));
+  };
+  return (
+    <form onSubmit={submit}>
+      <p>{link.address === undefined ? door.byPasskey : door.byCode(link.address)}</p>
+      {ticket !== undefined && (
+        <TextField id="code" label={door.code} hint={door.codeHint} value={code} onInput={setCode} />
+      )}
+      {error && <Failure words={words} error={error} />}
+      <div class="receive__buttons">
+        {ticket !== undefined && (
+          <button type="submit" class="usa-button" disabled={busy}>
+            {door.open}
+          </button>
+        )}
+        {link.address === undefined
+          ? button(door.create, true, () => enterByPasskey(props, true).then(onIn))
+          : button(ticket ? door.again : door.send, !ticket, () => client.sendCode().then(setTicket))}
+        {button(door.use, false, () => enterByPasskey(props, false).then(onIn))}
+      </div>
+      <p>{words.private}</p>
+    </form>
+  );
+}

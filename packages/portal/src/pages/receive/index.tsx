@@ -1,0 +1,31 @@
+/** The page that a disclosure's link opens. Opening it sends nothing and uses nothing up, so a mail scanner cannot. */
+import { createRecipientClient } from "@attestry/core/internal/disclosure";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import type { PageProps } from "../../page.ts";
+import { Failure } from "../../parts/failure.tsx";
+import { useRemote } from "../../remote.ts";
+import { Contents } from "./contents.tsx";
+import { Door, type ReceiveWords } from "./door.tsx";
+import "../../style/receive.scss";
+import "../package/result.css";
+
+export function Page({ words }: PageProps<ReceiveWords>): VNode {
+  const fragment = location.hash.slice(1);
+  const [entries, setEntries] = useState(0);
+  const { value, problem } = useRemote(async () => {
+    const client = createRecipientClient({ url: location.origin }, fragment);
+    const link = await client.open();
+    return { client, link, received: link.isIn ? await client.contents() : undefined };
+  }, `${fragment} ${entries}`);
+  return (
+    <div class="receive">
+      <h1>{words.title}</h1>
+      {problem && <Failure words={words} error={problem} />}
+      {!value && !problem && <p role="status">{words.loading}</p>}
+      {value && <p class="intro">{words.door.from(value.link.agency)}</p>}
+      {value && !value.received && <Door words={words} {...value} onIn={() => setEntries(entries + 1)} />}
+      {value?.received && <Contents words={words} {...value} received={value.received} />}
+    </div>
+  );
+}

@@ -1,0 +1,14 @@
+/** What the parts that hand evidence over share. */
+import { createSenderClient, type SenderClient } from "@attestry/core/internal/disclosure";
+import { fetchAs, fetchSession } from "../../../session.ts";
+import { useShell } from "../../../shell.ts";
+import { words as en } from "../../../words/en/hand-over.ts";
+import { words as es } from "../../../words/es/hand-over.ts";
+
+export function useWords(): typeof en {
+  return { en, es }[useShell().language];
+}
+
+export async function sender(): Promise<SenderClient> {
+  return createSenderClient({ url: location.origin, fetch: fetchAs(await fetchSession()) });
+}

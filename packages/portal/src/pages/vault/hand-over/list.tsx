@@ -1,0 +1,79 @@
+/** The disclosures of a case or of an exhibit, each with its withdrawal. */
+import type { Disclosure } from "@attestry/core/internal/disclosure";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { Failure } from "../../../parts/failure.tsx";
+import { Time } from "../../../parts/time.tsx";
+import { useRemote } from "../../../remote.ts";
+import { useAction } from "../../../use-action.ts";
+import { sender, useWords } from "./context.ts";
+
+export interface DisclosuresProps {
+  readonly of: { readonly case: string } | { readonly exhibit: string };
+  /** The list is read again when this changes. */
+  readonly version: number;
+  onWithdrawn(): void;
+}
+
+export function Disclosures({ of, version, onWithdrawn }: DisclosuresProps): VNode | null {
+  const words = useWords();
+  const { value, problem } = useRemote(async () => (await sender()).list(of), JSON.stringify([of, version]));
+  if (problem) return <Failure words={{ errors: {} }} error={problem} />;
+  if (!value?.disclosures.length) return null;
+  return (
+    <section aria-labelledby="disclosures">
+      <h2 id="disclosures">{words.list.heading}</h2>
+      <p>{words.list.private}</p>
+      <ul class="timeline">
+        {value.disclosures.map((one) => (
+          <Item key={one.id} disclosure={one} onWithdrawn={onWithdrawn} />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function Item({ disclosure, onWithdrawn }: { readonly disclosure: Disclosure; onWithdrawn(): void }): VNode {
+  const words = useWords().list;
+  const { id, recipient, address, purpose, exhibits, state, madeAt, expiresAt, receivedAt } = disclosure;
+  const [isAsked, setAsked] = useState(false);
+  const { busy, error, run } = useAction();
+  const withdraw = (): void => void run(async () => (await sender()).withdraw(id).then(onWithdrawn));
+  return (
+    <li class="timeline__one" data-disclosure={state}>
+      <div class="timeline__head">
+        <h3>
+          <bdi>{recipient}</bdi> {address && `(${address})`}
+        </h3>
+      </div>
+      <p>
+        <strong>{words.states[state]}.</strong>{" "}
+        {receivedAt && (
+          <>
+            {state !== "received" && `${words.states.received}: `}
+            <Time at={receivedAt} />
+          </>
+        )}
+      </p>
+      <p>
+        <bdi>{purpose}</bdi>: {words.summary(exhibits.length, disclosure.sender)} <Time at={madeAt} />
+      </p>
+      {["packing", "unsent", "delivered", "received"].includes(state) && (
+        <>
+          <p>
+            {words.until} <Time at={expiresAt} />. {isAsked && words.sure}
+          </p>
+          <button
+            type="button"
+            class={`usa-button usa-button--${isAsked ? "secondary" : "outline"}`}
+            disabled={busy}
+            onClick={isAsked ? withdraw : () => setAsked(true)}
+          >
+            {isAsked ? words.withdrawNow : words.withdraw}
+          </button>
+        </>
+      )}
+      {error && <Failure words={{ errors: {} }} error={error} />}
+    </li>
+  );
+}

@@ -1,0 +1,58 @@
+/** English words of the verdict on a package for a court, and of the page that comes in it. */
+import { words as verify } from "./verify.ts";
+
+export const words = {
+  verify: verify as typeof verify,
+  checking: "Checking",
+  outcomes: {
+    whole: {
+      title: "Complete and unchanged",
+      sentence: "The package has exactly the files of its signed list, and each is verified.",
+    },
+    noted: {
+      title: "Complete and unchanged. Read the notes on its exhibits.",
+      sentence: "The package has exactly the files of its signed list, but not every exhibit is simply verified.",
+    },
+    differs: {
+      title: "The package differs from what was made",
+      sentence: "Unpack it again into an empty folder. If it still differs, ask the agency for it again.",
+    },
+    unproven: {
+      title: "Not verified. Do not rely on it.",
+      sentence: "The list of its files was changed, or was not signed by the notary that the trust file names.",
+    },
+    none: {
+      title: "This is not the folder of one package",
+      sentence: "Unpack the ZIP file, and choose the folder that has verify.html in it.",
+    },
+  },
+  madeBy: (agency: string, id: string): string => `Package ${id}, signed in the name of ${agency}.`,
+  unchecked: "Not checked: the file or its proof is missing.",
+  standings: {
+    revoked: "Unchanged, but its registration was revoked.",
+    superseded: "Unchanged, but a later registration has replaced it.",
+    revocation: "Unchanged, but its registration is the revocation of another.",
+    issuer_revoked: "Unchanged, but the agency does not accept its signer for that time.",
+    unknown: "Unchanged, but the notary could not tell whether its registration is in force.",
+  },
+  rests: "What this rests on",
+  cannot:
+    "This check cannot show what was revoked after the package was made, that a recording is truthful, or that the agency has disclosed all that it has.",
+  trustHash: "SHA-256 of the trust file, to compare with the one that the agency has published:",
+  offline: {
+    title: "Verify this package",
+    otherLanguage: "Español",
+    intro:
+      "This page checks every file of the package on your device. It uses no network, even if your browser speaks of uploading.",
+    folder: "Choose the unpacked folder",
+    trust: "The agency’s trust file, if you got it by another way (optional)",
+    page: "If this page came in the package, it is only as reliable as the package. For an independent check, use a copy from a source that you trust.",
+    enclosedKeys:
+      "The keys came inside the package. They reveal damage, and a file that was lost, added or edited, but not a forgery of the whole package. To rule that out, choose a trust file that you got from the agency by another way.",
+    ownKeys: "The keys are those of the trust file that you chose, and not those in the package.",
+    failures: {
+      trust: "The trust file cannot be read, so nothing was checked.",
+      reading: "A file cannot be read, so the package was not checked. Choose the folder again.",
+    },
+  },
+};

@@ -1,0 +1,47 @@
+/** English words of the page on which somebody outside the agency receives evidence. */
+import { words as checked } from "./package.ts";
+
+export const words = {
+  checked: checked as typeof checked,
+  title: "Evidence disclosed to you",
+  loading: "Opening…",
+  errors: {
+    NOT_FOUND: "This link is not complete, has expired, or was withdrawn. Ask its sender for a new one.",
+    POLICY_UNAUTHORISED: "Your time on this page is over. Load it again, and then resume your download.",
+    POLICY_SIGN_IN: "That code or passkey does not open this link. A code works for ten minutes.",
+    POLICY_RATE: "There were too many tries. Wait half an hour, and try again.",
+    UNAVAILABLE_MISMATCH: "The package cannot be read. Ask its sender to disclose it again.",
+    USAGE: "The passkey was not used. Try again.",
+    USAGE_FILE: "The file did not arrive whole, or is too large for this browser. Download the package.",
+    VERIFY_DIGEST: "The file arrived damaged, and was not saved. Try again.",
+  },
+  door: {
+    from: (agency: string): string => `${agency} has disclosed evidence to you.`,
+    byCode: (address: string): string => `To show that it is you, we send a code to ${address}.`,
+    send: "Send me a code",
+    again: "Send another code",
+    code: "Code",
+    codeHint: "The eight digits in the newest mail",
+    open: "Open",
+    byPasskey: "The first time, create a passkey. From then on, only that passkey opens this link.",
+    create: "Create a passkey",
+    use: "Use my passkey",
+  },
+  private: "This site keeps no record of what you look at, or when. The sender sees only a receipt that you confirm.",
+  facts: { to: "For", by: "Sent by", purpose: "About", until: "Available until" },
+  download: (size: string): string => `Download the package (${size})`,
+  downloadHint:
+    "If the download breaks off, your browser can resume it. Unpack it, and open index.html, or verify.html to check it without a network.",
+  verify: "Verify in this browser",
+  basis:
+    "The keys and this page came from the agency’s own server. For an independent check, download the package and use a trust file that you got by another way.",
+  exhibits: "Exhibits",
+  save: "Save",
+  receipt: {
+    heading: "Receipt",
+    text: "This enters your name and the time in the custody record of every exhibit in the list.",
+    confirm: "Confirm receipt",
+    confirmed: "You confirmed the receipt on",
+  },
+  passkey: { add: "Create a passkey for next time", added: "Next time, your passkey opens this link." },
+};

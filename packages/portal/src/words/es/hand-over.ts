@@ -1,0 +1,65 @@
+/** Spanish words of exporting exhibits for a court, and of disclosing them. */
+import type { words as en } from "../en/hand-over.ts";
+import { words as share } from "./share.ts";
+
+const exhibits = (count: number): string => (count === 1 ? "1 prueba" : `${count} pruebas`);
+
+export const words: typeof en = {
+  share,
+  export: "Exportar un paquete",
+  disclose: "Entregar",
+  exportTitle: (count) => `Exportar ${exhibits(count)} para un tribunal`,
+  discloseTitle: (count) => `Entregar ${exhibits(count)}`,
+  contents:
+    "El paquete tiene las pruebas con sus archivos adjuntos, títulos, agentes y comprobantes, toda la custodia de cada una, un índice, un borrador de declaración y una página que lo verifica todo. Las notas se quedan aquí.",
+  unredacted: "Estas tienen una copia censurada, pero usted eligió el original sin censurar:",
+  purpose: "Para qué es",
+  purposeHint: "Por ejemplo, «Descubrimiento en Estado contra Doe». Aparece en el paquete y en la custodia.",
+  recipient: "Nombre del destinatario",
+  address: "Correo del destinatario",
+  addressHint: "Recibe el enlace, y un código cada vez que lo abre. Déjelo vacío para entregar usted el enlace.",
+  noMail: "Este servicio no envía correo, así que usted entrega el enlace.",
+  days: "Días hasta que venza el enlace",
+  wrong: {
+    text: "Complete esto con caracteres corrientes.",
+    address: "Escriba una dirección como nombre@example.org.",
+    days: "Escriba un número de 1 a 365.",
+  },
+  make: "Crear el paquete",
+  send: "Enviar",
+  close: "Cerrar",
+  checking: "Comprobando las pruebas",
+  download: (size) => `Descargar el paquete (${size})`,
+  ready: "Puede descargarlo, o reanudar la descarga, durante un día.",
+  sent: (address) => `El enlace se envió a ${address}.`,
+  handOver:
+    "Dé este enlace solo al destinatario: desde que se cree con él una llave de acceso, solo esa lo abre. Se muestra solo ahora.",
+  errors: {
+    POLICY_ERASED: "Una de estas pruebas fue borrada. Déjela fuera.",
+    POLICY_PASSKEY_ADDRESS:
+      "Las llaves de acceso no funcionan en esta dirección. Indique un correo o consulte a un administrador.",
+    MALFORMED_REQUEST: "Un paquete tiene como máximo 500 pruebas, y un nombre 150 caracteres.",
+    PUSHBACK: "Se están creando otros paquetes. Inténtelo dentro de un minuto.",
+    UNAVAILABLE_LOG:
+      "Un paquete creado ahora no se verificaría, como cuando los testigos no responden. Inténtelo más tarde.",
+    FATAL_CORRUPT: "Una prueba está dañada, así que no se entregó nada. Avise a un administrador.",
+  },
+  list: {
+    heading: "Entregas",
+    private: "No se anota si el destinatario ha consultado algo, ni qué, ni cuándo.",
+    summary: (count, sender) => `${exhibits(count)}, envío de ${sender} el`,
+    until: "Abierta hasta",
+    withdraw: "Retirar",
+    sure: "El enlace deja de funcionar de inmediato. Lo ya descargado se queda con el destinatario.",
+    withdrawNow: "Retirar ahora",
+    states: {
+      packing: "En preparación",
+      unsent: "El correo aún no ha salido; se reintenta cada minuto",
+      delivered: "Entregada",
+      received: "Recepción confirmada",
+      withdrawn: "Retirada",
+      expired: "Vencida",
+      interrupted: "Interrumpida: entréguela de nuevo",
+    },
+  },
+};

@@ -1,0 +1,60 @@
+/** Spanish words of the verdict on a package for a court, and of the page that comes in it. */
+import type { words as en } from "../en/package.ts";
+import { words as verify } from "./verify.ts";
+
+export const words: typeof en = {
+  verify,
+  checking: "Comprobando",
+  outcomes: {
+    whole: {
+      title: "Completo y sin cambios",
+      sentence: "El paquete tiene exactamente los archivos de su lista firmada, y todos están verificados.",
+    },
+    noted: {
+      title: "Completo y sin cambios. Lea las notas sobre sus pruebas.",
+      sentence:
+        "El paquete tiene exactamente los archivos de su lista firmada, pero no todos se verifican sin reservas.",
+    },
+    differs: {
+      title: "El paquete no es como se creó",
+      sentence: "Descomprímalo de nuevo en una carpeta vacía. Si sigue sin coincidir, pídalo otra vez a la agencia.",
+    },
+    unproven: {
+      title: "Sin verificar. No se fíe de él.",
+      sentence: "La lista de sus archivos se cambió, o no la firmó el servicio que nombra el archivo de confianza.",
+    },
+    none: {
+      title: "Esta no es la carpeta de un solo paquete",
+      sentence: "Descomprima el archivo ZIP y elija la carpeta que contiene verify.html.",
+    },
+  },
+  madeBy: (agency, id) => `Paquete ${id}, firmado en nombre de ${agency}.`,
+  unchecked: "Sin comprobar: falta el archivo o su prueba.",
+  standings: {
+    revoked: "Sin cambios, pero su inscripción fue revocada.",
+    superseded: "Sin cambios, pero una inscripción posterior lo sustituyó.",
+    revocation: "Sin cambios, pero su inscripción es la revocación de otra.",
+    issuer_revoked: "Sin cambios, pero la agencia no acepta a su firmante para ese momento.",
+    unknown: "Sin cambios, pero no se pudo saber si su inscripción está vigente.",
+  },
+  rests: "En qué se basa",
+  cannot:
+    "Esta comprobación no muestra lo que se revocó después de crear el paquete, ni que una grabación sea veraz, ni que la agencia haya entregado todo lo que tiene.",
+  trustHash: "SHA-256 del archivo de confianza, para compararlo con el que publicó la agencia:",
+  offline: {
+    title: "Verificar este paquete",
+    otherLanguage: "English",
+    intro:
+      "Esta página comprueba en su dispositivo cada archivo del paquete. No usa la red, aunque su navegador hable de subir archivos.",
+    folder: "Elija la carpeta descomprimida",
+    trust: "El archivo de confianza de la agencia, si lo obtuvo por otra vía (opcional)",
+    page: "Si esta página vino en el paquete, solo es tan fiable como él. Para una comprobación independiente, use una copia de una fuente de su confianza.",
+    enclosedKeys:
+      "Las claves vinieron dentro del paquete. Revelan daños, y un archivo perdido, añadido o editado, pero no la falsificación del paquete entero. Para descartarla, elija un archivo de confianza que haya obtenido de la agencia por otra vía.",
+    ownKeys: "Las claves son las del archivo de confianza que usted eligió, y no las del paquete.",
+    failures: {
+      trust: "No se puede leer el archivo de confianza, así que no se comprobó nada.",
+      reading: "No se puede leer un archivo, así que no se comprobó el paquete. Elija la carpeta de nuevo.",
+    },
+  },
+};

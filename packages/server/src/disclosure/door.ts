@@ -1,0 +1,91 @@
+/**
+ * Lets a recipient in. It takes the link's secret, and a code from their mail or their passkey. Codes and passes follow
+ * from the notary's key and are not stored: so every notary of the log accepts them, and none leaves a trace.
+ */
+import { AttestryError } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { matcherOf, newSecret } from "../access/secrets.ts";
+import { createRateLimiter } from "../http/rate-limit.ts";
+import { openSealed } from "../log/state/sealed.ts";
+import { type Disclosure, packageRows } from "./collections.ts";
+import { secretFor } from "./context.ts";
+import { codeLetter } from "./letters.ts";
+import type { Disclosing } from "./open.ts";
+
+export interface Door {
+  /** @throws NOT_FOUND, alike for a wrong secret and for a disclosure that is over */
+  byLink(id: string, secret: string): Promise<Disclosure>;
+  /** @throws POLICY_UNAUTHORISED; NOT_FOUND when the disclosure is over */
+  byPass(id: string, pass: string | undefined): Promise<Disclosure>;
+  /** Mails a code. Returns the ticket, without which it is useless. @throws POLICY_RATE, UNAVAILABLE_SERVER */
+  sendCode(disclosure: Disclosure): Promise<string>;
+  /** @throws POLICY_SIGN_IN, POLICY_RATE */
+  checkCode(disclosure: Disclosure, ticket: string, code: string): void;
+  /** Only the first passkey is kept. */
+  addPasskey(disclosure: Disclosure, party: string): Promise<void>;
+  /** @throws POLICY_SIGN_IN unless one of the keys is the recipient's */
+  checkPasskey(disclosure: Disclosure, parties: readonly string[]): Promise<void>;
+  /** For the cookie of somebody who has been checked. */
+  passFor(disclosure: Disclosure): string;
+  isPass(id: string, pass: string | undefined): boolean;
+}
+
+/** Seconds. A pass outlasts a long download. */
+const [codeLife, passLife] = [10 * 60, 12 * 3600];
+/** For each disclosure, from all addresses together. In its longest life, the odds of guessing stay below 1 in 5,000. */
+const tries = { perSecond: 1 / 1800, burst: 10 };
+
+export function createDoor({ parts, disclosures }: Disclosing): Door {
+  const { now, mail, access } = parts;
+  const rows = openSealed(packageRows, access.sources);
+  const [mails, guesses] = [createRateLimiter(tries), createRateLimiter(tries)];
+  const passOf = (id: string, until: number): string => `${until}-${secretFor(parts, "pass", id, until)}`;
+
+  function codeOf(id: string, ticket: string): string {
+    const number = Buffer.from(secretFor(parts, "code", id, ticket), "base64url").readUIntBE(0, 6);
+    return String(number % 1e8).padStart(8, "0");
+  }
+
+  function isPass(id: string, pass = ""): boolean {
+    const until = Number.parseInt(pass, 10);
+    return now() < until && matcherOf(passOf(id, until))(pass);
+  }
+
+  async function open(id: string | undefined): Promise<Disclosure> {
+    const found = id === undefined ? undefined : await disclosures.read(id);
+    if (found !== undefined && disclosures.isOpen(found)) return found;
+    throw new AttestryError("NOT_FOUND", "This link is not complete, has expired, or was withdrawn.");
+  }
+
+  return {
+    isPass,
+    passFor: ({ id }) => passOf(id, now() + passLife),
+    byLink: (id, secret) => open(matcherOf(secretFor(parts, "link", id))(secret) ? id : undefined),
+    async byPass(id, pass) {
+      if (!isPass(id, pass)) throw new AttestryError("POLICY_UNAUTHORISED", "Open the link that you were sent.");
+      return open(id);
+    },
+    async sendCode(disclosure) {
+      const { id, address } = disclosure;
+      if (address === null) throw new AttestryError("MALFORMED_REQUEST", "This link is opened with a passkey.");
+      mails.take(id, 1);
+      const ticket = `${now() + codeLife}-${newSecret()}`;
+      await mail.send(codeLetter(disclosure, address, codeOf(id, ticket))).catch((cause: unknown) => {
+        throw new AttestryError("UNAVAILABLE_SERVER", "The code could not be sent. Try again later.", { cause });
+      });
+      return ticket;
+    },
+    checkCode({ id, address }, ticket, code) {
+      guesses.take(id, 1);
+      if (address !== null && now() < Number.parseInt(ticket, 10) && matcherOf(codeOf(id, ticket))(code)) return;
+      throw new AttestryError("POLICY_SIGN_IN", "The code is wrong, or has expired.");
+    },
+    addPasskey: ({ id, expires_at }, content) =>
+      rows.add({ id, kind: "passkey", expires_at, content }).catch(fallbackIf(hasCode("CONFLICT_EXISTS"), undefined)),
+    async checkPasskey({ id }, parties) {
+      const [known] = await rows.find({ id, kind: "passkey" });
+      if (known === undefined || !parties.includes(known.content))
+        throw new AttestryError("POLICY_SIGN_IN", "This passkey does not open the link.");
+    },
+  };
+}

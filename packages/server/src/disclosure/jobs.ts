@@ -1,0 +1,54 @@
+/** Making a package takes as long as reading its exhibits. The client repeats its request, and is told how far it is. */
+import { AttestryError } from "@attestry/core";
+import type { Progress } from "./package/examine.ts";
+
+export interface Jobs {
+  /**
+   * Starts the job unless it is running, and waits a moment for its end.
+   * @returns undefined once it has ended
+   * @throws the job's error; PUSHBACK when too many are running
+   */
+  follow(id: string, work: (progress: Progress, signal: AbortSignal) => Promise<void>): Promise<Progress | undefined>;
+  has(id: string): boolean;
+  close(): Promise<void>;
+}
+
+const mostRunning = 4;
+/** Milliseconds: how long a request waits, and how long an error waits for the next request. */
+const [patience, memory] = [1000, 60_000];
+
+export function createJobs(): Jobs {
+  const jobs = new Map<string, { readonly progress: Progress; readonly done: Promise<void> }>();
+  const stopping = new AbortController();
+  let running = 0;
+
+  function start(id: string, work: Parameters<Jobs["follow"]>[1]) {
+    if (running >= mostRunning) throw new AttestryError("PUSHBACK", "Other packages are being made. Try again soon.");
+    running += 1;
+    const progress = { read: 0, size: 0 };
+    const job = { progress, done: work(progress, stopping.signal).finally(() => running--) };
+    const forget = (): unknown => jobs.get(id) === job && jobs.delete(id);
+    job.done.then(forget, () => setTimeout(forget, memory).unref()); // harmless: awaited elsewhere
+    jobs.set(id, job);
+    return job;
+  }
+
+  return {
+    has: (id) => jobs.has(id),
+    async follow(id, work) {
+      const { progress, done } = jobs.get(id) ?? start(id, work);
+      const late = Promise.withResolvers<Progress>();
+      using _timer = setTimeout(() => late.resolve(progress), patience);
+      try {
+        return await Promise.race([done.then(() => undefined), late.promise]);
+      } catch (error) {
+        jobs.delete(id);
+        throw error;
+      }
+    },
+    async close() {
+      stopping.abort(new AttestryError("UNAVAILABLE_STOPPING"));
+      await Promise.allSettled([...jobs.values()].map(({ done }) => done));
+    },
+  };
+}

@@ -1,0 +1,73 @@
+/**
+ * A package as a ZIP archive whose bytes are fixed once and for all. It has the papers and the archive's frame; the
+ * exhibits stay in the vault, and are read while they are sent.
+ */
+import { crc32 } from "node:zlib";
+import type { PackageList } from "@attestry/core/internal/package";
+import { layOutZip } from "@attestry/core/internal/zip";
+import type { ByteRange } from "../../http/range.ts";
+import type { Vault } from "../../vault/vault.ts";
+
+export type Member =
+  | { readonly path: string; readonly bytes: Uint8Array }
+  | { readonly path: string; readonly object: string; readonly size: number; readonly checksum: number };
+
+export interface PlacedFile {
+  /** Below the package's folder. */
+  readonly path: string;
+  /** Where its content begins in the archive. */
+  readonly offset: number;
+  readonly size: number;
+  /** Set if the content is that of an object in the vault. */
+  readonly object?: string;
+}
+
+export interface Archive {
+  /** The name of the one folder in it. */
+  readonly name: string;
+  readonly size: number;
+  /** Who made it. */
+  readonly by: string;
+  readonly list: PackageList;
+  readonly files: readonly PlacedFile[];
+  /** The archive without the content of objects. */
+  readonly frame: Buffer;
+}
+
+export function buildArchive(about: Pick<Archive, "name" | "by" | "list">, members: readonly Member[]): Archive {
+  const measured = members.map((member) => ({
+    name: `${about.name}/${member.path}`,
+    ...("bytes" in member ? { ...member, size: member.bytes.length, checksum: crc32(member.bytes) } : member),
+  }));
+  const { headers, end } = layOutZip(measured);
+  const [parts, files]: [Uint8Array[], PlacedFile[]] = [[], []];
+  let offset = 0;
+  for (const [at, member] of measured.entries()) {
+    const [header, { path, size }] = [headers[at] as Uint8Array, member];
+    parts.push(header, ...("bytes" in member ? [member.bytes] : []));
+    files.push({ path, size, offset: offset + header.length, ...("object" in member && { object: member.object }) });
+    offset += header.length + size;
+  }
+  const tail = Buffer.concat(end);
+  return { ...about, size: offset + tail.length, files, frame: Buffer.concat([...parts, tail]) };
+}
+
+/** @throws as `Vault.readQuietly` */
+export async function* readArchive(
+  { files, frame, size }: Archive,
+  vault: Pick<Vault, "readQuietly">,
+  { start, end }: ByteRange,
+): AsyncGenerator<Uint8Array> {
+  let [at, skipped] = [start, 0];
+  for (const { offset, size: length, object } of [...files, { offset: size, size: 0, object: "" }]) {
+    if (object === undefined) continue;
+    for (const stop = Math.min(offset, end); at < stop; ) {
+      const next = Math.min(at + 2 ** 20, stop);
+      yield frame.subarray(at - skipped, next - skipped);
+      at = next;
+    }
+    const stop = Math.min(offset + length, end);
+    if (at < stop) yield* vault.readQuietly(object, at - offset, stop - offset);
+    [at, skipped] = [Math.max(at, stop), skipped + length];
+  }
+}

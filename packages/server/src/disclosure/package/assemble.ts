@@ -1,0 +1,132 @@
+/** Makes the package for a court (docs/format/package.md): writes its papers, registers them, and fixes its bytes. */
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import {
+  AttestryError,
+  decodeUtf8,
+  encodeHex,
+  encodeUtf8,
+  manifestName,
+  parseTrustFile,
+  sha256,
+  verify,
+} from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { builtPageName, type PackageList, packageNames } from "@attestry/core/internal/package";
+import { usualTrustFile } from "@attestry/core/internal/trust-draft";
+import { encodeManifest, type ListedFile, manifestContentType } from "@attestry/core/manifest";
+import { describeStatus } from "../../notary/routes/status.ts";
+import { isoTime } from "../../system/iso-time.ts";
+import { type DisclosingParts, inBatches } from "../context.ts";
+import { type Archive, buildArchive, type Member } from "./archive.ts";
+import { writeDeclaration } from "./declaration.ts";
+import type { ExaminedExhibit, Wish } from "./examine.ts";
+import { type Described, type DescribedExhibit, writeCustodyReport, writeIndex } from "./papers.ts";
+
+/** A file that the notary signs. */
+interface Paper {
+  readonly path: string;
+  readonly bytes: Uint8Array;
+  readonly contentType: string;
+}
+
+const html = (path: string, text: string): Paper => ({ path, bytes: encodeUtf8(text), contentType: "text/html" });
+const json = (path: string, text: string): Paper => ({
+  path,
+  bytes: encodeUtf8(text),
+  contentType: "application/json",
+});
+
+/** @throws UNAVAILABLE_SERVER if the notary runs without a built portal */
+export async function readVerifyingPage({ portal }: DisclosingParts): Promise<Uint8Array> {
+  const path = portal && join(portal, builtPageName);
+  const page = path && (await readFile(path).catch(fallbackIf(hasCode("ENOENT"), undefined)));
+  if (page) return page;
+  throw new AttestryError("UNAVAILABLE_SERVER", "A package needs the portal's verifying page. Run npm run portal.");
+}
+
+/**
+ * Call it once the custody has this package's own event, so that the reports show it.
+ * @throws UNAVAILABLE_LOG if the package would not verify, as while witnesses are away; as `NotaryIssuer.register`
+ */
+export async function assemble(
+  parts: DisclosingParts,
+  { id, by, ...wish }: Wish & { readonly id: string; readonly by: string },
+  examined: readonly ExaminedExhibit[],
+): Promise<Archive> {
+  const { notary, access, agency, now } = parts;
+  const trust = json(packageNames.trust, await usualTrustFile(describeStatus(notary)));
+  const exhibits = await Array.fromAsync(examined, (one) => describe(parts, one));
+  const { origin, timeZone } = notary;
+  const trustHash = encodeHex(sha256(trust.bytes));
+  const described: Described = { ...wish, id, by, agency, origin, timeZone, trustHash, exhibits, madeAt: now() };
+  const list = listOf(described);
+  const papers = [
+    html(packageNames.index, writeIndex(described)),
+    html(packageNames.declaration, writeDeclaration(described)),
+    { path: packageNames.page, bytes: await readVerifyingPage(parts), contentType: "text/html" },
+    json(packageNames.list, `${JSON.stringify(list, null, 2)}\n`),
+    trust,
+    ...exhibits.flatMap((one) => [
+      html(`${one.folder}/custody-report.html`, writeCustodyReport(described, one)),
+      { path: `${one.folder}/certificate.pdf`, bytes: one.certificate, contentType: "application/pdf" },
+    ]),
+  ];
+  const files = exhibits.flatMap(({ folder, files }) => files.map((file) => ({ ...file, folder })));
+  const events = files.flatMap(({ folder, custody }) =>
+    custody.map(({ bytes, entryIndex }) => ({ path: `${folder}/custody/${entryIndex}.cbor`, bytes, entryIndex })),
+  );
+  const listed = [
+    ...files.map(({ path, hash }): ListedFile => [path, hash]),
+    ...[...papers, ...events].map(({ path, bytes }): ListedFile => [path, encodeHex(sha256(bytes))]),
+  ];
+  const manifest = { path: manifestName, bytes: encodeManifest(listed), contentType: manifestContentType };
+  const registered = await inBatches([...papers, manifest], async ({ path, bytes, contentType }) => {
+    const { index } = await access.ownIssuer.register(bytes, { contentType, subject: `Package ${id}/${path}` });
+    return { path, bytes, entryIndex: index };
+  });
+  const trusted = parseTrustFile(decodeUtf8(trust.bytes));
+  const proved = await Array.fromAsync([...registered, ...events], async ({ path, bytes, entryIndex }) => {
+    const proof = await notary.proofFile(entryIndex);
+    // The bytes are fixed from here on, so a proof that is not complete now never will be.
+    if (path === manifestName) await checkVerified({ proof, digest: sha256(bytes), trust: trusted });
+    return [
+      { path, bytes },
+      { path: `${path}.proof`, bytes: proof },
+    ];
+  });
+  const stored = files.flatMap(({ path, object, checksum, proof }): Member[] => [
+    { path, object: object.id, size: object.size, checksum },
+    { path: `${path}.proof`, bytes: proof },
+  ]);
+  const name = `evidence-${isoTime(described.madeAt).slice(0, 10)}-${id.slice(0, 6)}`;
+  return buildArchive({ name, by, list }, [...proved.flat(), ...stored]);
+}
+
+async function checkVerified(question: Parameters<typeof verify>[0]): Promise<void> {
+  const { verdict, summary } = await verify(question);
+  if (verdict !== "verified")
+    throw new AttestryError("UNAVAILABLE_LOG", `A package made now would not verify. Try again later. ${summary}`);
+}
+
+async function describe({ notary, vault }: DisclosingParts, exhibit: ExaminedExhibit): Promise<DescribedExhibit> {
+  const folder = `exhibit-${exhibit.number}`;
+  const files = await Array.fromAsync(exhibit.files, async (file) => {
+    const entry = await notary.entry(file.object.entryIndex);
+    const [standing = "unknown"] = await notary.statusesOf([entry]);
+    const [path, hash] = [`${folder}/${file.name}`, encodeHex(file.object.contentHash)];
+    const { registeredAt, statement } = entry;
+    const custody = await vault.custodyOf(file.object.id);
+    return { ...file, path, hash, standing, registeredAt, signer: statement.issuer, custody };
+  });
+  return { ...exhibit, folder, files };
+}
+
+function listOf({ id, agency, madeAt, exhibits }: Described): PackageList {
+  const listed = exhibits.map(({ title, officer, files }) => ({
+    title,
+    officer,
+    files: files.map(({ path, object, hash, standing }) => ({ path, size: object.size, hash, standing })),
+  }));
+  return { id, agency, madeAt, exhibits: listed };
+}

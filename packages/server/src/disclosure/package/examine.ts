@@ -1,0 +1,121 @@
+/**
+ * Reads the exhibits of a package once, before anything is recorded: ZIP needs each file's checksum in advance, and a
+ * damaged file must not be handed out.
+ */
+import { createHash } from "node:crypto";
+import { crc32 } from "node:zlib";
+import { AttestryError, equalBytes, maxProofFileLength, parseProofFile } from "@attestry/core";
+import { ifValid } from "@attestry/core/internal/fallback";
+import { mergeProofs } from "@attestry/core/internal/merge-proofs";
+import { savedName } from "@attestry/core/internal/saved-name";
+import type { VaultObject } from "../../vault/vault.ts";
+import type { DisclosingParts, Language } from "../context.ts";
+
+export interface ExaminedFile {
+  readonly object: VaultObject;
+  /** Safe on every file system, and unique in the package. */
+  readonly name: string;
+  readonly checksum: number;
+  readonly proof: Uint8Array;
+}
+
+export interface ExaminedExhibit {
+  readonly id: string;
+  /** Its number in the package, such as "007". */
+  readonly number: string;
+  readonly title: string;
+  readonly officer: string | undefined;
+  /** The recording or document, and then its sidecars. */
+  readonly files: readonly ExaminedFile[];
+  /** The ids of all its objects, with that of a stored proof. */
+  readonly objects: readonly string[];
+  readonly certificate: Uint8Array;
+}
+
+/** Bytes of the exhibits, and how many of them have been read. */
+export interface Progress {
+  read: number;
+  size: number;
+}
+
+export interface Wish {
+  /** Ids of exhibits, in the order in which they are numbered. */
+  readonly exhibits: readonly string[];
+  readonly purpose: string;
+  readonly language: Language;
+  /** The notary's public address. */
+  readonly page: string;
+}
+
+/** @throws POLICY_ERASED, FATAL_CORRUPT; as `Vault.readQuietly` and `Notary.certificate` */
+export async function examine(
+  { vault, notary }: DisclosingParts,
+  { exhibits: ids, language, page }: Wish,
+  progress: Progress,
+  signal: AbortSignal,
+): Promise<ExaminedExhibit[]> {
+  const named = await Array.fromAsync(new Set(ids), async (id) => ({ id, ...(await vault.exhibit(id)) }));
+  const exhibits = named.map(({ id, object, parts }) => {
+    // Whoever names a sidecar may not mean to hand over its recording.
+    if (id !== object.id)
+      throw new AttestryError("MALFORMED_REQUEST", `${id} is a part of the exhibit ${object.id}. Name the exhibit.`);
+    if (object.state === "erased") throw new AttestryError("POLICY_ERASED");
+    const whole = parts.filter(({ state }) => state === "whole");
+    const files = [object, ...whole.filter(({ role }) => role === "sidecar")];
+    progress.size += files.reduce((sum, { size }) => sum + size, 0);
+    return { object, files, proofs: whole.filter(({ role, size }) => role === "proof" && size <= maxProofFileLength) };
+  });
+
+  async function checksumOf({ id, size, contentHash }: VaultObject): Promise<number> {
+    const hash = createHash("sha256");
+    let checksum = 0;
+    for await (const part of vault.readQuietly(id, 0, size)) {
+      signal.throwIfAborted();
+      hash.update(part);
+      checksum = crc32(part, checksum);
+      progress.read += part.length;
+    }
+    if (hash.digest().equals(contentHash)) return checksum;
+    throw new AttestryError("FATAL_CORRUPT", "An exhibit is not what was registered.", { data: { objectId: id } });
+  }
+
+  /** The log's newest proof, with what only a stored one has: a recording's segments, or a release's source. */
+  async function proofOf({ entryIndex }: VaultObject, stored: readonly Uint8Array[]): Promise<Uint8Array> {
+    const bytes = await notary.proofFile(entryIndex);
+    const fresh = parseProofFile(bytes);
+    const old = stored
+      .map((one) => ifValid(() => parseProofFile(one)))
+      .find((one) => one !== undefined && equalBytes(one.statement.entry, fresh.statement.entry));
+    return old === undefined ? bytes : mergeProofs(old, fresh);
+  }
+
+  return Array.fromAsync(exhibits, async ({ object, files, proofs }, at): Promise<ExaminedExhibit> => {
+    const number = String(at + 1).padStart(3, "0");
+    const stored = await Array.fromAsync(proofs, async ({ id, size }) =>
+      Buffer.concat(await Array.fromAsync(vault.readQuietly(id, 0, size))),
+    );
+    const { notes } = await vault.label(object.id);
+    return {
+      id: object.id,
+      number,
+      title: notes?.title || object.subject, // the name that a file had is private
+      officer: notes?.officer || undefined,
+      files: await Array.fromAsync(files, async (one, place) => ({
+        object: one,
+        name: `${number}${place === 0 ? "" : `.${place}`}-${nameOf(one)}`,
+        checksum: await checksumOf(one),
+        proof: await proofOf(one, stored),
+      })),
+      objects: [...files, ...proofs].map(({ id }) => id),
+      certificate: await notary.certificate(object.entryIndex, { language, base: page }),
+    };
+  });
+}
+
+function nameOf({ subject, contentHash, contentType = "" }: VaultObject): string {
+  const essence = contentType.toLowerCase().split(";")[0]?.trim() ?? "";
+  const name = savedName(subject, Buffer.from(contentHash).toString("hex"), essence);
+  const [, stem = "", ending = ""] = /^(.*)\.(\w+)$/.exec(name) ?? [];
+  // File systems allow 255 bytes, and a letter takes up to four.
+  return `${[...stem.replace(new RegExp(`-${ending}$`, "i"), "")].slice(0, 56).join("")}.${ending}`;
+}

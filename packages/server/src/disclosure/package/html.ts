@@ -1,0 +1,42 @@
+/** Pages that stand alone and run nothing. Whatever is put into one is text, unless `html` has made it. */
+
+export interface Html {
+  readonly markup: string;
+}
+
+type Inserted = Html | string | number | false | undefined | readonly Inserted[];
+
+function insert(value: Inserted): string {
+  if (value === undefined || value === false) return "";
+  if (typeof value === "object") return "markup" in value ? value.markup : value.map(insert).join("");
+  return String(value).replaceAll(/["&<>]/g, (character) => `&#${character.charCodeAt(0)};`);
+}
+
+export function html(parts: TemplateStringsArray, ...values: readonly Inserted[]): Html {
+  return { markup: parts.map((part, at) => part + insert(values[at])).join("") };
+}
+
+/** A table of labels and values. Those without a value are left out. */
+export function facts(...rows: readonly (readonly [label: string, value: Inserted])[]): Html {
+  const given = rows.filter(([, value]) => value !== undefined && value !== false);
+  return html`<table>${given.map(([label, value]) => html`<tr><th scope="row">${label}<td><bdi>${value}</bdi>`)}</table>`;
+}
+
+const style = `
+body { max-width: 46rem; margin: 2rem auto; padding: 0 1rem; font: 11pt/1.5 system-ui, sans-serif; overflow-wrap: anywhere }
+table { width: 100%; margin: .5rem 0 1rem; border-collapse: collapse; break-inside: avoid }
+th, td { padding: .15rem .5rem .15rem 0; border-top: 1px solid #ccc; text-align: left; vertical-align: top }
+th { width: 11rem; font-weight: 600 }
+li { margin-bottom: .5rem }
+.warning { color: #b50909; font-weight: bold }`;
+
+export function writePage(language: string, title: string, body: Html): string {
+  const policy = "default-src 'none'; style-src 'unsafe-inline'";
+  return html`<!doctype html>
+<html lang="${language}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">
+<meta http-equiv="Content-Security-Policy" content="${policy}"><title>${title}</title><style>${{ markup: style }}</style></head>
+<body><main><h1>${title}</h1>
+${body}
+</main></body></html>
+`.markup;
+}

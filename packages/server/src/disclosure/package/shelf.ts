@@ -1,0 +1,68 @@
+/** Keeps archives until they end. They are encrypted, since their papers name exhibits and people. */
+import { promisify } from "node:util";
+import { deflateRaw, inflateRaw } from "node:zlib";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { accessSchema } from "../../access/schema.ts";
+import { decryptFor, encryptFor } from "../../access/secrets.ts";
+import { openSealed } from "../../log/state/sealed.ts";
+import { packageRows } from "../collections.ts";
+import { type DisclosingParts, secretFor } from "../context.ts";
+import type { Archive } from "./archive.ts";
+
+type Kind = "export" | "disclosure";
+
+export interface Shelf {
+  /** Durable when it resolves. The first archive with an id stays. */
+  put(kind: Kind, archive: Archive, expiresAt: number): Promise<void>;
+  /** Undefined if it has expired or was removed. */
+  get(kind: Kind, id: string): Promise<Archive | undefined>;
+  /** Removes the archive, and the passkey that opens it. */
+  remove(id: string): Promise<void>;
+  removeExpiredExports(): Promise<void>;
+}
+
+/** How many archives stay decrypted in memory: a browser asks for each file by a request of its own. */
+const mostOpen = 4;
+
+export function openShelf(parts: DisclosingParts): Shelf {
+  const { access, now } = parts;
+  const rows = openSealed(packageRows, access.sources);
+  const open = new Map<string, { readonly archive: Archive; readonly expiresAt: number }>();
+
+  async function load(kind: Kind, id: string): Promise<void> {
+    const [row] = await rows.find({ id, kind });
+    if (row === undefined) return;
+    const stored = JSON.parse(decryptFor(secretFor(parts, "papers", id), row.content));
+    const frame = await promisify(inflateRaw)(Buffer.from(stored.frame, "base64"));
+    if (open.size >= mostOpen) open.delete(open.keys().next().value ?? "");
+    open.set(`${kind} ${id}`, { archive: { ...stored, frame }, expiresAt: row.expires_at });
+  }
+
+  async function remove(id: string): Promise<void> {
+    for (const kind of ["export", "disclosure", "passkey"]) {
+      await rows.remove({ id, kind });
+      open.delete(`${kind} ${id}`);
+    }
+  }
+
+  return {
+    remove,
+    async put(kind, archive, expiresAt) {
+      const [{ id }, frame] = [archive.list, (await promisify(deflateRaw)(archive.frame)).toString("base64")];
+      const content = encryptFor(secretFor(parts, "papers", id), JSON.stringify({ ...archive, frame }));
+      await rows
+        .add({ id, kind, expires_at: expiresAt, content })
+        .catch(fallbackIf(hasCode("CONFLICT_EXISTS"), undefined));
+    },
+    async get(kind, id) {
+      if (!open.has(`${kind} ${id}`)) await load(kind, id);
+      const found = open.get(`${kind} ${id}`);
+      return found !== undefined && now() < found.expiresAt ? found.archive : undefined;
+    },
+    async removeExpiredExports() {
+      const all = (await access.sources.tables(accessSchema))?.db.selectFrom("packages").select("id");
+      const expired = await all?.where("kind", "=", "export").where("expires_at", "<=", now()).execute();
+      for (const { id } of expired ?? []) await remove(id);
+    },
+  };
+}

@@ -1,0 +1,125 @@
+/** The recipient's routes, which only the portal's page calls. Nothing but a receipt tells the agency of a request. */
+import { AttestryError } from "@attestry/core";
+import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { Type } from "typebox";
+import { createCookie, isForeign } from "../../access/browser.ts";
+import { pageFor } from "../../access/people/address.ts";
+import { type Answer, answerMembers } from "../../access/people/challenge.ts";
+import { newSecret } from "../../access/secrets.ts";
+import { forbidCaching } from "../../http/no-store.ts";
+import type { Disclosure } from "../collections.ts";
+import { createDoor } from "../door.ts";
+import type { Archive } from "../package/archive.ts";
+import { type DisclosureRouteContext, type IdParams, idParams, sendArchive } from "./context.ts";
+
+const config = { isUnwatched: true, hasOwnTokens: true };
+const text = Type.String({ maxLength: 100 });
+/** Milliseconds in which a download notices that another notary of the database has withdrawn it. */
+const recheck = 1000;
+
+type Request<Body = unknown> = FastifyRequest<{ Params: IdParams; Body: Body }>;
+
+export async function recipientRoutes(app: FastifyInstance, { disclosing }: DisclosureRouteContext): Promise<void> {
+  if (disclosing === undefined) return;
+  forbidCaching(app);
+  const { disclosures, shelf, parts } = disclosing;
+  const { address, challenges } = parts.access;
+  const door = createDoor(disclosing);
+  const challengeCookie = createCookie("attestry-challenge", address);
+  const cookieOf = (id: string) => createCookie(`attestry-received-${id}`, address);
+  const passOf = (request: Request): string | undefined => cookieOf(request.params.id).read(request);
+
+  /** A route for whoever has the link. */
+  function post<Body>(
+    act: string,
+    members: Parameters<typeof Type.Object>[0],
+    handle: (disclosure: Disclosure, request: Request<Body>, reply: FastifyReply) => Promise<object>,
+  ): void {
+    const body = Type.Object({ secret: text, ...members }, { additionalProperties: false });
+    const options = { config, schema: { hide: true, params: idParams, body } };
+    app.post<{ Params: IdParams; Body: { readonly secret: string } }>(
+      `/receive/:id/${act}`,
+      options,
+      async (request, reply) => {
+        if (isForeign(request, address)) throw new AttestryError("POLICY_CROSS_SITE");
+        return handle(await door.byLink(request.params.id, request.body.secret), request as Request<Body>, reply);
+      },
+    );
+  }
+
+  function enter(disclosure: Disclosure, request: Request, reply: FastifyReply): object {
+    cookieOf(disclosure.id).set(request, reply, door.passFor(disclosure));
+    return {};
+  }
+
+  async function archiveOf({ id }: Disclosure): Promise<Archive> {
+    const archive = await shelf.get("disclosure", id);
+    if (archive !== undefined) return archive;
+    throw new AttestryError("UNAVAILABLE_MISMATCH", "The package is lost. Ask the sender to disclose it again.");
+  }
+
+  post("link", {}, async ({ id, address }, request) => ({
+    agency: parts.agency,
+    isIn: door.isPass(id, passOf(request)),
+    ...(address !== null && { address: address.replace(/(?<=^.).*(?=@)/, "…") }),
+  }));
+
+  post("code", {}, async (disclosure) => ({ ticket: await door.sendCode(disclosure) }));
+
+  post<Record<"ticket" | "code", string>>(
+    "session",
+    { ticket: text, code: text },
+    async (disclosure, request, reply) => {
+      door.checkCode(disclosure, request.body.ticket, request.body.code);
+      return enter(disclosure, request, reply);
+    },
+  );
+
+  post("challenge", {}, async (_disclosure, request, reply) => {
+    const browser = newSecret();
+    challengeCookie.set(request, reply, browser);
+    return { challenge: await challenges.make(browser) };
+  });
+
+  const passkeyMembers = { ...answerMembers(2), isNew: Type.Boolean() };
+  post<Answer & { readonly isNew: boolean }>("passkey", passkeyMembers, async (disclosure, request, reply) => {
+    const parties = await challenges.check(
+      request.body,
+      challengeCookie.read(request) ?? "",
+      pageFor(request, address),
+    );
+    // Where the recipient has an address, the link alone must not be enough to add a passkey.
+    const mayAdd = disclosure.address === null || door.isPass(disclosure.id, passOf(request));
+    if (request.body.isNew && mayAdd && parties.length === 1) await door.addPasskey(disclosure, parties[0] as string);
+    await door.checkPasskey(disclosure, parties);
+    challengeCookie.clear(request, reply);
+    return enter(disclosure, request, reply);
+  });
+
+  post("receipt", {}, async ({ id }, request) => {
+    await door.byPass(id, passOf(request));
+    await disclosures.confirm(id);
+    return { receivedAt: (await door.byPass(id, passOf(request))).received_at };
+  });
+
+  const reading = { config: { ...config, unlimited: true }, schema: { hide: true, params: idParams } };
+
+  app.get<{ Params: IdParams }>("/receive/:id/contents", reading, async (request) => {
+    const disclosure = await door.byPass(request.params.id, passOf(request));
+    const { recipient, sender, purpose, expires_at: expiresAt, received_at: receivedAt } = disclosure;
+    const { list, name, size, files } = await archiveOf(disclosure);
+    const placed = files.map(({ path, offset, size }) => ({ path, offset, size }));
+    return { recipient, sender, purpose, expiresAt, receivedAt, list, name, size, files: placed };
+  });
+
+  // A single file is a range of this address too, so that not even a proxy's log tells which one was read.
+  app.get<{ Params: IdParams }>("/receive/:id/package.zip", reading, async (request, reply) => {
+    let [changes, checkedAt] = [disclosures.changes(), performance.now()];
+    const disclosure = await door.byPass(request.params.id, passOf(request));
+    return sendArchive(request, reply, disclosing, await archiveOf(disclosure), async () => {
+      if (changes === disclosures.changes() && performance.now() - checkedAt < recheck) return;
+      [changes, checkedAt] = [disclosures.changes(), performance.now()];
+      await door.byPass(disclosure.id, door.passFor(disclosure));
+    });
+  });
+}

@@ -1,0 +1,215 @@
+/** The staff's routes: packages for a court, and disclosures. */
+import { AttestryError } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import type { FastifyInstance, FastifyRequest } from "fastify";
+import { Type } from "typebox";
+import { principalOf } from "../../access/hook.ts";
+import { pageFor, passkeyAddressOf } from "../../access/people/address.ts";
+import { forbidCaching } from "../../http/no-store.ts";
+import { resource } from "../../http/resource.ts";
+import { failures } from "../../http/schemas.ts";
+import { addressOf } from "../../notary/routes/certificates.ts";
+import { isoTime } from "../../system/iso-time.ts";
+import type { Disclosure } from "../collections.ts";
+import { linkOf } from "../letters.ts";
+import type { DisclosureWish, ExportWish } from "../open.ts";
+import { type DisclosureRouteContext, type IdParams, idParams, sendArchive } from "./context.ts";
+
+const [tags, security] = [["disclosure"], [{ administrator: [] }]];
+const config = { permission: "object:export", inCase: true } as const;
+const strict = { additionalProperties: false } as const;
+const exhibitId = Type.String({ pattern: "^[a-z2-7]{26}$" });
+const time = Type.String({ description: "ISO 8601" });
+const repeat = "Repeat the request until the answer has no `progress`.";
+
+const wish = {
+  key: Type.String({ minLength: 8, maxLength: 64, description: "Random. A repetition with it makes nothing anew" }),
+  exhibits: Type.Array(exhibitId, { minItems: 1, maxItems: 500, description: "Ids, in the order of the index" }),
+  purpose: Type.String({ maxLength: 512, description: "For the custody record. The package shows it" }),
+  language: Type.Optional(Type.Enum(["en", "es"])),
+};
+const progress = Type.Optional(
+  resource("PackingProgress", "How many bytes of the exhibits have been checked", {
+    read: Type.Integer(),
+    size: Type.Integer(),
+  }),
+);
+const packageSchema = resource("CourtPackage", "A package, which its maker can download for a day", {
+  id: Type.String(),
+  name: Type.String({ description: "The name of its file" }),
+  size: Type.Integer(),
+});
+const disclosureSchema = resource("Disclosure", "Exhibits that were sent to a person outside the agency", {
+  id: Type.String(),
+  recipient: Type.String(),
+  address: Type.Optional(Type.String()),
+  sender: Type.String(),
+  purpose: Type.String(),
+  exhibits: Type.Array(Type.String()),
+  madeAt: time,
+  expiresAt: time,
+  state: Type.Enum(["packing", "unsent", "delivered", "received", "withdrawn", "expired", "interrupted"], {
+    description: "unsent: the mail is tried again each minute. interrupted: by a crash, or by a new key of the notary",
+  }),
+  receivedAt: Type.Optional(time),
+});
+
+type Body<Wish> = Omit<Wish, "page" | "language"> & Partial<Pick<ExportWish, "language">>;
+
+export async function senderRoutes(app: FastifyInstance, { disclosing }: DisclosureRouteContext): Promise<void> {
+  if (disclosing === undefined) return;
+  forbidCaching(app);
+  const { disclosures, shelf, parts } = disclosing;
+  const { vault, access, mail, now } = parts;
+  const { publicUrl } = access.address;
+
+  async function permit(request: FastifyRequest, exhibits: readonly string[]): Promise<void> {
+    for (const id of exhibits) await vault.permit(principalOf(request), config.permission, id);
+  }
+
+  const pageOf = (request: FastifyRequest): string =>
+    publicUrl ?? passkeyAddressOf(undefined, addressOf(request)).page ?? addressOf(request);
+
+  function stateOf(one: Disclosure): string {
+    if (one.ending !== null || one.state === "packing") return one.ending ?? one.state;
+    if (!disclosures.isOpen(one)) return now() < one.expires_at ? "interrupted" : "expired";
+    return one.received_at !== null ? "received" : one.state === "packed" ? "unsent" : "delivered";
+  }
+
+  function show(one: Disclosure): object {
+    const { id, recipient, address, sender, purpose, received_at } = one;
+    return {
+      ...{ id, recipient, sender, purpose, exhibits: one.exhibits.split(" "), state: stateOf(one) },
+      ...{ madeAt: isoTime(one.made_at), expiresAt: isoTime(one.expires_at) },
+      ...(address !== null && { address }),
+      ...(received_at !== null && { receivedAt: isoTime(received_at) }),
+    };
+  }
+
+  app.post<{ Body: Body<ExportWish> }>("/v1/packages", {
+    config,
+    schema: {
+      tags,
+      summary: "Export exhibits as one package for a court",
+      description: repeat,
+      security,
+      body: Type.Object(wish, strict),
+      response: { 200: Type.Object({ progress, package: Type.Optional(packageSchema) }), ...failures },
+    },
+    async handler(request) {
+      await permit(request, request.body.exhibits);
+      const made = await disclosing.export(principalOf(request), {
+        language: "en",
+        ...request.body,
+        page: pageOf(request),
+      });
+      return "read" in made
+        ? { progress: made }
+        : { package: { id: made.list.id, name: `${made.name}.zip`, size: made.size } };
+    },
+  });
+
+  app.get<{ Params: IdParams }>("/v1/packages/:id", {
+    config,
+    schema: {
+      tags,
+      operationId: "getPackage",
+      produces: ["application/zip"],
+      manual: { statuses: [200, 206], headers: { type: "object", properties: { Range: { type: "string" } } } },
+      summary: "Download a package, or a range of it",
+      security,
+      params: idParams,
+    },
+    async handler(request, reply) {
+      const archive = await shelf.get("export", request.params.id);
+      if (archive?.by !== principalOf(request).name)
+        throw new AttestryError("NOT_FOUND", "You have no such package, or it is over a day old. Export again.");
+      await permit(
+        request,
+        archive.files.flatMap(({ object }) => object ?? []),
+      );
+      return sendArchive(request, reply, disclosing, archive);
+    },
+  });
+
+  const link = Type.Optional(Type.String({ description: "To hand over, if the recipient has no address" }));
+  app.post<{ Body: Body<DisclosureWish> }>("/v1/disclosures", {
+    config,
+    schema: {
+      tags,
+      summary: "Disclose exhibits to a person outside the agency",
+      description: repeat,
+      security,
+      body: Type.Object(
+        {
+          ...wish,
+          recipient: Type.String({ maxLength: 150, description: "Their name" }),
+          address: Type.Optional(Type.String({ maxLength: 254, description: "Gets the link, and each code" })),
+          days: Type.Integer({ minimum: 1, maximum: 365, description: "Until the link expires" }),
+        },
+        strict,
+      ),
+      response: { 200: Type.Object({ progress, disclosure: Type.Optional(disclosureSchema), link }), ...failures },
+    },
+    async handler(request) {
+      const { body } = request;
+      await permit(request, body.exhibits);
+      const page = body.address === undefined ? pageFor(request, access.address) : pageOf(request);
+      const made = await disclosing.disclose(principalOf(request), { language: "en", ...body, page });
+      if ("read" in made) return { progress: made };
+      const isHandedOver = made.address === null && disclosures.isOpen(made);
+      return { disclosure: show(made), ...(isHandedOver && { link: linkOf(parts, made) }) };
+    },
+  });
+
+  app.get<{ Querystring: { readonly case?: string; readonly exhibit?: string } }>("/v1/disclosures", {
+    config,
+    schema: {
+      tags,
+      summary: "The disclosures of a case or of an exhibit, newest first",
+      description: "Nothing tells whether the recipient has opened one.",
+      security,
+      querystring: Type.Object(
+        { case: Type.Optional(Type.String({ minLength: 1, maxLength: 100 })), exhibit: Type.Optional(exhibitId) },
+        strict,
+      ),
+      response: {
+        200: Type.Object({
+          disclosures: Type.Array(disclosureSchema),
+          hasMail: Type.Boolean({ description: "Whether the notary can send links and codes" }),
+        }),
+        ...failures,
+      },
+    },
+    async handler(request) {
+      const { case: number, exhibit } = request.query;
+      const filed = number === undefined ? [] : (await vault.exhibitsOf(number)).map(({ object }) => object.id);
+      const shown: object[] = [];
+      for (const one of await disclosures.of(exhibit === undefined ? filed : [exhibit, ...filed]))
+        if (await isPermitted(request, one)) shown.push(show(one));
+      return { disclosures: shown, hasMail: mail.isOn() };
+    },
+  });
+
+  const isPermitted = (request: FastifyRequest, { exhibits }: Disclosure): Promise<boolean> =>
+    permit(request, exhibits.split(" ")).then(() => true, fallbackIf(hasCode("NOT_FOUND"), false));
+
+  app.post<{ Params: IdParams }>("/v1/disclosures/:id/withdrawal", {
+    config,
+    schema: {
+      tags,
+      summary: "Withdraw a disclosure",
+      description: "Its link stops working, and running downloads are broken off.",
+      security,
+      params: idParams,
+      response: { 200: disclosureSchema, ...failures },
+    },
+    async handler(request) {
+      const found = await disclosures.read(request.params.id);
+      if (found === undefined || !(await isPermitted(request, found)))
+        throw new AttestryError("NOT_FOUND", "There is no such disclosure.");
+      await disclosures.withdraw(principalOf(request), found.id);
+      return show((await disclosures.read(found.id)) ?? found);
+    },
+  });
+}

@@ -1,0 +1,83 @@
+/** A notary with exhibits, a custodian who hands them over, and recipients without a real browser. */
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import type { TestContext } from "node:test";
+import {
+  createRecipientClient,
+  createSenderClient,
+  type DisclosureWish,
+  type RecipientClient,
+  type SenderClient,
+} from "@attestry/core/internal/disclosure";
+import { parseZip } from "../../core/src/document/zip.ts";
+import type { ServerOptions } from "../src/app/server.ts";
+import { type Member, newMember } from "./access/staff.ts";
+import { smallPortal } from "./http/portal.ts";
+import { startVaultServer, type VaultServer } from "./http/vault.ts";
+import type { MailServer } from "./mail.ts";
+
+export interface Discloser extends VaultServer {
+  readonly sender: SenderClient;
+  /** An object's custody, as "action by who". */
+  custody(id: string): Promise<string[]>;
+}
+
+export async function startDiscloser(t: TestContext, options: Partial<ServerOptions> = {}): Promise<Discloser> {
+  const server = await startVaultServer(t, { ...smallPortal(t), ...options });
+  return {
+    ...server,
+    sender: createSenderClient({ url: server.url, token: server.token }),
+    async custody(id) {
+      const { events } = await (await server.ask("GET", `/v1/objects/${id}/custody`)).json();
+      return events.map(({ action, who }: Record<string, string>) => `${action} by ${who}`);
+    },
+  };
+}
+
+export function wishFor(exhibits: readonly string[], address?: string): DisclosureWish {
+  return {
+    key: randomUUID(),
+    exhibits,
+    purpose: "Discovery",
+    recipient: "D. Counsel",
+    days: 30,
+    ...(address && { address }),
+  };
+}
+
+export interface Recipient extends RecipientClient {
+  readonly member: Member;
+  download(headers?: Record<string, string>): Promise<Response>;
+}
+
+/** Somebody who has the link, and has not been let in. */
+export function holderOf(url: string, link: string, member: Member = newMember(url)): Recipient {
+  const client = createRecipientClient({ url, fetch: member.fetch }, new URL(link).hash.slice(1));
+  return { ...client, member, download: (headers = {}) => member.fetch(url + client.packagePath, { headers }) };
+}
+
+export async function linkMailedTo(mail: MailServer, address: string): Promise<string> {
+  return /^http\S+/m.exec((await mail.mailTo(address, /\/receive#/)).body)?.[0] ?? assert.fail();
+}
+
+/** The code in the mail that `ask` causes. */
+export async function codeAfter(mail: MailServer, ask: () => Promise<unknown>): Promise<string> {
+  const next = mail.received.length + 1;
+  await ask();
+  return /\b\d{8}\b/.exec((await mail.mail(next)).body)?.[0] ?? assert.fail();
+}
+
+export async function enterByCode(mail: MailServer, recipient: Recipient): Promise<void> {
+  let ticket = "";
+  const code = await codeAfter(mail, async () => {
+    ticket = await recipient.sendCode();
+  });
+  await recipient.enter(ticket, code);
+}
+
+/** The files of a package, by their paths below its folder. */
+export async function unpack(zip: Uint8Array): Promise<Map<string, Buffer>> {
+  const read = async ({ name, read }: ReturnType<typeof parseZip>[number]) =>
+    [name.slice(name.indexOf("/") + 1), Buffer.from(await read())] as const;
+  return new Map(await Array.fromAsync(parseZip(zip), read));
+}
