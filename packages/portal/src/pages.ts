@@ -130,10 +130,15 @@ const pages: readonly PageEntry[] = [
     en: () => import("./words/en/notarize.ts"),
     es: () => import("./words/es/notarize.ts"),
   }),
-  page("vault", /^\/vault(?:\/(?<ref>[a-z2-7]{26}|[0-9a-f]{64}))?$/, () => import("./pages/vault/index.tsx"), {
-    en: () => import("./words/en/vault.ts"),
-    es: () => import("./words/es/vault.ts"),
-  }),
+  page(
+    "vault",
+    /^\/vault(?:\/(?<ref>[a-z2-7]{26}|[0-9a-f]{64})|\/(?<list>cases|disposal))?$/,
+    () => import("./pages/vault/index.tsx"),
+    {
+      en: () => import("./words/en/vault.ts"),
+      es: () => import("./words/es/vault.ts"),
+    },
+  ),
   page("receive", /^\/receive$/, () => import("./pages/receive/index.tsx"), {
     en: () => import("./words/en/receive.ts"),
     es: () => import("./words/es/receive.ts"),

@@ -10,6 +10,8 @@ export interface Session {
   readonly permissions: readonly string[];
   /** The permissions in each register to which a role is limited. */
   readonly registers?: readonly { readonly register: string; readonly permissions: readonly string[] }[];
+  /** The permissions of the roles that are limited to cases. */
+  readonly inCases?: readonly string[];
   /** The key in registers of the passkey that opened the session. */
   readonly party?: string;
   /** The origin on which staff sign in with passkeys, if any. */
@@ -46,7 +48,7 @@ export function may(session: Session, ...wanted: readonly string[]): boolean {
 /** As `may`, which asks about the register of the open page, for another register. */
 export function mayIn(session: Session, register: string | undefined, ...wanted: readonly string[]): boolean {
   const { permissions } = session.registers?.find((one) => one.register === register) ?? session;
-  return wanted.some((permission) => permissions.includes(permission));
+  return wanted.some((permission) => permissions.includes(permission) || session.inCases?.includes(permission));
 }
 
 /** `fetch` with the user's session, for core's clients. */

@@ -2,6 +2,7 @@
 
 import { type CheckedEvent, type CustodyProblem, checkCustody, emptyTrust, encodeHex } from "@attestry/core";
 import { createVaultClient, trustedLog } from "@attestry/core/client";
+import { ownActOf } from "@attestry/core/internal/orders";
 import { iso } from "@attestry/core/internal/report";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
@@ -103,7 +104,7 @@ function printEvent(checked: CheckedEvent, output: Output): void {
   const order = event !== undefined && "order" in event ? `, order ${event.order}` : "";
   const retained = event?.action === "reclassified" ? `, as ${event.recordClass}` : "";
   const to = event !== undefined && "recipient" in event ? `, to ${event.recipient}` : "";
-  const line = `${iso(time)}  ${act.padEnd(12)} by ${who}: ${purpose}${to}${order}${retained} (entry ${given.entryIndex})`;
+  const line = `${iso(time)}  ${((event && ownActOf(event)) ?? act).padEnd(12)} by ${who}: ${purpose}${to}${order}${retained} (entry ${given.entryIndex})`;
   output.line(`  ${output.style(colour, symbol)} ${plain(line)}`);
   if (problem !== undefined) output.line(`      ${plain(problem)}`);
 }

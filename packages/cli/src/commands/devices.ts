@@ -6,6 +6,7 @@ import {
   createDeviceClient,
   createNotaryClient,
   type DeviceState,
+  recordClassName,
   tokenName,
 } from "@attestry/core/client";
 import type { Command } from "commander";
@@ -23,6 +24,7 @@ interface Options extends AdministratorOptions {
   readonly server?: string;
   readonly reason?: string;
   readonly since?: string;
+  readonly recordClass?: string;
 }
 
 const serverOption = ["--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)"] as const;
@@ -52,7 +54,26 @@ export function configure(command: Command): void {
   action<Options>(list, ({ output }, options) => listDevices(options, output));
   const add = common(command.command("add").description("Creates a code that enrolls one device."));
   add.argument("<name>", "the device's name: public, so no personal data");
+  add.option("--record-class <name>", "the class of everything that it stores (attestry vault classes)");
   action<Options>(add, ({ output }, options, name) => addDevice(options, name as string, output));
+  const setClass = common(
+    command.command("set-class").description("Sets the record class of what a device stores from now on."),
+  );
+  setClass.argument("<name>", "the device's name, as listed").argument("<class>", "see attestry vault classes");
+  setClass.addHelpText(
+    "after",
+    examples(["attestry devices set-class cam-7 body-camera", "its recordings get that class's retention"]),
+  );
+  action<Options>(setClass, async ({ output }, options, name, recordClass) => {
+    checkForm("<name>", name as string, tokenName);
+    checkForm("<class>", recordClass as string, recordClassName);
+    const devices = createDeviceClient(asAdministrator(options));
+    output.value(
+      await devices.setClass(name as string, recordClass as string).catch(refusedValue("devices set-class")),
+    );
+    output.line(plain(`${name} now stores in the class ${recordClass}.`));
+    return 0;
+  });
   const revoke = common(command.command("revoke").description("Revokes a device's key and token."));
   revoke.argument("<name>", "the device's name, as listed");
   revoke.option("--reason <text>", "shown to anyone who verifies its recordings", "the device was taken back");
@@ -84,14 +105,17 @@ async function listDevices(options: Options, output: Output): Promise<ExitCode> 
   const devices = await createDeviceClient({ ...notaryAt(options.server), token: administratorToken(options) }).list();
   output.value({ devices });
   if (devices.length === 0) output.line("No devices. To add one: attestry devices add NAME");
-  for (const device of devices) for (const line of describe(device)) output.line(plain(line));
+  for (const device of devices) for (const line of [...describe(device), ...remarks(device)]) output.line(plain(line));
   return 0;
 }
 
 async function addDevice(options: Options, name: string, output: Output): Promise<ExitCode> {
   checkForm("<name>", name, tokenName);
+  checkForm("--record-class", options.recordClass, recordClassName);
   const connection = asAdministrator(options);
-  const made = await createDeviceClient(connection).invite(name).catch(refusedValue("devices add"));
+  const made = await createDeviceClient(connection)
+    .invite(name, options.recordClass)
+    .catch(refusedValue("devices add"));
   output.value(made);
   output.line(`On ${plain(name)}, until ${plain(toMinute(made.expiresAt))}, type:\n`);
   output.line(`  attestry devices enroll ${quoted(plain(made.code))} --server ${quoted(connection.url)}\n`);
@@ -133,6 +157,15 @@ async function revokeDevice(options: Options, name: string, output: Output): Pro
 /** Formats a time like "2026-11-22 10:41 UTC". */
 function toMinute(time: string): string {
   return time.replace("T", " ").replace(/:\d\d(\.\d+)?Z$/, " UTC");
+}
+
+function remarks({ recordClass, enrolledAt, lastSeen, revokedAt }: DeviceState): string[] {
+  if (revokedAt !== undefined) return [];
+  const isSilent = Date.now() - Date.parse(lastSeen ?? enrolledAt) > 24 * 3_600_000;
+  return [
+    ...(isSilent ? ["  ! It has been silent for more than a day. Check its power and its connection."] : []),
+    ...(recordClass === undefined ? [] : [`  stores in the class ${recordClass}`]),
+  ];
 }
 
 function describe({ name, enrolledAt, lastSeen, revokedAt, report, clockAhead = 0 }: DeviceState): string[] {

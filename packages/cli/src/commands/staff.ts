@@ -20,7 +20,7 @@ interface Options extends AdministratorOptions {
 }
 
 const roles =
-  "reader, creator, custodian, administrator, auditor, registrar; the last two also for one register, as registrar:land";
+  "reader, creator, custodian, administrator, auditor, registrar; the last two also for one register, as registrar:land; reader and custodian also for one case, as reader:2026-1187";
 
 export function configure(command: Command): void {
   command.description(

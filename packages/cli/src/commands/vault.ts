@@ -1,11 +1,13 @@
 /** `attestry vault`: manages the vault's objects (for custodians) and its keys (for administrators). */
+import { AttestryError } from "@attestry/core";
 import type { Command } from "commander";
 import { action } from "../command.ts";
 import { examples } from "../help.ts";
 import { addAdministratorOptions } from "../settings/administrator.ts";
 import { refusedValue } from "../settings/settings.ts";
+import { changeCase, listCases, notesOf } from "../vault/cases.ts";
 import { changeClass, listClasses, rotateKeys, sweepVault } from "../vault/maintenance.ts";
-import { type Change, changeRecord, eraseRecord, exportRecord, listRecords } from "../vault/records.ts";
+import { type Change, changeRecords, eraseRecord, exportRecord, listRecords } from "../vault/records.ts";
 import type { VaultOptions } from "../vault/vault-options.ts";
 
 const what = "a file with the content, its proof, its SHA-256 hash, or an object's id";
@@ -34,6 +36,7 @@ export function configure(command: Command): void {
   );
   configureReading(command);
   configureChanges(command);
+  configureCases(command);
   configureMaintenance(command);
 }
 
@@ -41,6 +44,12 @@ function configureReading(command: Command): void {
   const list = common(command.command("list").description("Lists stored objects, newest first (role reader)."));
   list.argument("[what]", what);
   list.option("--subject <id>", "with this record number").option("--record-class <name>", "of this class");
+  list.option("--case <number>", "the exhibits of this case").option("--device <name>", "recorded by this device");
+  list
+    .option("--text <words>", "with these words in its title, notes or name")
+    .option("--officer <name>", "of this officer");
+  list.option("--from <day>", "recorded on this day (like 2026-12-18) or later").option("--to <day>", "or earlier");
+  list.option("--disposal <step>", "due (nothing keeps it any more) or approved");
   list.option("--state <state>", "whole or erased").option("--limit <n>", "show at most this many", "50");
   action<VaultOptions>(list, ({ output }, options, ref) => listRecords(options, ref as string | undefined, output));
   const get = common(command.command("get").description("Exports a record to a file; recorded as an export."));
@@ -51,13 +60,27 @@ function configureReading(command: Command): void {
   action<VaultOptions>(classes, ({ output }, options) => listClasses(options, output));
 }
 
+/** A command that changes the named records, or all exhibits of a case. */
+function addChange(command: Command, name: string, about: string, change: Change): Command {
+  const one = common(command.command(name).description(about)).argument("[what...]", what);
+  one.option("--case <number>", "in place of records: every exhibit of this case");
+  action<VaultOptions>(one, ({ output }, options, given) => {
+    const [refs, { case: number }] = [given as string[], options];
+    if ((refs.length === 0) === (number === undefined))
+      throw new AttestryError("USAGE", "Name either the records, or their case with --case.");
+    return changeRecords(options, number === undefined ? refs : { case: number }, change, output);
+  });
+  return one;
+}
+
+const withOrder = (command: Command): Command => command.requiredOption("--order <text>", "the order's file number");
+const withPurpose = (command: Command): Command =>
+  command.requiredOption("--purpose <text>", "why, for the custody record");
+
 function configureChanges(command: Command): void {
   const add = (name: string, about: string, change: Change, needsOrder = true): Command => {
-    const one = common(command.command(name).description(about)).argument("<what>", what);
-    if (needsOrder) one.requiredOption("--order <text>", "the order's file number");
-    one.requiredOption("--purpose <text>", "why, for the custody record");
-    action<VaultOptions>(one, ({ output }, options, ref) => changeRecord(options, ref as string, change, output));
-    return one;
+    const one = addChange(command, name, about, change);
+    return withPurpose(needsOrder ? withOrder(one) : one);
   };
   add(
     "hold",
@@ -67,11 +90,29 @@ function configureChanges(command: Command): void {
   add("release", "Lifts the hold of one order.", (vault, ref, { order, purpose }) =>
     vault.release(ref, order, purpose),
   );
+  const erase = common(command.command("erase")).argument("<what>", what);
+  erase.description("Erases content permanently, on a lawful order. Its hash and its custody record remain.");
+  withPurpose(withOrder(erase)).option(
+    "--yes",
+    "carry it out; without this option the command only shows what would be erased",
+  );
+  action<VaultOptions>(erase, ({ output }, options, ref) =>
+    changeRecords(options, [ref as string], eraseRecord, output),
+  );
   add(
-    "erase",
-    "Erases content permanently, on a lawful order. Its hash and its custody record remain.",
-    eraseRecord,
-  ).option("--yes", "carry it out; without this option the command only shows what would be erased");
+    "dispose",
+    "Approves disposal: the notary erases the record in seven days, unless a hold or an open case comes first.",
+    (vault, ref, { purpose, takeBack }) => vault[takeBack ? "stopDisposal" : "approveDisposal"](ref, purpose),
+    false,
+  )
+    .option("--take-back", "take an approval back")
+    .addHelpText(
+      "after",
+      examples([
+        "attestry vault dispose --case 2026-1187 --purpose 'schedule 4'",
+        "approves every exhibit of a closed case",
+      ]),
+    );
   const reclassify = add(
     "reclassify",
     "Moves a record to another class, whose retention must not be shorter.",
@@ -80,6 +121,45 @@ function configureChanges(command: Command): void {
     false,
   );
   reclassify.requiredOption("--class <name>", "the class (attestry vault classes)");
+}
+
+function configureCases(command: Command): void {
+  const described = (one: Command): Command =>
+    one.option("--title <text>", "a title").option("--officer <name>", "the officer").option("--notes <text>", "notes");
+  const example = (one: Command, line: string, about: string) => one.addHelpText("after", examples([line, about]));
+
+  const cases = common(command.command("cases").description("Lists cases, newest first (role reader)."));
+  cases.option("--text <words>", "with these words in its number, title, officer or notes");
+  example(cases, "attestry vault cases --text burglary", "finds cases by their title");
+  action<VaultOptions>(cases, ({ output }, options) => listCases(options, output));
+
+  const one = common(command.command("case").description("Makes a case, describes it, closes it or reopens it."));
+  described(one.argument("<number>", "the case's number; capitals, punctuation and leading zeros are ignored"));
+  one.option("--close", "its exhibits can be disposed of").option("--reopen", "it keeps its exhibits again");
+  example(one, "attestry vault case 2026-1187 --close", "closes the case");
+  action<VaultOptions>(one, ({ output }, options, number) => changeCase(options, number as string, output));
+
+  const file = common(
+    command.command("file").description("Files records in a case, which keeps them while it is open."),
+  );
+  file.argument("<what...>", what).requiredOption("--case <number>", "a new number makes a new case");
+  file.option("--remove", "take them out of the case");
+  example(file, "attestry vault file A.MP4 report.pdf --case 2026-1187", "files both");
+  const filing: Change = async (vault, ref, { case: number = "", remove }) => {
+    await vault[remove ? "removeCase" : "addCase"](ref, number);
+    return vault.object(ref);
+  };
+  action<VaultOptions>(file, ({ output }, options, refs) => changeRecords(options, refs as string[], filing, output));
+
+  const describing: Change = async (vault, ref, options) => {
+    const given = notesOf(options);
+    if (given === undefined) throw new AttestryError("USAGE", "Give --title, --officer or --notes.");
+    const { notes } = await vault.setNotes(ref, given);
+    return { ...(await vault.object(ref)), ...(notes && { notes }) };
+  };
+  const about = "Sets the title, officer or notes of records. They are encrypted, and never in the log.";
+  const describe = described(addChange(command, "describe", about, describing));
+  example(describe, "attestry vault describe A.MP4 --officer 'R. Diaz'", "an empty text removes one");
 }
 
 function configureMaintenance(command: Command): void {
@@ -108,7 +188,11 @@ function configureMaintenance(command: Command): void {
   );
   action<VaultOptions>(rotate, ({ output }, options) => rotateKeys(options, output));
   const sweep = common(
-    command.command("sweep").description("Removes abandoned uploads; also done daily (role administrator)."),
+    command
+      .command("sweep")
+      .description(
+        "Removes abandoned uploads, and carries out disposals whose time has come; also done by itself (role administrator).",
+      ),
   );
   action<VaultOptions>(sweep, ({ output }, options) => sweepVault(options, output));
 }

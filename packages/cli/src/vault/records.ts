@@ -1,7 +1,13 @@
 /** Lists, exports and changes the objects in a notary's vault. Messages call them records. */
 import { existsSync } from "node:fs";
 import { AttestryError, decodeHex, isAttestryError, spellingsOf } from "@attestry/core";
-import { type ObjectQuery, recordClassName, type VaultClient, type VaultObject } from "@attestry/core/client";
+import {
+  type Notes,
+  type ObjectQuery,
+  recordClassName,
+  type VaultClient,
+  type VaultObject,
+} from "@attestry/core/client";
 import type { ExitCode } from "../command.ts";
 import { receiveFile } from "../files/receive-file.ts";
 import { objectRef } from "../settings/object-ref.ts";
@@ -11,18 +17,35 @@ import { count, createProgress, size } from "../terminal/progress.ts";
 import { openVault, type VaultOptions } from "./vault-options.ts";
 
 /** A change of one object, such as a hold or an erasure. */
-export type Change = (vault: VaultClient, ref: string, options: VaultOptions) => Promise<VaultObject>;
+export type Change = (
+  vault: VaultClient,
+  ref: string,
+  options: VaultOptions,
+) => Promise<VaultObject & { readonly notes?: Notes }>;
 
 export async function listRecords(options: VaultOptions, ref: string | undefined, output: Output): Promise<ExitCode> {
   const limit = wholeNumber(options.limit, "--limit", 1, 1_000_000);
   const vault = openVault(options, "a token with the role reader");
   const named = ref === undefined ? undefined : await objectRef(ref);
   const { subject, recordClass, state } = options;
+  const { case: number, text, officer, device, from, to, disposal } = options;
+  const terms = Object.entries({ case: number, text, officer, device, from, to }).filter(
+    ([, value]) => value !== undefined,
+  );
+  for (const [name, value] of terms) checkText(`--${name}`, value);
+  for (const day of [from, to])
+    if (day !== undefined && !/^\d{4}-\d\d-\d\d$/.test(day))
+      throw new AttestryError("USAGE", `--from and --to take a day like 2026-12-18, not "${day}".`);
+  if (disposal !== undefined && disposal !== "due" && disposal !== "approved")
+    throw new AttestryError("USAGE", `--disposal takes due or approved, not "${disposal}".`);
   checkText("--subject", subject);
   checkForm("--record-class", recordClass, recordClassName);
   if (state !== undefined && state !== "whole" && state !== "erased")
     throw new AttestryError("USAGE", `--state takes whole or erased, not "${state}".`);
   const query: ObjectQuery = {
+    ...Object.fromEntries(terms),
+    ...((from ?? to) !== undefined && { timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone }),
+    ...(disposal !== undefined && { disposal }),
     ...(recordClass === undefined ? {} : { recordClass }),
     ...(state === undefined ? {} : { state }),
     ...(named?.length === 64 ? { hash: decodeHex(named.toLowerCase()) } : {}),
@@ -34,7 +57,10 @@ export async function listRecords(options: VaultOptions, ref: string | undefined
     for (const one of queries)
       if (found.length < limit) found.push(...(await findAll(vault, one, limit - found.length)));
   }
-  for (const object of found) show(object, output);
+  // Descriptions take a request each, so they are shown where they were asked about.
+  const isDescribed = (named ?? number ?? text ?? officer) !== undefined;
+  for (const object of found)
+    show(object, output, isDescribed && object.state === "whole" ? (await vault.label(object.id)).notes : undefined);
   if (found.length === 0) output.line("The vault has no such record.");
   if (found.length === limit) output.note(`There may be more. Use a --limit above ${count(limit)} to see them.`);
   return found.length === 0 && named !== undefined ? 1 : 0;
@@ -73,17 +99,41 @@ export async function exportRecord(options: VaultOptions, ref: string, output: O
   return 0;
 }
 
-export async function changeRecord(
+/**
+ * Changes each of the named records, or each exhibit of a case. One that the vault refuses does not stop the others.
+ * @throws the last refusal
+ */
+export async function changeRecords(
   options: VaultOptions,
-  ref: string,
+  what: readonly string[] | { readonly case: string },
   change: Change,
   output: Output,
 ): Promise<ExitCode> {
   checkText("--order", options.order);
   checkText("--purpose", options.purpose);
+  checkText("--case", options.case);
   checkForm("--class", options.class, recordClassName);
   const vault = openVault(options);
-  const named = await objectRef(ref);
+  const refs =
+    "case" in what
+      ? (await findAll(vault, what, Number.POSITIVE_INFINITY)).map(({ id }) => id)
+      : await Array.fromAsync(what, (one) => objectRef(one));
+  if (refs.length === 0) throw new AttestryError("NOT_FOUND", "That case has no exhibits. See: attestry vault cases");
+  const refusals: AttestryError[] = [];
+  for (const ref of refs)
+    await changeRecord(vault, options, ref, change, output).catch((error: unknown) => {
+      if (refs.length === 1 || !isAttestryError(error) || !refusalCodes.includes(error.code)) throw error;
+      output.note(plain(`${ref}: ${error.message}`));
+      refusals.push(error);
+    });
+  const last = refusals.at(-1);
+  if (last === undefined) return 0;
+  throw new AttestryError(last.code, `${refusals.length} of ${refs.length} records were not changed; the others were.`);
+}
+
+const refusalCodes = ["NOT_FOUND", "POLICY_RETAINED", "POLICY_ERASED", "CONFLICT_EXISTS", "UNAVAILABLE_MISMATCH"];
+
+async function changeRecord(vault: VaultClient, options: VaultOptions, named: string, change: Change, output: Output) {
   const object = await change(vault, named, options).catch(async (error: unknown) => {
     if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS" || named.length !== 64) throw error;
     const { objects } = await vault.find({ hash: decodeHex(named.toLowerCase()), state: "whole" });
@@ -91,19 +141,19 @@ export async function changeRecord(
     const message = `Several records have this content. Name one by its id: ${ids.join(", ")}.`;
     throw new AttestryError(error.code, message, { data: { ids }, cause: error });
   });
-  show(object, output);
+  show(object, output, object.notes);
   if (change === eraseRecord) output.note("Run attestry backup now: until then a restore brings the content back.");
   if (object.keptByStorage)
     output.note(
       "Its key is destroyed. The encrypted content is kept until the storage's retention policy ends, and then removed.",
     );
-  return 0;
 }
 
 export const eraseRecord: Change = async (vault, ref, { order, purpose, yes }) => {
   if (yes) return vault.erase(ref, order, purpose);
-  const { id, subject, size: bytes, hash } = await vault.object(ref);
-  const message = `This would permanently erase ${id} (record ${subject}, ${size(bytes)}, SHA-256 ${hash}). Add --yes to do it.`;
+  const { id, subject, size: bytes, hash, parts = [] } = await vault.object(ref);
+  const others = parts.map((part) => `, and ${part.subject}`).join("");
+  const message = `This would permanently erase ${id} (record ${subject}, ${size(bytes)}, SHA-256 ${hash})${others}. Add --yes to do it.`;
   throw new AttestryError("USAGE", message);
 };
 
@@ -113,8 +163,8 @@ function describeRetention(until: string | undefined): string {
   return Date.parse(until) >= Date.UTC(9999, 11, 31) ? ", kept forever" : `, kept until ${until}`;
 }
 
-function show(object: VaultObject, output: Output): void {
-  output.value(object);
+function show(object: VaultObject, output: Output, notes?: Notes): void {
+  output.value({ ...object, ...(notes && { notes }) });
   output.line(output.style("bold", `object ${plain(object.id)}`));
   const facts: [string, string | undefined][] = [
     ["record", object.subject],
@@ -123,6 +173,14 @@ function show(object: VaultObject, output: Output): void {
     ["stored", `${object.storedAt} (entry ${object.entryIndex})`],
     ["class", object.recordClass + describeRetention(object.retainUntil)],
     ["held by", object.holds.length === 0 ? undefined : object.holds.join("; ")],
+    ["title", notes?.title],
+    ["officer", notes?.officer],
+    ["notes", notes?.notes?.replaceAll("\n", " ")],
+    ["cases", object.cases?.map(({ number, isOpen }) => (isOpen ? number : `${number} (closed)`)).join("; ")],
+    ["parts", object.parts?.map(({ subject }) => subject).join("; ")],
+    ["part of", object.partOf],
+    ["made from", object.source],
+    ["disposal", object.disposalAt && `approved: it is erased after ${object.disposalAt}`],
     ["erased", object.erasedAt],
   ];
   for (const [name, text] of facts) if (text !== undefined) output.line(`  ${name.padEnd(12)}${plain(text)}`);

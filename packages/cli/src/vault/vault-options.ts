@@ -15,6 +15,19 @@ export interface VaultOptions extends AdministratorOptions {
   readonly subject?: string;
   readonly recordClass?: string;
   readonly state?: string;
+  readonly case?: string;
+  readonly text?: string;
+  readonly device?: string;
+  readonly from?: string;
+  readonly to?: string;
+  readonly disposal?: string;
+  readonly title?: string;
+  readonly officer?: string;
+  readonly notes?: string;
+  readonly remove?: boolean;
+  readonly takeBack?: boolean;
+  readonly close?: boolean;
+  readonly reopen?: boolean;
   readonly limit: string;
   readonly keep: string;
 }

@@ -43,6 +43,6 @@ export const sendingNoChange: readonly string[] = [
   ...below("service", "install start status stop uninstall"),
   ...below("token", "list"),
   ...below("trust", "export new show"),
-  ...below("vault", "classes list"),
+  ...below("vault", "cases classes list"),
   ...below("witness", "accept add remove"),
 ];

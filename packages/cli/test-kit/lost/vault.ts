@@ -24,6 +24,27 @@ export const vaultScenarios: Readonly<Record<string, Scenario>> = {
   "vault release": onRecord(order, ({ holds }) => holds.length === 0, `vault hold ${order}`),
   "vault erase": onRecord(`${order} --yes`, ({ state }) => state === "erased"),
 
+  "vault file": onRecord("--case 7", ({ cases }) => cases?.[0].number === "7"),
+  "vault dispose": onRecord("--purpose schedule", ({ disposalAt }) => disposalAt !== undefined),
+
+  async "vault describe"(office, id) {
+    const object = await stored(office, id);
+    const isDone = async () => (await office.get(`/v1/objects/${object}/label`)).notes?.title === "stop";
+    return { args: `${id} --title stop`, isDone };
+  },
+
+  "vault case": async (office, id) => ({
+    args: id,
+    isDone: async () => (await office.get(`/v1/cases?number=${id}`)).cases.length === 1,
+  }),
+
+  async "devices set-class"(office, id) {
+    const { code } = await office.must(`devices add ${id}`);
+    await office.local(`devices enroll ${code} --server ${office.url} --data ${id}`);
+    const isSet = ({ name, recordClass }: Json) => name === id && recordClass === "general";
+    return { args: `${id} general`, isDone: async () => (await office.get("/v1/devices")).devices.some(isSet) };
+  },
+
   async "vault reclassify"(office, id) {
     await office.once("class", () => office.must("vault set-class long --keep 730"));
     return onRecord("--class long --purpose case", ({ recordClass }) => recordClass === "long")(office, id);

@@ -35,7 +35,6 @@ export {
   signInHash,
 } from "./staff-client.ts";
 export {
-  type CaseQuery,
   createVaultClient,
   type NewUpload,
   type ObjectQuery,

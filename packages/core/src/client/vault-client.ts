@@ -58,7 +58,7 @@ export interface ObjectQuery {
   readonly cursor?: string;
 }
 
-export interface CaseQuery {
+interface CaseQuery {
   readonly number?: string;
   /** Words of the number, title, officer or notes. */
   readonly text?: string;

@@ -4,6 +4,7 @@
  * prevents theirs.
  */
 import { AttestryError, checkCustodyText } from "@attestry/core";
+import { approvalOf, checkOrder } from "@attestry/core/internal/orders";
 import { createKeyedLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
 import { confirmClock } from "../log/unconfirmed-time.ts";
@@ -11,7 +12,6 @@ import type { Catalogue, ObjectFacts } from "./catalogue/catalogue.ts";
 import { type Exhibits, type Gathered, isWhole } from "./exhibits.ts";
 import { type LookUp, toVaultObject } from "./lookup.ts";
 import { discard, type ObjectStore } from "./objects/object-store.ts";
-import { approvalOf, checkOrder } from "./orders.ts";
 import type { Binding } from "./parts.ts";
 import { checkActor, type Recorder } from "./recording.ts";
 import { describeRetention, type RecordClasses, retainUntil } from "./retention.ts";

@@ -5,26 +5,28 @@
 import { randomBytes } from "node:crypto";
 import { AttestryError, checkCustodyText } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { closed } from "@attestry/core/internal/orders";
 import { createLock } from "@attestry/core/lock";
 import { foldCase } from "../access/case-number.ts";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
-import type { ObjectFacts } from "./catalogue/catalogue.ts";
 import type { Labels } from "./labels.ts";
-import { closed } from "./orders.ts";
+import { mayLack } from "./state/history.ts";
 import type { Reader } from "./state/reader.ts";
 import { caseKind, isCaseFile } from "./state/stated.ts";
 import type { Uploads } from "./uploads.ts";
 import type { Actor, Case } from "./vault.ts";
 
-type CaseFile = Case & { readonly id: string; readonly storedIndex: number };
+/** `ids` has more than its `id` if two notaries made the case at once. */
+type CaseFile = Case & { readonly id: string; readonly ids: readonly string[] };
 
-/** The cases at one moment. */
+/** The cases at one moment. A case whose number or newest event is lost is refused with UNAVAILABLE_MISMATCH. */
 interface CaseBook {
-  /** Newest first. */
+  /** Newest first, without those that are refused. */
   all(): CaseFile[];
   byNumber(number: string): CaseFile | undefined;
-  /** @throws UNAVAILABLE_MISMATCH if the case's number is lost */
   byId(id: string): CaseFile;
+  /** Whether every case's number is known. Only then does `byNumber` prove that there is none. */
+  readonly isComplete: boolean;
 }
 
 export interface CaseFiles {
@@ -45,30 +47,42 @@ export interface CaseFileParts {
 export function createCaseFiles({ reader, issuer, uploads, labels, checkStore }: CaseFileParts): CaseFiles {
   // A number never changes, so each is decrypted once.
   const numbers = new Map<string, string>();
-  const ids = new Map<string, string>();
+  const ids = new Map<string, string[]>();
   const lock = createLock();
 
   async function read(): Promise<CaseBook> {
     await issuer.state.log.refresh();
-    const objects = await reader.histories.of(caseKind.subject);
+    const history = await reader.histories.asFarAsKnown(caseKind.subject);
+    const { objects, lost } = history;
+    let isComplete = lost.length === 0;
     for (const [id, { facts }] of objects.size === numbers.size ? [] : objects) {
       if (numbers.has(id) || !isCaseFile(facts)) continue;
       const label = await labels.label(id).catch(fallbackIf(hasCode("UNAVAILABLE_MISMATCH"), undefined));
-      if (label?.file === undefined) continue;
-      numbers.set(id, label.file.name);
-      // Two notaries may have made the same case at once. The first counts.
-      if (!ids.has(foldCase(label.file.name))) ids.set(foldCase(label.file.name), id);
+      isComplete &&= label !== undefined;
+      if (label === undefined || numbers.has(id)) continue;
+      const number = label.file?.name ?? `lost number ${id}`; // a repair found it in no backup
+      numbers.set(id, number);
+      ids.set(foldCase(number), [...(ids.get(foldCase(number)) ?? []), id]);
     }
     function byId(id: string): CaseFile {
-      const [number, facts] = [numbers.get(id), objects.get(id)?.facts];
-      if (number === undefined || facts === undefined) throw reader.mismatch(id, "label");
-      return toCaseFile(number, facts);
+      const same = ids.get(foldCase(numbers.get(id) ?? "")) ?? [];
+      const [first] = same
+        .flatMap((one) => objects.get(one)?.facts ?? [])
+        .sort((a, b) => a.storedIndex - b.storedIndex);
+      if (first === undefined || mayLack(history, first.id)) throw reader.mismatch(id, "label");
+      const number = numbers.get(first.id) as string;
+      return { id: first.id, ids: same, number, isOpen: !first.holds.includes(closed), openedAt: first.storedAt };
     }
     return {
+      isComplete,
       byId,
-      all: () => [...ids.values()].map(byId).sort((a, b) => b.storedIndex - a.storedIndex),
+      all: () =>
+        [...objects.keys()]
+          .filter((id) => numbers.has(id) && !mayLack(history, id))
+          .flatMap((id) => [byId(id)].filter((one) => one.id === id))
+          .reverse(),
       byNumber(number) {
-        const id = ids.get(foldCase(number));
+        const [id] = ids.get(foldCase(number)) ?? [];
         return id === undefined ? undefined : byId(id);
       },
     };
@@ -96,8 +110,4 @@ export function createCaseFiles({ reader, issuer, uploads, labels, checkStore }:
         return made;
       }),
   };
-}
-
-function toCaseFile(number: string, { id, holds, storedAt, storedIndex }: ObjectFacts): CaseFile {
-  return { id, number, isOpen: !holds.includes(closed), openedAt: storedAt, storedIndex };
 }

@@ -1,15 +1,16 @@
 /** Cases: filing exhibits in them, closing and reopening them. */
 import { AttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { closed, inCase, withSource } from "@attestry/core/internal/orders";
 import { foldCase } from "../access/case-number.ts";
 import { checkWhole, type Steps } from "./acts.ts";
 import type { CaseFiles } from "./case-files.ts";
 import { type Exhibits, isAmong, isWhole } from "./exhibits.ts";
 import type { LabelSearch } from "./labels.ts";
 import type { Members } from "./members.ts";
-import { closed, inCase, withSource } from "./orders.ts";
 import { checkActor } from "./recording.ts";
 import { type RecordClasses, retainUntil } from "./retention.ts";
+import type { Reader } from "./state/reader.ts";
 import type { Actor, Cases, Vault } from "./vault.ts";
 
 export interface CaseParts {
@@ -17,7 +18,8 @@ export interface CaseParts {
   readonly exhibits: Exhibits;
   readonly caseFiles: CaseFiles;
   readonly members: Members;
-  readonly labels: Pick<LabelSearch, "labelledWith" | "labelledCases" | "unlabelCase">;
+  readonly labels: LabelSearch;
+  readonly reader: Pick<Reader, "object">;
   readonly reclassify: Vault["reclassify"];
   readonly recordClasses: () => RecordClasses;
 }
@@ -25,7 +27,14 @@ export interface CaseParts {
 const maxCases = 50;
 const adopter: Actor = { who: "notary (upgrade)", purpose: "filed in this case by an earlier version" };
 
-export function createCases(parts: CaseParts): Cases & { adoptLabels(): Promise<void> } {
+interface Leftovers {
+  /** Turns the case numbers in the labels of earlier versions into custody events. */
+  adoptLabels(): Promise<void>;
+  /** Files the releases that have become objects since `fileWith`. @param id only this one */
+  finishFiling(id?: string): Promise<void>;
+}
+
+export function createCases(parts: CaseParts): Cases & Leftovers {
   const { steps, exhibits, caseFiles, members, labels } = parts;
 
   async function file(id: string, caseId: string, actor: Actor): Promise<void> {
@@ -57,7 +66,23 @@ export function createCases(parts: CaseParts): Cases & { adoptLabels(): Promise<
     });
   }
 
+  async function finishFiling(only?: string): Promise<void> {
+    for (const { id, source: sourceId, actor } of await labels.filings(only)) {
+      if ((await parts.reader.object(id)) === undefined) continue;
+      const { object: source, cases } = await exhibits.exhibit(sourceId);
+      const release = await steps.on(id, actor, async () => {
+        await members.add(source.id, id);
+        await steps.place(id, withSource(source.id), actor);
+      });
+      for (const { number } of cases) await addCase(id, number, actor);
+      if (retainUntil(parts.recordClasses(), source.recordClass, release.storedAt) >= release.retainUntil)
+        await parts.reclassify(id, source.recordClass, actor);
+      await labels.removeFiling(id);
+    }
+  }
+
   return {
+    finishFiling,
     adoptLabels,
     addCase,
 
@@ -65,20 +90,15 @@ export function createCases(parts: CaseParts): Cases & { adoptLabels(): Promise<
       await steps.on(ref, actor, async ({ all }, named) => {
         checkWhole(named);
         for (const { id } of all.filter(isWhole)) await adopt(id);
-        const known = (await caseFiles.read()).byNumber(number);
-        if (known !== undefined) for (const { id } of all) await steps.lift(id, inCase(known.id), actor);
+        for (const caseId of (await caseFiles.read()).byNumber(number)?.ids ?? [])
+          for (const { id } of all) await steps.lift(id, inCase(caseId), actor);
       });
     },
 
     async fileWith(id, sourceRef, actor) {
-      const { object: source, cases } = await exhibits.exhibit(sourceRef);
-      for (const { number } of cases) await addCase(id, number, actor);
-      const release = await steps.on(id, actor, async ({ main }) => {
-        await members.add(source.id, main.id);
-        await steps.place(main.id, withSource(source.id), actor);
-      });
-      if (retainUntil(parts.recordClasses(), source.recordClass, release.storedAt) >= release.retainUntil)
-        await parts.reclassify(id, source.recordClass, actor);
+      checkActor(actor);
+      await labels.addFiling(id, { source: (await exhibits.exhibit(sourceRef)).object.id, actor });
+      await finishFiling(id);
     },
 
     async cases() {

@@ -69,7 +69,15 @@ export async function createVault(options: VaultOptions): Promise<Vault> {
   const exhibits = createExhibits({ ...parts, binding, caseFiles, members, labels });
   const steps = createSteps({ ...parts, binding, exhibits });
   const acts = createActs(parts, steps);
-  const { adoptLabels, ...cases } = createCases({ ...parts, ...acts, steps, exhibits, caseFiles, members, labels });
+  const { adoptLabels, finishFiling, ...cases } = createCases({
+    ...parts,
+    ...acts,
+    steps,
+    exhibits,
+    caseFiles,
+    members,
+    labels,
+  });
   const disposal = createDisposal({ ...parts, steps });
   await recorder.recover();
   return {
@@ -88,6 +96,11 @@ export async function createVault(options: VaultOptions): Promise<Vault> {
       if (upload.contentType !== caseKind.contentType) return uploads.begin(upload);
       throw new AttestryError("MALFORMED_REQUEST", "The vault uses this content type itself. Give another.");
     },
+    async commit(id, statement, actor) {
+      const object = await uploads.commit(id, statement, actor);
+      await finishFiling(id);
+      return object;
+    },
     ...reading,
     ...acts,
     ...cases,
@@ -101,8 +114,9 @@ export async function createVault(options: VaultOptions): Promise<Vault> {
     rewrap: housekeeping.rewrap,
     async sweep() {
       const swept = await housekeeping.sweep();
-      await adoptLabels();
       await disposal.dispose();
+      await adoptLabels();
+      await finishFiling();
       return swept;
     },
     recover: recorder.recover,

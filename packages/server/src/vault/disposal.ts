@@ -3,11 +3,11 @@
  * erases the exhibit in the custodian's name. Every part has the approval, so a crash between two erasures forgets none.
  */
 import { AttestryError } from "@attestry/core";
+import { approval, approvalOf, approvalPrefix } from "@attestry/core/internal/orders";
 import type { Logger } from "pino";
 import { checkWhole, piecesOf, type Steps } from "./acts.ts";
 import { isWhole } from "./exhibits.ts";
 import type { LookUp } from "./lookup.ts";
-import { approval, approvalOf, approvalPrefix } from "./orders.ts";
 import type { Reader } from "./state/reader.ts";
 import type { Actor, Disposal } from "./vault.ts";
 

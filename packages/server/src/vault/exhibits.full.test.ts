@@ -98,6 +98,20 @@ test("no deleted row frees a part, or shortens a case's list", async (t) => {
   await assert.rejects(vault.exhibitsOf("7"), { code: "UNAVAILABLE_MISMATCH" });
   const again = await vault.reopen();
   await assert.rejects(again.erase(proof.id, "order 1", access), { code: "UNAVAILABLE_MISMATCH" });
+  await assert.rejects(again.exhibitsOf("7"), { code: "UNAVAILABLE_MISMATCH" });
+});
+
+test("a case whose reopening is deleted is not closed, and the other cases go on", async (t) => {
+  const { vault, video, db } = await dock(t);
+  const other = await vault.store(sampleContent(50, 9));
+  await vault.addCase(video.id, "7", access);
+  await vault.addCase(other.id, "8", access);
+  await vault.setCase("7", false, access);
+  const { id } = await vault.setCase("7", true, access);
+  db.prepare("DELETE FROM vault_custody WHERE object_id = ? AND sequence = 2").run(id);
+  const again = await vault.reopen();
+  await assert.rejects(again.erase(video.id, "order 1", access), { code: "UNAVAILABLE_MISMATCH" });
+  assert.equal((await again.exhibitsOf("8"))[0]?.object.id, other.id);
 });
 
 test("a case number in an earlier version's label is an open case, and becomes a custody event", async (t) => {
@@ -180,11 +194,19 @@ test("a disposal that breaks off after the recording is finished by the next", a
   assert.deepEqual(await states(), ["erased", "erased", "erased", "erased"]);
 });
 
-test("a release is an exhibit of its own, in its source's cases and class", async (t) => {
-  const { vault, video } = await dock(t);
+test("a release is an exhibit of its own, in its source's cases and class, also if filing it breaks off", async (t) => {
+  const { vault, video, db } = await dock(t);
   await vault.addCase(video.id, "7", access);
-  const release = await vault.store(sampleContent(50, 9), { subject: "unit-1/A.redacted-1.MP4" });
-  for (const _ of [1, 2]) await vault.fileWith(release.id, video.id, access);
+  const content = sampleContent(50, 9);
+  const release = await vault.begin({ ...access, size: 50 });
+  await vault.append(release.id, 0, [content]);
+  await vault.fileWith(release.id, video.id, access);
+  db.exec(
+    "CREATE TRIGGER full BEFORE INSERT ON vault_custody WHEN new.sequence > 0 BEGIN SELECT raise(abort, 'full'); END",
+  );
+  await assert.rejects(vault.commit(release.id, await vault.statementOf(content, "unit-1/A.redacted-1.MP4"), access));
+  db.exec("DROP TRIGGER full");
+  await vault.sweep();
   const [made, source] = await vault.exhibitsOf("7");
   assert.deepEqual([made?.source, made?.parts, made?.object.recordClass], [video.id, [], "patrol"]);
   assert.deepEqual(source?.releases, [release.id]);

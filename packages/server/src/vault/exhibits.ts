@@ -1,5 +1,6 @@
 /** An exhibit's state, from the proved state of all its parts; and who may see it. */
 import { AttestryError } from "@attestry/core";
+import { approvalOf, filedIds, inCase, legalHolds } from "@attestry/core/internal/orders";
 import { foldCase } from "../access/case-number.ts";
 import { can, casesFor, type Permission, type Principal } from "../access/roles.ts";
 import type { CaseFiles } from "./case-files.ts";
@@ -7,7 +8,6 @@ import type { ObjectFacts } from "./catalogue/catalogue.ts";
 import type { LabelSearch } from "./labels.ts";
 import { type LookUp, toVaultObject } from "./lookup.ts";
 import type { Members } from "./members.ts";
-import { approvalOf, filedIds, inCase, legalHolds } from "./orders.ts";
 import type { Binding, Part } from "./parts.ts";
 import type { ProvedObject, Reader } from "./state/reader.ts";
 import type { Case, Exhibit, Vault } from "./vault.ts";
@@ -55,7 +55,7 @@ export function createExhibits({ reader, lookUp, binding, caseFiles, members, la
     if (numbers.length === 0) return numbers;
     const [book, events] = [await caseFiles.read(), await reader.events(await lookUp.latest(id))];
     const left = events.flatMap(({ event }) => (event.action === "released" ? [event.order] : []));
-    return numbers.filter((number) => !left.includes(inCase(book.byNumber(number)?.id ?? "")));
+    return numbers.filter((number) => !book.byNumber(number)?.ids.some((one) => left.includes(inCase(one))));
   }
 
   async function casesOf(objects: readonly ObjectFacts[]): Promise<Case[]> {
@@ -96,12 +96,14 @@ export function createExhibits({ reader, lookUp, binding, caseFiles, members, la
   }
 
   async function filedIn(number: string): Promise<ProvedObject[]> {
-    const { id = "" } = (await caseFiles.read()).byNumber(number) ?? {};
+    const book = await caseFiles.read();
+    const { ids = [] } = book.byNumber(number) ?? {};
+    if (ids.length === 0 && !book.isComplete) throw new AttestryError("UNAVAILABLE_MISMATCH");
     const earlier = new Set<string>();
     for (const one of await labels.labelledWith(number))
       if ((await earlierCases(one)).map(foldCase).includes(foldCase(number))) earlier.add(one);
-    const objects = await listed([...(id === "" ? [] : await members.list(id)), ...earlier]);
-    return objects.filter((object) => earlier.has(object.id) || object.holds.includes(inCase(id)));
+    const objects = await listed([...(await Array.fromAsync(ids, (id) => members.list(id))).flat(), ...earlier]);
+    return objects.filter((object) => earlier.has(object.id) || ids.some((id) => object.holds.includes(inCase(id))));
   }
 
   async function describe(object: ObjectFacts): Promise<Exhibit> {

@@ -43,6 +43,16 @@ export interface LabelSearch {
   /** The ids of the objects whose label may have that case number, or any. */
   labelledWith(number?: string): Promise<string[]>;
   unlabelCase(id: string, number: string): Promise<void>;
+  /** Notes in the label of an upload or object that it is still to be filed with its source. */
+  addFiling(id: string, filing: Filing): Promise<void>;
+  /** @param id default: of all objects and uploads */
+  filings(id?: string): Promise<(Filing & { readonly id: string })[]>;
+  removeFiling(id: string): Promise<void>;
+}
+
+interface Filing {
+  readonly source: string;
+  readonly actor: { readonly who: string; readonly purpose: string };
 }
 
 export interface LabelParts {
@@ -134,6 +144,17 @@ export function createLabels({ catalogue, reader, uploadReader, keys }: LabelPar
       const key = await keyOf(id).catch(fallbackIf(hasCode("NOT_FOUND", "POLICY_ERASED"), undefined));
       return key === undefined ? [] : valuesOf(await open(key), "case");
     },
+    addFiling: async (id, filing) => addPart(await keyOf(id), "filing", filing),
+    removeFiling: (id) => catalogue.removeLabel(id, "filing"),
+    async filings(only) {
+      const found: (Filing & { readonly id: string })[] = [];
+      for (const id of await catalogue.findLabels("filing", only)) {
+        const isGone = hasCode("NOT_FOUND", "POLICY_ERASED", "UNAVAILABLE_MISMATCH"); // the audit names such a label
+        const label = await keyOf(id).then(open).catch(fallbackIf(isGone, undefined));
+        if (label?.filing !== undefined) found.push({ ...label.filing, id });
+      }
+      return found;
+    },
     labelledWith: (number) => catalogue.findLabels(number === undefined ? "case " : casePrefix(number)),
     async unlabelCase(id, number) {
       await catalogue.removeLabel(id, await withKey(await keyOf(id), (dataKey) => casePart(dataKey, number)));
@@ -152,7 +173,10 @@ function notesOf(label: StoredLabel): Notes | undefined {
 }
 
 /** `file` is null if the file name was lost, and a repair found it in no backup. */
-type StoredLabel = Pick<ObjectLabel, "preview"> & { readonly file?: NonNullable<ObjectLabel["file"]> | null };
+type StoredLabel = Pick<ObjectLabel, "preview"> & {
+  readonly file?: NonNullable<ObjectLabel["file"]> | null;
+  readonly filing?: Filing;
+};
 
 function openParts(dataKey: Uint8Array, id: string, parts: readonly Uint8Array[]): StoredLabel | "damaged" {
   try {

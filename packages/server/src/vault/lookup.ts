@@ -1,10 +1,10 @@
 /** Finds objects and their custody events by id, or by the hash of the content. */
 
 import { AttestryError, decodeHex, equalBytes } from "@attestry/core";
+import { legalHolds } from "@attestry/core/internal/orders";
 import type { ObjectFacts, StoredObject } from "./catalogue/catalogue.ts";
 import type { CustodyRecord } from "./custody-record.ts";
 import { isObjectId } from "./objects/object-store.ts";
-import { legalHolds } from "./orders.ts";
 import type { ProvedObject, Reader } from "./state/reader.ts";
 import { isCaseFile } from "./state/stated.ts";
 import type { Vault, VaultObject, VaultOptions } from "./vault.ts";

@@ -5,6 +5,7 @@
 import { AttestryError } from "@attestry/core";
 import { parseRecordingName } from "@attestry/core/file-subject";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { approvalOf, approvalPrefix } from "@attestry/core/internal/orders";
 import { foldCase } from "../access/case-number.ts";
 import type { Steps } from "./acts.ts";
 import type { ObjectQuery } from "./catalogue/catalogue.ts";
@@ -12,7 +13,6 @@ import { type Exhibits, isAmong, isWhole } from "./exhibits.ts";
 import { dayPart, notesPrefix } from "./label-parts.ts";
 import type { LabelSearch } from "./labels.ts";
 import { toVaultObject } from "./lookup.ts";
-import { approvalOf, approvalPrefix } from "./orders.ts";
 import { type FoundPage, matches, type ProvedObject, type Reader } from "./state/reader.ts";
 import { isCaseFile } from "./state/stated.ts";
 import type { Vault, VaultObject } from "./vault.ts";

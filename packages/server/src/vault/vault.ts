@@ -129,7 +129,10 @@ export interface Cases {
   /** Files an exhibit in a case, which is made unless it exists. */
   addCase(ref: string, number: string, actor: Actor): Promise<void>;
   removeCase(ref: string, number: string, actor: Actor): Promise<void>;
-  /** Makes an object a release of an exhibit, in that exhibit's present cases and record class. */
+  /**
+   * Makes an object a release of an exhibit, in that exhibit's present cases and record class. An upload is filed by its
+   * `commit` or, after a crash, by the next `sweep`.
+   */
   fileWith(id: string, sourceRef: string, actor: Actor): Promise<void>;
 }
 

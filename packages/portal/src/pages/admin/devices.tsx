@@ -9,6 +9,7 @@ import { Time } from "../../parts/time.tsx";
 import { useShell } from "../../shell.ts";
 import { useCount } from "./anchoring.tsx";
 import type { AdminContext, AdminWords } from "./context.ts";
+import { DeviceClass } from "./device-class.tsx";
 import { type Judged, judgeDevice } from "./device-state.ts";
 import { NewDevice } from "./new-device.tsx";
 import { Done, Maker, Name, useReading } from "./parts.tsx";
@@ -44,6 +45,11 @@ export function Devices({ context }: { readonly context: AdminContext }): VNode 
       {devices && active.length === 0 && <p>{words.none}</p>}
       {active.length > 0 && <Fleet words={words} devices={active} />}
       {context.may("access:manage") && <NewDevice context={context} />}
+      {context.may("vault:manage") && active.length > 0 && (
+        <Maker key={`class ${reloads}`} title={words.setClass}>
+          <DeviceClass context={context} devices={active} onDone={changed} />
+        </Maker>
+      )}
       {mayRevoke && active.length > 0 && (
         <Maker key={reloads} title={words.revoke}>
           <RevokeDevice context={context} names={active.map(({ name }) => name)} onDone={changed} />
@@ -89,6 +95,11 @@ function Fleet({ words, devices }: { readonly words: Words; readonly devices: re
               <th scope="row">
                 <Name text={device.name} />
                 <State words={words} state={state} />
+                {device.recordClass && (
+                  <p>
+                    {words.recordClass}: {device.recordClass}
+                  </p>
+                )}
               </th>
               <td data-label={words.seen}>
                 {device.lastSeen === undefined ? words.never : <Ago at={device.lastSeen} now={now} />}
@@ -179,10 +190,10 @@ const units = [
   ["second", 1],
 ] as const;
 
-/** Converts seconds to the largest unit in which the value is at least 2, rounded down. */
+/** Converts seconds to the largest unit in which the value is at least 2, to the nearest. */
 function inUnits(seconds: number): readonly [value: number, unit: (typeof units)[number][0]] {
   const [unit, length] = units.find(([, one]) => seconds >= 2 * one) ?? units[3];
-  return [Math.floor(Math.max(0, seconds) / length), unit];
+  return [Math.round(Math.max(0, seconds) / length), unit];
 }
 
 function useDuration(): (seconds: number) => string {

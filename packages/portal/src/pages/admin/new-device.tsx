@@ -8,6 +8,7 @@ import { formatTime } from "../../parts/time.tsx";
 import { useShell } from "../../shell.ts";
 import { useAction } from "../../use-action.ts";
 import type { AdminContext } from "./context.ts";
+import { ClassChoice } from "./device-class.tsx";
 import { Maker } from "./parts.tsx";
 import { Secret } from "./secret.tsx";
 
@@ -42,6 +43,7 @@ export function NewDevice({ context }: { readonly context: AdminContext }): VNod
 function CodeForm({ context, onDone }: { readonly context: AdminContext; onDone(made: DeviceCode): void }): VNode {
   const words = context.words.devices;
   const [typed, setTyped] = useState("");
+  const [recordClass, setClass] = useState("general");
   const [isChecked, setChecked] = useState(false);
   const { busy, error, run } = useAction();
   const form = useRef<HTMLFormElement>(null);
@@ -51,7 +53,9 @@ function CodeForm({ context, onDone }: { readonly context: AdminContext; onDone(
     event.preventDefault();
     setChecked(true);
     if (isWrong) return form.current?.querySelector<HTMLElement>("#device-name")?.focus();
-    await run(async () => onDone(await context.devices.invite(name)));
+    await run(async () =>
+      onDone(await context.devices.invite(name, recordClass === "general" ? undefined : recordClass)),
+    );
   };
   return (
     <form onSubmit={submit} ref={form}>
@@ -63,6 +67,7 @@ function CodeForm({ context, onDone }: { readonly context: AdminContext; onDone(
         value={typed}
         onInput={setTyped}
       />
+      <ClassChoice context={context} id="device-class" value={recordClass} onChange={setClass} />
       {error && <Failure words={context.words} error={error} />}
       <button type="submit" class="usa-button" disabled={busy}>
         {words.make}

@@ -1,196 +1,134 @@
-/** Actions that change a record: holds, its record class, its erasure. Each is in the log before it is carried out. */
+/** What can be done to one record or many: cases, holds, the record class, disposal. Each act is first in the log. */
 import type { RecordClass, VaultObject } from "@attestry/core/client";
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { Failure } from "../../parts/failure.tsx";
-import { ChoiceField, TextField } from "../../parts/field.tsx";
 import { Icon } from "../../parts/icons.tsx";
 import { Time } from "../../parts/time.tsx";
 import { useRemote } from "../../remote.ts";
-import { useAction } from "../../use-action.ts";
-import { Confirm } from "./confirm.tsx";
+import { type Act, ActForm, type ActName } from "./act-form.tsx";
 import type { VaultContext } from "./context.ts";
 import { isForever, retentionState } from "./state.tsx";
-import { isText } from "./use.tsx";
-
-type ActName = "hold" | "release" | "reclassify" | "erase";
 
 export interface ActsProps {
   readonly context: VaultContext;
-  readonly object: VaultObject;
-  /** Called with the updated object once the action is done. */
-  onDone(object: VaultObject): void;
+  /** None is erased. */
+  readonly objects: readonly VaultObject[];
+  /** Whether they were selected in a list. The record's own page has its cases and notes elsewhere, and alone erases. */
+  readonly isSelection?: boolean;
+  /** Loads the objects again. */
+  onDone(): Promise<void>;
 }
 
-export function Acts({ context, object, onDone }: ActsProps): VNode | null {
+export function Acts({ context, objects, isSelection = false, onDone }: ActsProps): VNode | null {
   const words = context.words.acts;
-  const [done, setDone] = useState<ActName>();
+  const [done, setDone] = useState<{ readonly name: ActName; readonly count: number }>();
   const notice = useRef<HTMLParagraphElement>(null);
-  useEffect(() => {
-    if (done !== undefined) notice.current?.focus(); // the form that had the focus is closed
-  }, [done, object]);
+  const mayClassify = context.may("object:classify");
+  const { value: classes = [] } = useRemote(async () => (mayClassify ? context.vault.recordClasses() : []), "classes");
+  useEffect(() => notice.current?.focus(), [done]); // the form that had the focus is closed
   if (!context.may("object:hold", "object:classify", "object:erase")) return null;
-  const finish =
-    (act: ActName) =>
-    (next: VaultObject): void => {
-      setDone(act);
-      onDone(next);
-    };
-  const key = `${object.holds.join("\n")} ${object.recordClass}`; // closes the form after success
+  const finish = (name: ActName) => async (isComplete: boolean) => {
+    await onDone();
+    if (isComplete) setDone({ name, count: (done?.count ?? 0) + 1 });
+  };
+  const acts = [
+    ...(isSelection && mayClassify ? filing(context, objects) : []),
+    ...(context.may("object:hold") ? holding(context, objects) : []),
+    ...(mayClassify ? classifying(context, objects, classes) : []),
+    ...(context.may("object:erase") ? destroying(context, objects, isSelection) : []),
+  ];
   return (
-    <section aria-labelledby="acts">
-      <h2 id="acts">{words.heading}</h2>
-      <p class="done" tabIndex={-1} ref={notice} role="status">
-        {done !== undefined && (
-          <>
-            <Icon name="check" size={20} /> {words.done[done]}
-          </>
-        )}
-      </p>
-      <div key={key}>
-        {context.may("object:hold") && <Hold context={context} object={object} onDone={finish("hold")} />}
-        {context.may("object:hold") && object.holds.length > 0 && (
-          <Release context={context} object={object} onDone={finish("release")} />
-        )}
-        {context.may("object:classify") && (
-          <Reclassify context={context} object={object} onDone={finish("reclassify")} />
-        )}
-        {context.may("object:erase") && <Erase context={context} object={object} onDone={finish("erase")} />}
+    <section aria-label={words.heading}>
+      {!isSelection && <h2>{words.heading}</h2>}
+      {done !== undefined && (
+        <p class="done" tabIndex={-1} ref={notice} role="status">
+          <Icon name="check" size={20} /> {words.done[done.name]}
+        </p>
+      )}
+      <div key={done?.count}>
+        {acts.map((act) => (
+          <ActForm key={act.name} context={context} objects={objects} act={act} onDone={finish(act.name)} />
+        ))}
       </div>
     </section>
   );
 }
 
-interface Typed {
-  /** The name of an order, or of a record class. */
-  readonly what: string;
-  readonly purpose: string;
+const optionsOf = (values: readonly string[]) => [...new Set(values)].map((value) => [value, value] as const);
+
+function filing({ vault, words }: VaultContext, objects: readonly VaultObject[]): Act[] {
+  const label = words.cases.number;
+  const options = optionsOf(objects.flatMap(({ cases = [] }) => cases.map(({ number }) => number)));
+  const acts: Act[] = [
+    { name: "file", what: { label, hint: words.cases.hint }, run: ({ id }, number) => vault.addCase(id, number) },
+    { name: "unfile", what: { label, options }, run: ({ id }, number) => vault.removeCase(id, number) },
+    {
+      name: "officer",
+      what: { label: words.notes.officer },
+      run: ({ id }, officer) => vault.setNotes(id, { officer }),
+    },
+  ];
+  return acts.filter(({ what }) => what?.options?.length !== 0).map((act) => ({ ...act, needsNoPurpose: true }));
 }
 
-interface ActFormProps {
-  readonly context: VaultContext;
-  readonly object: VaultObject;
-  readonly name: ActName;
-  /** Set if the value is chosen from a list instead of typed. */
-  readonly choice?: { readonly label: string; readonly options: readonly (readonly [value: string, label: string])[] };
-  /** Why the action is not possible now. */
-  readonly barred?: ComponentChildren;
-  act(typed: Typed): Promise<VaultObject>;
-  /** Asks for confirmation. */
-  readonly confirm?: boolean;
-  onDone(object: VaultObject): void;
+function holding({ vault, words: { acts: words } }: VaultContext, objects: readonly VaultObject[]): Act[] {
+  const options = optionsOf(objects.flatMap(({ holds }) => holds));
+  const hold: Act = {
+    name: "hold",
+    what: { label: words.order, hint: words.orderHint },
+    run: ({ id }, order, purpose) => vault.hold(id, order, purpose),
+  };
+  const release: Act = {
+    name: "release",
+    what: { label: words.order, options },
+    run: async ({ id, holds }, order, purpose) => holds.includes(order) && vault.release(id, order, purpose),
+  };
+  return options.length === 0 ? [hold] : [hold, release];
 }
 
-function ActForm({ context, object, name, choice, barred, act, confirm = false, onDone }: ActFormProps): VNode {
+function classifying(context: VaultContext, objects: readonly VaultObject[], classes: readonly RecordClass[]): Act[] {
   const words = context.words.acts;
-  const [what, setWhat] = useState(choice?.options[0]?.[0] ?? "");
-  const [purpose, setPurpose] = useState("");
-  const [wrong, setWrong] = useState(false);
-  const [asking, setAsking] = useState(false);
-  const { busy, error, run } = useAction();
-  const form = useRef<HTMLFormElement>(null);
-  const typed = { what: what.trim(), purpose: purpose.trim() };
-  const carryOut = (): void => {
-    setAsking(false);
-    void run(async () => onDone(await act(typed)));
-  };
-  const submit = (event: Event): void => {
-    event.preventDefault();
-    const first = !isText(typed.what) ? `${name}-what` : !isText(typed.purpose) ? `${name}-purpose` : undefined;
-    setWrong(first !== undefined);
-    if (first !== undefined) form.current?.querySelector<HTMLElement>(`#${first}`)?.focus();
-    else if (confirm) setAsking(true);
-    else carryOut();
-  };
-  const problem = (text: string): string | undefined => (wrong && !isText(text) ? words.wrong : undefined);
-  const { title, text, submit: label } = words[name];
-  return (
-    <details class="act" data-act={name}>
-      <summary>
-        <h3>{title}</h3>
-        <Icon name="chevron" />
-      </summary>
-      <div class="act__body">
-        <p>{text}</p>
-        {barred !== undefined && <p class="act__barred">{barred}</p>}
-        {barred === undefined && (
-          <form onSubmit={submit} ref={form}>
-            {choice === undefined ? (
-              <TextField
-                id={`${name}-what`}
-                label={words.order}
-                hint={words.orderHint}
-                error={problem(typed.what)}
-                value={what}
-                onInput={setWhat}
-              />
-            ) : (
-              <ChoiceField id={`${name}-what`} {...choice} value={what} onChange={setWhat} />
-            )}
-            <TextField
-              id={`${name}-purpose`}
-              label={words.purpose}
-              hint={words.purposeHint}
-              error={problem(typed.purpose)}
-              value={purpose}
-              onInput={setPurpose}
-            />
-            {error && <Failure words={context.words} error={error} />}
-            <button type="submit" class={`usa-button${confirm ? " usa-button--secondary" : ""}`} disabled={busy}>
-              {label}
-            </button>
-          </form>
-        )}
-        {asking && (
-          <Confirm
-            words={context.words}
-            object={object}
-            typed={typed}
-            onErase={carryOut}
-            onCancel={() => setAsking(false)}
-          />
-        )}
-      </div>
-    </details>
-  );
-}
-
-function Hold({ context, object, onDone }: ActsProps): VNode {
-  const act = ({ what, purpose }: Typed) => context.vault.hold(object.id, what, purpose);
-  return <ActForm context={context} object={object} name="hold" act={act} onDone={onDone} />;
-}
-
-function Release({ context, object, onDone }: ActsProps): VNode {
-  const act = ({ what, purpose }: Typed) => context.vault.release(object.id, what, purpose);
-  const options = object.holds.map((order) => [order, order] as const);
-  const choice = { label: context.words.acts.order, options };
-  return <ActForm context={context} object={object} name="release" choice={choice} act={act} onDone={onDone} />;
-}
-
-function Reclassify({ context, object, onDone }: ActsProps): VNode | null {
-  const { vault, words } = context;
-  const { value = [] } = useRemote(() => vault.recordClasses(), "classes");
-  const others = value.filter(({ name }) => name !== object.recordClass);
-  if (others.length === 0) return null;
   const label = ({ name, retention }: RecordClass): string =>
-    `${name} (${retention === "forever" ? words.acts.keptForever : words.acts.retention(Math.ceil(retention / 86_400))})`;
-  const options = others.map((one) => [one.name, label(one)] as const);
-  const choice = { label: words.acts.reclassify.class, options };
-  const act = ({ what, purpose }: Typed) => vault.reclassify(object.id, what, purpose);
-  return <ActForm context={context} object={object} name="reclassify" choice={choice} act={act} onDone={onDone} />;
+    `${name} (${retention === "forever" ? words.keptForever : words.retention(Math.ceil(retention / 86_400))})`;
+  const others = classes.filter(({ name }) => objects.some(({ recordClass }) => recordClass !== name));
+  const what = { label: words.reclassify.class, options: others.map((one) => [one.name, label(one)] as const) };
+  const run: Act["run"] = ({ id }, name, purpose) => context.vault.reclassify(id, name, purpose);
+  return others.length === 0 ? [] : [{ name: "reclassify", what, run }];
 }
 
-function Erase({ context, object, onDone }: ActsProps): VNode {
-  const { heldText, foreverText, retainedText } = context.words.acts.erase;
-  const protection = retentionState(object);
-  const retained = isForever(object.retainUntil) ? (
-    foreverText
-  ) : (
+function destroying(context: VaultContext, objects: readonly VaultObject[], isSelection: boolean): Act[] {
+  const { vault, words } = context;
+  // For a selection only the notary judges the retention: its list of what is due does not follow this browser's clock.
+  const offered = isSelection ? ["whole", "retained"] : ["whole"];
+  const acts: (Act | false)[] = [
+    objects.some((object) => offered.includes(retentionState(object))) && {
+      name: "approve",
+      run: ({ id }, _, purpose) => vault.approveDisposal(id, purpose),
+    },
+    objects.some(({ disposalAt }) => disposalAt !== undefined) && {
+      name: "takeBack",
+      run: ({ id }, _, purpose) => vault.stopDisposal(id, purpose),
+    },
+    !isSelection && {
+      name: "erase",
+      what: { label: words.acts.order, hint: words.acts.orderHint },
+      barred: objects[0] && whyKept(context, objects[0]),
+      run: ({ id }, order, purpose) => vault.erase(id, order, purpose),
+    },
+  ];
+  return acts.filter((act) => act !== false);
+}
+
+function whyKept({ words }: VaultContext, object: VaultObject): ComponentChildren {
+  const { heldText, caseText, foreverText, retainedText } = words.acts.erase;
+  const state = retentionState(object);
+  if (state === "held") return heldText;
+  if (state === "inCase") return caseText;
+  if (state !== "retained") return undefined;
+  if (isForever(object.retainUntil)) return foreverText;
+  return (
     <>
       {retainedText} <Time at={object.retainUntil ?? ""} />.
     </>
   );
-  const barred = protection === "held" ? heldText : protection === "retained" ? retained : undefined;
-  const act = ({ what, purpose }: Typed) => context.vault.erase(object.id, what, purpose);
-  return <ActForm context={context} object={object} name="erase" barred={barred} act={act} confirm onDone={onDone} />;
 }

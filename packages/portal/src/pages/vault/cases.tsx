@@ -1,38 +1,41 @@
-/** The cases that a record is filed under. They are part of its private label, so they never appear in the log. */
-import type { ObjectLabel, VaultObject } from "@attestry/core/client";
+/** The cases that a record is filed in. */
+import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Failure } from "../../parts/failure.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { useAction } from "../../use-action.ts";
 import type { VaultContext } from "./context.ts";
-import { vaultHref } from "./query.ts";
+import { caseHref } from "./query.ts";
 import { isText } from "./use.tsx";
 
 export interface CasesProps {
   readonly context: VaultContext;
   readonly object: VaultObject;
-  readonly label: ObjectLabel;
+  /** Loads the object again. */
+  onDone(): Promise<void>;
 }
 
-export function Cases({ context, object, label }: CasesProps): VNode | null {
+export const isCaseNumber = (text: string): boolean => isText(text) && /[\p{L}\d]/u.test(text);
+
+export function Cases({ context, object, onDone }: CasesProps): VNode | null {
   const { vault } = context;
   const words = context.words.cases;
-  const [cases, setCases] = useState(label.cases ?? []);
+  const { cases = [] } = object;
   const [typed, setTyped] = useState("");
   const [isWrong, setWrong] = useState(false);
   const { busy, error, run } = useAction();
   const mayFile = context.may("object:classify");
   if (!mayFile && cases.length === 0) return null;
-  const change = async (act: () => Promise<ObjectLabel>): Promise<boolean> => {
-    const isDone = await run(async () => setCases((await act()).cases ?? []));
+  const change = async (act: () => Promise<unknown>): Promise<boolean> => {
+    const isDone = await run(() => act().then(onDone));
     document.querySelector<HTMLElement>("#case")?.focus(); // the button that had the focus may be gone
     return isDone;
   };
   const submit = async (event: Event): Promise<void> => {
     event.preventDefault();
     const number = typed.trim();
-    const isNumber = isText(number) && /[\p{L}\d]/u.test(number);
+    const isNumber = isCaseNumber(number);
     setWrong(!isNumber);
     if (isNumber && (await change(() => vault.addCase(object.id, number)))) setTyped("");
   };
@@ -40,9 +43,9 @@ export function Cases({ context, object, label }: CasesProps): VNode | null {
     <section aria-labelledby="cases">
       <h2 id="cases">{words.heading}</h2>
       <ul class="cases" aria-live="polite">
-        {cases.map((number) => (
+        {cases.map(({ number, isOpen }) => (
           <li key={number}>
-            <a href={vaultHref({ case: number })}>{number}</a>
+            <a href={caseHref(number)}>{number}</a> ({isOpen ? words.open : words.closed})
             {mayFile && (
               <button
                 type="button"
@@ -57,7 +60,8 @@ export function Cases({ context, object, label }: CasesProps): VNode | null {
           </li>
         ))}
       </ul>
-      {mayFile && (
+      {error && <Failure words={context.words} error={error} />}
+      {context.everywhere("object:classify") && (
         <form class="use" onSubmit={submit}>
           <TextField
             id="case"
@@ -67,7 +71,6 @@ export function Cases({ context, object, label }: CasesProps): VNode | null {
             value={typed}
             onInput={setTyped}
           />
-          {error && <Failure words={context.words} error={error} />}
           <div class="use__buttons">
             <button type="submit" class="usa-button usa-button--outline" disabled={busy}>
               {words.add}

@@ -26,6 +26,7 @@ export function Confirm({ words, object, typed, onErase, onCancel }: ConfirmProp
       <Rows
         rows={[
           { label: words.find.subject, value: recordName(object, words) },
+          object.parts && { label: confirm.parts, value: object.parts.map(({ subject }) => subject).join(", ") },
           { label: order, value: typed.what },
           { label: purpose, value: typed.purpose },
         ]}

@@ -8,5 +8,7 @@ export type VaultWords = typeof en;
 export interface VaultContext {
   readonly words: VaultWords;
   readonly vault: VaultClient;
+  /** Unlike `may`, false for a permission that is limited to cases. */
+  everywhere(permission: string): boolean;
   may(...permissions: readonly string[]): boolean;
 }

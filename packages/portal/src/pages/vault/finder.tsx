@@ -1,4 +1,4 @@
-/** Finds a record: by device, day and case, by record number, by hash or the file itself, or in the list. */
+/** Finds a record: by words, officer, device, days and case, by record number, by hash or the file itself, or in the list. */
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -9,7 +9,7 @@ import { hashDropped } from "../../parts/hash-dropped.ts";
 import { useShell } from "../../shell.ts";
 import { isHash, tidyHash } from "../search/query.ts";
 import type { VaultContext } from "./context.ts";
-import { isDeviceName, readFields, type VaultFields, vaultHref } from "./query.ts";
+import { isDeviceName, readFields, toQuery, type VaultFields, vaultHref } from "./query.ts";
 import { Results } from "./results.tsx";
 
 interface FinderProps {
@@ -22,12 +22,19 @@ export function Finder({ context, query }: FinderProps): VNode {
   const fields = readFields(query);
   const mayRead = context.may("object:read");
   return (
-    <div class="vault">
-      <h1>{words.title}</h1>
+    <>
       <p class="intro">{mayRead ? words.intro : words.find.auditor}</p>
       <FindForm key={vaultHref(fields)} context={context} fields={fields} mayRead={mayRead} />
-      {mayRead && <Results context={context} fields={fields} cursor={query.get("cursor")} />}
-    </div>
+      {mayRead && (
+        <Results
+          context={context}
+          heading={words.results.heading}
+          none={vaultHref(fields) === "/vault" && context.everywhere("object:read") ? undefined : words.results.none}
+          query={toQuery(fields, query.get("cursor"))}
+          hrefOf={(next) => vaultHref(fields, next)}
+        />
+      )}
+    </>
   );
 }
 
@@ -44,6 +51,7 @@ function FindForm({ context, fields, mayRead }: FindFormProps): VNode {
   const [wrong, setWrong] = useState<string>();
   const [isDeviceWrong, setDeviceWrong] = useState(false);
   const change = (part: Partial<VaultFields>): void => setTyped((last) => ({ ...last, ...part }));
+  const isBackwards = typed.to !== "" && typed.to < typed.day;
   const submit = (event: Event): void => {
     event.preventDefault();
     const hash = tidyHash(typed.hash);
@@ -51,7 +59,8 @@ function FindForm({ context, fields, mayRead }: FindFormProps): VNode {
     setWrong(isWrong ? words.hashWrong : undefined);
     const isNoDevice = typed.device.trim() !== "" && !isDeviceName(typed.device.trim());
     setDeviceWrong(isNoDevice);
-    if (isWrong || isNoDevice) document.querySelector<HTMLElement>(isNoDevice ? "#device" : "#hash")?.focus();
+    if (isBackwards) document.querySelector<HTMLElement>("#to")?.focus();
+    else if (isWrong || isNoDevice) document.querySelector<HTMLElement>(isNoDevice ? "#device" : "#hash")?.focus();
     // Users who may only see custody events cannot list objects, so they go straight to the object with this hash.
     else navigate(mayRead ? vaultHref({ ...typed, hash }) : `/vault/${hash}`);
   };
@@ -64,6 +73,16 @@ function FindForm({ context, fields, mayRead }: FindFormProps): VNode {
     <form class="finder" role="search" onSubmit={submit}>
       {mayRead && (
         <div class="finder__recording">
+          {(["text", "officer", "case"] as const).map((name) => (
+            <TextField
+              key={name}
+              id={name}
+              label={words[name]}
+              hint={words[`${name}Hint`]}
+              value={typed[name]}
+              onInput={(text) => change({ [name]: text })}
+            />
+          ))}
           <TextField
             id="device"
             label={words.device}
@@ -81,11 +100,13 @@ function FindForm({ context, fields, mayRead }: FindFormProps): VNode {
             onInput={(day) => change({ day })}
           />
           <TextField
-            id="case"
-            label={words.case}
-            hint={words.caseHint}
-            value={typed.case}
-            onInput={(number) => change({ case: number })}
+            id="to"
+            label={words.to}
+            hint={words.toHint}
+            error={isBackwards ? words.toWrong : undefined}
+            isDay
+            value={typed.to}
+            onInput={(to) => change({ to })}
           />
         </div>
       )}

@@ -5,9 +5,13 @@ import { useMemo } from "preact/hooks";
 import type { PageProps, Route } from "../../page.ts";
 import { Staff } from "../../parts/staff.tsx";
 import { fetchAs, may, type Session } from "../../session.ts";
+import { CasePage } from "./case.tsx";
+import { CaseList } from "./case-list.tsx";
 import type { VaultContext, VaultWords } from "./context.ts";
+import { Disposal } from "./disposal.tsx";
 import { Finder } from "./finder.tsx";
 import { Recording } from "./object.tsx";
+import { Tabs } from "./tabs.tsx";
 import "../../style/vault.scss";
 
 export function Page({ words, route }: PageProps<VaultWords>): VNode {
@@ -26,8 +30,29 @@ interface VaultProps {
 
 function Vault({ words, route, session }: VaultProps): VNode {
   const vault = useMemo(() => createVaultClient({ url: location.origin, fetch: fetchAs(session) }), [session]);
-  const context: VaultContext = { words, vault, may: (...permissions) => may(session, ...permissions) };
+  const everywhere = (permission: string): boolean => session.permissions.includes(permission);
+  const context: VaultContext = { words, vault, everywhere, may: (...permissions) => may(session, ...permissions) };
   const ref = route.parts["ref"];
-  if (ref === undefined) return <Finder context={context} query={route.query} />;
-  return <Recording key={ref} context={context} reference={ref} />;
+  if (ref !== undefined) return <Recording key={ref} context={context} reference={ref} />;
+  const { query } = route;
+  const list = context.may("object:read") ? route.parts["list"] : undefined;
+  const number = list === "cases" ? query.get("number") : null;
+  const title = list === "disposal" ? words.disposal.heading : list === "cases" ? words.cases.heading : words.title;
+  const links = [
+    ["/vault", words.tabs.records, list === undefined],
+    ["/vault/cases", words.cases.heading, list === "cases"],
+    ["/vault/disposal", words.disposal.heading, list === "disposal"],
+  ] as const;
+  return (
+    <div class="vault">
+      <h1>{number ? <bdi>{words.cases.named(number)}</bdi> : title}</h1>
+      {context.may("object:read") && (
+        <Tabs label={words.tabs.label} links={context.may("object:erase") ? links : links.slice(0, 2)} />
+      )}
+      {list === undefined && <Finder context={context} query={query} />}
+      {list === "cases" && !number && <CaseList context={context} query={query} />}
+      {number && <CasePage key={number} context={context} number={number} cursor={query.get("cursor")} />}
+      {list === "disposal" && <Disposal context={context} query={query} />}
+    </div>
+  );
 }

@@ -1,6 +1,6 @@
 /** One record: its state, its facts, viewing and export, its custody, and the actions on it. */
 import { decodeHex, encodeHex, readCustody } from "@attestry/core";
-import type { Custody, ObjectLabel, VaultObject } from "@attestry/core/client";
+import type { Custody, Notes, ObjectLabel, VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { Failure } from "../../parts/failure.tsx";
@@ -12,8 +12,9 @@ import { type Remote, useRemote } from "../../remote.ts";
 import { Acts } from "./acts.tsx";
 import { Cases } from "./cases.tsx";
 import type { VaultContext } from "./context.ts";
+import { NotesSection } from "./notes.tsx";
 import { typeOf } from "./receive.ts";
-import { Sidecars } from "./sidecars.tsx";
+import { Related } from "./related.tsx";
 import { Standing } from "./standing.tsx";
 import { RetentionBanner, recordName } from "./state.tsx";
 import { Timeline } from "./timeline.tsx";
@@ -33,7 +34,9 @@ export function Recording({ context, reference }: RecordingProps): VNode {
   const [changed, setChanged] = useState<VaultObject>();
   const [acts, setActs] = useState(0); // incremented after each new custody event, to reload the events
   const object = changed ?? (value === "unseen" ? undefined : value);
-  const label = useLabel(context, object);
+  const [relabelled, setLabel] = useState<ObjectLabel>();
+  const loaded = useLabel(context, object);
+  const label = loaded && (relabelled ?? loaded);
   const ref = mayRead ? object?.id : reference;
   const custody = useLasting(
     useRemote(
@@ -43,6 +46,11 @@ export function Recording({ context, reference }: RecordingProps): VNode {
   );
   const about = object ?? (ref && custody.value ? describe(ref, custody.value) : undefined);
   const added = (): void => setActs((count) => count + 1);
+  const reload = async (): Promise<void> => {
+    setChanged(await vault.object(ref ?? reference));
+    added();
+  };
+  const save = async (notes: Notes): Promise<void> => setLabel(await vault.setNotes(ref ?? reference, notes));
   const erasure = custody.value?.events.findLast(({ action }) => action === "erased");
   return (
     <div class="vault">
@@ -55,20 +63,18 @@ export function Recording({ context, reference }: RecordingProps): VNode {
           <RetentionBanner words={words.state} object={object} erasure={erasure} />
           {object.state === "whole" && <Use context={context} object={object} onUsed={added} />}
           <Facts context={context} object={object} label={label} />
-          {label && <Cases context={context} object={object} label={label} />}
+          {label && (
+            <NotesSection
+              context={context}
+              notes={label.notes}
+              save={context.may("object:classify") ? save : undefined}
+            />
+          )}
+          {object.state === "whole" && <Cases context={context} object={object} onDone={reload} />}
         </>
       )}
       <History context={context} reference={ref} custody={custody} />
-      {object?.state === "whole" && (
-        <Acts
-          context={context}
-          object={object}
-          onDone={(next) => {
-            setChanged(next);
-            added();
-          }}
-        />
-      )}
+      {object?.state === "whole" && <Acts context={context} objects={[object]} onDone={reload} />}
     </div>
   );
 }
@@ -133,7 +139,7 @@ function Facts({ context, object, label }: FactsProps): VNode {
         ]}
       />
       <Same context={context} object={object} />
-      <Sidecars context={context} object={object} />
+      <Related context={context} object={object} />
     </section>
   );
 }

@@ -15,17 +15,18 @@ export interface VaultFields {
   readonly device: string;
   /** Like 2026-12-18, in the user's time zone. */
   readonly day: string;
+  /** The last day of a range, which begins with `day`. */
+  readonly to: string;
   readonly case: string;
+  readonly text: string;
+  readonly officer: string;
 }
 
-const names = ["subject", "hash", "state", "device", "day", "case"] as const;
+const names = ["subject", "hash", "state", "device", "day", "to", "case", "text", "officer"] as const;
 const pageLength = 20;
 
 export function readFields(query: URLSearchParams): VaultFields {
-  const [subject = "", hash = "", state = "", device = "", day = "", number = ""] = names.map(
-    (name) => query.get(name) ?? "",
-  );
-  return { subject, hash, state, device, day, case: number };
+  return Object.fromEntries(names.map((name) => [name, query.get(name) ?? ""])) as Record<keyof VaultFields, string>;
 }
 
 /** Whether the text is valid as the name of a recorder's source, such as a camera. */
@@ -44,18 +45,29 @@ export function vaultHref(fields: Partial<VaultFields>, cursor?: string): string
   return query.size === 0 ? "/vault" : `/vault?${query}`;
 }
 
+export function caseHref(number: string, cursor?: string): string {
+  return `/vault/cases?${new URLSearchParams({ number, ...(cursor && { cursor }) })}`;
+}
+
+export function readCursor(cursor: string | null): Pick<ObjectQuery, "cursor"> {
+  return cursor !== null && /^\d{1,16}$/.test(cursor) ? { cursor } : {};
+}
+
 /** The query for the notary. An invalid hash, state or cursor is left out. */
 export function toQuery(fields: VaultFields, cursor: string | null): ObjectQuery {
-  const { subject, hash, state, device, day, case: number } = fields;
+  const { subject, hash, state, device, day, to, case: number, text, officer } = fields;
   return {
     limit: pageLength,
     ...(subject !== "" && { subject }),
-    ...(subject === "" && !isHash(hash) && { withoutProofs: true }),
+    ...(subject === "" && !isHash(hash) && { withoutProofs: true, withoutParts: true }),
     ...(device !== "" && { device }),
-    ...(day !== "" && { day, timeZone: typedZone }),
+    ...(day !== "" && { from: day }),
+    ...((to || day) !== "" && { to: to || day, timeZone: typedZone }),
+    ...(text !== "" && { text }),
+    ...(officer !== "" && { officer }),
     ...(number !== "" && { case: number }),
     ...(isHash(hash) && { hash: decodeHex(tidyHash(hash)) }),
     ...((state === "whole" || state === "erased") && { state }),
-    ...(cursor !== null && /^\d{1,16}$/.test(cursor) && { cursor }),
+    ...readCursor(cursor),
   };
 }

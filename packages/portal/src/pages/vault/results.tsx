@@ -1,5 +1,5 @@
 /** One page of the vault's objects, newest first. */
-import type { ObjectLabel, VaultObject } from "@attestry/core/client";
+import type { ObjectLabel, ObjectQuery, VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Failure } from "../../parts/failure.tsx";
@@ -11,68 +11,114 @@ import { useRemote } from "../../remote.ts";
 import { AddPreview } from "./add-preview.tsx";
 import type { VaultContext } from "./context.ts";
 import { findObjects } from "./find.ts";
-import { toQuery, type VaultFields, vaultHref } from "./query.ts";
 import { typeOf } from "./receive.ts";
+import { SelectAll, Selected, type Selection, useSelection } from "./selection.tsx";
 import { recordName, StateTag } from "./state.tsx";
 import { formatLength, useLabel } from "./use-label.ts";
 
 export interface ResultsProps {
   readonly context: VaultContext;
-  readonly fields: VaultFields;
-  /** Where this page starts; null for the first. */
-  readonly cursor: string | null;
+  readonly heading: string;
+  /** The text for an empty list. Undefined: the vault itself is empty. */
+  readonly none: string | undefined;
+  readonly query: ObjectQuery;
+  /** The address of the page that starts there; of the first without a cursor. */
+  hrefOf(cursor?: string): string;
+  /** The list is loaded again when this changes. */
+  readonly version?: string;
 }
 
-export function Results({ context, fields, cursor }: ResultsProps): VNode {
+export function Results({ context, heading, none, query, hrefOf, version }: ResultsProps): VNode {
   const words = context.words.results;
+  const { cursor } = query;
+  const [changes, setChanges] = useState(0);
   const { value, problem } = useRemote(
-    () => findObjects(context.vault, toQuery(fields, cursor)),
-    vaultHref(fields, cursor ?? undefined),
+    () => findObjects(context.vault, query),
+    `${hrefOf(cursor)} ${changes} ${version}`,
   );
-  const none = cursor === null ? words.none : words.noneLater;
-  if (value?.objects.length === 0 && cursor === null && vaultHref(fields) === "/vault")
-    return <FirstStep words={words.first} href="/notarize" />;
+  const selection = useSelection();
+  const maySelect = context.may("object:classify", "object:hold", "object:export") && query.state !== "erased";
+  const isEmpty = value?.objects.length === 0 && value.next === undefined;
+  if (isEmpty && cursor === undefined && none === undefined) return <FirstStep words={words.first} href="/notarize" />;
   return (
-    <section aria-labelledby="results">
-      <h2 id="results">{words.heading}</h2>
-      {problem && <Failure words={context.words} error={problem} />}
-      {!value && !problem && <p role="status">{words.searching}</p>}
-      {value && (
-        <>
-          <p role="status">
-            {value.objects.length === 0 && value.next === undefined ? none : words.found(value.objects.length)}
-          </p>
-          <ul class="found">
-            {value.objects.map((object) => (
-              <Result key={object.id} context={context} object={object} />
-            ))}
-          </ul>
-          <nav class="found__pages" aria-label={words.pages}>
-            {cursor !== null && (
-              <a class="usa-button usa-button--outline" href={vaultHref(fields)}>
-                {words.newest}
-              </a>
-            )}
-            {value.next !== undefined && (
-              <a class="usa-button usa-button--outline" href={vaultHref(fields, value.next)}>
-                {words.older}
-              </a>
-            )}
-          </nav>
-        </>
-      )}
-    </section>
+    <>
+      <section aria-labelledby="results">
+        <h2 id="results">{heading}</h2>
+        {problem && <Failure words={context.words} error={problem} />}
+        {!value && !problem && <p role="status">{words.searching}</p>}
+        {value && (
+          <>
+            <p role="status">
+              {isEmpty ? (cursor === undefined ? none : words.noneLater) : words.found(value.objects.length)}
+            </p>
+            {maySelect && !isEmpty && <SelectAll context={context} selection={selection} query={query} />}
+            <ul class="found">
+              {value.objects.map((object) => (
+                <Result
+                  key={object.id}
+                  context={context}
+                  object={object}
+                  selection={maySelect ? selection : undefined}
+                />
+              ))}
+            </ul>
+            <nav class="found__pages" aria-label={words.pages}>
+              {cursor !== undefined && (
+                <a class="usa-button usa-button--outline" href={hrefOf()}>
+                  {words.newest}
+                </a>
+              )}
+              {value.next !== undefined && (
+                <a class="usa-button usa-button--outline" href={hrefOf(value.next)}>
+                  {words.older}
+                </a>
+              )}
+            </nav>
+          </>
+        )}
+      </section>
+      <Selected context={context} selection={selection} onChange={() => setChanges((count) => count + 1)} />
+    </>
   );
 }
 
-function Result({ context, object }: { readonly context: VaultContext; readonly object: VaultObject }): VNode {
+interface ResultProps {
+  readonly context: VaultContext;
+  readonly object: VaultObject;
+  readonly selection?: Selection | undefined;
+}
+
+/** Who decided that the record is erased. */
+function Erasure({ context: { vault, words, may }, object: { id, erasedAt = "" } }: ResultProps): VNode {
+  const { value } = useRemote(
+    async () => (may("custody:read") ? (await vault.custody(id)).events.at(-1) : undefined),
+    id,
+  );
+  return (
+    <p class="found__when">
+      {words.state.erased} <Time at={erasedAt} /> <bdi>{value && words.disposal.decided(value.who, value.purpose)}</bdi>
+    </p>
+  );
+}
+
+function Result({ context, object, selection }: ResultProps): VNode {
   const { words } = context;
   const label = useLabel(context, object);
   const [added, setAdded] = useState<ObjectLabel>();
-  const { file, preview, cases } = added ?? label ?? {};
-  const { id, size, recordClass, storedAt } = object;
+  const { file, preview, notes } = added ?? label ?? {};
+  const { id, size, recordClass, storedAt, cases, disposalAt } = object;
   return (
     <li class="found__one">
+      {selection && (
+        <input
+          type="checkbox"
+          class="found__tick"
+          aria-label={words.selection.one(recordName(object, words))}
+          disabled={object.state === "erased"}
+          checked={selection.has(id)}
+          onChange={({ currentTarget }) => (currentTarget.checked ? selection.add([object]) : selection.remove(id))}
+        />
+      )}
       <span class="found__thumbnail">
         {preview?.thumbnail ? (
           <img src={`data:image/jpeg;base64,${preview.thumbnail}`} alt="" />
@@ -92,6 +138,11 @@ function Result({ context, object }: { readonly context: VaultContext; readonly 
             )}
           </a>
         </h3>
+        {(notes?.title ?? notes?.officer) && (
+          <p>
+            <bdi>{[notes?.title, notes?.officer].filter(Boolean).join(" · ")}</bdi>
+          </p>
+        )}
         <p>
           {preview?.seconds !== undefined && `${words.facts.length} ${formatLength(preview.seconds)} · `}
           {typeOf(object) ?? words.unknownKind} · {formatBytes(size)} · {recordClass}
@@ -106,9 +157,15 @@ function Result({ context, object }: { readonly context: VaultContext; readonly 
         </p>
         {cases && (
           <p class="found__when">
-            {words.cases.heading}: <bdi>{cases.join(", ")}</bdi>
+            {words.cases.heading}: <bdi>{cases.map(({ number }) => number).join(", ")}</bdi>
           </p>
         )}
+        {disposalAt && (
+          <p class="found__when">
+            {words.state.disposalAt} <Time at={disposalAt} />
+          </p>
+        )}
+        {object.state === "erased" && <Erasure context={context} object={object} />}
         {label && !preview && <AddPreview context={context} object={object} onAdded={setAdded} />}
       </div>
       <StateTag words={words.state} object={object} />

@@ -7,18 +7,22 @@ import { Time } from "../../parts/time.tsx";
 import type { VaultWords } from "./context.ts";
 
 type Words = VaultWords["state"];
-export type RetentionState = "whole" | "held" | "retained" | "erased";
+export type RetentionState = "whole" | "held" | "inCase" | "retained" | "approved" | "erased";
 
 const icons: Readonly<Record<RetentionState, IconName>> = {
   whole: "check",
   held: "lock",
+  inCase: "lock",
   retained: "lock",
+  approved: "warning",
   erased: "dash",
 };
 
-export function retentionState({ state, holds, retainUntil }: VaultObject): RetentionState {
+export function retentionState({ state, holds, cases, disposalAt, retainUntil }: VaultObject): RetentionState {
   if (state === "erased") return "erased";
   if (holds.length > 0) return "held";
+  if (cases?.some(({ isOpen }) => isOpen)) return "inCase";
+  if (disposalAt !== undefined) return "approved";
   return retainUntil !== undefined && Date.parse(retainUntil) > Date.now() ? "retained" : "whole";
 }
 
@@ -58,6 +62,12 @@ export function RetentionBanner({ words, object, erasure }: RetentionBannerProps
       <div>
         <h2 id="retention">{words[retention]}</h2>
         {retention === "whole" && <p>{words.wholeText}</p>}
+        {retention === "inCase" && <p>{words.inCaseText}</p>}
+        {retention === "approved" && (
+          <p>
+            {words.disposalAt} <Time at={object.disposalAt ?? ""} />. {words.approvedText}
+          </p>
+        )}
         {retention === "held" && (
           <>
             <p>{words.heldText}</p>

@@ -4,6 +4,7 @@
  */
 import { type CheckedEvent, type ReadEvent, readCustody } from "@attestry/core";
 import type { Custody } from "@attestry/core/client";
+import { ownActOf } from "@attestry/core/internal/orders";
 import type { VNode } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import { Icon, type IconName } from "../../parts/icons.tsx";
@@ -123,7 +124,7 @@ function Act({ words, read, checked, isOneOfMany }: ActProps): VNode {
   return (
     <li class={`timeline__one timeline__one--${status}`} data-status={status} data-action={event?.action}>
       <div class="timeline__head">
-        <h3>{event === undefined ? words.unknownAction : words.actions[event.action]}</h3>
+        <h3>{event === undefined ? words.unknownAction : words.actions[ownActOf(event) ?? event.action]}</h3>
         <p class="timeline__when">
           <Time at={event?.time ?? given.time} />
         </p>
@@ -158,7 +159,7 @@ function Particulars({ words, event, isOneOfMany }: ParticularsProps): VNode {
     <dl class="timeline__facts">
       <Fact label={words.purpose} text={event.purpose} />
       {"recipient" in event && <Fact label={words.recipient} text={event.recipient} />}
-      {"order" in event && <Fact label={words.order} text={event.order} />}
+      {"order" in event && ownActOf(event) === undefined && <Fact label={words.order} text={event.order} />}
       {"recordClass" in event && <Fact label={words.recordClass} text={event.recordClass} />}
       {"retainUntil" in event && event.retainUntil > event.time && (
         <div>

@@ -56,6 +56,12 @@ export const devices = {
   newName: "Name of the recorder",
   newNameHint: "Such as cam-7. Everybody can read it: no personal names.",
   newNameWrong: "Enter a name of 1 to 64 letters, digits, dots, dashes, underscores and inner spaces.",
+  recordClass: "Record class",
+  classHint: "It decides how long the recordings are kept.",
+  setClass: "Change a recorder’s class",
+  setClassText: "It counts for what the recorder stores from now on. A custodian can move earlier recordings.",
+  classOf: "Device",
+  setClassNow: "Change the class",
   make: "Create a code",
   code: "Type this on the device",
   codeText: (until: string): string =>

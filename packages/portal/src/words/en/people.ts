@@ -18,6 +18,10 @@ export const words = {
   nameHint: "As colleagues know them.",
   roles: "Roles",
   rolesHint: "Somebody who only notarizes and seals, or only approves, such as a judge, needs none.",
+  caseNumber: "Only one case: its number",
+  caseHint: "They see that case’s exhibits, and no others. Repeat this for more cases.",
+  caseWrong: "Enter the case number, with at most 60 characters.",
+  addInCase: { reader: "Let them read it", custodian: "Let them work on it" },
   onlyIn: (role: string, register: string): string => `${role}, only: ${register}`,
   submit: "Create the link",
   link: {

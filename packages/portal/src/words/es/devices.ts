@@ -58,6 +58,12 @@ export const devices: typeof en = {
   newName: "Nombre del grabador",
   newNameHint: "Como cam-7. Cualquiera puede leerlo: sin nombres de personas.",
   newNameWrong: "Dé un nombre de 1 a 64 letras sin acento, cifras, puntos, guiones y espacios interiores.",
+  recordClass: "Clase documental",
+  classHint: "Decide cuánto se conservan las grabaciones.",
+  setClass: "Cambiar la clase de un grabador",
+  setClassText: "Vale para lo que el grabador guarde desde ahora. Un custodio puede mover las grabaciones anteriores.",
+  classOf: "Dispositivo",
+  setClassNow: "Cambiar la clase",
   make: "Crear un código",
   code: "Escriba esto en el dispositivo",
   codeText: (until) =>

@@ -20,6 +20,10 @@ export const words: typeof en = {
   nameHint: "Como la conocen sus colegas.",
   roles: "Funciones",
   rolesHint: "Quien solo certifica y sella, o solo aprueba, como un juez, no necesita ninguna.",
+  caseNumber: "Solo un caso: su número",
+  caseHint: "Ve las pruebas de ese caso y ninguna otra. Repítalo para más casos.",
+  caseWrong: "Escriba el número del caso, con 60 caracteres como máximo.",
+  addInCase: { reader: "Permitir que lo lea", custodian: "Permitir que trabaje en él" },
   onlyIn: (role, register) => `${role}, solo: ${register}`,
   submit: "Crear el enlace",
   link: {

@@ -1,5 +1,7 @@
-/** A person's roles, of which some can be limited to a register. */
+/** A person's roles, of which some can be limited to a register or a case. */
 import type { VNode } from "preact";
+import { useId, useState } from "preact/hooks";
+import { TextField } from "../../../parts/field.tsx";
 import { type PeopleContext, registerTitle } from "./context.ts";
 
 const roles = ["reader", "creator", "custodian", "registrar", "auditor", "administrator"] as const;
@@ -55,6 +57,38 @@ export function RoleChoices({ context, chosen, onChange }: RoleChoicesProps): VN
           </label>
         )),
       ])}
+      <InCase context={context} chosen={chosen} onChange={onChange} />
     </fieldset>
+  );
+}
+
+function InCase({ context: { words }, chosen, onChange }: RoleChoicesProps): VNode {
+  const id = useId();
+  const [typed, setTyped] = useState("");
+  const [isWrong, setWrong] = useState(false);
+  const add = (role: string): void => {
+    const number = typed.trim().replaceAll(":", "-");
+    const isNumber = /[\p{L}\d]/u.test(number) && number.length <= 60;
+    setWrong(!isNumber);
+    if (!isNumber) return;
+    onChange([...new Set([...chosen.filter((one) => one !== role), `${role}:${number}`])]);
+    setTyped("");
+  };
+  return (
+    <div>
+      <TextField
+        id={id}
+        label={words.caseNumber}
+        hint={words.caseHint}
+        error={isWrong ? words.caseWrong : undefined}
+        value={typed}
+        onInput={setTyped}
+      />
+      {(["reader", "custodian"] as const).map((role) => (
+        <button key={role} type="button" class="usa-button usa-button--outline" onClick={() => add(role)}>
+          {words.addInCase[role]}
+        </button>
+      ))}
+    </div>
   );
 }

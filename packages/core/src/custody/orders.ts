@@ -2,10 +2,12 @@
  * The orders under which the vault itself holds objects (docs/format/custody.md, "The vault's own orders"). Filing and
  * the approval of a disposal are holds, so they are proved like any hold, and every verifier can read them.
  */
-import { AttestryError, checkCustodyText } from "@attestry/core";
-import type { ObjectFacts } from "./catalogue/catalogue.ts";
+import { AttestryError } from "../errors.ts";
+import { type CustodyAct, checkCustodyText } from "./event.ts";
 
-type Held = Pick<ObjectFacts, "holds">;
+interface Held {
+  readonly holds: readonly string[];
+}
 
 export const inCase = (caseId: string): string => `filed in case ${caseId}`;
 export const withSource = (sourceId: string): string => `filed with record ${sourceId}`;
@@ -22,6 +24,13 @@ const filed = /^filed (in case|with record) ([a-z2-7]{26})$/;
 const approved = /^disposal of record ([a-z2-7]{26}) approved, not before (\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.000Z)$/;
 
 const isOwn = (order: string): boolean => filed.test(order) || approved.test(order);
+
+/** What an event means if its order is one of the vault's own. */
+export function ownActOf(act: CustodyAct): "filed" | "unfiled" | "linked" | "approved" | "stopped" | undefined {
+  if ((act.action !== "held" && act.action !== "released") || !isOwn(act.order)) return undefined;
+  if (approved.test(act.order)) return act.action === "held" ? "approved" : "stopped";
+  return act.order.startsWith(withSource("")) ? "linked" : act.action === "held" ? "filed" : "unfiled";
+}
 
 /** The orders that people gave, and open disclosures. */
 export const legalHolds = ({ holds }: Held): string[] => holds.filter((order) => !isOwn(order));
@@ -46,7 +55,7 @@ interface Approval {
   readonly notBefore: number;
 }
 
-export function approvalOf({ id, holds }: Pick<ObjectFacts, "id" | "holds">): Approval | undefined {
+export function approvalOf({ id, holds }: Held & { readonly id: string }): Approval | undefined {
   const [order, , time = ""] = holds.map((one) => approved.exec(one)).find((match) => match?.[1] === id) ?? [];
   return order === undefined ? undefined : { order, notBefore: Date.parse(time) / 1000 };
 }

@@ -1,0 +1,46 @@
+/** Lists, makes, describes, closes and reopens cases. */
+import { AttestryError } from "@attestry/core";
+import type { Case, Notes } from "@attestry/core/client";
+import type { ExitCode } from "../command.ts";
+import { checkText } from "../settings/settings.ts";
+import { type Output, plain } from "../terminal/output.ts";
+import { openVault, type VaultOptions } from "./vault-options.ts";
+
+export async function listCases(options: VaultOptions, output: Output): Promise<ExitCode> {
+  const vault = openVault(options, "a token with the role reader");
+  const { text } = options;
+  let [cursor, count]: [string | undefined, number] = [undefined, 0];
+  do {
+    const { cases, next } = await vault.cases({ ...(text && { text }), ...(cursor && { cursor }) });
+    for (const one of cases) show(one, output);
+    [cursor, count] = [next, count + cases.length];
+  } while (cursor !== undefined);
+  if (count === 0) output.line("The vault has no such case.");
+  return 0;
+}
+
+export async function changeCase(options: VaultOptions, number: string, output: Output): Promise<ExitCode> {
+  const { close, reopen } = options;
+  checkText("<number>", number);
+  if (close && reopen) throw new AttestryError("USAGE", "Give either --close or --reopen.");
+  const notes = notesOf(options);
+  const change = { ...((close ?? reopen) && { isOpen: reopen === true }), ...(notes && { notes }) };
+  show(await openVault(options).setCase(number, change), output);
+  return 0;
+}
+
+/** Undefined if no such option is given. @throws USAGE */
+export function notesOf({ title, officer, notes }: VaultOptions): Notes | undefined {
+  const given = Object.entries({ title, officer, notes }).filter((entry) => entry[1] !== undefined);
+  for (const [name, text = ""] of given) {
+    const most = name === "notes" ? 10_000 : 200;
+    if (text.length > most) throw new AttestryError("USAGE", `--${name} takes at most ${most} characters.`);
+  }
+  return given.length === 0 ? undefined : Object.fromEntries(given);
+}
+
+function show(one: Case, output: Output): void {
+  const { number, isOpen, notes } = one;
+  output.value(one);
+  output.line(plain([number, isOpen ? "open" : "closed", notes?.title, notes?.officer].filter(Boolean).join("  ")));
+}

@@ -1,0 +1,54 @@
+/** The record class that a recorder stores in. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { Failure } from "../../parts/failure.tsx";
+import { ChoiceField } from "../../parts/field.tsx";
+import { useRemote } from "../../remote.ts";
+import { useAction } from "../../use-action.ts";
+import type { AdminContext } from "./context.ts";
+
+interface ClassChoiceProps {
+  readonly context: AdminContext;
+  readonly id: string;
+  readonly value: string;
+  onChange(recordClass: string): void;
+}
+
+export function ClassChoice({ context, ...field }: ClassChoiceProps): VNode {
+  const { recordClass, classHint } = context.words.devices;
+  const { value: classes = [], problem } = useRemote(() => context.vault.recordClasses(), "classes");
+  if (problem) return <Failure words={context.words} error={problem} />;
+  return (
+    <ChoiceField {...field} label={recordClass} hint={classHint} options={classes.map(({ name }) => [name, name])} />
+  );
+}
+
+interface DeviceClassProps {
+  readonly context: AdminContext;
+  readonly devices: readonly { readonly name: string; readonly recordClass?: string }[];
+  onDone(): void;
+}
+
+export function DeviceClass({ context, devices, onDone }: DeviceClassProps): VNode {
+  const words = context.words.devices;
+  const [name, setName] = useState(devices[0]?.name ?? "");
+  const [chosen, setChosen] = useState<string>();
+  const { busy, error, run } = useAction();
+  const recordClass = chosen ?? devices.find((one) => one.name === name)?.recordClass ?? "general";
+  const submit = async (event: Event): Promise<void> => {
+    event.preventDefault();
+    if (await run(() => context.devices.setClass(name, recordClass))) onDone();
+  };
+  const options = devices.map((one) => [one.name, one.name] as const);
+  return (
+    <form onSubmit={submit}>
+      <p>{words.setClassText}</p>
+      <ChoiceField id="class-device" label={words.classOf} options={options} value={name} onChange={setName} />
+      <ClassChoice context={context} id="class-class" value={recordClass} onChange={setChosen} />
+      {error && <Failure words={context.words} error={error} />}
+      <button type="submit" class="usa-button" disabled={busy}>
+        {words.setClassNow}
+      </button>
+    </form>
+  );
+}

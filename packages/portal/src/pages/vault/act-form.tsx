@@ -1,0 +1,144 @@
+/** The form of one act, which is carried out on each of the chosen records. One that is refused does not stop the others. */
+import type { AttestryError } from "@attestry/core";
+import { isAttestryError } from "@attestry/core";
+import type { VaultObject } from "@attestry/core/client";
+import type { ComponentChildren, VNode } from "preact";
+import { useRef, useState } from "preact/hooks";
+import { Failure } from "../../parts/failure.tsx";
+import { ChoiceField, TextField } from "../../parts/field.tsx";
+import { Icon } from "../../parts/icons.tsx";
+import { useAction } from "../../use-action.ts";
+import { Confirm } from "./confirm.tsx";
+import type { VaultContext, VaultWords } from "./context.ts";
+import { recordName } from "./state.tsx";
+import { isText } from "./use.tsx";
+
+export type ActName = keyof VaultWords["acts"]["done"];
+
+export interface Act {
+  readonly name: ActName;
+  /** What is asked first, such as an order. It is chosen from `options`, if there are any. */
+  readonly what?: {
+    readonly label: string;
+    readonly hint?: string;
+    readonly options?: readonly (readonly [value: string, label: string])[];
+  };
+  readonly needsNoPurpose?: true;
+  /** Why the act is not possible now. */
+  readonly barred?: ComponentChildren;
+  run(object: VaultObject, what: string, purpose: string): Promise<unknown>;
+}
+
+interface ActFormProps {
+  readonly context: VaultContext;
+  readonly objects: readonly VaultObject[];
+  readonly act: Act;
+  /** @param isComplete whether no record was refused */
+  onDone(isComplete: boolean): Promise<void>;
+}
+
+export function ActForm({ context, objects, act, onDone }: ActFormProps): VNode {
+  const { name, what: asked, barred } = act;
+  const words = context.words.acts;
+  const [chosen, setWhat] = useState("");
+  const [purpose, setPurpose] = useState("");
+  const [wrong, setWrong] = useState(false);
+  const [asking, setAsking] = useState(false);
+  const [count, setCount] = useState(0);
+  const [refused, setRefused] = useState<readonly (readonly [VaultObject, AttestryError])[]>([]);
+  const { busy, error, run } = useAction();
+  const form = useRef<HTMLFormElement>(null);
+  const options = asked?.options;
+  const what = options === undefined || options.some(([value]) => value === chosen) ? chosen : (options[0]?.[0] ?? "");
+  const typed = { what: options ? what : what.trim(), purpose: purpose.trim() };
+  const carryOut = (): void => {
+    setAsking(false);
+    setRefused([]);
+    void run(async () => {
+      const failures: (readonly [VaultObject, AttestryError])[] = [];
+      for (const [at, object] of objects.entries()) {
+        setCount(at);
+        await act.run(object, typed.what, typed.purpose).catch((cause: unknown) => {
+          if (objects.length === 1 || !isAttestryError(cause)) throw cause;
+          failures.push([object, cause]);
+        });
+      }
+      setRefused(failures);
+      await onDone(failures.length === 0);
+    });
+  };
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    const first = asked && !isText(typed.what) ? "what" : act.needsNoPurpose || isText(typed.purpose) ? "" : "purpose";
+    setWrong(first !== "");
+    if (first !== "") form.current?.querySelector<HTMLElement>(`#${name}-${first}`)?.focus();
+    else if (name === "erase") setAsking(true);
+    else carryOut();
+  };
+  const problem = (text: string): string | undefined => (wrong && !isText(text) ? words.wrong : undefined);
+  const { title, text, submit: label } = words[name];
+  const id = `${name}-what`;
+  return (
+    <Panel name={name} title={title}>
+      <p>{text}</p>
+      {barred !== undefined && <p class="act__barred">{barred}</p>}
+      {barred === undefined && (
+        <form onSubmit={submit} ref={form}>
+          {asked && options && <ChoiceField id={id} {...asked} options={options} value={what} onChange={setWhat} />}
+          {asked && !options && (
+            <TextField id={id} {...asked} error={problem(typed.what)} value={what} onInput={setWhat} />
+          )}
+          {!act.needsNoPurpose && (
+            <TextField
+              id={`${name}-purpose`}
+              label={words.purpose}
+              hint={words.purposeHint}
+              error={problem(typed.purpose)}
+              value={purpose}
+              onInput={setPurpose}
+            />
+          )}
+          {error && <Failure words={context.words} error={error} />}
+          {refused.length > 0 && <p class="act__barred">{words.refused(refused.length, objects.length)}</p>}
+          {refused.map(([object, cause]) => (
+            <div key={object.id} class="act__refused">
+              <a href={`/vault/${object.id}`}>{recordName(object, context.words)}</a>
+              <Failure words={context.words} error={cause} />
+            </div>
+          ))}
+          <button type="submit" class={`usa-button${name === "erase" ? " usa-button--secondary" : ""}`} disabled={busy}>
+            {label}
+          </button>
+          {busy && objects.length > 1 && <p role="status">{words.progress(count, objects.length)}</p>}
+        </form>
+      )}
+      {asking && objects[0] && (
+        <Confirm
+          words={context.words}
+          object={objects[0]}
+          typed={typed}
+          onErase={carryOut}
+          onCancel={() => setAsking(false)}
+        />
+      )}
+    </Panel>
+  );
+}
+
+interface PanelProps {
+  readonly name: string;
+  readonly title: string;
+  readonly children: ComponentChildren;
+}
+
+export function Panel({ name, title, children }: PanelProps): VNode {
+  return (
+    <details class="act" data-act={name}>
+      <summary>
+        <h3>{title}</h3>
+        <Icon name="chevron" />
+      </summary>
+      <div class="act__body">{children}</div>
+    </details>
+  );
+}

@@ -1,0 +1,121 @@
+/** The cases that the user may see, and making a new one. */
+import type { Case } from "@attestry/core/client";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { Failure } from "../../parts/failure.tsx";
+import { TextField } from "../../parts/field.tsx";
+import { Icon } from "../../parts/icons.tsx";
+import { useRemote } from "../../remote.ts";
+import { useShell } from "../../shell.ts";
+import { useAction } from "../../use-action.ts";
+import { Panel } from "./act-form.tsx";
+import { isCaseNumber } from "./cases.tsx";
+import type { VaultContext } from "./context.ts";
+import { caseHref } from "./query.ts";
+
+interface CaseListProps {
+  readonly context: VaultContext;
+  readonly query: URLSearchParams;
+}
+
+export function CaseList({ context, query }: CaseListProps): VNode {
+  const words = context.words.cases;
+  const { navigate } = useShell();
+  const [text, cursor] = [query.get("text") ?? "", query.get("cursor")];
+  const [typed, setTyped] = useState(text);
+  const { value, problem } = useRemote(() => context.vault.cases({ text, ...(cursor && { cursor }) }), `${query}`);
+  const find = (event: Event): void => {
+    event.preventDefault();
+    navigate(`/vault/cases?${new URLSearchParams({ text: typed.trim() })}`);
+  };
+  return (
+    <>
+      <p class="intro">{words.intro}</p>
+      {context.everywhere("object:classify") && <NewCase context={context} />}
+      {/* biome-ignore lint/a11y/useSemanticElements: no browser reads out <search> yet */}
+      <form class="use" role="search" onSubmit={find}>
+        <TextField id="text" label={context.words.find.text} hint={words.textHint} value={typed} onInput={setTyped} />
+        <div class="use__buttons">
+          <button type="submit" class="usa-button">
+            {context.words.find.search}
+          </button>
+        </div>
+      </form>
+      {problem && <Failure words={context.words} error={problem} />}
+      <p role="status">
+        {value && (value.cases.length === 0 ? words.none : context.words.results.found(value.cases.length))}
+      </p>
+      <ul class="found">
+        {value?.cases.map((one) => (
+          <li key={one.number} class="found__one">
+            <div>
+              <h2>
+                <a href={caseHref(one.number)}>
+                  <bdi>{one.number}</bdi>
+                </a>
+              </h2>
+              <p>
+                <bdi>{[one.notes?.title, one.notes?.officer].filter(Boolean).join(" · ")}</bdi>
+              </p>
+            </div>
+            <CaseTag context={context} isOpen={one.isOpen} />
+          </li>
+        ))}
+      </ul>
+      {value?.next !== undefined && (
+        <a
+          class="usa-button usa-button--outline"
+          href={`/vault/cases?${new URLSearchParams({ text, cursor: value.next })}`}
+        >
+          {words.older}
+        </a>
+      )}
+    </>
+  );
+}
+
+function CaseTag({ context, isOpen }: { readonly context: VaultContext } & Pick<Case, "isOpen">): VNode {
+  return (
+    <p class={`state-tag state-tag--${isOpen ? "held" : "erased"}`}>
+      <Icon name={isOpen ? "lock" : "dash"} size={20} />
+      {isOpen ? context.words.cases.open : context.words.cases.closed}
+    </p>
+  );
+}
+
+function NewCase({ context }: { readonly context: VaultContext }): VNode {
+  const words = context.words.cases;
+  const { navigate } = useShell();
+  const [typed, setTyped] = useState("");
+  const [isWrong, setWrong] = useState(false);
+  const { busy, error, run } = useAction();
+  const submit = async (event: Event): Promise<void> => {
+    event.preventDefault();
+    const number = typed.trim();
+    setWrong(!isCaseNumber(number));
+    if (isCaseNumber(number)) await run(async () => navigate(caseHref((await context.vault.setCase(number)).number)));
+  };
+  return (
+    <section aria-labelledby="new-case">
+      <h2 id="new-case" class="usa-sr-only">
+        {words.heading}
+      </h2>
+      <Panel name="new-case" title={words.make}>
+        <form onSubmit={submit}>
+          <TextField
+            id="case"
+            label={words.number}
+            hint={words.hint}
+            error={isWrong ? words.wrong : undefined}
+            value={typed}
+            onInput={setTyped}
+          />
+          {error && <Failure words={context.words} error={error} />}
+          <button type="submit" class="usa-button" disabled={busy}>
+            {words.makeNow}
+          </button>
+        </form>
+      </Panel>
+    </section>
+  );
+}

@@ -1,0 +1,72 @@
+/** One case: whether it is open, its notes, and its exhibits. */
+import type { Case } from "@attestry/core/client";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { Failure } from "../../parts/failure.tsx";
+import { Icon } from "../../parts/icons.tsx";
+import { useRemote } from "../../remote.ts";
+import { useAction } from "../../use-action.ts";
+import type { VaultContext } from "./context.ts";
+import { NotesSection } from "./notes.tsx";
+import { caseHref, readCursor, vaultHref } from "./query.ts";
+import { Results } from "./results.tsx";
+
+interface CasePageProps {
+  readonly context: VaultContext;
+  readonly number: string;
+  readonly cursor: string | null;
+}
+
+export function CasePage({ context, number, cursor }: CasePageProps): VNode {
+  const { vault } = context;
+  const words = context.words.cases;
+  const { value, problem } = useRemote(() => vault.cases({ number }), number);
+  const [changed, setChanged] = useState<Case>();
+  const { busy, error, run } = useAction();
+  const shown = changed ?? value?.cases[0];
+  const mayChange = context.everywhere("object:classify");
+  const change = async (part: Parameters<typeof vault.setCase>[1]) => setChanged(await vault.setCase(number, part));
+  if (problem) return <Failure words={context.words} error={problem} />;
+  if (shown === undefined) return <p role="status">{value ? words.unknown : context.words.loading}</p>;
+  const { isOpen } = shown;
+  return (
+    <>
+      <section class={`banner banner--${isOpen ? "held" : "erased"}`} aria-labelledby="case-state" aria-live="polite">
+        <Icon name={isOpen ? "lock" : "dash"} size={32} />
+        <div>
+          <h2 id="case-state">{isOpen ? words.open : words.closed}</h2>
+          <p>{isOpen ? words.openText : words.closedText}</p>
+          {error && <Failure words={context.words} error={error} />}
+          {mayChange && (
+            <button
+              type="button"
+              class="usa-button usa-button--outline"
+              onClick={() => busy || run(() => change({ isOpen: !isOpen }))}
+            >
+              {isOpen ? words.close : words.reopen}
+            </button>
+          )}
+        </div>
+      </section>
+      <NotesSection context={context} notes={shown.notes} save={mayChange ? (notes) => change({ notes }) : undefined} />
+      <Results
+        context={context}
+        heading={words.exhibits}
+        none={words.empty}
+        query={{ case: number, limit: 50, ...readCursor(cursor) }}
+        hrefOf={(next) => caseHref(number, next)}
+        version={String(isOpen)}
+      />
+      <ul>
+        {mayChange && (
+          <li>
+            <a href="/vault">{words.addMore}</a>
+          </li>
+        )}
+        <li>
+          <a href={vaultHref({ case: shown.number, state: "erased" })}>{words.erased}</a>
+        </li>
+      </ul>
+    </>
+  );
+}

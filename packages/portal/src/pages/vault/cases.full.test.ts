@@ -1,0 +1,109 @@
+/** Casework in a real browser: selecting, filing, finding, a reader of one case, and disposal. */
+import assert from "node:assert/strict";
+import { randomBytes } from "node:crypto";
+import { test } from "node:test";
+import type { Page } from "playwright-core";
+import type { Role } from "../../../../server/src/access/roles.ts";
+import { startVaultServer } from "../../../../server/test-kit/http/vault.ts";
+import {
+  builtPortal,
+  checkAccessibility,
+  checkNoSideways,
+  openBrowser,
+  openPage,
+  screenshot,
+} from "../../../test-kit/browser.ts";
+import { approveDue, carryOut, closeCase, listDestroyed, makeCase, selectAll } from "../../../test-kit/cases.ts";
+import { acceptInvitation } from "../../../test-kit/people.ts";
+import { sessionAt } from "../../../test-kit/staff.ts";
+
+const day = 86_400_000;
+
+async function look(page: Page, name: string): Promise<void> {
+  await checkAccessibility(page);
+  await checkNoSideways(page);
+  await screenshot(page, name);
+}
+
+test("a case from filing to disposal", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  let ahead = 0;
+  const clock = (): number => Date.now() + ahead;
+  const server = await startVaultServer(t, { portal: await builtPortal(), clock });
+  const enter = async (name: string, role: Role, path: string): Promise<Page> => {
+    const session = await sessionAt(Math.floor(clock() / 1000), server, name, [role]);
+    return (await openPage(t, server.url + path, session)) ?? assert.fail();
+  };
+  await server.ask("POST", "/v1/record-classes", { body: { name: "patrol", retention: 86_400 } });
+  const store = (subject: string, type = "video/mp4") =>
+    server.store(randomBytes(20), { subject, type, recordClass: "patrol" });
+  const video = await store("unit-1/A.MP4");
+  const proof = await store("unit-1/A.MP4.proof", "application/cose");
+  for (const subject of ["unit-1/A.SRT", "unit-1/B.MP4"]) await store(subject);
+  const other = await store("unit-2/C.MP4");
+
+  let page = await enter("R. Diaz", "custodian", "/vault");
+  await page.getByText("3 on this page").waitFor();
+  await makeCase(page, "CR 26-1147", "device=unit-1");
+  await page.getByText("2 on this page").waitFor();
+  await carryOut(page, "notes", { Title: "State v. <b>Roe</b>" });
+  await selectAll(page);
+  await carryOut(page, "officer", { Officer: "Ofc. Muñoz" });
+  await page.locator(".found__one", { hasText: "Ofc. Muñoz" }).nth(1).waitFor();
+  await page.getByRole("checkbox", { name: "Select unit-1/B.MP4" }).uncheck();
+  await carryOut(page, "hold", { Order: "suit 7", Purpose: "discovery" });
+  await page.locator(".state-tag--held").waitFor();
+  await look(page, "vault-case-desktop");
+  await selectAll(page);
+  await page.locator("#selected", { hasText: "2 selected" }).waitFor();
+  await page.locator("[data-act=reclassify] summary").click();
+  await page.locator("#reclassify-purpose").fill("shorter");
+  await page.getByRole("button", { name: "Change the class" }).click();
+  await page.getByText("Done for 0 of 2.").waitFor();
+  await page.goto(`${server.url}/vault/${proof.id}`);
+  await page.locator(".banner[data-retention=held]").waitFor();
+  await page.locator("[data-related=partOf]").getByRole("link", { name: "unit-1/A.MP4" }).click();
+  await page.locator("[data-related=parts]").getByRole("link", { name: "unit-1/A.SRT" }).waitFor();
+  await carryOut(page, "notes", { Title: "Stop on Elm", Notes: "Blue sedan\nat 0:40" });
+  await carryOut(page, "release", { Purpose: "settled" });
+  await page.locator(".banner[data-retention=inCase]").waitFor();
+  await page.getByRole("heading", { name: "Filed in a case" }).waitFor();
+  await screenshot(page, "vault-exhibit-desktop");
+  await page.goto(`${server.url}/vault`);
+  await page.getByLabel("Words").fill("sedan");
+  await page.getByLabel("Officer").fill("munoz");
+  await page.getByRole("button", { name: "Find" }).click();
+  await page.getByText("1 on this page").waitFor();
+  await screenshot(page, "vault-words-desktop");
+  await page.getByRole("link", { name: "Cases", exact: true }).click();
+  await page.getByText("State v. <b>Roe</b>").waitFor();
+  await look(page, "vault-cases-desktop");
+
+  const invited = await server.ask("POST", "/v1/staff", { body: { name: "P. Vance", roles: ["reader:cr 26/1147"] } });
+  const { link } = (await invited.json()) as { link: string };
+  const reader = await acceptInvitation(t, link);
+  await reader.goto(new URL("/vault", link).href);
+  await reader.getByText("2 on this page").waitFor();
+  await reader.goto(new URL(`/vault/${other.id}`, link).href);
+  await reader.getByText("The vault has no such record.").waitFor();
+
+  await server.ask("POST", `/v1/objects/${other.id}/cases`, { body: { number: "still open" } });
+  ahead += 2 * day;
+  page = await enter("R. Diaz", "custodian", "/vault/disposal");
+  await page.getByText("Nothing is due.").waitFor();
+  await closeCase(page, "CR 26-1147");
+  await approveDue(page, "schedule 4");
+  await page.getByRole("link", { name: "Approved" }).click();
+  await page.getByRole("checkbox", { name: "Select unit-1/B.MP4" }).check();
+  await look(page, "vault-disposal-desktop");
+  await carryOut(page, "takeBack", { Purpose: "appeal" });
+  ahead += 8 * day;
+  await server.ask("POST", "/v1/vault/sweep", { body: {} });
+  page = await enter("A. Okafor", "custodian", "/vault");
+  const destroyed = await listDestroyed(page);
+  assert.equal(destroyed.length, 1);
+  assert.match(destroyed.join(), /unit-1\/A\.MP4.*by decision of R\. Diaz: schedule 4/s);
+  await page.setViewportSize({ width: 320, height: 700 });
+  await look(page, "vault-destroyed-phone");
+  for (const { id } of [video, proof]) assert.equal((await server.ask("GET", `/v1/objects/${id}/content`)).status, 410);
+});

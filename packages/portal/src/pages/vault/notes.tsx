@@ -1,0 +1,81 @@
+/** The title, officer and notes of an exhibit or a case. They are part of its private label. */
+import type { Notes } from "@attestry/core/client";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { Failure } from "../../parts/failure.tsx";
+import { TextField } from "../../parts/field.tsx";
+import { Rows } from "../../parts/rows.tsx";
+import { useAction } from "../../use-action.ts";
+import { Panel } from "./act-form.tsx";
+import type { VaultContext } from "./context.ts";
+
+interface NotesProps {
+  readonly context: VaultContext;
+  readonly notes: Notes | undefined;
+  /** Undefined for those who may not change them. */
+  readonly save: ((changed: Notes) => Promise<void>) | undefined;
+}
+
+const names = ["title", "officer", "notes"] as const;
+const maxLine = 200;
+
+export function NotesSection({ context, notes = {}, save }: NotesProps): VNode | null {
+  const words = context.words.notes;
+  const rows = names.flatMap((name) =>
+    notes[name] ? [{ label: words[name], value: <bdi class="notes">{notes[name]}</bdi> }] : [],
+  );
+  if (rows.length === 0 && save === undefined) return null;
+  return (
+    <section aria-labelledby="notes">
+      <h2 id="notes">{words.heading}</h2>
+      {rows.length > 0 && <Rows rows={rows} />}
+      {save && <NotesForm key={JSON.stringify(notes)} context={context} notes={notes} save={save} />}
+    </section>
+  );
+}
+
+function NotesForm({ context, notes, save }: NotesProps): VNode {
+  const words = context.words.notes;
+  // Only what was changed is sent, so that a colleague's change of another field stays.
+  const [changed, setChanged] = useState<Notes>({});
+  const { busy, error, run } = useAction();
+  const typed = { ...notes, ...changed };
+  const isLong = (name: "title" | "officer"): boolean => (typed[name] ?? "").length > maxLine;
+  const submit = async (event: Event): Promise<void> => {
+    event.preventDefault();
+    if (!isLong("title") && !isLong("officer")) await run(async () => save?.(changed));
+  };
+  return (
+    <Panel name="notes" title={words.change}>
+      <p>{words.text}</p>
+      <form onSubmit={submit}>
+        {(["title", "officer"] as const).map((name) => (
+          <TextField
+            key={name}
+            id={`notes-${name}`}
+            label={words[name]}
+            error={isLong(name) ? words.tooLong(maxLine) : undefined}
+            value={typed[name] ?? ""}
+            onInput={(text) => setChanged((last) => ({ ...last, [name]: text }))}
+          />
+        ))}
+        <div class="field">
+          <label class="field__label" for="notes-notes">
+            {words.notes}
+          </label>
+          <textarea
+            class="usa-textarea"
+            id="notes-notes"
+            maxLength={10_000}
+            value={typed.notes ?? ""}
+            onInput={({ currentTarget: { value } }) => setChanged((last) => ({ ...last, notes: value }))}
+          />
+        </div>
+        {error && <Failure words={context.words} error={error} />}
+        <button type="submit" class="usa-button" disabled={busy}>
+          {words.save}
+        </button>
+      </form>
+    </Panel>
+  );
+}

@@ -1,0 +1,47 @@
+/** The other objects of an exhibit, and the exhibits that were made from it or that it was made from. */
+import type { VaultObject } from "@attestry/core/client";
+import type { VNode } from "preact";
+import { useRemote } from "../../remote.ts";
+import type { VaultContext } from "./context.ts";
+import { recordName } from "./state.tsx";
+
+interface RelatedProps {
+  readonly context: VaultContext;
+  readonly object: VaultObject;
+}
+
+export function Related({ context, object: { parts = [], partOf, source, releases = [] } }: RelatedProps): VNode {
+  const lists = {
+    parts: parts.map(({ id }) => id),
+    partOf: [partOf ?? []].flat(),
+    source: [source ?? []].flat(),
+    releases,
+  };
+  return (
+    <>
+      {(["partOf", "parts", "source", "releases"] as const).map(
+        (kind) =>
+          lists[kind].length > 0 && (
+            <div key={kind} data-related={kind}>
+              <p>{context.words.facts[kind]}</p>
+              <ul>
+                {lists[kind].map((id) => (
+                  <Link key={id} context={context} id={id} />
+                ))}
+              </ul>
+            </div>
+          ),
+      )}
+    </>
+  );
+}
+
+function Link({ context: { vault, words }, id }: { readonly context: VaultContext; readonly id: string }): VNode {
+  const { value } = useRemote(() => vault.object(id), id);
+  return (
+    <li>
+      <a href={`/vault/${id}`}>{value === undefined ? words.loading : recordName(value, words)}</a>
+      {value?.state === "erased" && ` (${words.state.erased})`}
+    </li>
+  );
+}

@@ -1,0 +1,99 @@
+/** The records that are ticked in a list, and what can be done to them together. */
+import type { ObjectQuery, VaultObject } from "@attestry/core/client";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { Failure } from "../../parts/failure.tsx";
+import { useAction } from "../../use-action.ts";
+import { Acts } from "./acts.tsx";
+import type { VaultContext } from "./context.ts";
+import { findObjects } from "./find.ts";
+
+export interface Selection {
+  readonly objects: readonly VaultObject[];
+  has(id: string): boolean;
+  add(objects: readonly VaultObject[]): void;
+  /** @param id default: all */
+  remove(id?: string): void;
+}
+
+/** The most records that "Select all" takes. */
+const most = 1000;
+
+/** It lasts across pages and searches. */
+export function useSelection(): Selection {
+  const [chosen, setChosen] = useState<ReadonlyMap<string, VaultObject>>(new Map());
+  return {
+    objects: [...chosen.values()],
+    has: (id) => chosen.has(id),
+    add: (objects) =>
+      setChosen((last) => {
+        const all = new Map([...last, ...objects.map((object) => [object.id, object] as const)]);
+        return new Map([...all].filter(([, { state }]) => state === "whole"));
+      }),
+    remove: (id) => setChosen((last) => new Map([...last].filter(([other]) => other !== (id ?? other)))),
+  };
+}
+
+interface SelectionProps {
+  readonly context: VaultContext;
+  readonly selection: Selection;
+}
+
+export function SelectAll({ context, selection, query }: SelectionProps & { readonly query: ObjectQuery }): VNode {
+  const words = context.words.selection;
+  const { busy, error, run } = useAction();
+  const [isTooMany, setTooMany] = useState(false);
+  const all = async (): Promise<void> => {
+    const { cursor: _, ...first } = query;
+    const found: VaultObject[] = [];
+    let cursor: string | undefined;
+    do {
+      const page = await findObjects(context.vault, { ...first, limit: 200, ...(cursor && { cursor }) });
+      found.push(...page.objects);
+      cursor = page.next;
+    } while (cursor !== undefined && found.length <= most);
+    setTooMany(found.length > most);
+    if (found.length <= most) selection.add(found);
+  };
+  const count = selection.objects.length;
+  return (
+    <>
+      <div class="selection__buttons">
+        <button type="button" class="usa-button usa-button--outline" disabled={busy} onClick={() => run(all)}>
+          {words.all}
+        </button>
+        {count > 0 && (
+          <>
+            <button type="button" class="usa-button usa-button--outline" onClick={() => selection.remove()}>
+              {words.none}
+            </button>
+            <button type="button" class="usa-button" onClick={() => document.getElementById("selected")?.focus()}>
+              {words.act(count)}
+            </button>
+          </>
+        )}
+      </div>
+      {isTooMany && <p role="alert">{words.tooMany(most)}</p>}
+      {error && <Failure words={context.words} error={error} />}
+    </>
+  );
+}
+
+export function Selected({ context, selection, onChange }: SelectionProps & { onChange(): void }): VNode | null {
+  const { objects } = selection;
+  if (objects.length === 0) return null;
+  const reload = async (): Promise<void> => {
+    onChange();
+    const changed: VaultObject[] = [];
+    for (const { id } of objects) changed.push(await context.vault.object(id));
+    selection.add(changed);
+  };
+  return (
+    <section class="selection" aria-labelledby="selected">
+      <h2 id="selected" tabIndex={-1}>
+        {context.words.selection.heading(objects.length)}
+      </h2>
+      <Acts context={context} objects={objects} isSelection onDone={reload} />
+    </section>
+  );
+}
