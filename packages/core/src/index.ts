@@ -187,6 +187,7 @@ export {
   type SegmentMark,
   type StartMark,
 } from "./recording/mark.ts";
+export type { Recipe, RecipeBox, RecipeMute, Rectangle } from "./recording/recipe.ts";
 export {
   isWhole,
   maxMarks,

@@ -5,6 +5,7 @@
 import { decodeHex, encodeBase64, encodeHex, encodeUtf8 } from "../bytes.ts";
 import { AttestryError, isAttestryError } from "../errors.ts";
 import type { Case, Custody, Notes, ObjectLabel, RecordClass, VaultKeys, VaultObject } from "./api-types.ts";
+import { followRedaction, type RedactionOrder } from "./follow-redaction.ts";
 import { createSend, createStreamingSend, type HttpOptions } from "./http.ts";
 import { getJson, postJson } from "./notary-client.ts";
 
@@ -106,6 +107,8 @@ export interface VaultClient {
   read(ref: string, purpose: string): Promise<AsyncIterable<Uint8Array>>;
   /** Like `read`, but recorded as an export: for content that leaves the agency. */
   export(ref: string, purpose: string): Promise<AsyncIterable<Uint8Array>>;
+  /** Has the notary render a redacted copy, and file it beside the object (role custodian). Returns its id. */
+  redact(ref: string, order: RedactionOrder): Promise<string>;
   custody(ref: string): Promise<Custody>;
   hold(ref: string, order: string, purpose: string): Promise<VaultObject>;
   release(ref: string, order: string, purpose: string): Promise<VaultObject>;
@@ -185,6 +188,16 @@ export function createVaultClient(options: HttpOptions): VaultClient {
     async export(ref, purpose): Promise<AsyncIterable<Uint8Array>> {
       const body = JSON.stringify({ purpose });
       return bodyOf(await open({ path: at(ref, "/export"), method: "POST", body, contentType: "application/json" }));
+    },
+    async redact(ref, order): Promise<string> {
+      const body = JSON.stringify({ purpose: order.purpose, recipe: order.recipe });
+      const answer = await open({
+        path: at(ref, "/redactions"),
+        method: "POST",
+        body,
+        contentType: "application/json",
+      });
+      return followRedaction(bodyOf(answer), order);
     },
     custody: (ref) => getJson(send, at(ref, "/custody"), ["issuer", "events"]),
     hold: (ref, order, purpose) => act(ref, "hold", { order, purpose }),

@@ -22,7 +22,14 @@ import { hashFrames } from "./hashes.ts";
 import { endOf, parseFrames, type SignedFrames, type SignedRun } from "./marks.ts";
 import { joined, partsOf, toSpans } from "./part.ts";
 import { lastAtMost, type PlacedRun, placeRuns, rounding } from "./place.ts";
-import { chooseReplaced, extentOf, type Redacting, replacementFrames } from "./replace.ts";
+import {
+  chooseReplaced,
+  extentOf,
+  findEmbedded,
+  type Redacting,
+  type Replacing,
+  replacementFrames,
+} from "./replace.ts";
 
 type Source = Mp4 | Transport;
 
@@ -55,7 +62,14 @@ export async function clipFrames(
 
   const pcm = video.container === "mp4" ? video.tracks.findIndex((track, at) => track.pcm && placed[at]?.length) : -1;
   const layout = layOut(chosen, signed, signed.layout.channels[pcm]);
-  const groups = chooseReplaced(chosen, redacting?.spans ?? [], signed);
+  const embedded = redacting?.withoutEmbedded ? await findEmbedded(video, within, placed) : new Set<SignedRun>();
+  // Hidden pictures are replaced together with the first one that is shown.
+  const carrying = [...embedded].map((run) => ({
+    channel: run.channel,
+    from: Math.max(0, run.from) / 1000,
+    to: Math.max(10, intervalOf(run).to) / 1000,
+  }));
+  const groups = chooseReplaced(chosen, [...(redacting?.spans ?? []), ...carrying], signed);
   const replacements = new Map<SignedRun, Replacement>();
   for (const group of groups) {
     const [{ channel }, { from, to }] = [group[0] as SignedRun, extentOf(group)];
@@ -66,6 +80,7 @@ export async function clipFrames(
       to: to / 1000,
       at: at / 1000,
       times: group.flatMap((run) => Array.from(run.times, (time) => time / 1000)),
+      ...(group.some((run) => embedded.has(run)) && { hasEmbedded: true }),
     });
     const shown = { from: from - shiftOf(layout, from), to: to - shiftOf(layout, from) };
     const replacement = { content: given, shown };
@@ -168,7 +183,7 @@ async function locate(
 }
 
 interface Replacement {
-  readonly content: Content;
+  readonly content: Replacing;
   /** When the replacement is shown, in milliseconds of the clip. */
   readonly shown: Interval;
 }

@@ -29,5 +29,9 @@ export async function compareContent(
   if (content === undefined) return undefined;
   if (recording !== undefined) return (await import("./compare.ts")).compareVideo({ ...proof, recording }, content);
   if (source === undefined || !isSame) return undefined;
-  return (await import("./compare.ts")).compareRelease(source.proof, content, statement.redaction !== undefined);
+  // A recipe leaves nothing as it was signed, unless frames were signed.
+  const { recording: marks, frames } = source.proof;
+  if (marks === undefined || (statement.recipe !== undefined && frames === undefined)) return undefined;
+  const { compareRelease } = await import("./compare.ts");
+  return compareRelease({ ...source.proof, recording: marks }, content, statement.redaction !== undefined);
 }

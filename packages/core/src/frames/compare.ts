@@ -5,9 +5,9 @@ import { isAsWritten } from "../media/rewrite.ts";
 import { compareRecording, compareRedacted } from "../recording/compare.ts";
 import type { Content } from "../recording/content.ts";
 import type { SegmentsReport } from "../recording/differences.ts";
-import { segmentsOf } from "../recording/recording.ts";
+import { type Recording, segmentsOf } from "../recording/recording.ts";
 import { isAt } from "../recording/segments.ts";
-import type { SourceProof } from "../statement/proof-file.ts";
+import type { ProofFile } from "../statement/proof-file.ts";
 import { withAlignedSound } from "./align-sound.ts";
 import { findChanges } from "./changes.ts";
 import { layOut } from "./choose.ts";
@@ -17,7 +17,7 @@ import { endOf, parseFrames, type SignedFrames } from "./marks.ts";
 import { checkClip, checkRedacted, type Examined, joined, partsOf } from "./part.ts";
 import { hashBothPackings } from "./repack-sound.ts";
 
-type Recorded = SourceProof["proof"];
+type Recorded = ProofFile & { readonly recording: Recording };
 
 export async function compareVideo(proof: Recorded, content: Content): Promise<SegmentsReport | undefined> {
   const { recording, frames } = proof;

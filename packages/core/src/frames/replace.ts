@@ -1,12 +1,13 @@
 /** The parts of a redacted file that replace runs of the recording. */
 import { AttestryError } from "../errors.ts";
-import type { Frame, Interval, Track } from "../media/media.ts";
-import { isSameSettings } from "../media/nal.ts";
+import type { Frame, Interval, Media, Track } from "../media/media.ts";
+import { hasUserData, isSameSettings } from "../media/nal.ts";
 import { openVideo, readerOf } from "../media/open.ts";
 import type { Content } from "../recording/content.ts";
 import type { Span } from "../recording/differences.ts";
 import { canResume, intervalOf, overlaps } from "./choose.ts";
 import { endOf, type Head, type SignedRun } from "./marks.ts";
+import type { PlacedRun } from "./place.ts";
 
 export interface Redacting {
   /** The seconds of the recording to replace, each with its channel. More may be replaced, never less. */
@@ -15,7 +16,14 @@ export interface Redacting {
    * Returns a video whose first track replaces the span that `change` names, in the codec and container of the
    * recording. Its pictures begin with a key frame, and are not reordered.
    */
-  replacement(change: Change): Promise<Content>;
+  replacement(change: Change): Promise<Replacing>;
+  /** Whether pictures are replaced too that the recording hides, or that may have captions or other data in their stream. */
+  readonly withoutEmbedded?: boolean | undefined;
+}
+
+export interface Replacing extends Content {
+  /** Overrides the video's own times: when each frame begins, and last when the last one ends, in seconds of the change. */
+  readonly times?: readonly number[] | undefined;
 }
 
 export interface Change {
@@ -27,6 +35,31 @@ export interface Change {
   readonly at: number;
   /** The second of the recording at which each replaced frame begins. */
   readonly times: readonly number[];
+  /** Whether `withoutEmbedded` has found something in it. */
+  readonly hasEmbedded?: boolean | undefined;
+}
+
+/** The placed runs of pictures that `Redacting.withoutEmbedded` replaces. Only H.264 and H.265 can be looked into. */
+export async function findEmbedded(
+  video: Media,
+  within: Interval | undefined,
+  placed: readonly (readonly PlacedRun[])[],
+): Promise<Set<SignedRun>> {
+  const found = new Set<SignedRun>();
+  const states = placed.map(() => ({ position: 0, next: 0 }));
+  for await (const batch of video.frames(within)) {
+    for (const { track, units, isHidden } of batch) {
+      const [state, { kind, codec }] = [states[track], video.tracks[track] as Track];
+      if (state === undefined || kind !== "picture") continue;
+      const { run, position = Number.POSITIVE_INFINITY } = placed[track]?.[state.next] ?? {};
+      const at = state.position++ - position;
+      if (run === undefined || at < 0) continue;
+      if (at === run.times.length - 1) state.next += 1;
+      if (isHidden || (codec !== "h264" && codec !== "h265") || units.some((unit) => hasUserData(codec, unit)))
+        found.add(run);
+    }
+  }
+  return found;
 }
 
 /** The runs to replace, in groups of neighbours. After a changed picture, the original resumes at a key frame. */
@@ -60,13 +93,14 @@ export function extentOf(group: readonly SignedRun[]): Interval {
  * @throws USAGE_FILE
  */
 export async function* replacementFrames(
-  content: Content,
+  content: Replacing,
   target: { readonly position: number; readonly track: Track; readonly settings: Frame["settings"] },
   shown: Interval,
 ): AsyncGenerator<Frame, undefined> {
   const { position, track } = target;
   const video = await openVideo(readerOf(content));
   let first: number | undefined;
+  let count = 0;
   for await (const batch of video?.frames() ?? []) {
     for (const frame of batch) {
       const own = video?.tracks[0];
@@ -75,7 +109,11 @@ export async function* replacementFrames(
       const fits = own.codec === "h264" || own.codec === "h265" || isSameSettings(frame.settings, target.settings);
       if (own.codec !== track.codec || !fits || (first === undefined && frame.entry !== "clean")) throw unfit();
       first ??= frame.time;
-      const [from, duration] = [(1000 * (frame.time - first)) / own.timescale, (1000 * frame.duration) / own.timescale];
+      const begins = (frame.time - first) / own.timescale;
+      const [start = begins, end = begins + frame.duration / own.timescale] =
+        content.times?.slice(count, count + 2) ?? [];
+      const [from, duration] = [1000 * start, 1000 * (end - start)];
+      count += 1;
       if (from > 0 && from + Math.max(3, duration / 2) > shown.to - shown.from) return;
       const ticks = track.timescale / 1000;
       yield { ...frame, track: position, time: (shown.from + from) * ticks, duration: duration * ticks };

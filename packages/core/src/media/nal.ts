@@ -2,7 +2,7 @@
  * The NAL units of H.264 (§7.3.1, Annex B) and H.265 (§7.3.1), and their forms in MP4 (ISO 14496-15). Containers add,
  * move and repeat some units; this module undoes that, so that a frame is the same in each of them.
  */
-import { concatBytes, decodeHex, equalBytes } from "../bytes.ts";
+import { concatBytes, decodeHex, encodeHex, equalBytes } from "../bytes.ts";
 import { type Entry, numberAt, type Payload, Unreadable } from "./media.ts";
 
 export type NalCodec = "h264" | "h265";
@@ -157,6 +157,37 @@ function entryOf(codec: NalCodec, slice: Uint8Array, units: readonly Uint8Array[
 function hasRecoveryPoint(unit: Uint8Array): boolean {
   if (typeOf("h264", unit) !== 6) return false;
   for (let at = 1; at + 1 < unit.length; at += 2 + (unit[at + 1] as number)) if (unit[at] === 6) return true;
+  return false;
+}
+
+/** The UUIDs of the notes that x264, x265 and Apple's encoder write about themselves. */
+const encoders = [
+  "dc45e9bde6d948b7962cd820d923eeef",
+  "2ca2de09b51747dbbb55a4fe7fc2fc4e",
+  "47564adc5c4c433f94efc5113cd143a8",
+];
+
+/**
+ * Whether the unit has data that decoding does not need, and that may be captions, a position or the device's name: user
+ * data (H.264 §D.1.6, §D.1.7) other than an encoder's note or HDR10+, or a type that the standard leaves to makers.
+ */
+export function hasUserData(codec: NalCodec, unit: Uint8Array): boolean {
+  const type = typeOf(codec, unit);
+  if (codec === "h264" ? type === 0 || type >= 24 : type >= 48 && type < 62) return true; // 62, 63: Dolby Vision
+  if (codec === "h264" ? type !== 6 : type !== 39 && type !== 40) return false;
+  const bytes = unit.filter((byte, at) => byte !== 3 || unit[at - 1] !== 0 || unit[at - 2] !== 0);
+  let at = codec === "h264" ? 1 : 2;
+  const next = (): number => {
+    let sum = 0;
+    while (bytes[at] === 255) sum += bytes[at++] as number;
+    return sum + (bytes[at++] ?? 0);
+  };
+  while (at + 2 < bytes.length) {
+    const [kind, length] = [next(), next()];
+    const start = encodeHex(bytes.subarray(at, at + 16));
+    if (kind === 4 ? !start.startsWith("b5003c") : kind === 5 && !encoders.includes(start)) return true;
+    at += length;
+  }
   return false;
 }
 

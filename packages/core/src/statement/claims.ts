@@ -3,6 +3,7 @@ import { asArray, asBytes, asInteger, asText, type CborValue } from "../cose/cbo
 import { AttestryError } from "../errors.ts";
 import type { QuotedCheckpoint } from "../note/quoted.ts";
 import { checkRecordingHead, type RecordingHead } from "../recording/head.ts";
+import type { Recipe } from "../recording/recipe.ts";
 import type { Redaction } from "../recording/redaction.ts";
 import { isAllSeen } from "../unseen.ts";
 import type { StatedFact } from "./facts.ts";
@@ -35,6 +36,8 @@ export interface StatementClaims {
   readonly frames?: RecordingHead;
   /** For a redacted file: the recording that it was made from, and why. */
   readonly redaction?: Redaction;
+  /** With `redaction`: what was covered, muted and cut. */
+  readonly recipe?: Recipe;
   /** Set if a notary holds the key, and signed for a program. It tells that program's request from others. */
   readonly request?: Uint8Array;
   /** For an event: the facts that it adds to the map of current state (`map/`). */
@@ -123,11 +126,20 @@ export function checkClaims(claims: ParsedClaims): void {
   if (claims.frames !== undefined) checkRecordingHead(claims.frames);
   if (claims.redaction !== undefined) checkText("subject", claims.redaction.subject, variants);
   if (claims.redaction?.reason !== undefined) checkText("reason", claims.redaction.reason, variants);
+  if (claims.recipe !== undefined && claims.redaction === undefined)
+    throw new AttestryError("MALFORMED_STATEMENT", "A statement with a recipe names the recording that it is for.");
+  if (claims.recipe !== undefined) checkRecipeTexts(claims.recipe);
   if (claims.after === undefined) return;
   if (!Number.isSafeInteger(claims.after.size) || claims.after.size < 1)
     throw new AttestryError("MALFORMED_STATEMENT", "A quoted checkpoint is of a tree of at least one entry.");
   if (claims.after.rootHash.length !== 32)
     throw new AttestryError("MALFORMED_STATEMENT", "A quoted checkpoint's root hash must have 32 bytes.");
+}
+
+/** @throws MALFORMED_STATEMENT */
+export function checkRecipeTexts({ boxes, mutes, by }: Recipe): void {
+  for (const { reason } of [...boxes, ...mutes]) checkText("reason", reason, variants);
+  if (by !== undefined) checkText("redactor's name", by, variants);
 }
 
 /** Whether a statement can have that subject. */

@@ -80,6 +80,8 @@ export const label = {
   framesPart: "attestry/frames-part",
   /** For a redacted file: [leaf hash of the recording's statement, its subject, reason or null]. */
   redaction: "attestry/redaction",
+  /** For a redacted file: its boxes and ranges. Older versions ignore it. */
+  recipe: "attestry/recipe",
   /**
    * Beside the statement of a recording: the hardware evidence that its start mark names. The label is an integer,
    * which older versions ignore.

@@ -57,7 +57,8 @@ export interface SourceProof {
   /** The proof file, as `attestry clip` writes it for a part. */
   readonly bytes: Uint8Array;
   /** The same, parsed; it has a recording, and no source of its own. */
-  readonly proof: ProofFile & { readonly recording: Recording };
+  /** It has `recording`, unless the redacted file has a recipe: that can be for any file that was signed. */
+  readonly proof: ProofFile;
 }
 
 export interface ProofFileParts {
@@ -123,16 +124,15 @@ export function parseProofFile(bytes: Uint8Array): ProofFile {
   return source === undefined ? proof : { ...proof, source: parseSource(source, proof) };
 }
 
-function parseSource(bytes: Uint8Array, { recording: own, statement: { redaction } }: ProofFile): SourceProof {
+function parseSource(bytes: Uint8Array, { recording: own, statement: { redaction, recipe } }: ProofFile): SourceProof {
   const { proof, source } = parseAlone(bytes);
-  const { recording } = proof;
-  if (own !== undefined || recording === undefined || source !== undefined)
+  if (own !== undefined || (proof.recording ?? recipe) === undefined || source !== undefined)
     throw new AttestryError(code, "A redacted file is made from one recording, and is none itself.");
   const { entry, subject } = proof.statement;
   const isNamed = redaction && equalBytes(redaction.source, leafHash(entry)) && redaction.subject === subject;
   if (!(isNamed ?? proof.frames === undefined))
     throw new AttestryError(code, "The recording beside it is not the one that the redacted file names.");
-  return { bytes, proof: { ...proof, recording } };
+  return { bytes, proof };
 }
 
 /** Does not parse the source's proof, so that nesting cannot recurse without end. */

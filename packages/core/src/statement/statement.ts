@@ -11,6 +11,7 @@ import { type Algorithm, type Signer, sha256 } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
 import { quotedFromCbor, quotedToCbor } from "../note/quoted.ts";
 import { recordingHeadFromCbor } from "../recording/head.ts";
+import { recipeFromCbor, recipeToCbor } from "../recording/recipe.ts";
 import { redactionFromCbor, redactionToCbor } from "../recording/redaction.ts";
 import { checkClaims, type ParsedClaims, parseExtract, parseRelation } from "./claims.ts";
 import { type Evidence, encodeEvidence } from "./evidence.ts";
@@ -85,6 +86,7 @@ export async function signStatement(
   if (claims.recording !== undefined) header.set(label.recording, [claims.recording.size, claims.recording.rootHash]);
   if (claims.frames !== undefined) header.set(label.frames, [claims.frames.size, claims.frames.rootHash]);
   if (claims.redaction !== undefined) header.set(label.redaction, redactionToCbor(claims.redaction));
+  if (claims.recipe !== undefined) header.set(label.recipe, recipeToCbor(claims.recipe));
   if (claims.request !== undefined) header.set(label.request, claims.request);
   if (claims.facts !== undefined) header.set(label.facts, encodeFacts(claims.facts));
   if (claims.also !== undefined) header.set(label.also, [...claims.also]);
@@ -133,7 +135,7 @@ export function statementFromSign1(sign1: Sign1): Statement {
   const after = header.get(label.after);
   const extract = header.get(label.extract);
   const recording = header.get(label.recording);
-  const [frames, redaction] = [header.get(label.frames), header.get(label.redaction)];
+  const [frames, redaction, recipe] = [header.get(label.frames), header.get(label.redaction), header.get(label.recipe)];
   const request = header.get(label.request);
   const facts = parseFacts(header.get(label.facts));
   const also = parseFurtherSubjects(header.get(label.also));
@@ -155,6 +157,7 @@ export function statementFromSign1(sign1: Sign1): Statement {
   if (recording !== undefined) claims.recording = recordingHeadFromCbor(recording, code);
   if (frames !== undefined) claims.frames = recordingHeadFromCbor(frames, code);
   if (redaction !== undefined) claims.redaction = redactionFromCbor(redaction);
+  if (recipe !== undefined) claims.recipe = recipeFromCbor(recipe);
   if (request instanceof Uint8Array) claims.request = request;
   if (facts !== undefined) claims.facts = facts;
   if (also !== undefined) claims.also = also;

@@ -41,10 +41,19 @@ function checkPart(segments: SegmentsReport | undefined, pieces: string): Findin
 }
 
 /**
- * Checks that a redacted file contains signed segments of the recording that it was made from.
+ * Checks that a redacted file contains signed segments of the recording that it was made from. One with a recipe may
+ * have none: its signer then vouches for what was done, and whoever has the recording can check that.
  * @param segments the result of `compareContent`
  */
-export function checkOriginalSegments(segments: SegmentsReport | undefined): Finding {
+export function checkOriginalSegments(
+  segments: SegmentsReport | undefined,
+  { recipe }: ProofFile["statement"],
+): Finding {
+  if (recipe !== undefined && (!segments?.parts?.length || hasNoOriginalPicture(segments)))
+    return {
+      detail: "Its signer states that the file was made from it by the signed recipe.",
+      trust: "the signer's word",
+    };
   if (segments === undefined)
     return missing("What is original in the file was not looked for: that takes the file itself, not a stream.");
   if (!segments.parts?.length) return missing("Nothing in the file can be shown to be as it was recorded.");

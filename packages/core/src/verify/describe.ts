@@ -33,6 +33,7 @@ export function describe(
       ...(relation === undefined ? {} : { relation }),
       ...(after === undefined ? {} : { after }),
       ...(proof.statement.recording && { isRecording: true }),
+      ...(proof.statement.recipe && { recipe: proof.statement.recipe }),
       ...(proof.statement.redaction && { redaction: proof.statement.redaction }),
     },
     ...(tree && {

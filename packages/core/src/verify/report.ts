@@ -1,6 +1,7 @@
 /** The report of a verification: the verdict, and every check with what it relies on. */
 
 import type { QuotedCheckpoint } from "../note/quoted.ts";
+import type { Recipe } from "../recording/recipe.ts";
 import type { Redaction } from "../recording/redaction.ts";
 import type { Relation } from "../statement/claims.ts";
 
@@ -141,6 +142,7 @@ export interface Report {
     readonly after?: QuotedCheckpoint;
     readonly isRecording?: true;
     readonly redaction?: Redaction;
+    readonly recipe?: Recipe;
   };
   readonly entry?: {
     readonly origin: string;

@@ -1,5 +1,6 @@
 /** Turns the report on the original recording into one check of the redacted file that was made from it. */
 import type { Check, Report } from "./report.ts";
+import { mathematics } from "./step.ts";
 
 export interface Source {
   readonly report: Report;
@@ -29,7 +30,9 @@ export function sourceCheck({ report, isSame }: Source, problem: Check | undefin
       return []; // the `content` check already reports that this is not the signed file
     default: {
       const who = `signed by ${statement?.issuer}, as the recording ${statement?.subject}`;
-      return [{ ...common, status: "pass", detail: `What is original in it was ${who}.` }];
+      const isShown = report.checks.some(({ name, trust }) => name === "content" && trust === mathematics);
+      const what = isShown ? "What is original in it" : "What its signer says it was made from";
+      return [{ ...common, status: "pass", detail: `${what} was ${who}.` }];
     }
   }
 }

@@ -27,7 +27,7 @@ function describeVerdict(
   { checks, later, proof, source }: Facts,
 ): string {
   const {
-    statement: { issuer, relation, extract, redaction },
+    statement: { issuer, relation, extract, redaction, recipe },
     recording,
   } = proof;
   const last = later.find(({ kind }) => verdict !== "revoked" || kind === "revokes");
@@ -38,6 +38,11 @@ function describeVerdict(
       const inside = hardware === undefined ? "" : ` ${signedInside(hardware)}`;
       if (recording !== undefined && !isWhole(recording))
         return `This is a part of a recording that was signed and registered, and nothing in it was changed.${inside}`;
+      if (recipe !== undefined && source !== undefined) {
+        const maker = recipe.by === undefined ? issuer : JSON.stringify(recipe.by);
+        const stated = recipe.by === undefined ? "" : ", as its signer states";
+        return `This is a redacted copy of ${redaction?.subject}, made by ${maker}${stated}. That nothing else was changed in it is the word of ${maker}; whoever has the original can check it.`;
+      }
       if (source !== undefined) return `This is a redacted recording, as ${issuer} signed and registered it.`;
       if (redaction !== undefined)
         return `This is a file that ${issuer} signed and registered as a redaction of ${redaction.subject}. Only the proof that came with it shows what is original.`;

@@ -86,7 +86,9 @@ async function verifyState({ proof, trust, checks: renewals }: ProofState, given
   // The original recording's segments are looked up in the redacted file, so this is done only if that file is the one
   // that was signed.
   const isSame = content.status === "pass";
-  const original = isSame ? await step("content", mathematics, () => checkOriginalSegments(options.segments)) : content;
+  const original = isSame
+    ? await step("content", mathematics, () => checkOriginalSegments(options.segments, proof.statement))
+    : content;
   const source = await conclude(proof.source.proof, original, { ...options.source, trust, now: options.now });
   return conclude(proof, content, options, { report: source, isSame });
 }

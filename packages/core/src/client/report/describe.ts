@@ -11,7 +11,7 @@ import { describeClaims, describeSteps } from "./claims.ts";
 import type { FileReport } from "./file-report.ts";
 import { describeMirror } from "./mirror-age.ts";
 import { describeAttachments, describeCopies } from "./related.ts";
-import { describeExtent, describeRedacted, describeSegments } from "./segments.ts";
+import { describeExtent, describeRecipe, describeRedacted, describeSegments } from "./segments.ts";
 
 export interface Where {
   /** The notary that was asked. */
@@ -109,6 +109,8 @@ function withSegments(
   segments: SegmentsReport | undefined,
   { statement, source }: Report,
 ): string {
+  if (verdict === "verified" && statement?.recipe !== undefined)
+    return `${summary} ${describeRecipe(statement.recipe, segments)}`;
   if (segments === undefined) return summary;
   if (source !== undefined) {
     const [name, signer] = [source.statement?.subject ?? "it", statement?.issuer ?? "its signer"];

@@ -5,4 +5,4 @@ export type { FileReport } from "./file-report.ts";
 export { iso, reportJson } from "./json.ts";
 export { describeMirror } from "./mirror-age.ts";
 export { describeAttachments } from "./related.ts";
-export { describeRedacted, describeSegments, spanText } from "./segments.ts";
+export { describeRecipe, describeRedacted, describeSegments, spanText } from "./segments.ts";

@@ -1,5 +1,7 @@
 /** Describes the segments of a recording that a file contains. */
 import type { SegmentsReport, Span } from "../../recording/differences.ts";
+import type { Recipe } from "../../recording/recipe.ts";
+import { hasNoOriginalPicture } from "../../recording/redaction.ts";
 
 const remuxed =
   "It has the same pictures and sound, frame for frame, in another container or with other metadata. A container can change how they are played, such as their colours or loudness, so prefer the signed file.";
@@ -77,6 +79,31 @@ export function describeRedacted(report: SegmentsReport, name: string, signer: s
     ...(added.length === 0 ? [] : [`Added by ${signer}: ${list(added)}.`]),
     ...(reason === undefined ? [] : [`Reason: ${reason}${/[.!?]$/.test(reason) ? "" : "."}`]),
   ].join(" ");
+}
+
+/** Describes what a recipe covers, mutes and cuts, and what the file still has as it was signed. */
+export function describeRecipe(recipe: Recipe, report: SegmentsReport | undefined): string {
+  const when = ({ from, to }: Pick<Recipe, "from" | "to">): string =>
+    (from ?? to) === undefined
+      ? "throughout"
+      : `${timeText(from ?? 0)} to ${to === undefined ? "the end" : timeText(to)}`;
+  const boxes = recipe.boxes.map((box) => {
+    const isWhole = box.moments.every(({ width, height }) => width * height === 1);
+    const what = `${isWhole ? "the whole picture" : "a box"}, ${box.fill === "blur" ? "blurred" : "solid"}`;
+    return `${what}, ${when(box)} (${JSON.stringify(box.reason)})`;
+  });
+  const original = report?.parts?.map((span) => spanText(span, report)) ?? [];
+  const lists = [
+    ["Released", (recipe.from ?? recipe.to) === undefined ? [] : [when(recipe)]],
+    ["Cut out", recipe.without?.map(when) ?? []],
+    ["Covered", boxes],
+    ["Muted", recipe.mutes.map((mute) => `${when(mute)} (${JSON.stringify(mute.reason)})`)],
+    ["Proven to be original", original],
+  ] as const;
+  const said = lists.flatMap(([what, list]) => (list.length === 0 ? [] : [`${what}: ${list.join("; ")}.`]));
+  if (original.length === 0) said.push("No part of it is proven to be original.");
+  else if (report && hasNoOriginalPicture(report)) said.push("None of its pictures is proven to be original.");
+  return said.join(" ");
 }
 
 /** Formats a span as times ("sound 0:10 to 0:12.5") or as byte offsets, depending on the unit. */

@@ -1,0 +1,148 @@
+/** What a redactor covered, muted and cut, in the form that the statement signs (docs/format/recording.md, "Recipe"). */
+import { asArray, asInteger, asText, type CborValue } from "../cose/cbor.ts";
+import { AttestryError } from "../errors.ts";
+
+/** Seconds of the recording. */
+export interface RecipeRange {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** In shares of the picture as players show it, from 0 to 1, counted from its upper left corner. */
+export interface Rectangle {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface Moment extends Rectangle {
+  /** Seconds of the recording. */
+  readonly at: number;
+}
+
+export interface RecipeBox {
+  /** Public, like the whole statement. */
+  readonly reason: string;
+  /** Default: solid. */
+  readonly fill?: "solid" | "blur" | undefined;
+  /** Seconds. Default: from the beginning, and to the end. */
+  readonly from?: number | undefined;
+  readonly to?: number | undefined;
+  /** In ascending order. The box moves evenly between them, and rests before the first and after the last. */
+  readonly moments: readonly Moment[];
+}
+
+export interface RecipeMute extends RecipeRange {
+  readonly reason: string;
+}
+
+export interface Recipe {
+  readonly boxes: readonly RecipeBox[];
+  readonly mutes: readonly RecipeMute[];
+  /** The seconds to release. Default: all. */
+  readonly from?: number | undefined;
+  readonly to?: number | undefined;
+  readonly without?: readonly RecipeRange[] | undefined;
+  /** The tracks to release, from 1. */
+  readonly channels?: readonly number[] | undefined;
+  /** The tracks that boxes and mutes apply to. Default: all. */
+  readonly changed?: readonly number[] | undefined;
+  /** Whether captions and makers' data in the pictures' stream are released. */
+  readonly keepsEmbedded?: boolean | undefined;
+  /** The person for whom the statement's issuer made it. */
+  readonly by?: string | undefined;
+}
+
+const code = "MALFORMED_STATEMENT";
+/** Times are signed in milliseconds, and positions in ten-thousandths. */
+const [perSecond, perSide] = [1000, 10_000];
+const most = { items: 200, moments: 1500, time: 1e10 };
+
+export function recipeToCbor(recipe: Recipe): CborValue {
+  const time = (seconds: number | undefined): CborValue =>
+    seconds === undefined ? null : Math.round(seconds * perSecond);
+  const moment = ({ at, x, y, width, height }: Moment): CborValue => {
+    const [left = 0, top = 0, right = 0, bottom = 0] = [x, y, x + width, y + height].map((side) =>
+      Math.round(side * perSide),
+    );
+    return [time(at), left, top, right - left, bottom - top];
+  };
+  const { boxes, mutes, from, to, without = [], channels, changed, keepsEmbedded, by } = recipe;
+  return [
+    boxes.map((box) => [box.reason, box.fill ?? "solid", time(box.from), time(box.to), box.moments.map(moment)]),
+    mutes.map((mute) => [mute.reason, time(mute.from), time(mute.to)]),
+    [time(from), time(to)],
+    without.map((cut) => [time(cut.from), time(cut.to)]),
+    ...[channels, changed].map((numbers) => (numbers === undefined ? null : [...numbers])),
+    Number(keepsEmbedded === true),
+    by ?? null,
+  ];
+}
+
+/** @throws MALFORMED_STATEMENT */
+export function recipeFromCbor(value: CborValue): Recipe {
+  const [boxes, mutes, range, without, channels, changed, keeps, by] = fields(value, "A recipe", 8);
+  const numbers = (list: CborValue | undefined): number[] =>
+    items(list, "tracks").map((one) => asInteger(one, "A track's number", code, 1));
+  const recipe: Recipe = {
+    boxes: items(boxes, "boxes").map(boxOf),
+    mutes: items(mutes, "muted ranges").map((one) => {
+      const [reason, ...ends] = fields(one, "A muted range", 3);
+      return { reason: asText(reason, "A reason", code), ...closedRangeOf(ends) };
+    }),
+    ...rangeOf(fields(range, "The released range", 2)),
+    without: items(without, "cuts").map((one) => closedRangeOf(fields(one, "A cut", 2))),
+    ...(channels !== null && { channels: numbers(channels) }),
+    ...(changed !== null && { changed: numbers(changed) }),
+    ...(keeps !== 0 && { keepsEmbedded: true }),
+    ...(by !== null && { by: asText(by, "The redactor's name", code) }),
+  };
+  if (recipe.boxes.flatMap(({ moments }) => moments).length > most.moments)
+    throw new AttestryError(code, `All boxes together have at most ${most.moments} positions.`);
+  return recipe;
+}
+
+function boxOf(value: CborValue): RecipeBox {
+  const [reason, fill, from, to, list] = fields(value, "A box", 5);
+  if (fill !== "solid" && fill !== "blur") throw new AttestryError(code, "A box's fill is solid or blur.");
+  const moments = asArray(list, "A box's positions", code).map((one): Moment => {
+    const [at, ...sides] = fields(one, "A box's position", 5);
+    const [x = 0, y = 0, width = 0, height = 0] = sides.map((side) => asInteger(side, "A box's position", code, 0));
+    if (width === 0 || height === 0 || Math.max(x + width, y + height) > perSide)
+      throw new AttestryError(code, "A box has a width and a height, and lies within the picture.");
+    return { at: timeOf(at), x: x / perSide, y: y / perSide, width: width / perSide, height: height / perSide };
+  });
+  if (moments.length === 0 || moments.some(({ at }, index) => at <= (moments[index - 1]?.at ?? -1)))
+    throw new AttestryError(code, "A box has at least one position, and each is later than the one before.");
+  return { reason: asText(reason, "A reason", code), fill, ...rangeOf([from, to]), moments };
+}
+
+function rangeOf([from, to]: readonly (CborValue | undefined)[]): Partial<RecipeRange> {
+  const range = { ...(from !== null && { from: timeOf(from) }), ...(to !== null && { to: timeOf(to) }) };
+  if ((range.to ?? most.time) - (range.from ?? 0) < 0.0095)
+    throw new AttestryError(code, "A range ends at least a hundredth of a second after it begins.");
+  return range;
+}
+
+function closedRangeOf([from, to]: readonly (CborValue | undefined)[]): RecipeRange {
+  return { from: timeOf(from), to: timeOf(to), ...rangeOf([from, to]) };
+}
+
+function timeOf(value: CborValue | undefined): number {
+  const time = asInteger(value, "A time", code, 0);
+  if (time > most.time) throw new AttestryError(code, "A time is too large.");
+  return time / perSecond;
+}
+
+function fields(value: CborValue | undefined, what: string, count: number): readonly CborValue[] {
+  const list = asArray(value, what, code);
+  if (list.length !== count) throw new AttestryError(code, `${what} has ${count} members.`);
+  return list;
+}
+
+function items(value: CborValue | undefined, what: string): readonly CborValue[] {
+  const list = asArray(value, `The list of ${what}`, code);
+  if (list.length > most.items) throw new AttestryError(code, `A recipe has at most ${most.items} ${what}.`);
+  return list;
+}
