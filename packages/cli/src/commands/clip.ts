@@ -1,9 +1,11 @@
-/** `attestry clip`: cuts a part out of a recording, with a proof of its own; can blur and mute seconds of it. */
+/** `attestry clip`: cuts a part out of a recording, with a proof of its own; can cover and mute parts of it. */
 import { existsSync } from "node:fs";
 import { extname, resolve } from "node:path";
-import { AttestryError, hasNoOriginalPicture, type ProofFile, type Span } from "@attestry/core";
+import { AttestryError, hasNoOriginalPicture, type ProofFile, type Span, startOf } from "@attestry/core";
 import { type Clip, type ClipChoice, clipRecording, durationOf } from "@attestry/core/frames";
-import { describeRedacted, spanText } from "@attestry/core/internal/report";
+import { mediaFormatOf } from "@attestry/core/internal/rendering";
+import { describeRecipe, describeRedacted, spanText } from "@attestry/core/internal/report";
+import { notRedactable } from "@attestry/server/internal/render";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { withContent } from "../files/content.ts";
@@ -12,7 +14,8 @@ import { writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
 import { clipError, writeNewFile } from "../recording/clip.ts";
 import { findRecordingProof } from "../recording/find-proof.ts";
-import { type Release, writeRelease } from "../recording/redact/release.ts";
+import type { Wishes } from "../recording/redact/recipe.ts";
+import { writeRelease } from "../recording/redact/release.ts";
 import { type Position, parsePosition } from "../recording/size.ts";
 import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
 import { type Output, plain } from "../terminal/output.ts";
@@ -24,6 +27,9 @@ interface Options extends IdentityOptions {
   readonly channels?: string;
   readonly blur?: readonly string[];
   readonly mute?: readonly string[];
+  readonly box?: readonly string[];
+  readonly recipe?: string;
+  readonly keepEmbedded?: boolean;
   readonly reason?: string;
   readonly redacted?: string;
   readonly changed?: string;
@@ -40,8 +46,8 @@ export function configure(command: Command): void {
       "Writes a part of a recording, and PART.proof: it shows that all of the part is as it was signed, and from where in which " +
         "recording, without the rest. A video begins at a key frame, so the part may be longer than asked for, and so may a cut. " +
         "No key and no notary are needed.\n\n" +
-        "With --blur, --mute or --redacted, changed seconds replace the recorded ones, and you sign for the whole file. Its " +
-        "proof shows what is original, and what you changed and why. That needs ffmpeg.",
+        "With --box, --blur, --mute, --recipe or --redacted, and for the seconds of a WAV or MP3 file, you sign for the whole " +
+        "new file. Its proof shows what is original, and what you changed and why. That needs ffmpeg.",
     )
     .argument("<recording>", "the recording, with its proof beside it")
     .option("--from <position>", "where it begins: 10s, 1:30, or bytes as 64k (default: the beginning)")
@@ -50,6 +56,13 @@ export function configure(command: Command): void {
     .option("--channels <numbers>", "keep only these tracks of a video: 1,3")
     .option("--blur <range>", "blur the whole picture, or take it from --redacted: 10s-13s; may be repeated", repeated)
     .option("--mute <range>", "silence the sound: 20s-25s; may be repeated", repeated)
+    .option(
+      "--box <place>",
+      "fill left,top,width,height throughout, in percent: 40,10,20,25; may be repeated",
+      repeated,
+    )
+    .option("--recipe <file>", "boxes that move and ranges to mute, each with its reason, as JSON")
+    .option("--keep-embedded", "release the captions and the maker's data in the pictures' stream")
     .option("--reason <text>", "why it is redacted; public in the log, so no personal data")
     .option("--redacted <video>", "the recording as your editor wrote it; name the changed seconds with --blur")
     .option("--changed <numbers>", "which channels to change: 2 (default: all of their kind, or those that differ)")
@@ -66,6 +79,7 @@ export function configure(command: Command): void {
         "attestry clip bus-9.mp4 --without 1:10-1:20 --channels 1,3 --out release.mp4",
         "leaves ten seconds and a camera out",
       ],
+      ['attestry clip scene.jpg --box 40,10,20,25 --reason "a minor" --out release.jpg', "covers a face in a photo"],
       [
         'attestry clip cam-7.mp4 --redacted edited.mp4 --blur 10s-13s --mute 20s-25s --reason "a minor" --out release.mp4',
         "takes three seconds from your edit, and silences five",
@@ -78,7 +92,7 @@ export function configure(command: Command): void {
 async function clip({ output }: Context, options: Options, path: string): Promise<ExitCode> {
   const { out } = options;
   const choice = choiceOf(options);
-  const redaction = redactionOf(options, choice);
+  const wishes = wishesOf(options, choice);
   if (resolve(out) === resolve(path))
     throw new AttestryError("USAGE", "--out names the recording itself. Name another file.");
   for (const one of [out, `${out}.proof`])
@@ -92,14 +106,18 @@ async function clip({ output }: Context, options: Options, path: string): Promis
       "USAGE",
       `${path} is redacted already. Name the recording itself, and what is to be left out.`,
     );
-  if (recording === undefined)
-    throw new AttestryError(
-      "USAGE",
-      `${proofPath} is not the proof of a recording, so no part of it can be shown to be original.`,
-    );
   const [done, files] = [output.style("green", "✓"), { recording: path, part: out, proof: `${out}.proof` }];
   await withContent(path, async (content) => {
-    if (redaction === undefined) {
+    const { format, other } = mediaFormatOf(await content.read(0, Math.min(1024, content.size)));
+    // A finished file of these formats has no signed times: its segments tell only how long signing it took.
+    const lacksTimes = choice.unit === "seconds" && (recording === undefined || startOf(recording).unit === "bytes");
+    if (lacksTimes && other !== undefined) throw notRedactable(other);
+    if (!isRedaction(options) && !(lacksTimes && format !== undefined && format !== "video")) {
+      if (recording === undefined)
+        throw new AttestryError(
+          "USAGE",
+          `${proofPath} is not the proof of a recording, so no part of it can be shown to be original.`,
+        );
       const part = await clipRecording(proof, content, choice);
       await writeNewFile(out, part.bytes());
       writeFileWhole(files.proof, part.proof);
@@ -110,20 +128,25 @@ async function clip({ output }: Context, options: Options, path: string): Promis
       output.value({ ...files, unit, from, to, parts, widened: isWidened });
       return;
     }
-    const release = { ...redaction, path, content, proof: { ...proof, recording }, choice, out };
-    const { segments, issuer, clip: part } = await writeRelease(release, options, output);
-    output.line(
-      `${done} ${[path, ...(redaction.edited ? [redaction.edited] : [])].map(plain).join(", ")} → ${plain(out)}`,
-    );
-    output.line(plain(describeRedacted(segments, proof.statement.subject, issuer, redaction.reason)));
+    const released = await writeRelease({ ...wishes, path, content, proof, out }, options, output);
+    const { segments, issuer, recipe, clip: part } = released;
+    output.line(`${done} ${[path, ...(wishes.edited ? [wishes.edited] : [])].map(plain).join(", ")} → ${plain(out)}`);
+    if (recipe !== undefined) output.line(plain(describeRecipe(recipe, segments)));
+    else if (segments) output.line(plain(describeRedacted(segments, proof.statement.subject, issuer, wishes.reason)));
     if (part !== undefined) tellDifferences(part, out, output);
-    if (hasNoOriginalPicture(segments))
+    if (recipe === undefined && segments && hasNoOriginalPicture(segments))
       output.note(
         "No picture in it is original, so it will not be verified. Name only the changed seconds: --blur 10s-13s",
       );
-    output.value({ ...files, unit: "seconds", original: segments.parts, changed: segments.altered });
+    output.value({
+      ...files,
+      unit: "seconds",
+      original: segments?.parts ?? [],
+      changed: segments?.altered ?? [],
+      recipe,
+    });
   }).catch((error: unknown) => {
-    throw clipError(error, path);
+    throw clipError(error, path, proof);
   });
   tellRangesAfterEnd(options, proof, output);
   if (proof.receipts.length === 0)
@@ -133,12 +156,14 @@ async function clip({ output }: Context, options: Options, path: string): Promis
   return 0;
 }
 
-function partsText(part: Clip): string {
+type Part = Omit<Clip, "proof" | "bytes">;
+
+function partsText(part: Part): string {
   return part.parts.map((span) => spanText(span, part)).join(", ");
 }
 
 /** Says how the clip differs from what was asked for. */
-function tellDifferences(part: Clip, out: string, output: Output): void {
+function tellDifferences(part: Part, out: string, output: Output): void {
   const { isWidened, unit, extension } = part;
   const why =
     unit === "bytes" || extension === undefined ? "whole segments" : "whole groups of frames, from a key frame on";
@@ -154,7 +179,9 @@ function tellDifferences(part: Clip, out: string, output: Output): void {
  */
 function tellRangesAfterEnd(options: Options, { recording, frames }: ProofFile, output: Output): void {
   const last = recording?.marks.at(-1)?.mark;
-  const ends = last?.kind === "end" ? { seconds: last.from / 1000, bytes: last.offset } : undefined;
+  const isTimed = recording !== undefined && startOf(recording).unit === "seconds";
+  const ends =
+    last?.kind === "end" ? { seconds: isTimed ? last.from / 1000 : undefined, bytes: last.offset } : undefined;
   for (const name of ["without", "blur", "mute"] as const) {
     for (const text of options[name] ?? []) {
       const { from, unit } = rangeOf(`--${name}`, text);
@@ -177,25 +204,31 @@ function choiceOf(options: Options): ClipChoice {
   return { unit, from: from?.value, to: to?.value, without, channels: channelsOf("--channels", options.channels) };
 }
 
-/** The redaction that the options ask for; undefined if they ask for none. @throws USAGE */
-function redactionOf(
-  options: Options,
-  { unit }: ClipChoice,
-): Pick<Release, "edited" | "changed" | "blur" | "mute" | "reason"> | undefined {
-  const { redacted: edited, reason } = options;
+function isRedaction({ redacted, blur, mute, box, recipe }: Options): boolean {
+  return (redacted ?? blur ?? mute ?? box ?? recipe) !== undefined;
+}
+
+/** @throws USAGE */
+function wishesOf(options: Options, choice: ClipChoice): Wishes {
+  const { redacted: edited, reason, box: boxes = [], recipe: recipeFile } = options;
   const blur = (options.blur ?? []).map((text) => rangeOf("--blur", text));
   const mute = (options.mute ?? []).map((text) => rangeOf("--mute", text));
-  if (edited === undefined && blur.length + mute.length === 0) {
-    if ((options.changed ?? reason) === undefined) return undefined;
+  if (!isRedaction(options) && (options.changed ?? reason) !== undefined) {
     const given = reason === undefined ? "--changed" : "--reason";
     throw new AttestryError("USAGE", `${given} requires --redacted, --blur or --mute: what is changed.`);
   }
-  if ([{ unit }, ...blur, ...mute].some((one) => one.unit === "bytes"))
+  if (edited !== undefined && (options.box ?? recipeFile) !== undefined)
+    throw new AttestryError("USAGE", "--redacted takes the picture from your edit, so it excludes --box and --recipe.");
+  if (isRedaction(options) && [choice, ...blur, ...mute].some(({ unit }) => unit === "bytes"))
     throw new AttestryError("USAGE", "In a redaction, positions are times like 10s or 1:30.");
-  if (blur.length + mute.length > 0 && !reason?.trim())
+  if (blur.length + mute.length + boxes.length > 0 && !reason?.trim())
     throw new AttestryError("USAGE", 'A redaction says why. Add a reason without personal data: --reason "a minor"');
   const spans = (ranges: readonly Span[]): Span[] => ranges.map(({ from, to }) => ({ from, to }));
-  return { edited, changed: channelsOf("--changed", options.changed), blur: spans(blur), mute: spans(mute), reason };
+  return {
+    ...{ choice, edited, reason, boxes, recipeFile, blur: spans(blur), mute: spans(mute) },
+    changed: channelsOf("--changed", options.changed),
+    keepsEmbedded: options.keepEmbedded === true,
+  };
 }
 
 /** @throws USAGE */

@@ -34,6 +34,7 @@ import { exitOf, type FileReport, type VerifyContext } from "../verify/verificat
 interface Options {
   readonly proof?: string;
   readonly revision?: string;
+  readonly original?: string;
   readonly nonce?: string;
   readonly audience?: string;
   readonly manifest?: boolean;
@@ -61,6 +62,7 @@ export function configure(command: Command): void {
     .argument("<path...>", 'files, folders, quoted globs, or "-" for standard input')
     .option("--proof <file>", "the proof file; for several files, the folder with their proofs")
     .option("--revision <file>", "if something was added to a PDF, save its registered revision there")
+    .option("--original <file>", "for a redacted file: check that nothing else differs from this; needs ffmpeg")
     .option("--nonce <text>", "for a credential: the nonce that you asked its holder to sign")
     .option("--audience <name>", "for a credential: your name, as you asked its holder to sign it")
     .option("--manifest", "fail unless a signed list (attestry notarize --manifest) covers every file")
@@ -86,6 +88,7 @@ export function configure(command: Command): void {
       ["attestry verify deed.pdf --offline --trust court.json", "for a court's expert: no network, and agreed trust"],
       ["attestry verify declaration.pdf --key mother.pem", "a paper behind a step of a record that is not public"],
       ["attestry verify scans/ --proof proofs --json", "a whole folder; JSON for a script"],
+      ["attestry verify release.mp4 --original cam-7.mp4", "makes the redaction again, and compares"],
       ["attestry verify - --proof deed.pdf.proof < deed.pdf", "from standard input"],
     )}\nExit codes: 0 all verified · 1 a negative verdict · 2 wrong usage or an unreadable file · 3 unknown\n`,
   );
@@ -97,8 +100,9 @@ async function verifyPaths({ output }: Context, options: Options, paths: readonl
     throw new AttestryError("USAGE", "--offline uses no network, so it excludes --server and --ledger.");
   if (paths.includes(standardInput) && paths.length > 1)
     throw new AttestryError("USAGE", 'Standard input ("-") cannot be combined with other paths.');
-  if (options.revision !== undefined && (!isOneFile(paths) || paths[0] === standardInput))
-    throw new AttestryError("USAGE", "--revision accepts one file.");
+  for (const name of ["revision", "original"] as const)
+    if (options[name] !== undefined && (!isOneFile(paths) || paths[0] === standardInput))
+      throw new AttestryError("USAGE", `--${name} accepts one file.`);
   if ((options.nonce ?? options.audience) !== undefined && !isOneFile(paths))
     throw new AttestryError("USAGE", "--nonce and --audience accept one file, a credential.");
   if (options.manifest && paths[0] === standardInput)
@@ -164,7 +168,7 @@ async function openVerifyContext(options: Options, reach: typeof reachNotary, ou
 
 async function verifyFiles(
   paths: readonly string[],
-  { proof, exclude, revision, manifest, nonce, audience }: Options,
+  { proof, exclude, revision, original, manifest, nonce, audience }: Options,
   locateProof: (file: FoundFile) => ProofLocation | undefined,
   verifying: VerifyContext,
   output: Output,
@@ -174,6 +178,7 @@ async function verifyFiles(
   const progress = createProgress("Verifying", !output.json);
   const summary = createSummary(verifying.trust !== undefined);
   const skipped: string[] = [];
+  let compared: ExitCode = 0;
   const fail = (path: string, error: AttestryError): void => {
     progress.clear();
     summary.add(error.facts.exit);
@@ -211,6 +216,8 @@ async function verifyFiles(
         }
         if (basename(path) === manifestName) output.note("To compare the files with this manifest, name its folder.");
         if (revision !== undefined) saveRevision(path, report, revision, output);
+        if (original !== undefined && report.verdict === "verified")
+          compared = await (await import("../verify/original.ts")).checkOriginal(path, report.proof, original, output);
       }
     }
   }
@@ -223,7 +230,7 @@ async function verifyFiles(
     output.note(`The recording that the device made before ${plain(file)} is not among these files.`);
   if (summary.files() === 0) throw nothingToVerify(skipped[0]);
   if (!inDetail || summary.files() > 1) for (const line of summary.lines()) output.line(line);
-  return summary.exit();
+  return summary.exit() || compared;
 }
 
 /** Merges small groups of files that arrive within half a second, so that fewer requests go to the notary. */

@@ -63,7 +63,8 @@ export async function stateFile(
 export function signDigest(
   digest: Uint8Array,
   { identity: { signer, issuer, chain }, after }: StatementContext,
-  options: Pick<StatementOptions, "subject" | "contentType" | "relation"> & Pick<StatementClaims, "redaction">,
+  options: Pick<StatementOptions, "subject" | "contentType" | "relation"> &
+    Pick<StatementClaims, "redaction" | "recipe">,
 ): Promise<Uint8Array> {
   const claims: StatementClaims = {
     issuer,
@@ -73,6 +74,7 @@ export function signDigest(
     ...(options.contentType === undefined ? {} : { contentType: options.contentType }),
     ...(options.relation === undefined ? {} : { relation: options.relation }),
     ...(options.redaction === undefined ? {} : { redaction: options.redaction }),
+    ...(options.recipe === undefined ? {} : { recipe: options.recipe }),
     ...(after === undefined ? {} : { after }),
   };
   return signStatement(claims, signer, chain === undefined ? {} : { chain });

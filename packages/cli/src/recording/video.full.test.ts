@@ -120,8 +120,8 @@ describe("a camera's own file", { skip: withoutFfmpeg }, () => {
   test("muted sound can be clipped", async () => {
     await release("body.mp4", "muted.mp4", "--mute", "5.5s-7s", "--from", "4s", "--without", "9s-10s", ...reason);
     const { verdict, segments } = await verify("muted.mp4");
-    assert.deepEqual([verdict, rounded(segments.altered)], ["verified", ["2 5-7"]]);
-    assert.deepEqual(rounded(segments.parts), ["1 4-9", "1 10-12", "2 4-5", "2 7-9", "2 10-12"]);
+    assert.deepEqual([verdict, rounded(segments.altered)], ["verified", ["2 5-7", "2 8-9"]]); // the last frame of sound reaches into the cut
+    assert.deepEqual(rounded(segments.parts), ["1 4-9", "1 10-12", "2 4-5", "2 7-8", "2 10-12"]);
     assert.equal(decode(at("muted.mp4")).length, 70);
   });
 

@@ -37,6 +37,7 @@ import type { Programs } from "../programs/programs.ts";
 import { notarizeRoutes } from "../programs/routes/notarize.ts";
 import { verifyRoutes } from "../programs/routes/verify.ts";
 import { webhookRoutes } from "../programs/routes/webhook.ts";
+import { redactionRoutes } from "../redaction/routes.ts";
 import type { Registers } from "../registers/registers.ts";
 import { registerRoutes } from "../registers/routes/routes.ts";
 import { staffRoutes } from "../staff/routes.ts";
@@ -146,6 +147,7 @@ const groups = [
   uploadRoutes,
   labelRoutes,
   caseRoutes,
+  redactionRoutes,
   vaultRoutes,
   senderRoutes,
   recipientRoutes,

@@ -1,10 +1,11 @@
 /**
- * Compares an editor's video with the recording, by thumbnails, outside the seconds that were named as changed. It
- * catches a wrong file, and a forgotten range if the change is large. It is an aid, not a proof.
+ * Compares an editor's video with the recording, by thumbnails. It catches a wrong file, a named range in which
+ * nothing was changed, and a forgotten range if the change is large. It is an aid, not a proof.
  */
+import { buffer } from "node:stream/consumers";
 import { AttestryError, type Span } from "@attestry/core";
 import { spanText } from "@attestry/core/internal/report";
-import { outputOf, startFfmpeg } from "./ffmpeg.ts";
+import { ffmpeg } from "@attestry/server/internal/render";
 
 interface Picture {
   readonly path: string;
@@ -17,6 +18,8 @@ const [side, perSecond] = [16, 2];
 const around = 60;
 /** The mean difference of brightness, from 0 to 255, above which two thumbnails show different things. */
 const different = 12;
+/** Within a named range the thumbnails are finer, and one block of them that differs this much counts as a change. */
+const [fineSide, block, changedBlock] = [128, 4, 20];
 
 /**
  * `blur` lists the changed ranges, in the recording's time. Subtracting `shift` gives the time in the two files.
@@ -39,7 +42,6 @@ export async function checkEdit(
     ({ thumbnail, other }) => other === undefined || distance(thumbnail, other) > different,
   );
   const [first] = changed;
-  if (first === undefined) return;
   if (changed.length > others.length / 2) {
     const why = `${edited.path} does not show this recording outside the seconds that you named.`;
     throw new AttestryError(
@@ -47,19 +49,46 @@ export async function checkEdit(
       `${why} Name the right file; it must begin where the recording does, and have no cuts.`,
     );
   }
+  for (const span of blur) {
+    if (await hasChange(original, edited, { from: span.from - shift, to: span.to - shift })) continue;
+    const named = spanText(span, { unit: "seconds" });
+    note(
+      `${edited.path} looks the same as the recording from ${named}: nothing seems to be hidden there. Watch the release.`,
+    );
+  }
+  if (first === undefined) return;
   const where = spanText({ from: first.time, to: first.time }, { unit: "seconds" });
   note(
     `${edited.path} also differs at ${where}, where the release has the original. If you changed that, name it with --blur.`,
   );
 }
 
-async function thumbnails({ path, track }: Picture, from: number, to: number): Promise<Uint8Array[]> {
-  const filter = `fps=${perSecond},scale=${side}:${side}:flags=area,format=gray`;
-  const options = ["-map", `0:v:${track}`, "-t", `${to - from}`, "-filter", filter, "-f", "rawvideo", "pipe:1"];
-  const bytes = await outputOf(startFfmpeg(path, options, from > 0 ? ["-ss", `${from}`] : []));
-  return Array.from({ length: bytes.length / side ** 2 }, (_, at) =>
-    bytes.subarray(at * side ** 2, (at + 1) * side ** 2),
-  );
+/** Compares 20 pictures that are spread over the range. Also true if there are none. */
+async function hasChange(original: Picture, edited: Picture, { from, to }: Span): Promise<boolean> {
+  const fine = { side: fineSide, perSecond: 20 / (to - from) };
+  const [before, after] = [await thumbnails(original, from, to, fine), await thumbnails(edited, from, to, fine)];
+  const differs = (thumbnail: Uint8Array, other: Uint8Array | undefined): boolean => {
+    const sums = new Array<number>((fineSide / block) ** 2).fill(0);
+    for (const [at, value] of thumbnail.entries()) {
+      const cell = Math.floor(at / fineSide / block) * (fineSide / block) + Math.floor((at % fineSide) / block);
+      sums[cell] = (sums[cell] as number) + Math.abs(value - (other?.[at] ?? 0));
+    }
+    return Math.max(...sums) > changedBlock * block ** 2;
+  };
+  return before.length === 0 || before.some((thumbnail, at) => differs(thumbnail, after[at]));
+}
+
+async function thumbnails(
+  { path, track }: Picture,
+  from: number,
+  to: number,
+  form = { side, perSecond },
+): Promise<Uint8Array[]> {
+  const filter = `fps=${form.perSecond},scale=${form.side}:${form.side}:flags=area,format=gray`;
+  const after = ["-map", `0:v:${track}`, "-t", `${to - from}`, "-filter", filter, "-f", "rawvideo", "pipe:1"];
+  const bytes = await buffer(ffmpeg({ input: { path }, before: from > 0 ? ["-ss", `${from}`] : [], after }));
+  const length = form.side ** 2;
+  return Array.from({ length: bytes.length / length }, (_, at) => bytes.subarray(at * length, (at + 1) * length));
 }
 
 function distance(a: Uint8Array, b: Uint8Array): number {

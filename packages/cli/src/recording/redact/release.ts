@@ -1,8 +1,6 @@
-/**
- * Writes a redacted file. The person who redacted it signs it, and its proof embeds the proof of the original
- * recording.
- */
+/** Writes a redacted file. The person who redacted it signs it, and its proof embeds the proof of the original. */
 import { rmSync } from "node:fs";
+import { dirname, extname } from "node:path";
 import {
   AttestryError,
   type Content,
@@ -10,22 +8,16 @@ import {
   leafHash,
   type ProofFile,
   parseProofFile,
-  type Recording,
+  type Recipe,
   type SegmentsReport,
-  type Span,
   segmentsOf,
   startOf,
   withTreeEvidence,
 } from "@attestry/core";
 import { checkClock } from "@attestry/core/client";
-import {
-  type Clip,
-  type ClipChoice,
-  chooseSegments,
-  clipRecording,
-  proofOfPart,
-  tracksOf,
-} from "@attestry/core/frames";
+import { chooseSegments, proofOfPart, tracksOf } from "@attestry/core/frames";
+import { spanText } from "@attestry/core/internal/report";
+import { asSigned, openScratch, probeTracks, type Release, render } from "@attestry/server/internal/render";
 import { hashFile } from "../../files/hash-file.ts";
 import { mediaType } from "../../files/media-type.ts";
 import { checkWritable } from "../../files/writable.ts";
@@ -39,37 +31,35 @@ import type { Output } from "../../terminal/output.ts";
 import { findSegments } from "../../verify/segments.ts";
 import { writeNewFile } from "../clip.ts";
 import { composeRedacted, countTracks, findChanged } from "./channels.ts";
-import { redactSeconds } from "./seconds.ts";
-import { chooseChannels, findSurplus } from "./unasked.ts";
+import { openEdit } from "./edit.ts";
+import { recipeOf, type Wishes } from "./recipe.ts";
 
-export interface Release {
+export interface Order extends Wishes {
   readonly path: string;
   readonly content: Content;
-  readonly proof: ProofFile & { readonly recording: Recording };
-  readonly choice: ClipChoice;
-  readonly edited: string | undefined;
-  readonly changed: readonly number[] | undefined;
-  readonly blur: readonly Span[];
-  readonly mute: readonly Span[];
-  readonly reason: string | undefined;
+  readonly proof: ProofFile;
   readonly out: string;
 }
 
-export interface Released {
-  readonly segments: SegmentsReport;
+/** `recipe` is undefined if another program's edit went into the file, which nobody can make again. */
+type Composed = Pick<Release, "source" | "clip"> & Partial<Pick<Release, "recipe" | "contentType">>;
+type Note = (text: string) => void;
+
+export interface Released extends Pick<Composed, "clip" | "recipe"> {
+  /** Undefined unless frames or channels of the recording were signed. */
+  readonly segments: SegmentsReport | undefined;
   readonly issuer: string;
-  /** Undefined if whole channels were replaced. */
-  readonly clip: Clip | undefined;
 }
 
 /** Writes the file and its proof. Leaves nothing behind if it fails. */
 export async function writeRelease(
-  release: Release,
+  order: Order,
   options: IdentityOptions & { readonly server?: string; readonly data?: string },
   output: Output,
 ): Promise<Released> {
-  const { path, proof, out, reason } = release;
-  const compose = (await byChannels(release)) ?? bySeconds(release, output);
+  const { path, proof, out, reason } = order;
+  const note: Note = (text) => output.note(text);
+  const compose = (await byChannels(order, note)) ?? byRecipe(order, note);
   const server = serverUrl(options.server);
   const data = dataFolder(options.data);
   const { notary } = await contactNotary(server, data);
@@ -78,79 +68,117 @@ export async function writeRelease(
   const identity = await openIdentity(options, { data, server, notary }, output);
   const after = await notary.newestCheckpoint();
 
-  const { source, clip } = await compose();
+  const { source, clip, recipe, contentType = mediaType(out) ?? "video/mp4" } = await compose();
   try {
     const { digest } = await hashFile(out);
     const redaction = { source: leafHash(proof.statement.entry), subject: proof.statement.subject, reason };
-    const claims = { contentType: mediaType(out) ?? "video/mp4", redaction };
+    const claims = { contentType, redaction, ...(recipe && { recipe }) };
     const statement = await signDigest(digest, { identity, ...(after && { after }) }, claims);
     const own = { ...parseProofFile(statement), receipts: [], source: { bytes: source } };
     const segments = await findSegments(encodeProofFile(own), out, digest);
     const original = new Set(segments?.parts?.map(({ channel }) => channel));
-    const marked = segmentsOf(parseProofFile(source).recording ?? proof.recording);
-    if (segments === undefined || !marked.every(({ channel }) => channel === undefined || original.has(channel)))
+    const marks = parseProofFile(source).recording;
+    if (marks && !segmentsOf(marks).every(({ channel }) => channel === undefined || original.has(channel)))
       throw new AttestryError(
         "USAGE_FILE",
         `The channels of ${path} cannot be combined with others: its fragments depend on their offsets.`,
       );
-    if (segments.altered.length === 0)
+    if (segments?.altered.length === 0)
       throw new AttestryError("USAGE", "None of the seconds to change are in this part of the recording.");
     const registered = parseProofFile((await registerOne(identity, notary, statement)).proof);
     const receipts = registered.receipts.map((receipt) => withTreeEvidence(receipt, {}));
     writeFileWhole(`${out}.proof`, encodeProofFile({ ...registered, receipts, source: own.source }));
-    return { segments, issuer: identity.issuer, clip };
+    return { segments, issuer: identity.issuer, clip, ...(recipe && { recipe }) };
   } catch (error) {
     rmSync(out, { force: true }); // without its proof the file proves nothing
     throw error;
   }
 }
 
-/** Writes the redacted file, and returns the proof for the parts of it that are original. */
-type Compose = () => Promise<{ readonly source: Uint8Array; readonly clip?: Clip }>;
+/** Writes the redacted file. */
+type Compose = () => Promise<Composed>;
 
-/** @throws USAGE when the recording's frames were not signed */
-function bySeconds(release: Release, output: Output): Compose {
-  const { path, content, proof, out } = release;
+/** @throws USAGE */
+function byRecipe(order: Order, note: Note): Compose {
+  const { path, content, proof, edited, blur, changed, out } = order;
   const { frames } = proof;
-  if (frames === undefined) {
-    const why = `The frames of ${path} were not signed, so no second of it is original beside a changed one.`;
-    throw new AttestryError("USAGE", `${why} Sign the file again with attestry record, and redact it with that proof.`);
+  if (edited !== undefined && frames === undefined) {
+    const why = `The frames of ${path} were not signed, so nothing would tie another program's edit to it.`;
+    throw new AttestryError("USAGE", `${why} Leave out --redacted, and cover it with --box, --blur or --recipe.`);
   }
+  const wanted = asSigned(recipeOf(order));
   return async () => {
-    const note = (text: string): void => output.note(text);
-    const tracks = tracksOf(frames);
-    const choice = chooseChannels(release.choice, tracks, note);
-    const surplus = await findSurplus({ ...release, choice }, note);
-    await using redacting = await redactSeconds({ ...release, tracks, surplus, note }, content);
-    const clip = await clipRecording(proof, content, choice, redacting);
-    await writeNewFile(out, clip.bytes());
-    return { source: clip.proof, clip };
+    const isMuted = wanted.mutes.length > 0;
+    const edit = edited && frames ? await openEdit({ path, frames, edited, blur, isMuted, changed, note }) : undefined;
+    await using scratch = await openScratch(dirname(out));
+    const release = await render({ content, proof, recipe: wanted, scratch, edit, onProgress() {} });
+    await writeNewFile(out, release.bytes());
+    const data = frames && tracksOf(frames).flatMap(({ kind, channel }) => (kind === "data" ? [channel] : []));
+    tellDataChannels(data ?? [], wanted.channels, note);
+    tellUnasked(release, out, note);
+    const { recipe, ...made } = release;
+    return edit === undefined ? release : made;
   };
+}
+
+function tellDataChannels(data: readonly number[], chosen: Recipe["channels"], note: Note): void {
+  for (const channel of data) {
+    if (chosen === undefined)
+      note(`Channel ${channel} is left out: it may have subtitles or positions. To keep it, name it in --channels.`);
+    else if (chosen.includes(channel))
+      note(`Channel ${channel} is not redacted: it may have subtitles or positions. Check it before you release it.`);
+  }
+}
+
+function tellUnasked({ clip, recipe, hadEmbedded, extension }: Release, out: string, note: Note): void {
+  if (hadEmbedded)
+    note(
+      "Pictures were encoded again, since their stream may hold captions, positions or hidden pictures. To release those as they are, add --keep-embedded.",
+    );
+  if (clip === undefined) {
+    if (extname(out).toLowerCase().replace(".jpeg", ".jpg") !== extension)
+      note(`${out} has the original's format. Some programs need its name to end with ${extension}.`);
+    return;
+  }
+  const [first, last] = [Math.min(...clip.parts.map(({ from }) => from)), Math.max(...clip.parts.map(({ to }) => to))];
+  const surplus = [
+    { from: first, to: recipe.from ?? first },
+    { from: recipe.to ?? last, to: last },
+  ].filter(({ from, to }) => to - from > 0.002);
+  const where = surplus.map((span) => spanText(span, { unit: "seconds" })).join(", ");
+  if (surplus.length > 0) note(`Blurred and muted, since you did not ask for it: ${where}.`);
 }
 
 /**
  * Takes whole channels from the editor's video as they are. Undefined unless the recording's tracks were signed
  * separately, no seconds are named, and some channel stays original.
  */
-async function byChannels(release: Release): Promise<Compose | undefined> {
-  const { path, content, proof, choice, edited, blur, mute, out } = release;
+async function byChannels(order: Order, note: Note): Promise<Compose | undefined> {
+  const { path, content, proof, choice, edited, blur, mute, out } = order;
   const all = proof.recording;
+  if (edited === undefined || all === undefined || blur.length + mute.length > 0) return undefined;
   const channels = new Set(segmentsOf(all).flatMap(({ channel }) => channel ?? []));
-  if (edited === undefined || blur.length + mute.length > 0 || channels.size === 0) return undefined;
+  if (channels.size === 0) return undefined;
   const { header } = await chooseSegments(all, content, { unit: "bytes" });
   if (header === undefined || startOf(all).unit === "bytes") return undefined;
-  const changed = await findChanged(path, edited, await countTracks(path, header), release.changed);
+  const changed = await findChanged(path, edited, await countTracks(path, header), order.changed);
   const left = [...changed.keys()].find((channel) => choice.channels?.includes(channel) === false);
   if (left !== undefined)
     throw new AttestryError(
       "USAGE",
       `Channel ${left} was changed in ${edited}, and --channels leaves it out. Name it there too.`,
     );
-  const kept = (choice.channels ?? [...channels]).filter((channel) => !changed.has(channel));
+  const tracks = await probeTracks({ path });
+  const data = [...channels].filter((channel) => !/^(video|audio)$/.test(tracks[channel - 1]?.codec_type ?? ""));
+  const kept = (choice.channels ?? [...channels.difference(new Set(data))]).filter((channel) => !changed.has(channel));
   if (kept.length === 0) return undefined;
   const { recording: chosen } = await chooseSegments(all, content, { ...choice, channels: kept });
   return async () => {
     await writeNewFile(out, composeRedacted({ content, path, all, header, chosen, redacted: edited, changed, choice }));
+    tellDataChannels(data, choice.channels, note);
+    note(
+      "Whole channels were exchanged, so the recording's header and captions are in the release. To leave them out, name the changed seconds with --blur or --mute.",
+    );
     return { source: proofOfPart(proof, { recording: chosen }) };
   };
 }

@@ -1,7 +1,8 @@
 /** Reads an edited video's tracks through ffmpeg: their hashes, and each as MP4 fragments. */
+import { buffer } from "node:stream/consumers";
 import { AttestryError } from "@attestry/core";
 import { type Fragment, type Movie, parseFragment, parseMovie, readHeader } from "@attestry/core/camera";
-import { outputOf, probeTracks, startFfmpeg } from "./ffmpeg.ts";
+import { ffmpeg, probeTracks } from "@attestry/server/internal/render";
 
 /**
  * The hash of each track's encoded content, in order. An unchanged copy has the same hash.
@@ -10,8 +11,8 @@ import { outputOf, probeTracks, startFfmpeg } from "./ffmpeg.ts";
  */
 export async function hashTracks(path: string, kind?: "v" | "a"): Promise<readonly string[]> {
   const tracks = kind === undefined ? ["-map", "0"] : ["-map", "0:v?", "-map", "0:a?"];
-  const output = await outputOf(
-    startFfmpeg(path, [...tracks, "-c", "copy", "-f", "streamhash", "-hash", "sha256", "pipe:1"]),
+  const output = await buffer(
+    ffmpeg({ input: { path }, after: [...tracks, "-c", "copy", "-f", "streamhash", "-hash", "sha256", "pipe:1"] }),
   );
   const hashes = output
     .toString()
@@ -51,31 +52,20 @@ export async function readTracks(path: string, tracks: readonly WantedTrack[], t
   const flags = "+frag_keyframe+empty_moov+delay_moov+default_base_moof+separate_moof";
   const form = ["-use_stream_ids_as_track_ids", "1", "-movie_timescale", `${timescale}`, "-movflags", flags];
   // Fragments end at the picture's key frames. Sound alone has none, so it would be one fragment that cannot be cut.
-  const probed = await probeTracks(path);
+  const probed = await probeTracks({ path });
   const short = tracks.some(({ position }) => probed[position]?.codec_type === "video")
     ? []
     : ["-frag_duration", "1000000"];
-  const { output, ended } = startFfmpeg(path, [
-    ...chosen,
-    "-c",
-    "copy",
-    ...numbers,
-    ...form,
-    ...short,
-    "-f",
-    "mp4",
-    "pipe:1",
-  ]);
-  const boxes = readBoxes(output);
+  const after = [...chosen, "-c", "copy", ...numbers, ...form, ...short, "-f", "mp4", "pipe:1"];
+  const boxes = readBoxes(ffmpeg({ input: { path }, after }));
   for (;;) {
     const { value, done } = await boxes.next();
-    if (done) await ended;
     if (value?.type !== "moov" && !done) continue;
     const header = value?.bytes.subarray(value.header);
     const movie = parseMovie(header);
     if (header === undefined || movie === undefined)
       throw new AttestryError("USAGE_FILE", `${path} has no track that can be read.`, { data: { path } });
-    return { header, movie, fragments: readFragments(path, boxes, movie, ended) };
+    return { header, movie, fragments: readFragments(path, boxes, movie) };
   }
 }
 
@@ -83,7 +73,6 @@ async function* readFragments(
   path: string,
   boxes: AsyncIterable<WholeBox>,
   movie: Movie,
-  ended: Promise<void>,
 ): AsyncGenerator<FragmentBytes> {
   let begun: WholeBox | undefined;
   for await (const box of boxes) {
@@ -96,7 +85,6 @@ async function* readFragments(
       yield { ...fragment, bytes: Buffer.concat([begun.bytes, box.bytes]) };
     begun = box.type === "moof" ? box : undefined;
   }
-  await ended;
 }
 
 interface WholeBox {

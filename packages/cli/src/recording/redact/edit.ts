@@ -1,0 +1,104 @@
+/** Tells the renderer which seconds to take from a video that was changed with another program (`--redacted`). */
+import { AttestryError, type Span } from "@attestry/core";
+import { type FrameTree, parseFrames } from "@attestry/core/internal/rendering";
+import { type Edit, type Probed, probeTracks } from "@attestry/server/internal/render";
+import { checkEdit } from "./likeness.ts";
+import { hashTracks } from "./tracks.ts";
+
+export interface GivenEdit {
+  /** The recording, or a clip of it. */
+  readonly path: string;
+  readonly frames: FrameTree;
+  readonly edited: string;
+  readonly blur: readonly Span[];
+  /** Whether seconds are muted. The sound is then the recording's. */
+  readonly isMuted: boolean;
+  /** The channels to change; default: all pictures for `blur`, or else those that differ. */
+  readonly changed: readonly number[] | undefined;
+  note(text: string): void;
+}
+
+const streamTypes = { picture: "video", sound: "audio", data: "data" } as const;
+/** Filters that undo the rotation which ffmpeg applies on reading, since the release's container specifies it again. */
+const unrotations: Readonly<Record<number, string>> = {
+  90: "transpose=clock",
+  180: "hflip,vflip",
+  270: "transpose=cclock",
+};
+
+/** @throws USAGE, USAGE_FILE */
+export async function openEdit(given: GivenEdit): Promise<Edit> {
+  const { path, edited, blur, isMuted, note } = given;
+  const { tracks, layout } = parseFrames(given.frames);
+  const channelsOf = (kind: string): number[] => layout.channels.filter((one) => tracks[one - 1]?.kind === kind);
+  const spans = await spansOf(given, channelsOf);
+  const sources = await probeTracks({ path: edited });
+  if (blur.length > 0 !== isMuted) {
+    const [kind, option] = isMuted ? ["picture", "--blur"] : ["sound", "--mute"];
+    if (channelsOf(kind).length > 0)
+      note(`The ${kind} is the recording's throughout. If you changed it too, name those seconds with ${option}.`);
+  }
+  const isNamed = (channel: number): boolean => spans.some((span) => span.channel === channel);
+  const checked = new Set<number>();
+  return {
+    spans,
+    async sourceOf({ channel, from, at }) {
+      const signed = tracks[channel - 1];
+      if (signed === undefined || !isNamed(channel)) return undefined;
+      const peers = channelsOf(signed.kind);
+      const offered = sources.filter(({ codec_type }) => codec_type === streamTypes[signed.kind]).length;
+      // An editor may have saved only the tracks that were changed.
+      const track = (offered === peers.filter(isNamed).length ? peers.filter(isNamed) : peers).indexOf(channel);
+      if (track >= offered)
+        throw new AttestryError(
+          "USAGE_FILE",
+          `${edited} has no track for channel ${channel}. Leave it out with --channels.`,
+        );
+      if (blur.length > 0 && !checked.has(channel)) {
+        checked.add(channel);
+        const original = { path, track: peers.indexOf(channel) };
+        await checkEdit(original, { path: edited, track }, { blur, shift: from - at }, note);
+      }
+      const { rotation } = signed.playback;
+      const filters = [unrotations[rotation % 360] ?? "null", rotation < 360 ? "null" : "hflip"];
+      // Seek to 30 seconds earlier: a transport stream has no index, so ffmpeg could otherwise miss the key frame
+      // before the position.
+      const before = at > 30 ? ["-ss", `${at - 30}`] : [];
+      return { input: { path: edited }, track, before, filters, begins: startOf(sources) + at };
+    },
+  };
+}
+
+/** The timestamp in the file, in seconds, that corresponds to the recording's second 0. */
+function startOf(streams: readonly Probed[]): number {
+  const first =
+    streams.find(({ codec_type }) => codec_type === "video") ??
+    streams.find(({ codec_type }) => codec_type === "audio");
+  return Math.max(0, Number(first?.start_time) || 0);
+}
+
+/** Without named seconds, the tracks that the editor changed are replaced as a whole. */
+async function spansOf(
+  { path, edited, blur, isMuted, changed }: GivenEdit,
+  channelsOf: (kind: string) => number[],
+): Promise<Span[]> {
+  if (blur.length > 0 || isMuted) {
+    const own = channelsOf("picture").filter((channel) => changed?.includes(channel) ?? true);
+    if (own.length === 0 && blur.length > 0)
+      throw new AttestryError("USAGE", "There is no picture to change in these channels of the recording.");
+    return own.flatMap((channel) => blur.map((span) => ({ ...span, channel })));
+  }
+  const whole = (channel: number): Span => ({ from: 0, to: Number.POSITIVE_INFINITY, channel });
+  if (changed !== undefined) return changed.map(whole);
+  const differing: number[] = [];
+  for (const [kind, letter] of [
+    ["picture", "v"],
+    ["sound", "a"],
+  ] as const) {
+    if (channelsOf(kind).length === 0) continue;
+    const [before, after] = [await hashTracks(path, letter), await hashTracks(edited, letter)];
+    differing.push(...channelsOf(kind).filter((_, at) => before[at] !== after[at]));
+  }
+  if (differing.length > 0) return differing.map(whole);
+  throw new AttestryError("USAGE", `${edited} has the same tracks as the recording: nothing was changed in it.`);
+}

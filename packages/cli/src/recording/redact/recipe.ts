@@ -1,0 +1,77 @@
+/** Turns the options of `attestry clip`, and a recipe file, into one recipe. */
+import { readFileSync } from "node:fs";
+import { AttestryError, type Recipe, type RecipeBox, type Span } from "@attestry/core";
+import type { ClipChoice } from "@attestry/core/frames";
+import { list, object, parseSettings, refusalOf, v } from "@attestry/core/internal/schema";
+import { fileError } from "../../errors.ts";
+
+export interface Wishes {
+  readonly choice: ClipChoice;
+  /** Blurred as whole pictures, unless they are taken from `edited`. */
+  readonly blur: readonly Span[];
+  readonly mute: readonly Span[];
+  /** The texts of `--box`. */
+  readonly boxes: readonly string[];
+  readonly recipeFile: string | undefined;
+  readonly edited: string | undefined;
+  readonly changed: readonly number[] | undefined;
+  readonly keepsEmbedded: boolean;
+  readonly reason: string | undefined;
+}
+
+const number = v.pipe(v.number(), v.minValue(0), v.maxValue(1e7));
+const range = { from: number, to: number };
+const openRange = { from: v.optional(number), to: v.optional(number) };
+const moment = object({ at: number, x: number, y: number, width: number, height: number });
+const fill = v.optional(v.picklist(["solid", "blur"]));
+const schema = object({
+  boxes: list(object({ reason: v.string(), fill, ...openRange, moments: v.array(moment) })),
+  mutes: list(object({ reason: v.string(), ...range })),
+  ...openRange,
+  without: list(object(range)),
+  channels: v.optional(v.array(number)),
+  changed: v.optional(v.array(number)),
+  keepsEmbedded: v.optional(v.boolean()),
+});
+
+/** Options add to the file's lists, and override its other members. @throws USAGE, USAGE_FILE */
+export function recipeOf(wishes: Wishes): Recipe {
+  const { choice, blur, mute, recipeFile, edited, reason = "" } = wishes;
+  const filed: Recipe = recipeFile === undefined ? { boxes: [], mutes: [] } : readRecipe(recipeFile);
+  const moments = [{ at: 0, x: 0, y: 0, width: 1, height: 1 }];
+  const blurred = blur.map(({ from, to }): RecipeBox => ({ reason, fill: "blur", from, to, moments }));
+  return {
+    boxes: [
+      ...filed.boxes,
+      ...wishes.boxes.map((text) => boxOf(text, reason)),
+      ...(edited === undefined ? blurred : []),
+    ],
+    mutes: [...filed.mutes, ...mute.map(({ from, to }) => ({ reason, from, to }))],
+    from: choice.from ?? filed.from,
+    to: choice.to ?? filed.to,
+    without: [...(filed.without ?? []), ...(choice.without ?? [])],
+    channels: choice.channels ?? filed.channels,
+    changed: wishes.changed ?? filed.changed,
+    keepsEmbedded: wishes.keepsEmbedded || filed.keepsEmbedded,
+  };
+}
+
+function readRecipe(path: string): Recipe {
+  let text: string;
+  try {
+    text = readFileSync(path, "utf8");
+  } catch (error) {
+    throw fileError(error, path, "read");
+  }
+  return parseSettings(text, schema, refusalOf("USAGE_FILE", path));
+}
+
+function boxOf(text: string, reason: string): RecipeBox {
+  if (!/^\d+(\.\d+)?(,\d+(\.\d+)?){3}$/.test(text))
+    throw new AttestryError(
+      "USAGE",
+      `--box takes left, top, width and height in percent, like 40,10,20,25, not "${text}".`,
+    );
+  const [x = 0, y = 0, width = 0, height = 0] = text.split(",").map((percent) => Number(percent) / 100);
+  return { reason, moments: [{ at: 0, x, y, width, height }] };
+}

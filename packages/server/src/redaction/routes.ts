@@ -1,0 +1,125 @@
+/** Renders a redaction of one of the vault's objects, and tells its progress in the answer. */
+import { tmpdir } from "node:os";
+import { PassThrough } from "node:stream";
+import { AttestryError, checkCustodyText, isAttestryError, type Recipe } from "@attestry/core";
+import { every } from "@attestry/core/internal/every";
+import { createLock } from "@attestry/core/lock";
+import type { FastifyInstance } from "fastify";
+import { Type } from "typebox";
+import { forbidCaching } from "../http/no-store.ts";
+import { failures } from "../http/schemas.ts";
+import { asSigned } from "../render/render.ts";
+import type { VaultRouteContext } from "../vault/routes/context.ts";
+import { limitToCases } from "../vault/routes/in-case.ts";
+import { actorOf } from "../vault/routes/objects.ts";
+import { type RefParams, refParams } from "../vault/routes/schemas.ts";
+import { makeRelease } from "./releases.ts";
+
+/** One rendering runs at a time. */
+const mostWaiting = 8;
+const mostHours = 4;
+
+const strict = { additionalProperties: false } as const;
+const seconds = Type.Number({ minimum: 0, maximum: 1e7, description: "Seconds of the recording" });
+const share = Type.Number({ minimum: 0, maximum: 1, description: "Share of the picture as it is shown" });
+const reason = Type.String({ minLength: 1, maxLength: 512, description: "Public in the log" });
+const range = { from: seconds, to: seconds };
+const openRange = { from: Type.Optional(seconds), to: Type.Optional(seconds) };
+const moments = Type.Array(Type.Object({ at: seconds, x: share, y: share, width: share, height: share }, strict));
+const fill = Type.Optional(Type.String({ enum: ["solid", "blur"], description: "Default: solid" }));
+const channels = Type.Optional(Type.Array(Type.Integer({ minimum: 1, maximum: 64 })));
+const recipe = Type.Object(
+  {
+    boxes: Type.Array(Type.Object({ reason, fill, ...openRange, moments }, strict)),
+    mutes: Type.Array(Type.Object({ reason, ...range }, strict)),
+    ...openRange,
+    without: Type.Optional(Type.Array(Type.Object(range, strict))),
+    channels,
+    changed: channels,
+    keepsEmbedded: Type.Optional(Type.Boolean()),
+  },
+  strict,
+);
+
+interface Context extends VaultRouteContext {
+  readonly installation: { readonly folder: { readonly folder: string } } | undefined;
+}
+
+export async function redactionRoutes(app: FastifyInstance, context: Context): Promise<void> {
+  const { vault, notary, access, installation, isStopping } = context;
+  if (vault === undefined || access === undefined) return;
+  forbidCaching(app);
+  limitToCases(app, vault);
+  const parts = { vault, notary, issuer: access.ownIssuer, folder: installation?.folder.folder ?? tmpdir() };
+  const turns = createLock();
+  let waiting = 0;
+  app.addHook("onClose", () => turns.run(async () => {}));
+
+  app.post<{ Params: RefParams; Body: { purpose: string; recipe: Recipe } }>("/v1/objects/:ref/redactions", {
+    config: { permission: "object:export", inCase: true },
+    bodyLimit: 512 * 1024,
+    schema: {
+      tags: ["vault"],
+      operationId: "redactObject",
+      produces: ["application/x-ndjson"],
+      summary: "Render a redacted copy of an object, and file it beside the object",
+      description:
+        "Each second the answer has a line of JSON: `{progress}` from 0 to 1, or `{waiting}`. The last is `{release}` with " +
+        "the new object's id, or `{error: {code, message, problem}}`. Closing the connection cancels the rendering.",
+      security: [{ administrator: [] }],
+      params: refParams,
+      body: Type.Object({ purpose: Type.String({ minLength: 1, maxLength: 512 }), recipe }, strict),
+      response: failures,
+    },
+    async handler(request, reply) {
+      const actor = actorOf(request, request.body.purpose);
+      checkCustodyText(actor.purpose, "purpose");
+      const source = await vault.object(request.params.ref);
+      if (source.state === "erased") throw new AttestryError("POLICY_ERASED");
+      const wanted = asSigned(request.body.recipe, "MALFORMED_REQUEST");
+      if (waiting >= mostWaiting)
+        throw new AttestryError("PUSHBACK", `${mostWaiting} redactions are waiting to be rendered. Try again later.`);
+
+      const [lines, stop] = [new PassThrough(), new AbortController()];
+      const tell = (line: object): void => void lines.write(`${JSON.stringify(line)}\n`);
+      reply.raw.once("close", () => stop.abort(new AttestryError("UNAVAILABLE_SERVER", "It was cancelled.")));
+      let [progress, began]: [number, number | undefined] = [0, undefined];
+      const report = (): void => {
+        if (isStopping()) stop.abort(new AttestryError("UNAVAILABLE_STOPPING"));
+        if (began !== undefined && performance.now() - began > mostHours * 3_600_000) stop.abort(tooSlow());
+        tell(began === undefined ? { waiting: true } : { progress: Math.round(progress * 1000) / 1000 });
+      };
+      const reporting = every("telling the progress of a redaction", 1000, report);
+      waiting += 1;
+      void turns
+        .run(async () => {
+          stop.signal.throwIfAborted();
+          began = performance.now();
+          report();
+          const onProgress = (done: number): void => {
+            progress = Math.max(progress, done);
+          };
+          tell({
+            release: (await makeRelease(parts, { source, recipe: wanted, actor, signal: stop.signal, onProgress })).id,
+          });
+        })
+        .catch((err: unknown) => {
+          if (!isAttestryError(err)) request.log.error({ err }, "a redaction failed");
+          const { code, message, data } = isAttestryError(err) ? err : new AttestryError("FATAL_INTERNAL");
+          tell({ error: { code, message, problem: data["problem"] } });
+        })
+        .finally(() => {
+          waiting -= 1;
+          void reporting.stop();
+          lines.end();
+        });
+      // nginx would otherwise hold the lines back.
+      return reply.type("application/x-ndjson").header("x-accel-buffering", "no").send(lines);
+    },
+  });
+}
+
+function tooSlow(): AttestryError {
+  const message = `Rendering took more than ${mostHours} hours, and was stopped. Release the recording in parts.`;
+  return new AttestryError("UNAVAILABLE_TIMEOUT", message, { data: { problem: "too_slow" } });
+}

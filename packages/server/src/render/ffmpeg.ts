@@ -1,0 +1,166 @@
+/**
+ * Runs ffmpeg and ffprobe on media that nobody vouches for. They read it from a pipe, with a named demuxer, and may use
+ * no other protocol: so it can name no address and no file, and no plain text reaches the disk.
+ */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import type { Readable, Writable } from "node:stream";
+import { buffer } from "node:stream/consumers";
+import { AttestryError } from "@attestry/core";
+
+/** Media in one of ffmpeg's formats, or a file that the command's own user has named. */
+export type Input =
+  | { readonly format: string; bytes(): AsyncIterable<Uint8Array> | Iterable<Uint8Array> }
+  | { readonly path: string };
+
+export interface Run {
+  readonly input: Input;
+  /** Options for reading the input. */
+  readonly before?: readonly string[] | undefined;
+  readonly after: readonly string[];
+  readonly signal?: AbortSignal | undefined;
+  /** Receives what ffmpeg writes to `pipe:3`. */
+  onSide?(side: Readable): void;
+}
+
+/** The memory of one process, in KiB. Windows has only the limit on each allocation. */
+const mostMemory = 4 * 2 ** 20;
+const limits = `ulimit -c 0; ulimit -f 0; ulimit -d ${mostMemory} 2>/dev/null; exec nice "$@"`;
+export const mostPixels = 64_000_000;
+/** The containers of editors. Playlists, which name other files, are not among them. */
+const fileFormats = "mov,mpegts,matroska,avi,asf,mpeg,mxf,flv,ogg,wav,mp3,aac,flac,h264,hevc,nut";
+const notFound = 127;
+
+/**
+ * Yields the program's standard output. The program is ended when the caller stops reading.
+ * @throws USAGE when it is not installed; USAGE_FILE; the input's errors; the signal's reason
+ */
+export async function* ffmpeg(run: Run, program: "ffmpeg" | "ffprobe" = "ffmpeg"): AsyncGenerator<Uint8Array> {
+  const { input, before = [], after, signal } = run;
+  signal?.throwIfAborted();
+  const source =
+    "path" in input
+      ? ["-protocol_whitelist", "file", "-format_whitelist", fileFormats, "-i", `file:${input.path}`]
+      : ["-protocol_whitelist", "pipe", "-f", input.format, "-i", "pipe:0"];
+  const own = ["-loglevel", "error", "-max_alloc", `${2 ** 30}`, "-threads", "2"];
+  const args = [
+    ...(program === "ffmpeg" ? ["-nostdin", "-filter_threads", "1"] : []),
+    ...own,
+    ...before,
+    ...source,
+    ...after,
+  ];
+  const [command, first] = process.platform === "win32" ? [program, []] : ["/bin/sh", ["-c", limits, "sh", program]];
+  const { PATH, LD_LIBRARY_PATH, SystemRoot } = process.env;
+  const child = spawn(command, [...first, ...args], {
+    stdio: ["pipe", "pipe", "pipe", "pipe"],
+    env: { PATH, LD_LIBRARY_PATH, SystemRoot },
+    windowsHide: true,
+  });
+  const stop = (): void => void child.kill("SIGKILL");
+  signal?.addEventListener("abort", stop);
+  const ended = once(child, "close").then(
+    ([code]) => code as number | null,
+    (error: NodeJS.ErrnoException) => (error.code === "ENOENT" ? notFound : error),
+  );
+  let said = "";
+  child.stderr.on("data", (bytes: Buffer) => {
+    said = (said + bytes.toString()).slice(-1000);
+  });
+  const side = child.stdio[3] as Readable;
+  if (run.onSide === undefined) side.resume();
+  else run.onSide(side);
+  const fed = feed(child.stdin, "path" in input ? [] : input.bytes()).then(
+    () => undefined,
+    (error: unknown) => {
+      stop();
+      return { error };
+    },
+  );
+  try {
+    yield* child.stdout;
+    const [code, failed] = [await ended, await fed];
+    signal?.throwIfAborted();
+    if (failed !== undefined || code instanceof Error) throw failed?.error ?? code;
+    if (code === notFound) throw notInstalled();
+    if (code !== 0)
+      throw unreadable(input, said.trim().split("\n").at(-1) || "it was ended, perhaps for lack of memory");
+  } finally {
+    signal?.removeEventListener("abort", stop);
+    stop();
+    await fed;
+  }
+}
+
+/** Ends early, without an error, if the program stops reading: its exit code says whether it had enough. */
+async function feed(stdin: Writable, bytes: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<void> {
+  stdin.on("error", () => {}); // harmless: awaited elsewhere; each write reports it
+  for await (const part of bytes) if (await new Promise((resolve) => stdin.write(part, resolve))) return;
+  stdin.end();
+}
+
+function notInstalled(): AttestryError {
+  const message =
+    "Redacting needs the program ffmpeg, and it is not installed here. Install it: apt-get install ffmpeg";
+  return new AttestryError("USAGE", message, { data: { problem: "no_ffmpeg" } });
+}
+
+function unreadable(input: Input, said: string): AttestryError {
+  const why = said.replaceAll(/\p{C}/gu, " ");
+  if ("path" in input)
+    return new AttestryError("USAGE_FILE", `${input.path} cannot be read as a video: ${why}`, { data: { ...input } });
+  return damaged(why);
+}
+
+export function damaged(why: string): AttestryError {
+  const message = `The recording cannot be decoded and encoded again: ${why}`;
+  return new AttestryError("USAGE_FILE", message, { data: { problem: "damaged" } });
+}
+
+/** The options that pass each picture on at its own time. ffmpeg 5.1 renamed them, and refuses the old name since. */
+export async function everyPicture(): Promise<readonly string[]> {
+  const input = { format: "data", bytes: () => [] };
+  version ??= (await buffer(ffmpeg({ input, before: ["-version"], after: [] }))).toString();
+  return [/^ffmpeg version n?([0-4]\.|5\.0)/.test(version) ? "-vsync" : "-fps_mode", "passthrough"];
+}
+let version: string | undefined;
+
+/** ffprobe's description of a track. */
+export interface Probed {
+  readonly codec_type: string;
+  readonly codec_name?: string;
+  /** Seconds. */
+  readonly start_time?: string;
+  readonly width?: number;
+  readonly height?: number;
+  readonly pix_fmt?: string;
+  readonly sample_aspect_ratio?: string;
+  readonly color_space?: string;
+  readonly color_transfer?: string;
+  readonly color_primaries?: string;
+  readonly sample_rate?: string;
+  readonly channels?: number;
+  readonly side_data_list?: readonly { readonly displaymatrix?: string }[];
+}
+
+/** The input's tracks, in order. @throws as `ffmpeg` */
+export async function probeTracks(input: Input, signal?: AbortSignal): Promise<readonly Probed[]> {
+  const json = await buffer(ffmpeg({ input, after: ["-show_streams", "-of", "json"], signal }, "ffprobe"));
+  return (JSON.parse(json.toString()) as { readonly streams: readonly Probed[] }).streams;
+}
+
+/** Regroups bytes into blocks of that length, each in memory of its own. The last may be shorter. */
+export async function* inBlocks(bytes: AsyncIterable<Uint8Array>, length: number): AsyncGenerator<Uint8Array> {
+  let [block, filled] = [new Uint8Array(length), 0];
+  for await (const part of bytes) {
+    for (let at = 0; at < part.length; ) {
+      const piece = part.subarray(at, at + length - filled);
+      block.set(piece, filled);
+      [at, filled] = [at + piece.length, filled + piece.length];
+      if (filled < length) continue;
+      yield block;
+      [block, filled] = [new Uint8Array(length), 0];
+    }
+  }
+  if (filled > 0) yield block.subarray(0, filled);
+}

@@ -1,0 +1,119 @@
+/** Covers parts of decoded pictures. The encoder gets only the result, so it cannot leak what was there. */
+import type { RecipeBox, Rectangle } from "@attestry/core";
+import { coveredIn } from "@attestry/core/internal/rendering";
+
+export interface Plane {
+  readonly offset: number;
+  readonly width: number;
+  readonly height: number;
+  /** The value of an opaque black pixel. */
+  readonly black: number;
+}
+
+export interface Canvas {
+  /** ffmpeg's name of the pixel format: for videos, and for photos. */
+  readonly format: "yuv420p" | "gbrap";
+  readonly width: number;
+  readonly height: number;
+  readonly planes: readonly Plane[];
+  /** Bytes of one picture. */
+  readonly length: number;
+  /** How players turn the picture, as `Playback.rotation`. */
+  readonly rotation: number;
+}
+
+export function canvasOf(format: Canvas["format"], width: number, height: number, rotation = 0): Canvas {
+  let length = 0;
+  const planes = (format === "yuv420p" ? [16, 128, 128] : [0, 0, 0, 255]).map((black, at) => {
+    const factor = format === "yuv420p" && at > 0 ? 2 : 1;
+    const plane = { offset: length, width: Math.ceil(width / factor), height: Math.ceil(height / factor), black };
+    length += plane.width * plane.height;
+    return plane;
+  });
+  return { format, width, height, planes, length, rotation };
+}
+
+/** Covers a picture that is on screen from one second until another. */
+export function paint(
+  pixels: Uint8Array,
+  canvas: Canvas,
+  boxes: readonly RecipeBox[],
+  shown: number,
+  until: number,
+): void {
+  // Solid boxes go first, so that no blur spreads what they cover, and last, so that no blur lightens them.
+  for (const fill of ["solid", "blur", "solid"] as const) {
+    for (const box of boxes) {
+      const covered = (box.fill ?? "solid") === fill ? coveredIn(box, shown, until) : undefined;
+      if (covered === undefined) continue;
+      for (const plane of canvas.planes) {
+        const area = areaOf(asStored(covered, canvas.rotation), plane);
+        if (fill === "blur") blur(pixels, area);
+        else for (const start of area.rows) pixels.fill(plane.black, start, start + area.width);
+      }
+    }
+  }
+}
+
+/** Maps a rectangle of the picture as it is shown to the picture as it is stored. */
+function asStored({ x, y, width, height }: Rectangle, rotation: number): Rectangle {
+  const [right, bottom] = [1 - x - width, 1 - y - height];
+  const turned = {
+    90: { x: bottom, y: x, width: height, height: width },
+    180: { x: right, y: bottom, width, height },
+    270: { x: y, y: right, width: height, height: width },
+  }[rotation % 360] ?? { x, y, width, height };
+  return rotation < 360 ? turned : { ...turned, x: 1 - turned.x - turned.width };
+}
+
+interface Area {
+  /** The offset of each row's first pixel. */
+  readonly rows: readonly number[];
+  readonly width: number;
+}
+
+/** Every pixel that the rectangle touches. */
+function areaOf({ x, y, width, height }: Rectangle, plane: Plane): Area {
+  const [left, top] = [Math.max(0, Math.floor(x * plane.width)), Math.max(0, Math.floor(y * plane.height))];
+  const right = Math.min(plane.width, Math.ceil((x + width) * plane.width));
+  const bottom = Math.min(plane.height, Math.ceil((y + height) * plane.height));
+  const rows = Array.from({ length: bottom - top }, (_, row) => plane.offset + (top + row) * plane.width + left);
+  return { rows, width: right - left };
+}
+
+/** A blurred area keeps only the mean colours of this many cells along each side. */
+const cells = 3;
+
+function blur(pixels: Uint8Array, { rows, width }: Area): void {
+  const [across, down] = [Math.min(cells, width), Math.min(cells, rows.length)];
+  const [sums, counts] = [new Float64Array(cells * cells), new Float64Array(cells * cells)];
+  for (const [row, start] of rows.entries()) {
+    for (let column = 0; column < across; column++) {
+      const [from, to] = [Math.floor((column * width) / across), Math.floor(((column + 1) * width) / across)];
+      let sum = 0;
+      for (let at = start + from; at < start + to; at++) sum += pixels[at] as number;
+      const cell = Math.floor((row * down) / rows.length) * cells + column;
+      sums[cell] = (sums[cell] as number) + sum;
+      counts[cell] = (counts[cell] as number) + to - from;
+    }
+  }
+  const means = sums.map((sum, cell) => sum / (counts[cell] as number));
+  const lines = Array.from({ length: down }, (_, line) =>
+    Float32Array.from({ length: width }, (_, column) => {
+      const [left, right, share] = neighbours(column, width, across);
+      return (means[line * cells + left] as number) * (1 - share) + (means[line * cells + right] as number) * share;
+    }),
+  );
+  for (const [row, start] of rows.entries()) {
+    const [above, below, share] = neighbours(row, rows.length, down);
+    const [upper, lower] = [lines[above] as Float32Array, lines[below] as Float32Array];
+    for (let at = 0; at < width; at++)
+      pixels[start + at] = (upper[at] as number) * (1 - share) + (lower[at] as number) * share + 0.5;
+  }
+}
+
+/** The two cells whose centres a pixel lies between, and how near it is to the second. */
+function neighbours(pixel: number, length: number, count: number): readonly [number, number, number] {
+  const position = Math.min(count - 1, Math.max(0, ((pixel + 0.5) * count) / length - 0.5));
+  return [Math.floor(position), Math.ceil(position), position % 1];
+}

@@ -1,0 +1,85 @@
+/** Decodes pictures with their times, and encodes them again. Between the two they are bare pixels, without metadata. */
+import { createInterface } from "node:readline";
+import { AttestryError } from "@attestry/core";
+import { damaged, everyPicture, ffmpeg, inBlocks, mostPixels, type Probed, type Run } from "./ffmpeg.ts";
+import { type Canvas, canvasOf } from "./paint.ts";
+
+export interface Picture {
+  readonly pixels: Uint8Array;
+  /** Seconds, as the input counts them. */
+  readonly time: number;
+}
+
+export interface Decoding extends Pick<Run, "input" | "before" | "signal"> {
+  /** The index among the input's tracks of this kind. Default: the first. */
+  readonly track?: number | undefined;
+  /** ffmpeg's filters, which come before all others. */
+  readonly filters?: readonly string[] | undefined;
+}
+
+/** @throws USAGE_FILE for a track without pictures, or with too large ones */
+export function canvasFor(probed: Probed | undefined, format: Canvas["format"], rotation = 0): Canvas {
+  const { width = 0, height = 0 } = probed ?? {};
+  if (width * height === 0) throw damaged("no picture was found in it.");
+  if (width * height <= mostPixels) return canvasOf(format, width, height, rotation);
+  const message = `Its pictures have ${width} × ${height} pixels. At most ${mostPixels / 1e6} million can be redacted.`;
+  throw new AttestryError("USAGE_FILE", message, { data: { problem: "too_large" } });
+}
+
+export async function* decodePictures(decoding: Decoding, canvas: Canvas): AsyncGenerator<Picture> {
+  const { track = 0, filters = [], before = [] } = decoding;
+  // The last filter prints each picture's time before the picture is written.
+  const graph = [
+    ...filters,
+    `scale=${canvas.width}:${canvas.height}${canvas.format === "yuv420p" ? ":out_range=tv" : ""}`,
+    `format=${canvas.format},settb=1/90000,metadata=add:key=t:value=1`,
+    "metadata=print:key=t:direct=1:file='pipe\\:3'",
+  ];
+  let lines: AsyncIterator<string> | undefined;
+  const bytes = ffmpeg({
+    ...decoding,
+    before: ["-copyts", "-max_pixels", `${2 * mostPixels}`, ...before],
+    after: ["-map", `0:v:${track}`, "-filter", graph.join(), ...(await everyPicture()), "-f", "rawvideo", "pipe:1"],
+    onSide(input) {
+      lines = createInterface({ input })[Symbol.asyncIterator]();
+    },
+  });
+  for await (const pixels of inBlocks(bytes, canvas.length)) {
+    let ticks: string | undefined;
+    do {
+      const line = await lines?.next();
+      if (line?.done !== false) throw damaged("a picture has no time.");
+      ticks = /^frame:\d+\s+pts:(\S+)/.exec(line.value)?.[1];
+    } while (ticks === undefined);
+    if (Number.isNaN(Number(ticks)) || pixels.length < canvas.length) throw damaged("a picture is incomplete.");
+    yield { pixels, time: Number(ticks) / 90_000 };
+  }
+}
+
+export interface Encoding extends Pick<Run, "after" | "signal"> {
+  /** Pictures a second. */
+  readonly rate: number;
+}
+
+export function encodePictures(
+  pictures: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+  { format, width, height }: Canvas,
+  { rate, after, signal }: Encoding,
+): AsyncGenerator<Uint8Array> {
+  const before = ["-pixel_format", format, "-video_size", `${width}x${height}`, "-framerate", `${rate}`];
+  const input = { format: "rawvideo", bytes: () => pictures };
+  return ffmpeg({ input, before, after: ["-threads", "2", ...after, "pipe:1"], signal });
+}
+
+/** The options that encode pictures like those of the track, in their order. */
+export function encoderOf(track: Probed): string[] {
+  const { codec_name: codec = "h264", pix_fmt: format = "yuv420p", sample_aspect_ratio: aspect = "1:1" } = track;
+  const quality = codec === "h264" || codec === "hevc" ? ["-crf", "18", "-preset", "veryfast"] : ["-q:v", "2"];
+  const own = codec === "hevc" ? ["-x265-params", "log-level=error:bframes=0:open-gop=0:pools=2:frame-threads=2"] : [];
+  const { color_space: colorspace, color_transfer: color_trc, color_primaries } = track;
+  const colours = Object.entries({ colorspace, color_trc, color_primaries }).flatMap(([name, value]) =>
+    value === undefined || /^(reserved|unknown|gbr)$/.test(value) ? [] : [`${name}=${value}`],
+  );
+  const filters = [`setsar=${aspect.replace(":", "/")}:max=65535`, ["setparams=range=tv", ...colours].join(":")];
+  return ["-filter", filters.join(), "-c:v", codec, "-pix_fmt", format, "-bf", "0", ...quality, ...own];
+}

@@ -1,0 +1,89 @@
+/** The one renderer of redactions, for the command and the notary: from a signed file and a recipe to its release. */
+import { createHash } from "node:crypto";
+import { AttestryError, type Content, isAttestryError, type ProofFile, type Recipe, selectMarks } from "@attestry/core";
+import { frameTreeOf, indexVideo, proofOfPart } from "@attestry/core/frames";
+import { readerOf } from "@attestry/core/internal/media";
+import {
+  checkRecipeTexts,
+  type FrameTree,
+  mediaFormatOf,
+  recipeFromCbor,
+  recipeToCbor,
+} from "@attestry/core/internal/rendering";
+import { type Job, type Rendering, unfit } from "./job.ts";
+import { renderPhoto } from "./photo.ts";
+import { bytesOf } from "./scratch.ts";
+import { renderSoundFile } from "./sound-file.ts";
+import { renderVideo } from "./video.ts";
+
+export interface Order extends Job {
+  /** The proof of `content`. Without signed frames, nothing in the release can be proven to be original. */
+  readonly proof: ProofFile;
+}
+
+export interface Release extends Rendering {
+  /** The `source` of the release's proof file. */
+  readonly source: Uint8Array;
+}
+
+/** Leaves room for the statement's other claims. */
+const mostReasons = 16_000;
+
+/** The recipe as a statement holds it, with its numbers rounded. @throws with that code */
+export function asSigned(given: Recipe, code: "USAGE" | "MALFORMED_REQUEST" = "USAGE"): Recipe {
+  try {
+    const recipe = recipeFromCbor(recipeToCbor(given));
+    checkRecipeTexts(recipe);
+    const reasons = [...recipe.boxes, ...recipe.mutes].map(({ reason }) => reason);
+    if (reasons.some((reason) => reason.trim() === "")) throw unfit("Each box and each muted range has a reason.");
+    if (Buffer.byteLength(reasons.join("")) > mostReasons) throw unfit("The reasons are too long. Shorten them.");
+    return recipe;
+  } catch (error) {
+    throw isAttestryError(error) ? new AttestryError(code, error.message) : error;
+  }
+}
+
+/**
+ * @throws USAGE, USAGE_FILE: `data.problem` is no_ffmpeg, format, damaged, too_large or unfit; VERIFY_DIGEST if the
+ *   content is not what was signed; UNAVAILABLE_STORAGE; the signal's reason
+ */
+export async function render(order: Order): Promise<Release> {
+  const { content, proof } = order;
+  const job = { ...order, recipe: asSigned(order.recipe) };
+  const { format, other } = mediaFormatOf(await content.read(0, Math.min(1024, content.size)));
+  if (format === undefined) throw notRedactable(other);
+  if (proof.frames === undefined) await checkSigned(order);
+  const recording = proof.recording && selectMarks(proof.recording, () => false);
+  if (format !== "video") {
+    if ((job.recipe.channels ?? job.recipe.changed) !== undefined) throw unfit("Only a video has channels to choose.");
+    const isPhoto = format === "jpeg" || format === "png";
+    const rendering = await (isPhoto ? renderPhoto(job, format) : renderSoundFile(job, format));
+    return { ...rendering, source: proofOfPart(proof, { recording }) };
+  }
+  const rendering = await renderVideo(job, proof.frames ?? (await framesOf(content)));
+  return { ...rendering, source: proofOfPart(proof, { recording, frames: proof.frames && rendering.clip?.frames }) };
+}
+
+/** @param name the format's, if it is known */
+export function notRedactable(name: string | undefined): AttestryError {
+  const what = name === undefined ? "This file is no video, sound or photo" : `This file's format is ${name}`;
+  const message = `${what}. Only MP4, MOV, MPEG-TS, WAV, MP3, JPEG and PNG can be cut by time or redacted.`;
+  return new AttestryError("USAGE", message, { data: { problem: "format" } });
+}
+
+async function checkSigned({ content, proof, signal }: Order): Promise<void> {
+  const hash = createHash("sha256");
+  for await (const part of bytesOf(content)) {
+    signal?.throwIfAborted();
+    hash.update(part);
+  }
+  if (!hash.digest().equals(proof.statement.digest)) throw new AttestryError("VERIFY_DIGEST");
+}
+
+async function framesOf(content: Content): Promise<FrameTree> {
+  const video = await indexVideo(readerOf(content));
+  const marks = video?.isDamaged === false ? video.marks(3 * 2 ** 20) : [];
+  if (marks.length > 0) return frameTreeOf(marks).tree;
+  const message = "Its frames cannot be read: the video is damaged, cut short or encrypted, or it was edited in place.";
+  throw new AttestryError("USAGE_FILE", message, { data: { problem: "damaged" } });
+}

@@ -1,0 +1,59 @@
+/**
+ * Room on the disk for what was encoded again. It is one file without a name, encrypted with a key that exists only in
+ * this process's memory: whatever ends the process, nothing readable stays behind.
+ */
+import { createCipheriv, randomBytes } from "node:crypto";
+import { open, rm } from "node:fs/promises";
+import { join } from "node:path";
+import { AttestryError, type Content } from "@attestry/core";
+
+export interface Scratch extends AsyncDisposable {
+  /** Stores one stream at a time. @throws UNAVAILABLE_STORAGE; the stream's errors */
+  keep(bytes: AsyncIterable<Uint8Array>): Promise<Content>;
+}
+
+/** @throws UNAVAILABLE_STORAGE */
+export async function openScratch(folder: string): Promise<Scratch> {
+  const failed = (cause: NodeJS.ErrnoException): never => {
+    const message = `Redacting needs room in ${folder}, which is full or cannot be written (${cause.code}).`;
+    throw new AttestryError("UNAVAILABLE_STORAGE", message, { cause });
+  };
+  const path = join(folder, `.redacting-${randomBytes(8).toString("hex")}`);
+  const file = await open(path, "wx+", 0o600).catch(failed);
+  await rm(path).catch(failed);
+  const key = randomBytes(32);
+  let length = 0;
+
+  /** AES-CTR, which both encrypts and decrypts, from any position on. */
+  function crypt(bytes: Uint8Array, position: number): Buffer {
+    const counter = Buffer.alloc(16);
+    counter.writeBigUInt64BE(BigInt(Math.floor(position / 16)), 8);
+    const cipher = createCipheriv("aes-256-ctr", key, counter);
+    cipher.update(new Uint8Array(position % 16));
+    return cipher.update(bytes);
+  }
+
+  async function read(from: number, to: number): Promise<Uint8Array> {
+    const bytes = new Uint8Array(to - from);
+    const { bytesRead } = await file.read(bytes, 0, bytes.length, from).catch(failed);
+    if (bytesRead < bytes.length) throw new AttestryError("UNAVAILABLE_STORAGE", "A temporary file was cut short.");
+    return new Uint8Array(crypt(bytes, from));
+  }
+
+  return {
+    async keep(bytes) {
+      const start = length;
+      for await (const part of bytes) {
+        const position = length;
+        length += part.length;
+        await file.writeFile(crypt(part, position)).catch(failed);
+      }
+      return { size: length - start, read: (from, to) => read(start + from, start + to) };
+    },
+    [Symbol.asyncDispose]: () => file.close(),
+  };
+}
+
+export async function* bytesOf({ size, read }: Content): AsyncGenerator<Uint8Array> {
+  for (let at = 0; at < size; at += 2 ** 20) yield await read(at, Math.min(size, at + 2 ** 20));
+}

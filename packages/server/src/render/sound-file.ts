@@ -1,0 +1,82 @@
+/** Clips and mutes a WAV or MP3 file. The release is made from bare samples, so it has no tags and no cover. */
+import { AttestryError } from "@attestry/core";
+import { probeTracks } from "./ffmpeg.ts";
+import { type Job, type Rendering, unfit, withheld } from "./job.ts";
+import { bytesOf } from "./scratch.ts";
+import { decodeSound, editSound, encodeSound, type Samples, samplesFor } from "./sound.ts";
+
+/** @throws USAGE, USAGE_FILE, UNAVAILABLE_STORAGE */
+export async function renderSoundFile(job: Job, format: "wav" | "mp3"): Promise<Rendering> {
+  const { content, recipe, scratch, signal } = job;
+  if (recipe.boxes.length > 0) throw unfit("A sound file has no picture to cover. It can be muted and cut.");
+  let read = 0;
+  async function* counted(): AsyncGenerator<Uint8Array> {
+    read = 0;
+    for await (const part of bytesOf(content)) {
+      yield part;
+      read += part.length;
+    }
+  }
+  const input = { format, bytes: counted };
+  const track = (await probeTracks(input, signal)).find(({ codec_type }) => codec_type === "audio");
+  const samples = samplesFor(track);
+  let [decoded, kept] = [0, 0];
+  async function* measured(
+    parts: AsyncIterable<Uint8Array>,
+    add: (seconds: number) => void,
+  ): AsyncGenerator<Uint8Array> {
+    for await (const part of parts) {
+      add(part.length / (4 * samples.rate * samples.channels));
+      yield part;
+    }
+  }
+  const all = measured(decodeSound({ input, signal }, samples), (seconds) => {
+    decoded += seconds;
+  });
+  const edits = { start: 0, muted: recipe.mutes, cut: withheld(recipe) };
+  const edited = editSound(all, samples, edits, () => job.onProgress(read / content.size));
+  const bits = /^pcm_.(24|32|64)/.test(track?.codec_name ?? "") ? 24 : 16;
+  const mp3 = [
+    "-c:a",
+    "libmp3lame",
+    "-b:a",
+    samples.rate < 16_000 ? "64k" : "160k",
+    "-write_xing",
+    "0",
+    "-id3v2_version",
+    "0",
+  ];
+  const after = format === "wav" ? ["-f", `s${bits}le`] : [...mp3, "-f", "mp3"];
+  const released = measured(edited, (seconds) => {
+    kept += seconds;
+  });
+  const body = await scratch.keep(encodeSound(released, samples, { after, signal }));
+  if (kept === 0) throw unfit("There is no sound between these positions.");
+  const late = recipe.mutes.find(({ from }) => from >= decoded && from < (recipe.to ?? Number.POSITIVE_INFINITY));
+  if (late !== undefined)
+    throw unfit(`The sound ends after ${decoded.toFixed(2)} seconds, so there is nothing to mute at ${late.from}.`);
+  const header = format === "wav" ? [wavHeader(samples, bits, body.size)] : [];
+  return {
+    ...{ recipe, extension: `.${format}`, contentType: format === "wav" ? "audio/wav" : "audio/mpeg" },
+    async *bytes() {
+      yield* header;
+      yield* bytesOf(body);
+      if (format === "wav" && body.size % 2 === 1) yield Uint8Array.of(0);
+    },
+  };
+}
+
+/** ffmpeg cannot write the lengths into a pipe. */
+function wavHeader({ rate, channels }: Samples, bits: number, length: number): Uint8Array {
+  if (length > 2 ** 32 - 40)
+    throw new AttestryError("USAGE", "A WAV file holds at most 4 GB. Release the sound in parts.", {
+      data: { problem: "too_large" },
+    });
+  const header = Buffer.from("RIFF....WAVEfmt ....................data....", "latin1");
+  const frame = (channels * bits) / 8;
+  const words = { 4: 36 + length + (length % 2), 16: 16, 24: rate, 28: rate * frame, 40: length };
+  for (const [at, value] of Object.entries(words)) header.writeUInt32LE(value, Number(at));
+  for (const [at, value] of Object.entries({ 20: 1, 22: channels, 32: frame, 34: bits }))
+    header.writeUInt16LE(value, Number(at));
+  return header;
+}

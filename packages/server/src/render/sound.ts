@@ -1,0 +1,66 @@
+/** Decodes sound into bare samples of 32 bits, mutes and cuts them, and encodes them again. */
+import type { Span } from "@attestry/core";
+import { damaged, ffmpeg, inBlocks, type Probed, type Run } from "./ffmpeg.ts";
+import type { Decoding } from "./pictures.ts";
+
+export interface Samples {
+  /** Samples a second. */
+  readonly rate: number;
+  readonly channels: number;
+}
+
+/** @throws USAGE_FILE */
+export function samplesFor(probed: Probed | undefined): Samples {
+  const [rate, channels] = [Number(probed?.sample_rate ?? 0), probed?.channels ?? 0];
+  if (!(rate > 0 && rate <= 768_000 && channels > 0 && channels <= 64)) throw damaged("no sound was found in it.");
+  return { rate, channels };
+}
+
+/** Yields a second at a time. */
+export function decodeSound(decoding: Decoding, { rate, channels }: Samples): AsyncGenerator<Uint8Array> {
+  const { track = 0, filters = ["anull"] } = decoding;
+  const form = ["-ar", `${rate}`, "-ac", `${channels}`, "-f", "s32le", "pipe:1"];
+  const after = ["-map", `0:a:${track}`, "-filter", filters.join(), ...form];
+  return inBlocks(ffmpeg({ ...decoding, after }), 4 * rate * channels);
+}
+
+/**
+ * Silences every sample that `muted` touches, and leaves out those that `cut` touches.
+ * @param start the second at which the sound begins
+ */
+export async function* editSound(
+  seconds: AsyncIterable<Uint8Array>,
+  { rate, channels }: Samples,
+  {
+    start,
+    muted,
+    cut = [],
+  }: { readonly start: number; readonly muted: readonly Span[]; readonly cut?: readonly Span[] },
+  onTime: (second: number) => void,
+): AsyncGenerator<Uint8Array> {
+  const cuts = cut.toSorted((a, b) => a.from - b.from);
+  let begins = start;
+  for await (const bytes of seconds) {
+    const offsetOf = (time: number, round: (value: number) => number): number =>
+      Math.min(bytes.length, Math.max(0, round((time - begins) * rate) * 4 * channels));
+    for (const { from, to } of muted) bytes.fill(0, offsetOf(from, Math.floor), offsetOf(to, Math.ceil));
+    let kept = 0;
+    for (const { from, to } of cuts) {
+      if (offsetOf(from, Math.floor) > kept) yield bytes.subarray(kept, offsetOf(from, Math.floor));
+      kept = Math.max(kept, offsetOf(to, Math.ceil));
+    }
+    if (kept < bytes.length) yield bytes.subarray(kept);
+    begins += 1;
+    onTime(begins);
+    if (cuts.some(({ from, to }) => from <= begins && to === Number.POSITIVE_INFINITY)) return;
+  }
+}
+
+export function encodeSound(
+  samples: AsyncIterable<Uint8Array>,
+  { rate, channels }: Samples,
+  { after, signal }: Pick<Run, "after" | "signal">,
+): AsyncGenerator<Uint8Array> {
+  const input = { format: "s32le", bytes: () => samples };
+  return ffmpeg({ input, before: ["-ar", `${rate}`, "-ac", `${channels}`], after: [...after, "pipe:1"], signal });
+}
