@@ -50,7 +50,11 @@ export async function describeRecording(
     ...found,
     extent: extentOf(recording, { ...report, parts: [...(report.parts ?? []), ...report.altered, ...report.added] }),
     pieces: [],
-    redacted: { by: statement.issuer, recordedBy, ...(statement.redaction && { reason: statement.redaction.reason }) },
+    redacted: {
+      by: statement.recipe?.by ?? statement.issuer,
+      recordedBy,
+      ...(statement.redaction && { reason: statement.redaction.reason }),
+    },
   };
 }
 

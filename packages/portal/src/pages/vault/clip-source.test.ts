@@ -2,8 +2,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Content, ProofFile, Recording } from "@attestry/core";
 import { chooseSegments, readSegments } from "@attestry/core/frames";
+import { cachedInBlocks } from "@attestry/core/internal/rendering";
 import { noise, testRecording } from "../../../../core/test-kit/recording.ts";
-import { around, inBlocks } from "./clip-source.ts";
+import { around } from "./clip-source.ts";
 
 const second = 10_000;
 const { content, recording } = testRecording(noise(1000 * second), second);
@@ -18,7 +19,7 @@ test("a clip late in a long recording has exactly the chosen range, and distant 
     },
   };
   const range = { from: 835, to: 842 }; // across the end of a block
-  const [proof, near] = around({ recording } as ProofFile, inBlocks(remote), range);
+  const [proof, near] = around({ recording } as ProofFile, cachedInBlocks(remote), range);
   const part = proof.recording as Recording;
   const chosen = await chooseSegments(part, near, range);
   const pieces = await Array.fromAsync(readSegments(near, part, chosen.recording), ({ bytes }) => bytes);

@@ -44,28 +44,3 @@ export function around(whole: ProofFile, content: Content, range: Span): readonl
     { size, read },
   ];
 }
-
-const blockLength = 2 * 1024 * 1024;
-const keptBlocks = 8;
-
-/** Serves the many small reads of a video from a few large, cached blocks, to save requests. */
-export function inBlocks({ size, read }: Content): Content {
-  const blocks = new Map<number, Promise<Uint8Array>>();
-  function blockAt(start: number): Promise<Uint8Array> {
-    const block = blocks.get(start) ?? read(start, Math.min(size, start + blockLength));
-    blocks.set(start, block);
-    if (blocks.size > keptBlocks) blocks.delete(blocks.keys().next().value as number);
-    return block;
-  }
-  return {
-    size,
-    async read(from, to) {
-      const parts: Uint8Array[] = [];
-      for (let at = from; at < Math.min(to, size); at += parts.at(-1)?.length ?? 0) {
-        const start = at - (at % blockLength);
-        parts.push((await blockAt(start)).subarray(at - start, to - start));
-      }
-      return concatBytes(...parts);
-    },
-  };
-}

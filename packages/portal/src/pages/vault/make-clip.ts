@@ -4,7 +4,7 @@ import type { VaultClient, VaultObject } from "@attestry/core/client";
 import { hashFile } from "../../hash/hash-file.ts";
 import { timeText } from "../../parts/recording/positions.ts";
 import { readRange } from "../../verify/content.ts";
-import { around, inBlocks } from "./clip-source.ts";
+import { around } from "./clip-source.ts";
 import { addressOf, fileName, receive } from "./receive.ts";
 
 export interface ClipWish {
@@ -38,8 +38,9 @@ interface Clipping {
  */
 export async function exportClip({ vault, object, purpose, signal }: Clipping, wish: ClipWish): Promise<MadeClip> {
   const { clipRecording } = await import("@attestry/core/frames");
+  const { cachedInBlocks } = await import("@attestry/core/internal/rendering");
   const address = addressOf(object, purpose);
-  const whole = inBlocks({ size: object.size, read: (from, to) => readRange(address, from, to, signal) });
+  const whole = cachedInBlocks({ size: object.size, read: (from, to) => readRange(address, from, to, signal) });
   const clip = await clipRecording(...around(parseProofFile(wish.proof), whole, wish.range), wish.range);
   const content = await receive(clip.bytes(), signal, () => {});
   const hash = await hashFile(content, { signal, onBytes: () => {} });

@@ -10,6 +10,7 @@ import { useState } from "preact/hooks";
 import { Failure } from "../../parts/failure.tsx";
 import type { VaultContext } from "./context.ts";
 import { Played } from "./player/played.tsx";
+import { Redactable } from "./player/redactable.tsx";
 import { Telemetry } from "./player/telemetry.tsx";
 import { addressOf, essenceOf } from "./receive.ts";
 import { recordName } from "./state.tsx";
@@ -59,16 +60,20 @@ export function Viewer({ context, object, purpose, onUsed }: ViewerProps): VNode
         </div>
       )}
       {(kind === "video" || kind === "audio") && (
-        <Played {...shown} kind={kind} isUnplayable={isUnplayable} onError={fail} />
+        <Redactable {...shown} kind={kind}>
+          <Played {...shown} kind={kind} isUnplayable={isUnplayable} onError={fail} />
+        </Redactable>
       )}
       {kind === "file" && <Telemetry {...shown} />}
       {kind === "image" && !isUnplayable && (
-        <img
-          src={addressOf(object, purpose)}
-          alt={words.picture(recordName(object, context.words))}
-          onLoad={onUsed}
-          onError={() => fail()}
-        />
+        <Redactable {...shown} kind={kind}>
+          <img
+            src={addressOf(object, purpose)}
+            alt={words.picture(recordName(object, context.words))}
+            onLoad={onUsed}
+            onError={() => fail()}
+          />
+        </Redactable>
       )}
     </div>
   );

@@ -38,6 +38,12 @@ export function headlineOf(
   }
   if (answer.row !== undefined && (outcome === "verified" || outcome === "altered"))
     return { ...usual, sentence: words.row[outcome] };
+  const { recipe, redaction, issuer = "" } = report?.statement ?? {};
+  if (outcome === "verified" && recipe !== undefined)
+    return {
+      title: words.recipe.title,
+      sentence: words.recipe.sentence(redaction?.subject ?? "", recipe.by ?? issuer),
+    };
   if (recording === undefined) return usual;
   if (outcome === "altered" && recording.isRemux) return words.remuxed;
   if (outcome === "incomplete" && hasNoOriginalPicture(recording)) return { ...usual, sentence: words.noPicture };

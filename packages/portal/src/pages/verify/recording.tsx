@@ -2,6 +2,7 @@
  * Shows a file that is a recording, or a part of one: segment by segment, and on a map if it has positions. Both views
  * are rarely needed, so they are loaded on demand.
  */
+import type { Recipe } from "@attestry/core";
 import type { VNode } from "preact";
 import type { SameNameProps } from "../../parts/recording/same-name.tsx";
 import { Unloaded } from "../../parts/unloaded.tsx";
@@ -29,6 +30,17 @@ export function Namesakes({ statement }: Pick<SameNameProps, "statement">): VNod
   if (value === undefined) return null;
   const [{ SameName }, { recording: words }] = value;
   return <SameName words={words.sameName} statement={statement} />;
+}
+
+export function FileRecipe({ recipe }: { readonly recipe: Recipe }): VNode | null {
+  const { language } = useShell();
+  const { value, problem } = useRemote(
+    () => Promise.all([import("../../parts/recording/recipe.tsx"), dictionaries[language]()]),
+    language,
+  );
+  if (value === undefined) return problem === undefined ? null : <Unloaded />;
+  const [{ RecipeList }, { recording: words }] = value;
+  return <RecipeList words={words} recipe={recipe} />;
 }
 
 export function FileRecording({ recording, content }: FileRecordingProps): VNode | null {

@@ -19,7 +19,7 @@ import { useShell } from "../../shell.ts";
 import type { Answer } from "../../verify/question.ts";
 import type { VerifyWords } from "./context.ts";
 import { headlineOf } from "./headline.ts";
-import { FileRecording, Namesakes } from "./recording.tsx";
+import { FileRecipe, FileRecording, Namesakes } from "./recording.tsx";
 import { Attachments, Copied } from "./related.tsx";
 import type { Subject } from "./use-verification.ts";
 
@@ -71,6 +71,7 @@ export function Result({ words, subject, answer, heading }: ResultProps): VNode 
         proofName={proof === undefined && !answer.isProofInside ? name : undefined}
       />
       {answer.credential !== undefined && <Shown words={words} credential={answer.credential} />}
+      {outcome === "verified" && report?.statement?.recipe && <FileRecipe recipe={report.statement.recipe} />}
       {answer.recording !== undefined && subject.file !== undefined && (
         <FileRecording recording={answer.recording} content={subject.file.content} />
       )}

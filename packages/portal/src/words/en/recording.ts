@@ -10,6 +10,17 @@ export const recording = {
   changed: "This is not the recording as it was signed. What is different:",
   nothing:
     "No part of this file matches the signed recording: it was converted or changed throughout, or the proof belongs to another file.",
+  recipe: {
+    heading: "What was hidden, as its maker signed",
+    throughout: "throughout",
+    end: "the end",
+    released: (when: string): string => `Only this part was released: ${when}.`,
+    cut: (when: string): string => `Cut out: ${when}.`,
+    solid: (percent: string, when: string): string => `Covered in black, up to ${percent} % of the picture: ${when}.`,
+    blur: (percent: string, when: string): string => `Blurred, up to ${percent} % of the picture: ${when}.`,
+    muted: (when: string): string => `Muted: ${when}.`,
+    reason: "Reason:",
+  },
   redacted: {
     heading: "What is original in this redacted recording",
     meaning: "Somebody changed parts of a recording, and then signed the file as it is here.",

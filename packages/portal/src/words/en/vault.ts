@@ -168,6 +168,8 @@ export const words = {
     purposeWrong: "Enter the purpose, in 1 to 512 ordinary characters.",
     play: "Play here",
     show: "Show here",
+    redact: "Redact",
+    closeRedact: "Close the editor",
     download: "Download to view",
     downloadNote: "For your safety, this kind of file is not shown in the page. The file is for you alone.",
     export: "Export a copy",

@@ -8,6 +8,11 @@ export const words = {
     part: "This is a part of a recording that was signed and registered. Nothing in the part has changed.",
     redacted: "This is a redacted recording, exactly as it was signed and registered.",
   },
+  recipe: {
+    title: "Verified: a redacted copy",
+    sentence: (name: string, maker: string): string =>
+      `This is the file that was signed as a copy of “${name}”, redacted by “${maker}”. That nothing else was changed in it is that person’s word; whoever has the original can check it.`,
+  },
   remuxed: {
     title: "The same pictures and sound, in another file",
     sentence:

@@ -11,6 +11,17 @@ export const recording: typeof en = {
   changed: "Esta no es la grabación tal como se firmó. Lo que es distinto:",
   nothing:
     "En este archivo no hay nada de la grabación tal como se firmó: se convirtió o se cambió entero, o la prueba es de otro archivo.",
+  recipe: {
+    heading: "Lo que se ocultó, según firmó su autor",
+    throughout: "todo el tiempo",
+    end: "el final",
+    released: (when) => `Solo se entregó esta parte: ${when}.`,
+    cut: (when) => `Recortado: ${when}.`,
+    solid: (percent, when) => `Tapado en negro, hasta el ${percent} % de la imagen: ${when}.`,
+    blur: (percent, when) => `Difuminado, hasta el ${percent} % de la imagen: ${when}.`,
+    muted: (when) => `Silenciado: ${when}.`,
+    reason: "Motivo:",
+  },
   redacted: {
     heading: "Qué es original en esta grabación censurada",
     meaning: "Alguien cambió partes de una grabación y después firmó el archivo tal como está aquí.",

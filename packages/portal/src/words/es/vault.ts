@@ -170,6 +170,8 @@ export const words: typeof en = {
     purposeWrong: "Diga para qué es, con 1 a 512 caracteres corrientes.",
     play: "Reproducir aquí",
     show: "Mostrar aquí",
+    redact: "Ocultar partes",
+    closeRedact: "Cerrar el editor",
     download: "Descargar para verlo",
     downloadNote: "Por su seguridad, este tipo no se muestra en la página. El archivo es solo para usted.",
     export: "Exportar una copia",

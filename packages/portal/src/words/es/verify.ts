@@ -8,6 +8,11 @@ export const words: typeof en = {
     part: "Esta es una parte de una grabación que se firmó y se registró. Nada en la parte ha cambiado.",
     redacted: "Esta es una grabación censurada, exactamente como se firmó y se registró.",
   },
+  recipe: {
+    title: "Verificado: una copia con partes ocultas",
+    sentence: (name, maker) =>
+      `Este es el archivo que se firmó como copia de «${name}», con partes que ocultó «${maker}». Que no se cambió nada más es la palabra de esa persona; quien tenga el original puede comprobarlo.`,
+  },
   remuxed: {
     title: "Las mismas imágenes y el mismo sonido, en otro archivo",
     sentence:

@@ -7,6 +7,7 @@ import { timeText } from "../../../parts/recording/positions.ts";
 import type { RangeEnd, StripRange } from "../../../parts/recording/strip.tsx";
 import { useShell } from "../../../shell.ts";
 import { Copy, type CopyProps } from "../copy.tsx";
+import { parseTime } from "./parse-time.ts";
 
 export interface ClipFormProps extends Pick<CopyProps, "context" | "object" | "purpose" | "onUsed"> {
   /** The proof file of the whole recording. */
@@ -78,12 +79,3 @@ export function ClipForm({ proof, extent, range, at, ...copying }: ClipFormProps
 }
 
 const ends = ["from", "to"] as const;
-
-/** Parses a time such as `75`, `1:15.5` or `1:01:15,5` into seconds. */
-function parseTime(text: string): number | undefined {
-  if (!/^\d+(:[0-5]?\d){0,2}([.,]\d+)?$/.test(text.trim())) return undefined;
-  return text
-    .replace(",", ".")
-    .split(":")
-    .reduce((sum, part) => sum * 60 + Number(part), 0);
-}

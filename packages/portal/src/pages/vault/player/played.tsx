@@ -12,6 +12,7 @@ import { readRange } from "../../../verify/content.ts";
 import type { VaultContext } from "../context.ts";
 import { addressOf, essenceOf, transportStream } from "../receive.ts";
 import { recordName } from "../state.tsx";
+import { isRelease } from "./release-name.ts";
 import { Seconds, type SecondsProps } from "./seconds.tsx";
 import { type Feeder, findFeeder } from "./source.ts";
 import { mapTime } from "./time-map.ts";
@@ -115,7 +116,9 @@ function Player(props: PlayerProps): VNode {
       )}
       {lacksPicture && !isUnplayable && <p role="status">{words.noPicture}</p>}
       {source !== "address" && source.lacksSound && <p role="status">{words.noSound}</p>}
-      <Seconds {...{ context, object, purpose, list, tracks, onUsed }} follow={isUnplayable ? undefined : follow} />
+      {!isRelease(object.subject) && (
+        <Seconds {...{ context, object, purpose, list, tracks, onUsed }} follow={isUnplayable ? undefined : follow} />
+      )}
     </>
   );
 }

@@ -1,0 +1,107 @@
+/** A redaction while it is being made: times are the texts that were typed. The browser keeps it until it is discarded. */
+import type { Recipe, RecipeBox, Rectangle } from "@attestry/core";
+import { ifValid } from "@attestry/core/internal/fallback";
+import { isSubject } from "@attestry/core/internal/rendering";
+import { parseJson, refusalOf, v } from "@attestry/core/internal/schema";
+import { useEffect, useState } from "preact/hooks";
+import { parseTime } from "../parse-time.ts";
+
+export interface TypedRange {
+  /** Empty: from the beginning, or to the end. */
+  readonly from: string;
+  readonly to: string;
+}
+
+export interface DraftMute extends TypedRange {
+  readonly reason: string;
+}
+
+export interface DraftBox extends DraftMute, Pick<RecipeBox, "moments"> {
+  readonly fill: "solid" | "blur";
+}
+
+export interface Draft extends TypedRange {
+  readonly boxes: readonly DraftBox[];
+  readonly mutes: readonly DraftMute[];
+}
+
+export const emptyDraft: Draft = { boxes: [], mutes: [], from: "", to: "" };
+
+const range = { from: v.string(), to: v.string() };
+const moment = v.object({ at: v.number(), x: v.number(), y: v.number(), width: v.number(), height: v.number() });
+const box = { reason: v.string(), fill: v.picklist(["solid", "blur"]), moments: v.array(moment), ...range };
+const schema = v.object({
+  boxes: v.array(v.object(box)),
+  mutes: v.array(v.object({ reason: v.string(), ...range })),
+  ...range,
+});
+
+export function useDraft(id: string): readonly [Draft, (change: (last: Draft) => Draft) => void] {
+  const key = `attestry-redaction-${id}`;
+  const [draft, setDraft] = useState<Draft>(() => {
+    try {
+      return ifValid(() => parseJson(localStorage.getItem(key) ?? "", schema, refusalOf("USAGE", key))) ?? emptyDraft;
+    } catch {
+      return emptyDraft; // harmless: optional; the browser may forbid storage
+    }
+  });
+  useEffect(() => {
+    try {
+      if (draft === emptyDraft) localStorage.removeItem(key);
+      else localStorage.setItem(key, JSON.stringify(draft));
+    } catch {
+      // harmless: optional; the draft then lasts as long as the page
+    }
+  }, [draft]);
+  return [draft, setDraft];
+}
+
+const smallest = 0.01;
+
+/** Puts the box there at that second, within the picture. */
+export function placed(box: DraftBox, time: number, place: Rectangle): DraftBox {
+  const within = (value: number, least: number, most: number): number =>
+    Math.round(Math.min(most, Math.max(least, value)) * 10_000) / 10_000;
+  const [width, height] = [within(place.width, smallest, 1), within(place.height, smallest, 1)];
+  const at = Math.round(time * 1000) / 1000;
+  const moment = { at, x: within(place.x, 0, 1 - width), y: within(place.y, 0, 1 - height), width, height };
+  const others = box.moments.filter((other) => Math.abs(other.at - at) > 0.005);
+  return { ...box, moments: [...others, moment].sort((a, b) => a.at - b.at) };
+}
+
+export function secondsOf({ from, to }: TypedRange): Record<keyof TypedRange, number | undefined> {
+  return { from: parseTime(from), to: parseTime(to) };
+}
+
+export function isDuring(range: TypedRange, time: number): boolean {
+  const { from = 0, to = Number.POSITIVE_INFINITY } = secondsOf(range);
+  return time >= from && time < to;
+}
+
+/** A statement holds a reason under the same rule as a subject. */
+export function isReason(text: string): boolean {
+  return isSubject(text.trim());
+}
+
+type RangeProblem = "time" | "order" | "late";
+
+/** @param length the recording's, in seconds; 0 if it is not known */
+export function problemOf(range: TypedRange, end: keyof TypedRange, length: number): RangeProblem | undefined {
+  const { from = 0, to = Number.POSITIVE_INFINITY } = secondsOf(range);
+  if (range[end].trim() !== "" && parseTime(range[end]) === undefined) return "time";
+  if (end === "from") return length > 0 && from >= length ? "late" : undefined;
+  return to - from < 0.01 ? "order" : undefined;
+}
+
+/** @param length as for `problemOf` */
+export function recipeOf({ boxes, mutes, ...released }: Draft, length: number): Recipe {
+  return {
+    boxes: boxes.map((box) => ({ ...box, ...secondsOf(box), reason: box.reason.trim() })),
+    mutes: mutes.map((mute) => {
+      // A player may only estimate a file's length.
+      const { from = 0, to = Math.ceil(length) + 86_400 } = secondsOf(mute);
+      return { from, to, reason: mute.reason.trim() };
+    }),
+    ...secondsOf(released),
+  };
+}

@@ -1,0 +1,230 @@
+/** The editor of redactions: boxes over the picture, ranges to mute, a reason for each. The notary renders the copy. */
+import type { Recipe, Rectangle } from "@attestry/core";
+import type { VNode } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { timeText } from "../../../../parts/recording/positions.ts";
+import { useShell } from "../../../../shell.ts";
+import { redact as en } from "../../../../words/en/redact.ts";
+import { redact as es } from "../../../../words/es/redact.ts";
+import { addressOf } from "../../receive.ts";
+import {
+  type Draft,
+  type DraftBox,
+  emptyDraft,
+  isDuring,
+  isReason,
+  placed,
+  problemOf,
+  recipeOf,
+  useDraft,
+} from "./draft.ts";
+import { BoxItem, Item, RangeFields } from "./items.tsx";
+import type { EditorProps, RedactWords } from "./props.ts";
+import { Result } from "./result.tsx";
+import { Stage } from "./stage.tsx";
+import { type Clock, useClock } from "./use-clock.ts";
+import "../../../../style/redact.scss";
+
+const centre = { x: 0.4, y: 0.35, width: 0.2, height: 0.3 };
+
+export function Editor(props: EditorProps): VNode {
+  const { object, purpose, kind } = props;
+  const { language } = useShell();
+  const words = { en, es }[language];
+  const address = addressOf(object, purpose);
+  const [draft, change] = useDraft(object.id);
+  const player = useRef<HTMLVideoElement>(null);
+  const [isUnplayable, setUnplayable] = useState(false);
+  const running = useClock(player, object, address, () => setUnplayable(true));
+  const clock = kind === "image" ? undefined : running;
+  const { time, length } = running;
+  const [ratio, setRatio] = useState<number>();
+  const [isSeeThrough, setSeeThrough] = useState(false);
+  const [isTried, setTried] = useState(false);
+  const [order, setOrder] = useState<{ readonly recipe: Recipe; readonly attempt: number; readonly isOver?: true }>();
+  /** A new object each time, so that the same element can get the focus again. */
+  const [focus, setFocus] = useState({ on: "#redact" });
+  useEffect(() => document.querySelector<HTMLElement>(focus.on)?.focus(), [focus]);
+
+  const place = (index: number, where: Rectangle): void =>
+    change((last) => {
+      const fresh: DraftBox = { reason: last.boxes.at(-1)?.reason ?? "", fill: "solid", from: "", to: "", moments: [] };
+      return { ...last, boxes: last.boxes.toSpliced(index, 1, placed(last.boxes[index] ?? fresh, time, where)) };
+    });
+  const addBox = (): void => {
+    place(draft.boxes.length, centre);
+    setFocus({ on: `#box-${draft.boxes.length}` });
+  };
+  const addMute = (): void => {
+    const mute = { reason: "", from: timeText(time, language), to: timeText(time + 2, language) };
+    change((last) => ({ ...last, mutes: [...last.mutes, mute] }));
+    setFocus({ on: `#mutes-${draft.mutes.length}-reason` });
+  };
+  const itemOf = (list: "boxes" | "mutes", index: number) => ({
+    ...{ words, clock, isTried, id: `${list}-${index}` },
+    onChange: (part: object) =>
+      change((last) => ({ ...last, [list]: last[list].map((one, at) => (at === index ? { ...one, ...part } : one)) })),
+    onRemove() {
+      change((last) => ({ ...last, [list]: last[list].toSpliced(index, 1) }));
+      setFocus({ on: "#redact" });
+    },
+  });
+  const isEmpty = draft.boxes.length + draft.mutes.length === 0 && (draft.from + draft.to).trim() === "";
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    const isWrong = hasProblem(draft, length);
+    setTried(isWrong || isEmpty);
+    if (isWrong) setFocus({ on: '.redact [aria-invalid="true"]' });
+    if (isWrong || isEmpty) return;
+    player.current?.pause();
+    setOrder((last) => ({ recipe: recipeOf(draft, length), attempt: (last?.attempt ?? 0) + 1 }));
+  };
+
+  const isMuted = draft.mutes.some((mute) => isDuring(mute, time));
+  return (
+    <section class="redact" aria-labelledby="redact">
+      <h3 id="redact" tabIndex={-1}>
+        {words.heading}
+      </h3>
+      <p>{words.how[kind]}</p>
+      {(isUnplayable || Number.isNaN(ratio)) && <p role="alert">{words.unplayable}</p>}
+      <div class="redact__stage" style={{ maxWidth: ratio ? `${Math.round(60 * ratio)}vh` : undefined }}>
+        {kind === "image" ? (
+          <img
+            src={address}
+            alt={words.original}
+            onLoad={({ currentTarget: photo }) => setRatio(photo.naturalWidth / photo.naturalHeight)}
+            onError={() => setUnplayable(true)}
+          />
+        ) : (
+          <video
+            ref={player}
+            hidden={kind === "audio"}
+            muted={isMuted}
+            preload="auto"
+            playsInline
+            aria-label={words.original}
+            onLoadedData={({ currentTarget: video }) =>
+              kind === "video" && setRatio(video.videoWidth / video.videoHeight)
+            }
+          />
+        )}
+        {Boolean(ratio) && (
+          <Stage
+            {...{ words, time, isSeeThrough }}
+            boxes={draft.boxes}
+            onGrab={() => player.current?.pause()}
+            onPlace={place}
+          />
+        )}
+      </div>
+      {clock && <Controls words={words} clock={clock} isMuted={isMuted} />}
+      <div class="use__buttons">
+        {kind !== "audio" && (
+          <button type="button" class="usa-button usa-button--outline" disabled={!ratio} onClick={addBox}>
+            {words.addBox}
+          </button>
+        )}
+        {clock && (
+          <button type="button" class="usa-button usa-button--outline" onClick={addMute}>
+            {words.addMute}
+          </button>
+        )}
+        {draft.boxes.length > 0 && (
+          <button type="button" class="usa-button usa-button--outline" onClick={() => setSeeThrough(!isSeeThrough)}>
+            {isSeeThrough ? words.cover : words.seeThrough}
+          </button>
+        )}
+      </div>
+      {kind !== "audio" && (
+        <p class="use__note" id="redact-keys">
+          {words.keys}
+        </p>
+      )}
+      <form onSubmit={submit}>
+        <div class="redact__items">
+          {draft.boxes.map((box, index) => (
+            <BoxItem key={`box ${index}`} {...itemOf("boxes", index)} name={words.box(index + 1)} value={box} />
+          ))}
+          {draft.mutes.map((mute, index) => (
+            <Item key={`mute ${index}`} {...itemOf("mutes", index)} name={words.mute(index + 1)} value={mute} />
+          ))}
+          {clock && (
+            <fieldset class="redact__item">
+              <legend>{words.part}</legend>
+              <RangeFields
+                {...{ words, clock, isTried }}
+                id="part"
+                value={draft}
+                onChange={(part) => change((last) => ({ ...last, ...part }))}
+              />
+            </fieldset>
+          )}
+        </div>
+        <p class="use__note">{words.isPublic}</p>
+        {isTried && isEmpty && <p role="alert">{words.wrong.empty}</p>}
+        <div class="use__buttons">
+          <button type="submit" class="usa-button" disabled={order !== undefined && !order.isOver}>
+            {words.make}
+          </button>
+          {order?.isOver && (
+            <button type="button" class="usa-button usa-button--outline" onClick={() => change(() => emptyDraft)}>
+              {words.discard}
+            </button>
+          )}
+        </div>
+      </form>
+      {order && (
+        <Result
+          key={order.attempt}
+          {...props}
+          words={words}
+          recipe={order.recipe}
+          onEnd={() => setOrder((last) => last && { ...last, isOver: true })}
+          onCancel={() => setOrder(undefined)}
+        />
+      )}
+    </section>
+  );
+}
+
+function hasProblem(draft: Draft, length: number): boolean {
+  const items = [...draft.boxes, ...draft.mutes];
+  const isWrong = [draft, ...items].some((range) => problemOf(range, "from", length) ?? problemOf(range, "to", length));
+  return isWrong || items.some(({ reason }) => !isReason(reason));
+}
+
+function Controls({
+  words,
+  clock,
+  isMuted,
+}: {
+  readonly words: RedactWords;
+  readonly clock: Clock;
+  readonly isMuted: boolean;
+}): VNode {
+  const { language } = useShell();
+  const { time, length, isPlaying } = clock;
+  const text = (seconds: number): string => timeText(Math.round(seconds * 10) / 10, language);
+  return (
+    <div class="redact__controls">
+      <button type="button" class="usa-button" disabled={length === 0} onClick={clock.toggle}>
+        {isPlaying ? words.pause : words.play}
+      </button>
+      <input
+        type="range"
+        min={0}
+        max={length}
+        step={0.1}
+        value={time}
+        disabled={length === 0}
+        aria-label={words.position}
+        aria-valuetext={text(time)}
+        onInput={(event) => clock.seek(event.currentTarget.valueAsNumber)}
+      />
+      <span>
+        {text(time)} / {text(length)} {isMuted && <strong>{words.muted}</strong>}
+      </span>
+    </div>
+  );
+}

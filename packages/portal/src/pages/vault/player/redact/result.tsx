@@ -1,0 +1,82 @@
+/** A rendering under way, and then its release, or why there is none. */
+import { AttestryError, isAttestryError, type Recipe } from "@attestry/core";
+import type { VaultObject } from "@attestry/core/client";
+import type { VNode } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { Failure } from "../../../../parts/failure.tsx";
+import { Progress } from "../../../../parts/progress.tsx";
+import { addressOf } from "../../receive.ts";
+import { Played } from "../played.tsx";
+import type { EditorProps, RedactWords } from "./props.ts";
+
+export interface ResultProps extends EditorProps {
+  readonly words: RedactWords;
+  readonly recipe: Recipe;
+  onEnd(): void;
+  onCancel(): void;
+}
+
+export function Result({ context, object, purpose, kind, words, recipe, onUsed, onEnd, onCancel }: ResultProps): VNode {
+  const [share, setShare] = useState<number | undefined>(0);
+  const [outcome, setOutcome] = useState<VaultObject | AttestryError>();
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => {
+    const stop = new AbortController();
+    const { signal } = stop;
+    const warn = (event: Event): void => event.preventDefault();
+    addEventListener("beforeunload", warn, { signal });
+    void context.vault
+      .redact(object.id, { purpose, recipe, signal, onProgress: setShare })
+      .then((id) => context.vault.object(id))
+      .catch((cause: unknown) =>
+        isAttestryError(cause) ? cause : new AttestryError("FATAL_INTERNAL", undefined, { cause }),
+      )
+      .then((ended) => {
+        if (signal.aborted) return;
+        stop.abort();
+        setOutcome(ended);
+        onEnd();
+        onUsed();
+      });
+    return () => stop.abort();
+  }, []);
+  useEffect(() => heading.current?.focus(), [outcome]);
+  if (outcome === undefined)
+    return (
+      <>
+        <Progress label={share === undefined ? words.waiting : words.rendering} share={share} detail={words.stay} />
+        <button type="button" class="usa-button usa-button--outline" onClick={onCancel}>
+          {words.cancel}
+        </button>
+      </>
+    );
+  if (isAttestryError(outcome)) {
+    const problems: Partial<Record<string, string>> = words.problems;
+    const text =
+      problems[String(outcome.data["problem"])] ?? problems[outcome.code] ?? problems[outcome.code.split("_")[0] ?? ""];
+    return (
+      <Failure words={text === undefined ? context.words : { errors: { [outcome.code]: text } }} error={outcome} />
+    );
+  }
+  return (
+    <section class="redact__result" aria-labelledby="released">
+      <h4 id="released" ref={heading} tabIndex={-1}>
+        {words.done}
+      </h4>
+      <p>
+        {words.look} <a href={`/vault/${outcome.id}`}>{words.open}</a>
+      </p>
+      {kind === "image" ? (
+        <img src={addressOf(outcome, purpose)} alt={words.copy} />
+      ) : (
+        <Played
+          {...{ context, purpose, kind }}
+          object={outcome}
+          isUnplayable={false}
+          onUsed={() => {}}
+          onError={() => {}}
+        />
+      )}
+    </section>
+  );
+}

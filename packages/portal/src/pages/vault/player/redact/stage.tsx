@@ -1,0 +1,121 @@
+/** The boxes over the picture. They are drawn, moved and resized by pointer, or with the arrow keys. */
+import type { Rectangle } from "@attestry/core";
+import { positionAt } from "@attestry/core/internal/rendering";
+import type { VNode } from "preact";
+import { useRef, useState } from "preact/hooks";
+import { type DraftBox, isDuring } from "./draft.ts";
+import type { RedactWords } from "./props.ts";
+
+export interface StageProps {
+  readonly words: RedactWords;
+  readonly boxes: readonly DraftBox[];
+  readonly time: number;
+  /** Whether boxes let the picture show through, so that a face can be followed. */
+  readonly isSeeThrough: boolean;
+  /** Called before a box is changed, so that the picture stands still. */
+  onGrab(): void;
+  /** @param index that of a new box if it is beyond the last */
+  onPlace(index: number, place: Rectangle): void;
+}
+
+interface Drag {
+  readonly index: number;
+  readonly way: "draw" | "move" | "resize";
+  readonly start: Rectangle;
+  readonly x: number;
+  readonly y: number;
+}
+
+const arrows: Readonly<Record<string, readonly [number, number]>> = {
+  ArrowLeft: [-0.01, 0],
+  ArrowRight: [0.01, 0],
+  ArrowUp: [0, -0.01],
+  ArrowDown: [0, 0.01],
+};
+
+export function Stage({ words, boxes, time, isSeeThrough, onGrab, onPlace }: StageProps): VNode {
+  const layer = useRef<HTMLDivElement>(null);
+  const drag = useRef<Drag | undefined>(undefined);
+  const [isDragging, setDragging] = useState(false);
+  const pointOf = ({ clientX, clientY }: PointerEvent): Pick<Drag, "x" | "y"> => {
+    const { left, top, width, height } = (layer.current as HTMLDivElement).getBoundingClientRect();
+    const share = (value: number): number => Math.min(1, Math.max(0, value));
+    return { x: share((clientX - left) / width), y: share((clientY - top) / height) };
+  };
+  const grab = (event: PointerEvent, index: number, way: Drag["way"], start?: Rectangle): void => {
+    if (event.button !== 0) return;
+    event.stopPropagation();
+    layer.current?.setPointerCapture(event.pointerId);
+    const point = pointOf(event);
+    drag.current = { index, way, start: start ?? { ...point, width: 0, height: 0 }, ...point };
+    setDragging(true);
+    onGrab();
+  };
+  const follow = (event: PointerEvent): void => {
+    if (drag.current === undefined) return;
+    const { index, way, start, ...from } = drag.current;
+    const { x, y } = pointOf(event);
+    const [across, down] = [x - from.x, y - from.y];
+    if (way !== "draw") onPlace(index, changed(start, across, down, way === "resize"));
+    else if (Math.min(Math.abs(across), Math.abs(down)) > 0.01)
+      onPlace(index, {
+        x: Math.min(x, from.x),
+        y: Math.min(y, from.y),
+        width: Math.abs(across),
+        height: Math.abs(down),
+      });
+  };
+  const release = (): void => {
+    drag.current = undefined;
+    setDragging(false);
+  };
+  return (
+    <div
+      class="redact__layer"
+      ref={layer}
+      data-see-through={isSeeThrough || isDragging}
+      onPointerDown={(event) => grab(event, boxes.length, "draw")}
+      onPointerMove={follow}
+      onPointerUp={release}
+      onPointerCancel={release}
+    >
+      {boxes.map((box, index) => {
+        const place = positionAt(box, time);
+        const [left, top, width, height] = [place.x, place.y, place.width, place.height].map(
+          (side) => Math.round(side * 1000) / 10,
+        );
+        const press = (event: KeyboardEvent): void => {
+          const [across, down] = arrows[event.key] ?? [];
+          if (across === undefined || down === undefined) return;
+          event.preventDefault();
+          onGrab();
+          onPlace(index, changed(place, across, down, event.shiftKey));
+        };
+        return (
+          <button
+            key={index}
+            type="button"
+            id={`box-${index}`}
+            class="redact__box"
+            hidden={!isDuring(box, time)}
+            data-fill={box.fill}
+            style={{ left: `${left}%`, top: `${top}%`, width: `${width}%`, height: `${height}%` }}
+            aria-label={`${words.box(index + 1)}: ${words.place(`${left}`, `${top}`, `${width}`, `${height}`)}`}
+            aria-describedby="redact-keys"
+            onPointerDown={(event) => grab(event, index, "move", place)}
+            onKeyDown={press}
+          >
+            <span class="redact__number">{index + 1}</span>
+            <span class="redact__corner" onPointerDown={(event) => grab(event, index, "resize", place)} />
+          </button>
+        );
+      })}
+    </div>
+  );
+}
+
+function changed(place: Rectangle, across: number, down: number, isResized: boolean): Rectangle {
+  const { x, y, width, height } = place;
+  if (!isResized) return { ...place, x: x + across, y: y + down };
+  return { x, y, width: Math.min(1 - x, width + across), height: Math.min(1 - y, height + down) };
+}

@@ -1,0 +1,69 @@
+/** Plays the editor's recording, and tells its time in seconds since the first picture, as a recipe counts them. */
+import type { VaultObject } from "@attestry/core/client";
+import type { RefObject } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { findFeeder } from "../source.ts";
+
+export interface Clock {
+  readonly time: number;
+  /** 0 until the recording is loaded. */
+  readonly length: number;
+  readonly isPlaying: boolean;
+  seek(time: number): void;
+  toggle(): void;
+}
+
+export function useClock(
+  element: RefObject<HTMLMediaElement | null>,
+  object: VaultObject,
+  address: string,
+  onError: () => void,
+): Clock {
+  const [state, setState] = useState({ time: 0, length: 0, isPlaying: false });
+  const origin = useRef<number | undefined>(undefined);
+  useEffect(() => {
+    const player = element.current;
+    if (player === null) return;
+    const stop = new AbortController();
+    const { signal } = stop;
+    let isMoved = false;
+    const note = (): void => {
+      if (origin.current === undefined) return;
+      const length = Number.isFinite(player.duration) ? player.duration - origin.current : 0;
+      setState({ time: Math.max(0, player.currentTime - origin.current), length, isPlaying: !player.paused });
+    };
+    const follow = (): void => {
+      isMoved = true;
+      note();
+      if (!player.paused && !signal.aborted) requestAnimationFrame(follow);
+    };
+    const begin = (time: number): void => {
+      origin.current = time;
+      note();
+    };
+    player.addEventListener("loadeddata", () => begin(origin.current ?? player.currentTime), { signal });
+    if (player instanceof HTMLVideoElement)
+      player.requestVideoFrameCallback?.(
+        (_, { mediaTime }) => (isMoved && origin.current !== undefined) || begin(mediaTime),
+      );
+    for (const name of ["play", "seeking"]) player.addEventListener(name, follow, { signal });
+    for (const name of ["pause", "timeupdate", "durationchange"]) player.addEventListener(name, note, { signal });
+    player.addEventListener("error", onError, { signal });
+    findFeeder(object, address, undefined, signal)
+      .then((feeder) => (feeder === undefined ? player.setAttribute("src", address) : feeder.play(player, signal)))
+      .catch(() => signal.aborted || onError()); // harmless: reported; the page says that it cannot be played
+    return () => stop.abort();
+  }, []);
+  return {
+    ...state,
+    seek(time) {
+      const within = Math.min(state.length, Math.max(0, time));
+      if (element.current !== null) element.current.currentTime = within + (origin.current ?? 0);
+      setState((last) => ({ ...last, time: within }));
+    },
+    toggle() {
+      if (state.isPlaying) element.current?.pause();
+      else element.current?.play().catch(() => {}); // harmless: optional; a pause interrupts it
+    },
+  };
+}

@@ -1,0 +1,27 @@
+/** Offers the editor of redactions in place of a player or picture. The editor is loaded on demand. */
+import type { ComponentChildren, VNode } from "preact";
+import { useState } from "preact/hooks";
+import { Unloaded } from "../../../parts/unloaded.tsx";
+import { useRemote } from "../../../remote.ts";
+import type { EditorProps } from "./redact/props.ts";
+import { isRelease } from "./release-name.ts";
+
+export function Redactable({ children, ...props }: EditorProps & { readonly children: ComponentChildren }): VNode {
+  const { context, object } = props;
+  const [isOpen, setOpen] = useState(false);
+  const { value, problem } = useRemote(async () => (isOpen ? import("./redact/editor.tsx") : undefined), `${isOpen}`);
+  const isOffered = context.may("object:export") && !isRelease(object.subject);
+  return (
+    <>
+      {isOffered && (
+        <p>
+          <button type="button" class="usa-button usa-button--outline" onClick={() => setOpen(!isOpen)}>
+            {isOpen ? context.words.use.closeRedact : context.words.use.redact}
+          </button>
+        </p>
+      )}
+      {problem && <Unloaded />}
+      {value === undefined ? children : <value.Editor {...props} />}
+    </>
+  );
+}
