@@ -32,6 +32,15 @@ test("a template becomes a register of dog licences by the manual's edits", asyn
   assert.match(await register("certificate dogs D1 --key olga.pem --out rex.pdf"), /Wrote rex.pdf/);
   assert.match((await run(["verify", "rex.pdf", "--server", url], { home })).stdout, /rex.pdf: verified/);
 
+  await run(["key", "new", "--out", "ben.pem", "--no-passphrase"], { home });
+  assert.match(await register("apply dogs D2 apply --set name=Fido owner=Ben --key ben.pem"), /on D2: waiting/);
+
+  // Released verifiers refuse a member that they do not know, so one that only states the default stays out of the log.
+  await register("rules births --out births.json");
+  assert.match(readFileSync(join(home, "births.json"), "utf8"), /"certificates"/);
+  assert.match(await register("rules births --propose births.json"), /is in force/);
+  assert.doesNotMatch(await (await fetch(`${url}/v1/registers/births/rules`)).text(), /certificates/);
+
   assert.match(await register("profile dogs --out profile.json"), /Version 1 of its profile/);
   const path = join(home, "profile.json");
   writeFileSync(path, readFileSync(path, "utf8").replace('"Owner"', '"Keeper"'));

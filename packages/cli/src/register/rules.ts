@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { AttestryError, tidyText } from "@attestry/core";
 import type { RulesChange, RulesProposal } from "@attestry/core/client";
+import { ifValid } from "@attestry/core/internal/fallback";
 import {
   locksItself,
   type Party,
@@ -167,7 +168,8 @@ async function changeRules(register: string, options: RulesOptions, output: Outp
     return code;
   }
   const [{ text, hash }, proposals] = await Promise.all([client.rules(register), client.proposals(register)]);
-  if (options.out !== undefined) writeFileWhole(options.out, new TextEncoder().encode(withVisibility(text)));
+  if (options.out !== undefined)
+    writeFileWhole(options.out, new TextEncoder().encode(withCertificates(withVisibility(text))));
   const rules = parseRules(text);
   const { version, title, officials, amend } = rules;
   output.value({
@@ -278,4 +280,12 @@ function withVisibility(text: string): string {
   } catch {
     return text; // harmless: probe; the default names a step or an office that this file does not have
   }
+}
+
+/** Likewise for `certificates`. The notary leaves the member out again if it comes back unchanged. */
+function withCertificates(text: string): string {
+  const { certificates } = parseRules(text);
+  if (Object.keys(certificates).length === 0) return text;
+  const stated = `${JSON.stringify({ ...(JSON.parse(text) as object), certificates }, undefined, 2)}\n`;
+  return ifValid(() => parseRules(stated)) === undefined ? text : stated;
 }

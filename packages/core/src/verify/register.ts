@@ -39,7 +39,7 @@ function describeState(state: string, lastDay: string | undefined, issuedAt: num
   if (lastDay === undefined) return state;
   if (lastDay === "") return "with a last day in force that this proof does not show";
   const inLatestZone = isoTime(issuedAt - 12 * 3600).slice(0, 10);
-  return `${isPast(lastDay, inLatestZone) ? "expired" : "not in force"} after ${lastDay}`;
+  return isPast(lastDay, inLatestZone) ? `expired after ${lastDay}` : `${state} until the end of ${lastDay}`;
 }
 
 /**

@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 import { checkProfile, parseProfile, parseRules } from "@attestry/core/register";
 import { templates } from "./templates.ts";
@@ -16,4 +18,22 @@ test("each template's profile fits its rules, and names every step and state in 
     ];
     assert.deepEqual(unnamed, [], name);
   }
+});
+
+test("no source file of core, the server or the command knows a register by its name", () => {
+  const packages = join(import.meta.dirname, "../../../..");
+  const files = globSync("{core,server,cli}/src/**/*.ts", { cwd: packages }).filter((one) => !one.endsWith(".test.ts"));
+  assert.ok(files.length > 500);
+  // A step has a member called `instruments`, so that word counts only beside the word "register".
+  const names = [...templates().keys()].filter((name) => name !== "instruments").join("|");
+  const knows = new RegExp(
+    `(["'\`])(${names})\\1|[{,]\\s*(${names}):|[rR]egister\\w*:? (?:[!=]?==? )?"instruments"|(?<!function )\\b(isDeclared|isCertifyStep)\\(|[!=]== courtRegister`,
+  );
+  const found = files.flatMap((file) =>
+    readFileSync(join(packages, file), "utf8")
+      .replaceAll(/^\s*\/\*[\s\S]*?\*\//gm, "")
+      .split("\n")
+      .flatMap((line) => (knows.test(line) ? `${file}: ${line.trim()}` : [])),
+  );
+  assert.deepEqual(found, []);
 });
