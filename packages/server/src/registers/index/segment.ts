@@ -10,6 +10,7 @@ import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { writeAtomically } from "@attestry/files";
 
+/** The entries ascend, at least those in the segment's own span. */
 export type Item = readonly [key: string, entries: Buffer];
 
 /** Which steps a segment covers. */

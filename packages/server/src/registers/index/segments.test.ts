@@ -38,6 +38,7 @@ test("however steps arrive, the index answers as a scan would, from few files th
   assert.deepEqual(segments.find(both, { after: 3, most: 2, except: [exactly("own31")] }), [17, 45]);
   assert.deepEqual(segments.find([[beginningWith("own1071")]]), [1071, 10_710, 10_711]);
   assert.deepEqual(segments.find([[exactly("moreau")]]), []);
+  assert.deepEqual(segments.find([[exactly("lane1")], [beginningWith("own1071")]]), [1071, 10_711]);
   assert.deepEqual([...segments.count(beginningWith("lane")).values()], [5356, 5356]);
   assert.ok(listFiles(folder).length <= 1 + Math.log(22) / Math.log(1.5));
   for (const path of listFiles(folder)) assert.doesNotMatch(readFileSync(path, "latin1"), /moreau|lane\d|own\d\d/);

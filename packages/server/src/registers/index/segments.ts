@@ -170,15 +170,33 @@ function listsOf(segment: Segment, condition: Condition): Buffer[] {
   return condition.flatMap((range) => Array.from(segment.read(...range), ([, entries]) => entries));
 }
 
-function decode(lists: readonly Buffer[], among?: ReadonlySet<number>): number[] {
+function decode(lists: readonly Buffer[]): number[] {
   const entries: number[] = [];
   for (const list of lists)
-    for (let at = 0; at < list.length; at += entryLength) {
-      const entry = list.readUIntBE(at, entryLength);
-      if (among === undefined || among.has(entry)) entries.push(entry);
-    }
+    for (let at = 0; at < list.length; at += entryLength) entries.push(list.readUIntBE(at, entryLength));
   return entries;
 }
+
+function has(list: Buffer, entry: number): boolean {
+  for (let [low, high] = [0, list.length / entryLength]; low < high; ) {
+    const middle = (low + high) >>> 1;
+    const own = list.readUIntBE(middle * entryLength, entryLength);
+    if (own === entry) return true;
+    if (own < entry) low = middle + 1;
+    else high = middle;
+  }
+  return false;
+}
+
+/** Those of the entries that are in one of the lists. A few are looked up, so that a common word costs little. */
+function among(entries: readonly number[], lists: readonly Buffer[]): number[] {
+  if (entries.length * lists.length * 100 < sizeOf(lists))
+    return entries.filter((entry) => lists.some((list) => has(list, entry)));
+  const wanted = new Set(entries);
+  return decode(lists).filter((entry) => wanted.delete(entry));
+}
+
+const sizeOf = (lists: readonly Buffer[]): number => lists.reduce((sum, { length }) => sum + length, 0);
 
 /** Begins with the rarest condition, so that only its entries are held. */
 function findIn(segment: Segment, conditions: readonly Condition[]): number[] {
@@ -188,8 +206,7 @@ function findIn(segment: Segment, conditions: readonly Condition[]): number[] {
     if (lists.length === 0) return [];
     all.push(lists);
   }
-  const sizeOf = (lists: readonly Buffer[]): number => lists.reduce((sum, { length }) => sum + length, 0);
-  let found: Set<number> | undefined;
-  for (const lists of all.sort((a, b) => sizeOf(a) - sizeOf(b))) found = new Set(decode(lists, found));
-  return [...(found ?? [])].sort((a, b) => a - b);
+  const [rarest = [], ...others] = all.sort((a, b) => sizeOf(a) - sizeOf(b));
+  const first = rarest.length === 1 ? decode(rarest) : [...new Set(decode(rarest))];
+  return others.reduce(among, first).sort((a, b) => a - b);
 }

@@ -8,19 +8,18 @@ import { hash, type KeyObject } from "node:crypto";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { AttestryError } from "@attestry/core";
 import { every } from "@attestry/core/internal/every";
-import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { createLock } from "@attestry/core/lock";
-import { stepContentType } from "@attestry/core/register";
 import type { Logger } from "pino";
 import { highestOf } from "../../db/sql/select.ts";
 import type { OwnState } from "../../log/map/own-state.ts";
 import { leastStored, listFiles, openSegments, type Segments } from "../index/segments.ts";
 import type { Secrets } from "../secrets/secrets.ts";
 import { orNone } from "../state/follower.ts";
-import { type HistoryStep, isLogged, parseHistoryStep } from "../state/history.ts";
+import { type HistoryStep, parseHistoryStep } from "../state/history.ts";
 import type { SearchIndex } from "../state/search-index.ts";
 import { newestStep, readStepsAt, scanSteps } from "../store/steps.ts";
 import type { RegisterStore, StoredStep } from "../store.ts";
+import { createLoggedFilter } from "./logged.ts";
 import { itemsOf } from "./step-keys.ts";
 
 export interface SearchIndexParts {
@@ -39,7 +38,7 @@ const [interval, busy] = [10_000, 5000];
 export async function openSearchIndex(parts: SearchIndexParts): Promise<SearchIndex & { close(): Promise<void> }> {
   const { folder, store, state, logger } = parts;
   const report = (err: unknown): void => logger.warn({ err }, "a file of the search index is made again");
-  const lock = createLock();
+  const [lock, keepLogged] = [createLock(), createLoggedFilter(state)];
   let current: Segments | undefined;
   /** What answers while the index is built again after an erasure. Its files are deleted already. */
   let former: Segments | undefined;
@@ -54,14 +53,6 @@ export async function openSearchIndex(parts: SearchIndexParts): Promise<SearchIn
     if (span === undefined || (last !== undefined && hashOf(last) === span.lastHash)) return stored;
     await stored.discard().finally(stored.close);
     return openSegments(folder, key, report);
-  }
-
-  async function parseLogged(rows: readonly StoredStep[]): Promise<HistoryStep[]> {
-    await state.log.refresh();
-    const check = ({ entry, step }: StoredStep): Promise<boolean> =>
-      isLogged(state, entry, stepContentType, step).catch(fallbackIf(hasCode("FATAL_CORRUPT"), false));
-    const logged = await Promise.all(rows.map(check));
-    return parse(rows.filter((_, at) => logged[at]));
   }
 
   /** Adds one page of steps, and returns whether there may be more. */
@@ -82,7 +73,7 @@ export async function openSearchIndex(parts: SearchIndexParts): Promise<SearchIn
     const last = rows.at(-1);
     if (last !== undefined) {
       const span = { after, last: Number(last.entry), steps: rows.length, lastHash: hashOf(last), erasure };
-      await current.add(span, await itemsOf(store, secrets, await parseLogged(rows)));
+      await current.add(span, await itemsOf(store, secrets, parse(await keepLogged(rows))));
     }
     if (rows.length < pageLength) await dropFormer();
     return rows.length === pageLength;

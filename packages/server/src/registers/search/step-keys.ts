@@ -50,7 +50,7 @@ export async function itemsOf(store: RegisterStore, secrets: Secrets, steps: rea
         if (recordsOf(parsed).length === 1) add(keyOf(register, "past"), entry);
     }
   }
-  return [...entries.keys()].sort().map((key) => [key, encodeEntries(entries.get(key) ?? [])]);
+  return [...entries.keys()].sort().map((key) => [key, encodeEntries(entries.get(key)?.sort((a, b) => a - b) ?? [])]);
 }
 
 async function readChanged(store: RegisterStore, register: string, steps: readonly HistoryStep[]): Promise<Changed[]> {
