@@ -71,7 +71,7 @@ const config: KnipConfig = {
       ],
     },
     "packages/portal": {
-      entry: [tests, ...programsIn("packages/portal/"), "src/service-worker.ts"],
+      entry: [tests, ...programsIn("packages/portal/"), "src/service-worker.ts", "src/pages/package/offline.tsx"],
       ignoreDependencies: ["@uswds/uswds"], // imported by Sass
     },
     "packages/server": {
@@ -79,7 +79,7 @@ const config: KnipConfig = {
         tests,
         ...programsIn("packages/server/"),
         "test-kit/**/*-child.ts",
-        "test-kit/{doomed-key,log/hold-log,vault/own-nonces}.ts",
+        "test-kit/{doomed-disclosure,doomed-key,log/hold-log,vault/own-nonces}.ts",
       ],
       ignore: ["interop/typescript/**"], // a project of its own, whose client is generated
     },

@@ -53,7 +53,7 @@ async function storeExhibits(data: string, size: number): Promise<string[]> {
     return (await vault.commit(id, await signStatement({ ...claims, digest: hash.digest() }, signer), "measuring")).id;
   }
   await store("lrv", randomBytes(block), size / block);
-  return Array.fromAsync(endings, (ending) => store(ending, randomBytes(100), 1));
+  return await Array.fromAsync(endings, (ending) => store(ending, randomBytes(100), 1));
 }
 
 /** With a notary that has done nothing else. `memory` is its highest resident size (proc(5): VmHWM). */

@@ -32,13 +32,15 @@ export function ownActOf(act: CustodyAct): "filed" | "unfiled" | "linked" | "app
   return act.order.startsWith(withSource("")) ? "linked" : act.action === "held" ? "filed" : "unfiled";
 }
 
+export const isDisclosure = (order: string): boolean => /^Disclosure [0-9a-f]{20}$/.test(order);
+
 /** The orders that people gave, and open disclosures. */
 export const legalHolds = ({ holds }: Held): string[] => holds.filter((order) => !isOwn(order));
 
 /** @throws MALFORMED_REQUEST for an order that only the vault may give */
 export function checkOrder(order: string): void {
   checkCustodyText(order, "order");
-  if (/^Disclosure [0-9a-f]{20}$/.test(order))
+  if (isDisclosure(order))
     throw new AttestryError("MALFORMED_REQUEST", "A disclosure holds its exhibits until it expires or is withdrawn.");
   if (isOwn(order))
     throw new AttestryError("MALFORMED_REQUEST", "The vault uses this order's name itself. Give the order's number.");

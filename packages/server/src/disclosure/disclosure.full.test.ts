@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { createSenderClient } from "@attestry/core/internal/disclosure";
 import { nodeOptions } from "../../../../scripts/test/node-options.ts";
+import { acceptLink } from "../../test-kit/access/staff.ts";
 import { findingsOf } from "../../test-kit/backup.ts";
 import {
   codeAfter,
@@ -48,10 +49,16 @@ test("a recipient needs the link and a code, confirms the receipt, and is cut of
   const reader = createSenderClient({ url: server.url, token: await server.tokenFor("prosecutor", "reader") });
   await assert.rejects(reader.disclose(wishFor([id], address)), { code: "POLICY_FORBIDDEN" });
   await assert.rejects(server.sender.disclose(wishFor([id], "a@b\r\nBcc: c@d")), { code: "MALFORMED_REQUEST" });
+  const invited = await server.ask("POST", "/v1/staff", { body: { name: "Other", roles: ["custodian:26-1"] } });
+  const { fetch } = await acceptLink(server.url, (await invited.json()).link);
+  const ofCase = createSenderClient({ url: server.url, fetch });
+  await assert.rejects(ofCase.disclose(wishFor([id], address)), over);
   const wish = wishFor([id], address);
   const sent = await server.sender.disclose(wish);
   assert.deepEqual([sent.link, sent.disclosure.state], [undefined, "delivered"]);
   assert.deepEqual([await server.sender.disclose(wish), mail.received.length], [sent, 1], "repeated");
+  await assert.rejects(ofCase.withdraw(sent.disclosure.id), over);
+  assert.deepEqual((await ofCase.list({ exhibit: id })).disclosures, []);
   const link = await linkMailedTo(mail, address);
   const [counsel, thief] = [holderOf(server.url, link), holderOf(server.url, link)];
 

@@ -131,8 +131,9 @@ export function openDisclosures(parts: DisclosingParts, shelf: Shelf): Disclosur
     changes: () => changes,
     async of(exhibits) {
       const wanted = new Set(exhibits);
-      const found = (await rows.list()).filter((row) => row.exhibits.split(" ").some((id) => wanted.has(id)));
-      return found.reverse();
+      await read(""); // throws if the action of any disclosure is lost
+      const found = (await logged()).filter((row) => row.exhibits.split(" ").some((id) => wanted.has(id)));
+      return (await Array.fromAsync(found.reverse(), ({ id }) => read(id))).filter((row) => row !== undefined);
     },
     begin: (who, row, pack) =>
       each.run([row.id], async () => {

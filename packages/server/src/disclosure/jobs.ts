@@ -48,7 +48,7 @@ export function createJobs(): Jobs {
     },
     async close() {
       stopping.abort(new AttestryError("UNAVAILABLE_STOPPING"));
-      await Promise.allSettled([...jobs.values()].map(({ done }) => done));
+      await Promise.allSettled([...jobs.values()].map(({ done }) => done)); // harmless: awaited elsewhere
     },
   };
 }

@@ -22,6 +22,7 @@ const unchecked: readonly (readonly [label: RegExp, reason: string])[] = [
     "it may be a minute off; the time that counts and is shown is the log's",
   ],
   [/^delete (sessions|invitations)$/, "that is a sign-out, or a code that has expired"],
+  [/^delete packages$/, "the package is then refused, and is made again"],
   [/^delete (vault_upload|cosigned)$/, "the client uploads again, and the witness cosigns again"],
 ];
 

@@ -2,6 +2,7 @@
 import { manifestName } from "@attestry/core";
 import type { VNode } from "preact";
 import type { Language } from "../../language.ts";
+import { recipeLines } from "../../parts/recording/recipe-lines.ts";
 import type { words as en } from "../../words/en/package.ts";
 import { headlineOf } from "../verify/headline.ts";
 import type { CheckedPackage } from "./check.ts";
@@ -53,6 +54,7 @@ export function Result({ words, language, checked, basis }: ResultProps): VNode 
             {files.map(({ path, standing }) => {
               const answer = answers.get(path);
               const said = answer && headlineOf(words.verify, answer, language);
+              const recipe = answer?.verdict === "verified" && answer.report?.statement?.recipe;
               const isWarned = standing !== "in_force" && answer?.verdict === "verified";
               return (
                 <p key={path} data-verdict={isWarned ? standing : (answer?.verdict ?? "missing")}>
@@ -60,6 +62,18 @@ export function Result({ words, language, checked, basis }: ResultProps): VNode 
                   <br />
                   <strong>{isWarned ? words.standings[standing] : (said?.title ?? words.unchecked)}</strong>{" "}
                   {!isWarned && said?.sentence}
+                  {recipe &&
+                    recipeLines(words.recording, recipe, language).map(([text, reason], at) => (
+                      <span key={at}>
+                        <br />
+                        {text}{" "}
+                        {reason !== undefined && (
+                          <>
+                            {words.recording.recipe.reason} <q>{reason}</q>
+                          </>
+                        )}
+                      </span>
+                    ))}
                 </p>
               );
             })}

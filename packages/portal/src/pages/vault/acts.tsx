@@ -1,5 +1,7 @@
 /** What can be done to one record or many: cases, holds, the record class, disposal. Each act is first in the log. */
+
 import type { RecordClass, VaultObject } from "@attestry/core/client";
+import { isDisclosure } from "@attestry/core/internal/orders";
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Icon } from "../../parts/icons.tsx";
@@ -72,7 +74,7 @@ function filing({ vault, words }: VaultContext, objects: readonly VaultObject[])
 }
 
 function holding({ vault, words: { acts: words } }: VaultContext, objects: readonly VaultObject[]): Act[] {
-  const options = optionsOf(objects.flatMap(({ holds }) => holds));
+  const options = optionsOf(objects.flatMap(({ holds }) => holds).filter((order) => !isDisclosure(order)));
   const hold: Act = {
     name: "hold",
     what: { label: words.order, hint: words.orderHint },

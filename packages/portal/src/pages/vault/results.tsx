@@ -11,6 +11,7 @@ import { useRemote } from "../../remote.ts";
 import { AddPreview } from "./add-preview.tsx";
 import type { VaultContext } from "./context.ts";
 import { findObjects } from "./find.ts";
+import { Disclosures } from "./hand-over/list.tsx";
 import { typeOf } from "./receive.ts";
 import { SelectAll, Selected, type Selection, useSelection } from "./selection.tsx";
 import { recordName, StateTag } from "./state.tsx";
@@ -36,6 +37,7 @@ export function Results({ context, heading, none, query, hrefOf, version }: Resu
     () => findObjects(context.vault, query),
     `${hrefOf(cursor)} ${changes} ${version}`,
   );
+  const changed = (): void => setChanges((count) => count + 1);
   const selection = useSelection();
   const maySelect = context.may("object:classify", "object:hold", "object:export") && query.state !== "erased";
   const isEmpty = value?.objects.length === 0 && value.next === undefined;
@@ -77,7 +79,10 @@ export function Results({ context, heading, none, query, hrefOf, version }: Resu
           </>
         )}
       </section>
-      <Selected context={context} selection={selection} onChange={() => setChanges((count) => count + 1)} />
+      <Selected context={context} selection={selection} onChange={changed} />
+      {query.case !== undefined && context.may("object:export") && (
+        <Disclosures of={{ case: query.case }} version={changes} onWithdrawn={changed} />
+      )}
     </>
   );
 }

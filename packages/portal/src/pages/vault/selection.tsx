@@ -7,6 +7,7 @@ import { useAction } from "../../use-action.ts";
 import { Acts } from "./acts.tsx";
 import type { VaultContext } from "./context.ts";
 import { findObjects } from "./find.ts";
+import { HandOver } from "./hand-over/buttons.tsx";
 
 export interface Selection {
   readonly objects: readonly VaultObject[];
@@ -93,6 +94,11 @@ export function Selected({ context, selection, onChange }: SelectionProps & { on
       <h2 id="selected" tabIndex={-1}>
         {context.words.selection.heading(objects.length)}
       </h2>
+      {context.may("object:export") && (
+        <div class="selection__buttons">
+          <HandOver exhibits={objects} onDone={() => void reload()} />
+        </div>
+      )}
       <Acts context={context} objects={objects} isSelection onDone={reload} />
     </section>
   );

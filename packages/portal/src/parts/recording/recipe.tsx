@@ -2,25 +2,14 @@
 import type { Recipe } from "@attestry/core";
 import type { VNode } from "preact";
 import { useShell } from "../../shell.ts";
-import { type RecordingWords, timeText } from "./positions.ts";
+import type { RecordingWords } from "./positions.ts";
+import { recipeLines } from "./recipe-lines.ts";
 import "../../style/recording.scss";
 
 export function RecipeList({ words, recipe }: { readonly words: RecordingWords; readonly recipe: Recipe }): VNode {
   const { language } = useShell();
   const said = words.recipe;
-  const when = ({ from, to }: Pick<Recipe, "from" | "to">): string =>
-    (from ?? to) === undefined
-      ? said.throughout
-      : words.range(timeText(from ?? 0, language), to === undefined ? said.end : timeText(to, language));
-  const lines: (readonly [text: string, reason?: string])[] = [
-    ...((recipe.from ?? recipe.to) === undefined ? [] : [[said.released(when(recipe))] as const]),
-    ...(recipe.without ?? []).map((cut) => [said.cut(when(cut))] as const),
-    ...recipe.boxes.map((box) => {
-      const share = Math.max(...box.moments.map(({ width, height }) => width * height));
-      return [said[box.fill ?? "solid"](`${Math.max(1, Math.round(100 * share))}`, when(box)), box.reason] as const;
-    }),
-    ...recipe.mutes.map((mute) => [said.muted(when(mute)), mute.reason] as const),
-  ];
+  const lines = recipeLines(words, recipe, language);
   return (
     <section class="recording" aria-labelledby="recipe">
       <h3 id="recipe">{said.heading}</h3>

@@ -1,8 +1,10 @@
 /** English words of the verdict on a package for a court, and of the page that comes in it. */
+import { recording } from "./recording.ts";
 import { words as verify } from "./verify.ts";
 
 export const words = {
   verify: verify as typeof verify,
+  recording: recording as typeof recording,
   checking: "Checking",
   outcomes: {
     whole: {

@@ -1,9 +1,11 @@
 /** Spanish words of the verdict on a package for a court, and of the page that comes in it. */
 import type { words as en } from "../en/package.ts";
+import { recording } from "./recording.ts";
 import { words as verify } from "./verify.ts";
 
 export const words: typeof en = {
   verify,
+  recording,
   checking: "Comprobando",
   outcomes: {
     whole: {

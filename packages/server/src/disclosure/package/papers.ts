@@ -1,4 +1,5 @@
 /** The index of exhibits, and each exhibit's custody report. */
+import { ownActOf } from "@attestry/core/internal/orders";
 import { type ExhibitFile, packageNames } from "@attestry/core/internal/package";
 import { spellTime } from "../../documents/words.ts";
 import type { CustodyRecord } from "../../vault/custody-record.ts";
@@ -80,7 +81,7 @@ ${facts([words.trust.hash, html`<code>${about.trustHash}</code>`])}
 export function writeCustodyReport(about: Described, { number, title, files }: DescribedExhibit): string {
   const words = paperWords[about.language];
   const describe = ({ event, entryIndex }: CustodyRecord): Html =>
-    html`<li data-action="${event.action}"><strong>${words.actions[event.action]}</strong>${facts(
+    html`<li data-action="${event.action}"><strong>${words.actions[ownActOf(event) ?? event.action]}</strong>${facts(
       [words.when, `${spellTime(event.time, about)} (${words.entry(entryIndex)})`],
       [words.by, event.who],
       [words.purpose, event.purpose],

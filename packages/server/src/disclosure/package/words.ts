@@ -1,5 +1,6 @@
 /** The words of a package's papers. The declaration is for United States courts, and only in English. */
 import type { CustodyAct } from "@attestry/core";
+import type { ownActOf } from "@attestry/core/internal/orders";
 import type { ExhibitFile } from "@attestry/core/internal/package";
 import type { Language } from "../context.ts";
 
@@ -12,7 +13,7 @@ type Label =
 interface PaperWords extends Readonly<Record<Label, string>> {
   exhibit(number: number): string;
   entry(index: number): string;
-  readonly actions: Readonly<Record<CustodyAct["action"], string>>;
+  readonly actions: Readonly<Record<CustodyAct["action"] | NonNullable<ReturnType<typeof ownActOf>>, string>>;
   readonly standings: Readonly<Record<Exclude<ExhibitFile["standing"], "in_force">, string>>;
   readonly trust: Readonly<Record<"heading" | "hash" | "ownFile", string>> & { readonly paragraphs: readonly string[] };
 }
@@ -56,6 +57,11 @@ const en: PaperWords = {
     delivered: "Delivered",
     received: "Receipt confirmed",
     closed: "Disclosure ended",
+    filed: "Filed in a case",
+    unfiled: "Taken out of a case",
+    linked: "Filed with its source",
+    approved: "Disposal approved",
+    stopped: "Disposal stopped",
   },
   standings: {
     revoked: "Its registration was revoked.",
@@ -114,6 +120,11 @@ const es: PaperWords = {
     delivered: "Entregado",
     received: "Recepción confirmada",
     closed: "Entrega terminada",
+    filed: "Asignado a un caso",
+    unfiled: "Quitado de un caso",
+    linked: "Archivado con su original",
+    approved: "Eliminación aprobada",
+    stopped: "Eliminación detenida",
   },
   standings: {
     revoked: "Su inscripción fue revocada.",
