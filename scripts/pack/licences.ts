@@ -27,7 +27,7 @@ function readJson(folder: string): { name?: string; version?: string; license?: 
 
 function describe(folder: string): string {
   const { name, version, license } = readJson(folder);
-  const texts = globSync("{LICEN[CS]E,licen[cs]e,NOTICE}*", { cwd: folder, withFileTypes: true })
+  const texts = globSync("{LICEN[CS]E,licen[cs]e,NOTICE,THIRD_PARTY_NOTICES}*", { cwd: folder, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => readFileSync(join(folder, entry.name), "utf8").trim());
   return `${[`${name} ${version} (${license})`, ...new Set(texts)].join("\n\n")}\n`;

@@ -1,14 +1,17 @@
 /** Draws a PDF's pages as grey pixels, with PDFium: to look at, and to make a copy with parts blacked out. */
+import { readFileSync } from "node:fs";
 import { crc32, deflateSync } from "node:zlib";
 import type { HiddenArea } from "@attestry/core/client";
 import { type PDFiumDocument, PDFiumLibrary } from "@hyzyla/pdfium";
 import { type PicturePage, pdfOfPictures, pictureOf } from "./pictures.ts";
 import { mostPages, scanRefusal } from "./refusal.ts";
 
+/** Named here, so that it is packed. */
+const program = new URL(import.meta.resolve("@hyzyla/pdfium/pdfium.wasm"));
 let library: Promise<PDFiumLibrary> | undefined;
 
 async function withDocument<T>(pdf: Uint8Array, use: (document: PDFiumDocument) => T | Promise<T>): Promise<T> {
-  library ??= PDFiumLibrary.init();
+  library ??= PDFiumLibrary.init({ wasmBinary: readFileSync(program) });
   const document = await (await library).loadDocument(pdf).catch((error: unknown) => {
     throw scanRefusal(/password/i.test(String(error)) ? "encrypted" : "damaged", error);
   });
