@@ -8,6 +8,14 @@ export type { Mapping } from "./register/mapping.ts";
 export { mappingJson, parseMapping } from "./register/mapping-file.ts";
 export { moneyProblems } from "./register/money.ts";
 export type { DecimalMark } from "./register/numbers.ts";
+export {
+  askAboutIndex,
+  type IndexAnswers,
+  type IndexProblem,
+  type IndexTables,
+  indexColumns,
+  joinIndex,
+} from "./register/old-index.ts";
 export { type OwnRow, ownColumns, rowsOf } from "./register/own-table.ts";
 export { chooseMapping, type ImportWarning, planImport, planOptionsOf, readFiles } from "./register/plan.ts";
 export { type Answer, type MappingJson, type Question, withAnswer } from "./register/question.ts";
