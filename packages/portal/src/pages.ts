@@ -46,6 +46,10 @@ const applicationWords = {
   en: () => import("./words/en/register-application.ts"),
   es: () => import("./words/es/register-application.ts"),
 };
+const counterWords = {
+  en: () => import("./words/en/register-counter.ts"),
+  es: () => import("./words/es/register-counter.ts"),
+};
 const staffWords = {
   en: () => import("./words/en/staff.ts"),
   es: () => import("./words/es/staff.ts"),
@@ -85,6 +89,24 @@ const pages: readonly PageEntry[] = [
     /^\/registers\/(?<register>[^/]+)\/apply$/,
     () => import("./pages/registers/apply/index.tsx"),
     applicationWords,
+  ),
+  page(
+    "registers",
+    /^\/registers\/(?<register>[^/]+)\/counter$/,
+    () => import("./pages/registers/counter/index.tsx"),
+    counterWords,
+  ),
+  page(
+    "registers",
+    /^\/registers\/(?<register>[^/]+)\/old-index$/,
+    () => import("./pages/registers/counter/old-index.tsx"),
+    counterWords,
+  ),
+  page(
+    "registers",
+    /^\/registers\/(?<register>[^/]+)\/name-alerts$/,
+    () => import("./pages/registers/counter/name-alerts.tsx"),
+    counterWords,
   ),
   page("registers", applicationPath, () => import("./pages/registers/application/index.tsx"), applicationWords),
   page("registers", /^\/registers\/(?<register>[^/]+)\/work$/, () => import("./pages/registers/work/index.tsx"), {

@@ -14,6 +14,7 @@ import { useShell } from "../../shell.ts";
 import { About } from "./about.tsx";
 import { fetchRules, registers } from "./api.ts";
 import type { RegisterWords } from "./context.ts";
+import { CounterLinks } from "./counter/parts.tsx";
 import { type Filter, Filters, isInOrder, readFilter } from "./filters.tsx";
 import {
   dayBookHref,
@@ -75,6 +76,7 @@ export function Page({ words, route }: PageProps<RegisterWords>): VNode {
       {isAsked && (
         <Found key={String(query)} words={words} register={register} text={text} filter={filter} isStaff={isStaff} />
       )}
+      {isAsked && <CounterLinks register={register} />}
       {isAsked && !isStaff && <Identify terms={words.terms} register={register} />}
       {all && !isAsked && (
         <Registers
@@ -273,6 +275,7 @@ function Registers({ words, all, isStaff }: RegistersProps): VNode {
                   </>
                 )}
               </p>
+              <CounterLinks register={name} />
             </li>
           ))}
         </ul>

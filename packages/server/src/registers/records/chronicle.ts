@@ -2,6 +2,7 @@
 import type { StepChange } from "@attestry/core/client";
 import {
   type Change,
+  counterData,
   type Entry,
   type Grants,
   type Hash,
@@ -130,7 +131,11 @@ export async function describeChanges(
         if (one.verb === "end") return [entries?.get(one.entry) ?? []].flat().map((ended) => entry("end", ended));
         if (one.verb === "set") {
           const { field: role = "", digest } = one;
-          const isTold = !isNameField(role) && !isOutlineField(role) && isFieldGranted(record, role, grants);
+          const isTold =
+            !isNameField(role) &&
+            !isOutlineField(role) &&
+            !counterData.includes(role) &&
+            isFieldGranted(record, role, grants);
           const text = isTold ? values.field(digest) : undefined;
           return text === undefined ? [] : [{ verb: "set", role, text: Array.from(text).slice(0, longest).join("") }];
         }

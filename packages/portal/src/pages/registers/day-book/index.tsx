@@ -14,6 +14,7 @@ import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
 import { registers } from "../api.ts";
 import type { RegisterWords } from "../context.ts";
+import { CounterPart, useCounter } from "../counter/parts.tsx";
 import { dayBookHref, readRoute, recordHref, searchHref } from "../hrefs.ts";
 import { Identify } from "../identify.tsx";
 import { changeText } from "../record/change-text.ts";
@@ -38,6 +39,7 @@ export function Page({ words: usual, route }: PageProps<RegisterWords>): VNode {
     `${register} ${route.query}`,
   );
   const [book, counts] = value ?? [];
+  const hasCounter = useCounter(register);
   const shown = { from: book?.from ?? from ?? "", to: book?.to ?? to ?? "", per };
   return (
     <div class="registers">
@@ -53,6 +55,7 @@ export function Page({ words: usual, route }: PageProps<RegisterWords>): VNode {
         {!value && !problem && words.loading}
         {book?.incomplete ? said.incomplete : book?.lines.length === 0 && said.nothing}
       </p>
+      {book && hasCounter && <CounterPart register={register} days={{ from: book.from, to: book.to }} />}
       {counts && counts.counts.length > 0 && <Counts words={words} register={register} counts={counts} />}
       {book && book.lines.length > 0 && <Lines words={words} register={register} book={book} />}
       {book?.next !== undefined && (

@@ -15,6 +15,7 @@ import { useShell } from "../../../shell.ts";
 import { fetchRules, registers } from "../api.ts";
 import { Certificate } from "../certificate.tsx";
 import type { RegisterWords } from "../context.ts";
+import { CounterPart, useCounter } from "../counter/parts.tsx";
 import { withDeclaredValues } from "../declaration.ts";
 import { Freezes } from "../freezes.tsx";
 import { applyHref, readRoute, searchHref } from "../hrefs.ts";
@@ -41,6 +42,7 @@ export function Page({ words: usual, route }: PageProps<RegisterWords>): VNode {
   const { value: rules } = useRemote(() => fetchRules(register), register);
   const { value: session } = useRemote(fetchSession, "session");
   const isStaff = session !== undefined && may(session, "register:read");
+  const hasCounter = useCounter(register);
   return (
     <div class="registers">
       <p class="registers__up">
@@ -56,9 +58,12 @@ export function Page({ words: usual, route }: PageProps<RegisterWords>): VNode {
         </>
       )}
       {!record && !problem && <p role="status">{words.loading}</p>}
-      {record && <Found words={words} record={record} rules={rules} isStaff={isStaff} />}
-      {record && session && isStaff && <Extract words={words} record={record} session={session} />}
-      {(problem || record) && !isStaff && (
+      {record && hasCounter && <CounterPart register={register} record={record} />}
+      {record && hasCounter === false && <Found words={words} record={record} rules={rules} isStaff={isStaff} />}
+      {record && session && isStaff && hasCounter === false && (
+        <Extract words={words} record={record} session={session} />
+      )}
+      {(problem || record) && !isStaff && hasCounter === false && (
         <Identify terms={words.terms} register={register} always quietly={rules && isPublicRegister(rules)} />
       )}
     </div>

@@ -1,0 +1,119 @@
+/** A clerk's two changes to a recorded instrument: correcting its index, and changing what the public sees. */
+import type { HiddenArea, RegisterRecord } from "@attestry/core/client";
+import { labelOf } from "@attestry/core/register";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { TextField } from "../../../parts/field.tsx";
+import { useShell } from "../../../shell.ts";
+import { useAction } from "../../../use-action.ts";
+import type { CounterWords, Desk } from "./desk.ts";
+import { enteredOf, IndexFields, nothingTyped, Ticks } from "./index-fields.tsx";
+import { Refusal } from "./refusal.tsx";
+import { ScanPages } from "./scan-pages.tsx";
+
+interface AmendProps {
+  readonly words: CounterWords;
+  readonly desk: Desk;
+  readonly record: RegisterRecord;
+  /** By field. */
+  readonly values: Partial<Record<string, string>>;
+  onChanged(): Promise<void>;
+}
+
+export function Correction({ words, desk, record: { number, version, entries }, onChanged }: AmendProps): VNode {
+  const { language } = useShell();
+  const { busy, error, run } = useAction();
+  const [typed, setTyped] = useState(nothingTyped);
+  const [ended, setEnded] = useState<string[]>([]);
+  const [note, setNote] = useState("");
+  const [isSaved, setSaved] = useState(false);
+  async function correct(): Promise<void> {
+    await desk.counter.correct(number, { ...enteredOf(desk, typed), version, ended, note: note || " " });
+    setTyped(nothingTyped);
+    setEnded([]);
+    setNote("");
+    await onChanged();
+  }
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    setSaved(false);
+    if (!busy) void run(correct).then(setSaved);
+  };
+  const lines = entries.map(
+    ({ id, kind, name = words.withheld }) =>
+      [id, `${labelOf(desk.profile, "entries", kind, language)}: ${name}`] as const,
+  );
+  return (
+    <details class="counter__more">
+      <summary>{words.correct}</summary>
+      <form onSubmit={submit}>
+        <Ticks legend={words.wrongLines} options={lines} chosen={ended} onChange={setEnded} />
+        <p>{words.rightLines}</p>
+        <IndexFields words={words} desk={desk} step="correct-index" typed={typed} onTyped={setTyped} />
+        <TextField id="note" label={words.why} value={note} onInput={setNote} />
+        <Refusal words={words} error={error} />
+        <button type="submit" class="usa-button">
+          {words.correctGo}
+        </button>
+        <p role="status">{isSaved && words.corrected}</p>
+      </form>
+    </details>
+  );
+}
+
+export function Shield({ words, desk, record: { number, entries, steps }, values, onChanged }: AmendProps): VNode {
+  const { busy, error, run } = useAction();
+  const [names, setNames] = useState<string[]>([]);
+  const [hidden, setHidden] = useState<readonly HiddenArea[]>(() => JSON.parse(values["counter-hidden"] ?? "[]"));
+  const [isOpen, setOpen] = useState(false);
+  const [isSaved, setSaved] = useState(false);
+  const former = steps.flatMap(({ changes = [] }) =>
+    changes.flatMap(({ verb, from }) => (verb === "end" && from) || []),
+  );
+  const all = [...new Set([...entries.flatMap(({ name }) => name ?? []), ...former])];
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    setSaved(false);
+    const shield = (): Promise<void> =>
+      desk.counter
+        .shield(number, { names, hidden })
+        .then(() => setNames([]))
+        .then(onChanged);
+    if (!busy) void run(shield).then(setSaved);
+  };
+  const { "counter-scan": scan, pages } = values;
+  return (
+    <details class="counter__more" onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>{words.shield}</summary>
+      <form onSubmit={submit}>
+        <p>{words.protectHint}</p>
+        <Ticks
+          legend={words.protectWhich}
+          options={all.map((name) => [name, name])}
+          chosen={names}
+          onChange={setNames}
+        />
+        {isOpen && scan && (
+          <ScanPages
+            words={words.scan}
+            register={desk.register}
+            scan={scan}
+            pages={Number(pages)}
+            hidden={hidden}
+            onHidden={setHidden}
+          />
+        )}
+        <p>
+          {scan &&
+            (names.length > 0 || values["protected"]) &&
+            (hidden.length === 0 ? words.willWithhold : words.checkAreas)}
+        </p>
+        <Refusal words={words} error={error} />
+        <button type="submit" class="usa-button">
+          {words.shieldGo}
+        </button>
+        <p role="status">{isSaved && words.shielded}</p>
+      </form>
+    </details>
+  );
+}

@@ -1,0 +1,188 @@
+// A recorder's day: a clerk works by keyboard, and a member of the public searches, gets a copy and is alerted.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { eventually } from "../../../../../ledger/test-kit/chain.ts";
+import { startMailServer } from "../../../../../server/test-kit/mail.ts";
+import { temporaryFolder } from "../../../../../server/test-kit/notary.ts";
+import { noPdfText, paper, startInstruments, textOf } from "../../../../../server/test-kit/registers/counter.ts";
+import { look, openBrowser, openPage, startPortal, tabTo } from "../../../../test-kit/browser.ts";
+import { testFile } from "../../../../test-kit/records.ts";
+import { sessionOf } from "../../../../test-kit/staff.ts";
+import { words } from "../../../words/en/register-counter.ts";
+
+const tiff = readFileSync(new URL("../../../../../server/test-kit/tiff/group4.tif", import.meta.url));
+const timeZone = "America/Los_Angeles";
+const year = new Intl.DateTimeFormat("en", { year: "numeric", timeZone }).format();
+const [mortgage, deed, rejected, release] = [1, 2, 3, 4].map((count) => `${year}-00000${count}`) as [
+  string,
+  string,
+  string,
+  string,
+];
+
+test("a recorder's day", { skip: noPdfText }, async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  const [data, smtp] = [temporaryFolder(t), await startMailServer(t)];
+  smtp.configure(data, { alerts: true });
+  const server = await startPortal(t, { data, agency: { name: "Larkspur County" }, timeZone });
+  await startInstruments(server);
+  const at = `${server.url}/registers/instruments`;
+  const clerk = await openPage(t, at, await sessionOf(server, "Rita", "registrar"));
+  const citizen = await openPage(t, at, { width: "phone" });
+  assert.ok(clerk && citizen);
+  type Page = typeof clerk;
+  const follow = (page: Page, name: string): Promise<void> =>
+    page.getByRole("link", { name, exact: true }).first().click();
+  const press = (page: Page, name: string): Promise<void> =>
+    page.getByRole("button", { name, exact: true }).press("Enter");
+  const shows = (page: Page, text: string | RegExp): Promise<void> => page.getByText(text).first().waitFor();
+  const saved = async (page: Page, name: string): Promise<Buffer> => {
+    const [download] = await Promise.all([page.waitForEvent("download"), press(page, name)]);
+    return readFileSync(await download.path());
+  };
+  const drop = (name: string, content: Uint8Array, nth = 0): Promise<void> =>
+    clerk.locator("input[type=file]").nth(nth).setInputFiles(testFile(name, content));
+  /** Types the kind, the grantors, grantees and parcels, and the reference, with Tab between them. */
+  async function index(file: Uint8Array, ...typed: string[]): Promise<void> {
+    await drop("scan", file);
+    await clerk?.locator("#field-kind:focus").waitFor();
+    for (const text of typed) await clerk?.keyboard.type(text).then(() => clerk.keyboard.press("Tab"));
+  }
+  const record = (number: string): Promise<void> =>
+    clerk.keyboard
+      .press("Control+Enter")
+      .then(() => clerk.locator("h2:focus", { hasText: words.recordedAs(number) }).waitFor());
+
+  await t.test("a citizen asks for alerts under her name", async () => {
+    await follow(citizen, words.links["name-alerts"]);
+    await citizen.getByLabel(words.alerts.name).fill("Eva Birch");
+    await citizen.getByLabel(words.alerts.address).fill("eva@example.org");
+    await press(citizen, words.alerts.go);
+    await shows(citizen, words.alerts.sent);
+    await look(citizen, "counter-alerts");
+    await citizen.goto(`${server.url}/registers/alerts${/#confirm=\S+/.exec(smtp.received[0]?.body ?? "")?.[0]}`);
+    await Promise.all([citizen.waitForResponse(/confirmation/), citizen.locator("main").getByRole("button").click()]);
+  });
+
+  await t.test("a TIFF is recorded, and comes back stamped, with a receipt", async () => {
+    await follow(clerk, words.links.counter);
+    await drop("letter.txt", Buffer.from("Dear recorder"));
+    await shows(clerk, words.faults.not_scan);
+    await index(tiff, "M", "BIRCH, EVA\nBIRCH, AL", "FIRST BANK", "02-022-005");
+    await shows(clerk, /Fee: USD\s27\.00/);
+    await clerk.locator('.counter__sheet[aria-busy="false"]').waitFor();
+    await look(clerk, "counter-form");
+    await record(mortgage);
+    await look(clerk, "counter-done");
+    assert.match(
+      textOf(await saved(clerk, words.papers.receipt)),
+      /Received\s.* P[SD]T.*Mortgage.*Rita.*Total\s+USD\s27\.00/s,
+    );
+    const stamped = await saved(clerk, words.papers["stamped-copy"]);
+    await drop("again.tif", tiff);
+    await shows(clerk, words.recordedBefore(mortgage));
+    await citizen.goto(server.url);
+    await citizen.locator("input[type=file]").first().setInputFiles(testFile("stamped.pdf", stamped));
+    await citizen.getByRole("heading", { name: /^Verified/ }).waitFor();
+    const mails = await eventually(
+      async () => smtp.received,
+      ({ length }) => length > 1,
+    );
+    assert.match(mails[1]?.body ?? "", new RegExp(`under the name.*records/${mortgage}`, "s"));
+  });
+
+  await t.test("a protected person's deed, a rejection and a release follow", async () => {
+    await index(await paper("DEED", "Judge Inez Quill"), "D", "OAK, BEN", "QUILL, INEZ");
+    await tabTo(clerk, "summary");
+    await clerk.keyboard.press("Enter");
+    await clerk.getByLabel("QUILL, INEZ", { exact: true }).press("Space");
+    await shows(clerk, words.willWithhold);
+    await press(clerk, words.scan.add);
+    await clerk.locator(".counter__area:focus").waitFor();
+    for (const [key, times] of [
+      ["ArrowLeft", 20],
+      ["ArrowDown", 4],
+      ["Shift+ArrowDown", 1],
+    ] as const)
+      for (let count = 0; count < times; count++) await clerk.keyboard.press(key);
+    await clerk.locator('.counter__sheet[aria-busy="false"]').waitFor();
+    await look(clerk, "counter-redact");
+    await clerk.getByRole("button", { name: words.record, exact: true }).focus();
+    await record(deed);
+    await clerk.getByText(words.reject).press("Enter");
+    await press(clerk, words.rejectGo);
+    await shows(clerk, words.faults.reason);
+    await clerk.getByLabel(words.reason).fill("It is not signed");
+    await press(clerk, words.rejectGo);
+    await shows(clerk, words.rejectedAs(rejected));
+    assert.match(textOf(await saved(clerk, words.papers.notice)), /Notice of rejection.*It is not signed/s);
+    await index(await paper("RELEASE"), "R", "FIRST BANK", "BURCH, EVA", "", mortgage);
+    await shows(clerk, "Mortgage · BIRCH, EVA");
+    await record(release);
+  });
+
+  await t.test("a correction keeps the wrong line, and a name is shielded afterwards", async () => {
+    await follow(clerk, words.open(release));
+    await clerk.getByText(words.correct).press("Enter");
+    await clerk.getByLabel("Grantee: BURCH, EVA").press("Space");
+    await clerk.getByLabel("Grantee", { exact: true }).fill("BIRCH, EVA");
+    await clerk.getByLabel(words.why).fill("Misread");
+    await press(clerk, words.correctGo);
+    await clerk.locator("del", { hasText: "BURCH, EVA" }).waitFor();
+    await look(clerk, "counter-correct");
+    await follow(clerk, `Mortgage ${mortgage}`);
+    await clerk.getByRole("link", { name: `Release ${release}` }).waitFor();
+    await clerk.getByText(words.shield).press("Enter");
+    await clerk.getByLabel("BIRCH, AL", { exact: true }).press("Space");
+    await press(clerk, words.shieldGo);
+    await shows(clerk, words.noCopy);
+  });
+
+  await t.test("the day book explains the gap, and adds up the fees", async () => {
+    await follow(clerk, words.links["day-book"]);
+    const balance = clerk.getByRole("region", { name: words.balance.title });
+    assert.match(
+      await balance.innerText(),
+      new RegExp(`${mortgage} – ${release}.*3.*${rejected} was rejected\\sIt is not signed.*USD\\s47\\.00`, "s"),
+    );
+    assert.doesNotMatch(await clerk.locator("main").innerText(), /[0-9a-f]{32}|[{[]/);
+    await look(clerk, "counter-day-book");
+  });
+
+  await t.test("an old index is imported", async () => {
+    await clerk.goto(`${at}/old-index`);
+    await drop(
+      "master.csv",
+      Buffer.from(
+        "DOCUMENT ID,CRFN,DOC. TYPE,RECORDED / FILED\nA,1998000017,MTGE,05/26/1998\nB,1999000003,SAT,01/02/1999",
+      ),
+    );
+    await shows(clerk, words.old.rows(2));
+    await drop("parties.csv", Buffer.from('DOCUMENT ID,PARTY TYPE,NAME\nA,1,"OAK, BEN"\nB,1,OLD BANK\nC,1,NOBODY'), 1);
+    await drop("references.csv", Buffer.from("DOCUMENT ID,REFERENCE BY CRFN \nB,1998000017"), 3);
+    await shows(clerk, words.old.rows(1));
+    await clerk.getByLabel(words.old.kindOf("MTGE")).selectOption("mortgage");
+    await clerk.getByLabel(words.old.kindOf("SAT")).selectOption("release");
+    await clerk.getByLabel(words.old.roleOf("1")).selectOption("grantor");
+    await shows(clerk, words.old.why.no_document);
+    for (const imported of [2, 0])
+      await press(clerk, words.old.go).then(() => shows(clerk, words.old.done(imported, 2 - imported, 0)));
+    await look(clerk, "counter-old-index");
+  });
+
+  await t.test("anybody searches the index, and gets a certified copy of what is public", async () => {
+    await citizen.goto(`${server.url}/registers?in=instruments&q=ben+oak`);
+    await follow(citizen, "1998000017");
+    await shows(citizen, "May 26, 1998");
+    await shows(citizen, "Release 1999000003");
+    await citizen.goBack();
+    await citizen.getByRole("link", { name: deed }).waitFor();
+    await look(citizen, "counter-search");
+    await follow(citizen, deed);
+    await shows(citizen, words.withheld);
+    assert.equal(textOf(await saved(citizen, words.papers["certified-copy"])).trim(), "");
+    assert.doesNotMatch(await citizen.locator("main").innerText(), /quill/i);
+    await look(citizen, "counter-instrument");
+  });
+});

@@ -1,0 +1,34 @@
+/** Links to the pages of a register's counter. */
+import type { VNode } from "preact";
+import { searchHref } from "../hrefs.ts";
+import { type CounterWords, counterHref } from "./desk.ts";
+import "../../../style/counter.scss";
+
+interface DeskLinksProps {
+  readonly words: CounterWords;
+  readonly register: string;
+  readonly isClerk: boolean;
+}
+
+export function DeskLinks({ words: { links }, register, isClerk }: DeskLinksProps): VNode {
+  const pages = isClerk
+    ? (["counter", "day-book", "old-index", "name-alerts"] as const)
+    : (["name-alerts", "day-book"] as const);
+  const all: [string, string][] = [
+    [searchHref(register), links.search],
+    ...pages.map((page): [string, string] => [counterHref(register, page), links[page]]),
+  ];
+  return (
+    <p class="buttons counter__links">
+      {all.map(
+        ([href, label]) =>
+          href !== location.pathname &&
+          !(href.includes("?") && location.pathname === "/registers") && (
+            <a key={href} href={href}>
+              {label}
+            </a>
+          ),
+      )}
+    </p>
+  );
+}

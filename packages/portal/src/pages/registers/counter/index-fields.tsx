@@ -1,0 +1,174 @@
+/** The part of a form in which a clerk indexes an instrument: its kind, its names and parcels, and what it refers to. */
+import type { IndexLine, NewInstrument } from "@attestry/core/client";
+import { choiceLabel, counterFields, fieldsOf, hintOf, labelOf } from "@attestry/core/register";
+import type { VNode } from "preact";
+import { ChoiceField, TextField } from "../../../parts/field.tsx";
+import { useRemote } from "../../../remote.ts";
+import { useShell } from "../../../shell.ts";
+import { findRecord } from "../api.ts";
+import type { CounterWords, Desk } from "./desk.ts";
+
+export interface Typed {
+  /** By field. */
+  readonly values: Readonly<Record<string, string>>;
+  /** By role: one name on each line. */
+  readonly names: Readonly<Record<string, string>>;
+  readonly refers: string;
+  readonly refersOutside: boolean;
+}
+
+export const nothingTyped: Typed = { values: {}, names: {}, refers: "", refersOutside: false };
+
+const split = (text: string, at: RegExp): string[] => [...new Set(text.split(at).flatMap((one) => one.trim() || []))];
+
+export function enteredOf({ roles }: Desk, typed: Typed): Omit<NewInstrument, "scan"> {
+  const lines: IndexLine[] = roles.flatMap((role) =>
+    split(typed.names[role] ?? "", /\n/).map((name) => ({ role, name })),
+  );
+  const values = Object.fromEntries(Object.entries(typed.values).filter(([, value]) => value.trim() !== ""));
+  return { values, lines, refers: split(typed.refers, /[,;]/), refersOutside: typed.refersOutside };
+}
+
+interface IndexFieldsProps {
+  readonly words: CounterWords;
+  readonly desk: Desk;
+  readonly step: "record" | "correct-index";
+  readonly typed: Typed;
+  onTyped(change: (last: Typed) => Typed): void;
+}
+
+export function IndexFields({ words, desk, step, typed, onTyped }: IndexFieldsProps): VNode {
+  const { language } = useShell();
+  const { rules, profile, roles } = desk;
+  const fields = fieldsOf(rules, profile, step).filter((field) => !counterFields.includes(field));
+  return (
+    <>
+      {fields.map((field) => {
+        const { type, of = [] } = rules.fields[field] ?? {};
+        const about = {
+          id: `field-${field.replaceAll(" ", "-")}`,
+          label: labelOf(profile, "fields", field, language),
+          hint: hintOf(profile, "fields", field, language) ?? "",
+          value: typed.values[field] ?? "",
+        };
+        const set = (value: string): void =>
+          onTyped((last) => ({ ...last, values: { ...last.values, [field]: value } }));
+        const options = of.map((one) => [one, choiceLabel(profile, field, one, language)] as const);
+        return type === "choice" ? (
+          <ChoiceField
+            key={field}
+            {...about}
+            options={[["", step === "record" ? words.choose : words.unchanged], ...options]}
+            onChange={set}
+          />
+        ) : (
+          <TextField key={field} {...about} isDay={type === "date"} onInput={set} />
+        );
+      })}
+      <div class="counter__names">
+        {roles.map((role, at) => (
+          <div key={role} class="field">
+            <label class="field__label" for={`role-${at}`}>
+              {labelOf(profile, "entries", role, language)}
+            </label>
+            <textarea
+              class="usa-textarea"
+              id={`role-${at}`}
+              spellcheck={false}
+              aria-describedby={`role-${at}-hint`}
+              value={typed.names[role] ?? ""}
+              onInput={({ currentTarget: { value } }) =>
+                onTyped((last) => ({ ...last, names: { ...last.names, [role]: value } }))
+              }
+            />
+            <p class="field__hint" id={`role-${at}-hint`}>
+              {hintOf(profile, "entries", role, language)}
+            </p>
+          </div>
+        ))}
+      </div>
+      <TextField
+        id="refers"
+        label={words.refers}
+        hint={words.refersHint}
+        value={typed.refers}
+        onInput={(refers) => onTyped((last) => ({ ...last, refers, refersOutside: false }))}
+      />
+      <References words={words} desk={desk} step={step} typed={typed} onTyped={onTyped} />
+    </>
+  );
+}
+
+/** Shows what the typed numbers stand for, so that a release does not end up on a stranger's mortgage. */
+function References({ words, desk, typed, onTyped }: IndexFieldsProps): VNode {
+  const { language } = useShell();
+  const { refers = [] } = enteredOf(desk, typed);
+  const { value: found = [] } = useRemote(
+    () => Promise.all(refers.map((number) => findRecord(desk.register, number))),
+    refers.join(),
+  );
+  return (
+    <>
+      <div role="status">
+        {found.map((record, at) => {
+          const kind = record?.fields.find(({ name }) => name === "kind")?.value;
+          const what =
+            kind === undefined
+              ? labelOf(desk.profile, "states", record?.state ?? "", language)
+              : choiceLabel(desk.profile, "kind", kind, language);
+          const about = record && [what, ...record.entries.flatMap(({ name }) => name ?? [])].join(" · ");
+          return (
+            <p key={refers[at]}>
+              <strong>{refers[at]}:</strong> {about ?? words.notIndexed}
+            </p>
+          );
+        })}
+      </div>
+      {found.includes(undefined) && (
+        <Tick
+          label={words.refersOutside}
+          isOn={typed.refersOutside}
+          onChange={(refersOutside) => onTyped((last) => ({ ...last, refersOutside }))}
+        />
+      )}
+    </>
+  );
+}
+
+interface TickProps {
+  readonly label: string;
+  readonly isOn: boolean;
+  onChange(isOn: boolean): void;
+}
+
+export function Tick({ label, isOn, onChange }: TickProps): VNode {
+  return (
+    <label class="counter__tick">
+      <input type="checkbox" checked={isOn} onChange={(event) => onChange(event.currentTarget.checked)} /> {label}
+    </label>
+  );
+}
+
+interface TicksProps {
+  readonly legend: string;
+  readonly options: readonly (readonly [value: string, label: string])[];
+  readonly chosen: readonly string[];
+  onChange(chosen: string[]): void;
+}
+
+export function Ticks({ legend, options, chosen, onChange }: TicksProps): VNode | null {
+  if (options.length === 0) return null;
+  return (
+    <fieldset class="counter__ticks">
+      <legend class="field__label">{legend}</legend>
+      {options.map(([value, label]) => (
+        <Tick
+          key={value}
+          label={label}
+          isOn={chosen.includes(value)}
+          onChange={(isOn) => onChange(isOn ? [...chosen, value] : chosen.filter((one) => one !== value))}
+        />
+      ))}
+    </fieldset>
+  );
+}

@@ -1,0 +1,158 @@
+/** A record of a register that has a counter: its lines of the index, also the wrong ones, and its copies. */
+import type { RegisterRecord } from "@attestry/core/client";
+import { choiceLabel, counterData, fieldsOf, isDay, labelOf } from "@attestry/core/register";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { Rows } from "../../../parts/rows.tsx";
+import { Time } from "../../../parts/time.tsx";
+import { useRemote } from "../../../remote.ts";
+import { may, type Session } from "../../../session.ts";
+import { useShell } from "../../../shell.ts";
+import { findRecord, registers, whenIndexed } from "../api.ts";
+import { recordHref } from "../hrefs.ts";
+import { Correction, Shield } from "./amend.tsx";
+import { type CounterWords, type Desk, openDesk } from "./desk.ts";
+import { DeskLinks } from "./desk-links.tsx";
+import { type Paper, Papers } from "./papers.tsx";
+import { Refusal } from "./refusal.tsx";
+import "../../../style/counter.scss";
+
+export interface InstrumentProps {
+  readonly words: CounterWords;
+  readonly record: RegisterRecord;
+  readonly session: Session;
+}
+
+export function Instrument({ words, record: first, session }: InstrumentProps): VNode {
+  const { register, number } = first;
+  const [record, setRecord] = useState(first);
+  const { value: desk, problem } = useRemote(() => openDesk(register, session), register);
+  if (desk === undefined)
+    return problem ? <Refusal words={words} error={problem} /> : <p role="status">{words.loading}</p>;
+  const values = Object.fromEntries(record.fields.map(({ name, value }) => [name, value]));
+  const [isClerk, isRecorded] = [may(session, "register:decide"), record.state !== "rejected"];
+  const papers: Record<Paper, unknown> = {
+    "certified-copy": values["copy"] === "whole" || values["copy"] === "redacted",
+    "stamped-copy": isClerk && values["counter-scan"],
+    receipt: isClerk && values["counter-bill"],
+    notice: isClerk && !isRecorded,
+  };
+  const amending = { words, desk, record, values, onChanged: () => registers.record(register, number).then(setRecord) };
+  return (
+    <div class="counter">
+      {!isRecorded && <p class="stopped">{words.wasRejected}</p>}
+      <Particulars desk={desk} values={values} />
+      {isRecorded && <Lines words={words} desk={desk} record={record} />}
+      <Related key={record.version} words={words} desk={desk} record={record} />
+      {isRecorded && !papers["certified-copy"] && <p>{words.noCopy}</p>}
+      <Papers
+        words={words}
+        desk={desk}
+        number={number}
+        kinds={(Object.keys(papers) as Paper[]).filter((kind) => papers[kind])}
+      />
+      {isClerk && isRecorded && <Correction {...amending} />}
+      {isClerk && isRecorded && <Shield {...amending} />}
+      <DeskLinks words={words} register={register} isClerk={isClerk} />
+    </div>
+  );
+}
+
+function Particulars({
+  desk: { rules, profile },
+  values,
+}: {
+  readonly desk: Desk;
+  readonly values: Partial<Record<string, string>>;
+}): VNode {
+  const { language } = useShell();
+  const rows = fieldsOf(rules, profile).flatMap((field) => {
+    const value = values[field];
+    if (value === undefined || counterData.includes(field)) return [];
+    const day =
+      isDay(value) &&
+      new Intl.DateTimeFormat(language, { dateStyle: "long", timeZone: "UTC" }).format(Date.parse(value));
+    const shown = day || (field === "recorded" ? <Time at={value} /> : choiceLabel(profile, field, value, language));
+    return { label: labelOf(profile, "fields", field, language), value: shown };
+  });
+  return <Rows rows={rows} />;
+}
+
+interface PartProps {
+  readonly words: CounterWords;
+  readonly desk: Desk;
+  readonly record: RegisterRecord;
+}
+
+/** A corrected line stays, with the time of its correction. A line that was added later has its own time. */
+function Lines({ words, desk: { profile, roles }, record: { entries, steps } }: PartProps): VNode {
+  const { language } = useShell();
+  const present = entries.map(({ id, kind, name }) => {
+    const step = steps.slice(1).find(({ application }) => id.startsWith(`${application}.`));
+    return { role: kind, name, at: step?.registeredAt, isWrong: false };
+  });
+  const wrong = steps.flatMap(({ changes = [], registeredAt: at }) =>
+    changes.flatMap(({ verb, role, from: name }) => (verb === "end" ? { role, name, at, isWrong: true } : [])),
+  );
+  const rows = [...present, ...wrong]
+    .sort((a, b) => roles.indexOf(a.role) - roles.indexOf(b.role))
+    .map(({ role, name = words.withheld, at, isWrong }) => ({
+      label: labelOf(profile, "entries", role, language),
+      value: isWrong ? <del>{name}</del> : name,
+      note: at && (
+        <>
+          {isWrong ? words.wrongUntil : words.addedAt} <Time at={at} />
+        </>
+      ),
+    }));
+  const kinds = steps.flatMap(({ changes = [], registeredAt: at }) =>
+    changes.flatMap(({ verb, role, text = "" }) => (verb === "set" && role === "kind" ? { text, at } : [])),
+  );
+  const wrongKinds = kinds.slice(0, -1).map(({ text }, n) => ({
+    label: labelOf(profile, "fields", "kind", language),
+    value: <del>{choiceLabel(profile, "kind", text, language)}</del>,
+    note: (
+      <>
+        {words.wrongUntil} <Time at={kinds[n + 1]?.at ?? ""} />
+      </>
+    ),
+  }));
+  return (
+    <section aria-labelledby="lines">
+      <h2 id="lines">{labelOf(profile, "parts", "entries", language)}</h2>
+      <Rows rows={[...rows, ...wrongKinds]} />
+    </section>
+  );
+}
+
+/** The instruments that this one names, and those that name it: a mortgage and its release show each other. */
+function Related({ words, desk: { register, profile }, record: { number, links = [] } }: PartProps): VNode {
+  const { language } = useShell();
+  const { value: rows = [], problem } = useRemote(async () => {
+    const { linkedFrom } = await whenIndexed(() => registers.linkedFrom(register, number));
+    const later = linkedFrom.filter((link) => link.register === register);
+    const all = [
+      ...links.map(({ record }) => [words.refers, record]),
+      ...later.map(({ record }) => [words.referredBy, record]),
+    ];
+    return Promise.all(
+      all.map(async ([label = "", other = ""]) => {
+        const found = await findRecord(register, other);
+        const kind = found?.fields.find(({ name }) => name === "kind")?.value;
+        const link = (
+          <a href={recordHref(register, other)}>
+            {`${kind ? choiceLabel(profile, "kind", kind, language) : ""} ${other}`.trim()}
+          </a>
+        );
+        return found === undefined ? { label, value: other, note: words.notIndexed } : { label, value: link };
+      }),
+    );
+  }, number);
+  if (rows.length === 0) return <Refusal words={words} error={problem} />;
+  return (
+    <section aria-labelledby="related">
+      <h2 id="related">{words.related}</h2>
+      <Rows rows={rows} />
+    </section>
+  );
+}

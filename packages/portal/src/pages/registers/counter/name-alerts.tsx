@@ -1,0 +1,42 @@
+/** Anybody asks for a mail whenever something is recorded under a name. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import type { PageProps } from "../../../page.ts";
+import { Failure } from "../../../parts/failure.tsx";
+import { TextField } from "../../../parts/field.tsx";
+import { useShell } from "../../../shell.ts";
+import { useAction } from "../../../use-action.ts";
+import { registers } from "../api.ts";
+import { readRoute } from "../hrefs.ts";
+import type { CounterWords } from "./desk.ts";
+import { DeskLinks } from "./desk-links.tsx";
+import "../../../style/registers.scss";
+
+export function Page({ words: all, route }: PageProps<CounterWords>): VNode {
+  const [{ register }, { language }, words] = [readRoute(route), useShell(), all.alerts];
+  const { busy, error, run } = useAction();
+  const [name, setName] = useState("");
+  const [address, setAddress] = useState("");
+  const [isSent, setSent] = useState(false);
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    setSent(false);
+    if (!busy) void run(() => registers.followName(register, address.trim(), name.trim(), language)).then(setSent);
+  };
+  return (
+    <div class="registers">
+      <h1>{words.title}</h1>
+      <p class="intro">{words.intro}</p>
+      <form onSubmit={submit}>
+        <TextField id="name" label={words.name} hint={words.nameHint} value={name} onInput={setName} />
+        <TextField id="mail" label={words.address} hint={words.addressHint} value={address} onInput={setAddress} />
+        {error && <Failure words={words} error={error} />}
+        <button type="submit" class="usa-button">
+          {words.go}
+        </button>
+        <p role="status">{isSent && words.sent}</p>
+      </form>
+      <DeskLinks words={all} register={register} isClerk={false} />
+    </div>
+  );
+}

@@ -1,0 +1,206 @@
+/** Imports an office's old index from its tables of documents, parties, parcels and references. */
+import { AttestryError } from "@attestry/core";
+import type { ImportAnswer, OldRecord } from "@attestry/core/client";
+import { choiceLabel, labelOf } from "@attestry/core/register";
+import {
+  askAboutIndex,
+  type IndexAnswers,
+  type IndexProblem,
+  type IndexTables,
+  indexColumns,
+  joinIndex,
+  openTable,
+} from "@attestry/intake";
+import type { VNode } from "preact";
+import { useMemo, useState } from "preact/hooks";
+import type { PageProps } from "../../../page.ts";
+import { ChoiceField } from "../../../parts/field.tsx";
+import { FileDrop } from "../../../parts/file-drop.tsx";
+import { Progress } from "../../../parts/progress.tsx";
+import type { Session } from "../../../session.ts";
+import { useShell } from "../../../shell.ts";
+import { useAction } from "../../../use-action.ts";
+import { registersAs } from "../api.ts";
+import { AtDesk } from "./at-desk.tsx";
+import type { CounterWords, Desk } from "./desk.ts";
+import { Refusal } from "./refusal.tsx";
+
+const [batchLength, mostListed] = [1000, 50];
+
+interface PartProps {
+  readonly words: CounterWords;
+  readonly desk: Desk;
+  readonly session: Session;
+}
+
+export function Page({ words, route }: PageProps<CounterWords>): VNode {
+  return (
+    <AtDesk words={words} route={route} title={words.links["old-index"]}>
+      {(desk, session) => <OldIndex words={words} desk={desk} session={session} />}
+    </AtDesk>
+  );
+}
+
+function OldIndex({ words: all, desk, session }: PartProps): VNode {
+  const [{ language }, words, { profile, rules }] = [useShell(), all.old, desk];
+  const { error, run } = useAction();
+  const [tables, setTables] = useState<IndexTables>({});
+  const [given, setGiven] = useState<IndexAnswers>({});
+  const choices = { kind: rules.fields["kind"]?.of ?? [], role: desk.roles };
+  const questions = useMemo(() => askAboutIndex(tables, given, choices), [tables, given]);
+  const isAnswered = tables.documents && tables.parties && questions.every(({ answer }) => answer !== undefined);
+  const joined = useMemo(
+    () => isAnswered && joinIndex(tables, Object.fromEntries(questions.map(({ id, answer = "" }) => [id, answer]))),
+    [questions],
+  );
+  async function read(name: keyof IndexTables, file: File): Promise<void> {
+    const openDatabase = (): Promise<never> => Promise.reject(new AttestryError("USAGE_FILE", words.noTable));
+    const table = await openTable(new Uint8Array(await file.arrayBuffer()), {
+      openDatabase,
+      wanted: [],
+      headerRows: "1",
+    });
+    setTables((last) => ({ ...last, [name]: table }));
+    setGiven((last) => Object.fromEntries(Object.entries(last).filter(([id]) => !id.startsWith(`${name}.`))));
+  }
+  const ask = (id: string, label: string, options: readonly (readonly [string, string])[]): VNode => {
+    const at = questions.findIndex((one) => one.id === id);
+    const { answer, example } = questions[at] ?? {};
+    const none = ["", answer === undefined ? all.choose : words.none] as const;
+    return (
+      <ChoiceField
+        key={id}
+        id={`question-${at}`}
+        label={label}
+        hint={example && words.example(example)}
+        options={[none, ...options]}
+        value={answer ?? ""}
+        onChange={(value) => setGiven((last) => ({ ...last, [id]: value }))}
+      />
+    );
+  };
+  const codes = questions.flatMap(({ id }) => {
+    const [, meaning, code = ""] = /^(kind|role) (.*)$/s.exec(id) ?? [];
+    if (meaning === "kind")
+      return ask(
+        id,
+        words.kindOf(code),
+        choices.kind.map((one) => [one, choiceLabel(profile, "kind", one, language)]),
+      );
+    if (meaning === "role")
+      return ask(
+        id,
+        words.roleOf(code),
+        choices.role.map((one) => [one, labelOf(profile, "entries", one, language)]),
+      );
+    return id === "dates" ? ask(id, words.dates, Object.entries(words.orders)) : [];
+  });
+  return (
+    <>
+      <p class="intro">{words.intro}</p>
+      <Refusal words={all} error={error} />
+      {(Object.keys(indexColumns) as (keyof IndexTables)[]).map((name) => (
+        <section key={name} aria-labelledby={`table-${name}`}>
+          <h2 id={`table-${name}`}>{words.tables[name]}</h2>
+          <FileDrop
+            label={words.drop}
+            action={words.pick(words.tables[name])}
+            compact
+            onFiles={([file]) => void run(() => read(name, file as File))}
+          />
+          {tables[name] && <p role="status">{words.rows(tables[name].rows.length)}</p>}
+          <div class="counter__names">
+            {tables[name] &&
+              (Object.keys(indexColumns[name].columns) as (keyof typeof words.columns)[]).map((meaning) =>
+                ask(
+                  `${name}.${meaning}`,
+                  words.columns[meaning],
+                  tables[name]?.columns.map((column) => [column, column]) ?? [],
+                ),
+              )}
+          </div>
+        </section>
+      ))}
+      {codes.length > 0 && tables.documents && <h2>{words.questions}</h2>}
+      <div class="counter__names">{tables.documents && codes}</div>
+      {joined ? (
+        <Preview
+          key={JSON.stringify([given, joined.records.length, joined.problems.length])}
+          words={all}
+          desk={desk}
+          session={session}
+          {...joined}
+        />
+      ) : (
+        <p role="status">{words.open}</p>
+      )}
+    </>
+  );
+}
+
+interface PreviewProps extends PartProps {
+  readonly records: readonly OldRecord[];
+  readonly problems: readonly IndexProblem[];
+}
+
+function Preview({ words: all, desk: { register, profile }, session, records, problems }: PreviewProps): VNode {
+  const [{ language }, words] = [useShell(), all.old];
+  const { busy, error, run } = useAction();
+  const [sum, setSum] = useState<ImportAnswer & { readonly sent: number }>();
+  async function send(): Promise<void> {
+    let last: NonNullable<typeof sum> = { sent: 0, imported: 0, unchanged: 0, refused: [] };
+    setSum(undefined);
+    while (last.sent < records.length) {
+      const batch = records.slice(last.sent, last.sent + batchLength);
+      const { imported, unchanged, refused } = await registersAs(session).importRecords(register, { records: batch });
+      last = {
+        sent: last.sent + batch.length,
+        imported: last.imported + imported,
+        unchanged: last.unchanged + unchanged,
+        refused: [...last.refused, ...refused],
+      };
+      setSum(last);
+    }
+  }
+  const listed = (lines: readonly string[]): VNode => (
+    <ul>
+      {[
+        ...lines.slice(0, mostListed),
+        ...(lines.length > mostListed ? [words.more(lines.length - mostListed)] : []),
+      ].map((line) => (
+        <li key={line}>{line}</li>
+      ))}
+    </ul>
+  );
+  const describe = ({ number, fields = {}, entries = [], refers = [] }: OldRecord): string =>
+    [
+      number,
+      choiceLabel(profile, "kind", fields["kind"] ?? "", language),
+      fields["recorded"],
+      ...entries.map(({ kind, name }) => `${labelOf(profile, "entries", kind, language)}: ${name}`),
+      ...refers.map((other) => `${all.refers}: ${other}`),
+    ].join(" · ");
+  return (
+    <section aria-labelledby="preview">
+      <h2 id="preview">{words.ready(records.length)}</h2>
+      {listed(records.slice(0, 5).map(describe))}
+      {problems.length > 0 && <h3>{words.problems}</h3>}
+      {listed(
+        problems.map(
+          ({ table, row, cells, why }) => `${words.tables[table]}, ${words.row(row)} (${cells}): ${words.why[why]}`,
+        ),
+      )}
+      {records.length > 0 && (
+        <button type="button" class="usa-button" onClick={() => busy || void run(send)}>
+          {words.go}
+        </button>
+      )}
+      {busy && <Progress label={words.sending} share={(sum?.sent ?? 0) / records.length} />}
+      <Refusal words={all} error={error} />
+      <p role="status">{sum && !busy && words.done(sum.imported, sum.unchanged, sum.refused.length)}</p>
+      {listed(
+        sum?.refused.map(({ number, reason, why }) => `${number}: ${reason === "EXISTS" ? words.exists : why}`) ?? [],
+      )}
+    </section>
+  );
+}

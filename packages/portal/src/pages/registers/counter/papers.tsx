@@ -1,0 +1,44 @@
+/** Buttons that fetch an instrument's papers and save them. */
+import type { CounterClient } from "@attestry/core/client";
+import type { VNode } from "preact";
+import { saveFile } from "../../../parts/save-file.ts";
+import { useShell } from "../../../shell.ts";
+import { useAction } from "../../../use-action.ts";
+import type { CounterWords, Desk } from "./desk.ts";
+import { Refusal } from "./refusal.tsx";
+
+export type Paper = Parameters<CounterClient["paper"]>[1] | "notice";
+
+interface PapersProps {
+  readonly words: CounterWords;
+  readonly desk: Desk;
+  readonly number: string;
+  readonly kinds: readonly Paper[];
+}
+
+export function Papers({ words, desk, number, kinds }: PapersProps): VNode {
+  const { language } = useShell();
+  const { busy, error, run } = useAction();
+  async function save(kind: Paper): Promise<void> {
+    const pdf = await desk.counter.paper(number, kind === "notice" ? "receipt" : kind, language);
+    saveFile(new Blob([pdf as BlobPart], { type: "application/pdf" }), `${number.replaceAll("/", "-")}-${kind}.pdf`);
+  }
+  return (
+    <>
+      <div class="buttons">
+        {kinds.map((kind, at) => (
+          <button
+            key={kind}
+            type="button"
+            class={`usa-button${at > 0 ? " usa-button--outline" : ""}`}
+            onClick={() => void run(() => save(kind))}
+          >
+            {words.papers[kind]}
+          </button>
+        ))}
+      </div>
+      <p role="status">{busy && words.making}</p>
+      <Refusal words={words} error={error} />
+    </>
+  );
+}

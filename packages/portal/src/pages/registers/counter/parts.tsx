@@ -1,0 +1,54 @@
+/** What a counter adds to the pages of every register. Its code and words are loaded only for a register that has one. */
+import type { RegisterRecord } from "@attestry/core/client";
+import { hasCounter } from "@attestry/core/register";
+import type { VNode } from "preact";
+import { Problem } from "../../../parts/problem.tsx";
+import { useRemote } from "../../../remote.ts";
+import { fetchSession, mayIn } from "../../../session.ts";
+import { useShell } from "../../../shell.ts";
+import { registers } from "../api.ts";
+import type { BalanceProps } from "./balance.tsx";
+
+const dictionaries = {
+  en: () => import("../../../words/en/register-counter.ts"),
+  es: () => import("../../../words/es/register-counter.ts"),
+};
+
+/** Whether the register has a counter; undefined until that is known. */
+export function useCounter(register: string): boolean | undefined {
+  const load = async (): Promise<boolean> =>
+    register !== "" && hasCounter(JSON.parse((await registers.profile(register)).text));
+  const { value, problem } = useRemote(load, register);
+  return problem === undefined ? value : false;
+}
+
+interface CounterPartProps {
+  readonly register: string;
+  /** Is shown as an instrument. */
+  readonly record?: RegisterRecord;
+  /** Their numbers and fees are shown. With neither, the links to the counter's pages are. */
+  readonly days?: BalanceProps["days"];
+}
+
+export function CounterPart({ register, record, days }: CounterPartProps): VNode | null {
+  const { language } = useShell();
+  const load = () =>
+    Promise.all([
+      import("./instrument.tsx"),
+      import("./balance.tsx"),
+      import("./desk-links.tsx"),
+      dictionaries[language](),
+      fetchSession(),
+    ]);
+  const { value, problem } = useRemote(load, language);
+  if (value === undefined) return problem ? <Problem error={problem} /> : null;
+  const [{ Instrument }, { Balance }, { DeskLinks }, { words }, session] = value;
+  if (record !== undefined) return <Instrument key={record.number} words={words} record={record} session={session} />;
+  if (days !== undefined) return <Balance words={words} register={register} days={days} />;
+  return <DeskLinks words={words} register={register} isClerk={mayIn(session, register, "register:decide")} />;
+}
+
+/** Nothing for a register without a counter. */
+export function CounterLinks({ register }: { readonly register: string }): VNode | null {
+  return useCounter(register) ? <CounterPart register={register} /> : null;
+}

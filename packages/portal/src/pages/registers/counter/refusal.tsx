@@ -1,0 +1,19 @@
+/** Says why the counter has refused something. */
+import type { AttestryError } from "@attestry/core";
+import type { VNode } from "preact";
+import { Failure } from "../../../parts/failure.tsx";
+import type { CounterWords } from "./desk.ts";
+
+export function Refusal({
+  words,
+  error,
+}: {
+  readonly words: CounterWords;
+  readonly error: AttestryError | undefined;
+}): VNode | null {
+  if (error === undefined) return null;
+  const known: Partial<Record<string, string>> = { ...words.faults, ...words.errors };
+  const own = /^(MALFORMED|USAGE)/.test(error.code) ? error.message : undefined;
+  const text = known[String(error.data["fault"])] ?? known[error.code] ?? own;
+  return <Failure words={{ errors: { [error.code]: text } }} error={error} />;
+}

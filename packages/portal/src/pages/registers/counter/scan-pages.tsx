@@ -1,0 +1,159 @@
+/** Shows a scan page by page. The clerk blacks out areas for the public copy by dragging, or with the arrow keys. */
+import type { HiddenArea } from "@attestry/core/client";
+import type { VNode } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import type { CounterWords } from "./desk.ts";
+
+interface ScanPagesProps {
+  readonly words: CounterWords["scan"];
+  readonly register: string;
+  readonly scan: string;
+  readonly pages: number;
+  readonly hidden: readonly HiddenArea[];
+  onHidden(change: (last: readonly HiddenArea[]) => readonly HiddenArea[]): void;
+}
+
+/** In fractions of the page: a key's step, and the least size of an area. */
+const [step, least] = [0.01, 0.005];
+const arrows: Partial<Record<string, readonly [number, number]>> = {
+  ArrowLeft: [-1, 0],
+  ArrowRight: [1, 0],
+  ArrowUp: [0, -1],
+  ArrowDown: [0, 1],
+};
+const within = (value: number, from: number, to: number): number =>
+  Number(Math.max(from, Math.min(to, value)).toFixed(4));
+
+function afterKey(area: HiddenArea, [across, down]: readonly [number, number], resizes: boolean): HiddenArea {
+  const { left, top, width, height } = area;
+  return resizes
+    ? {
+        ...area,
+        width: within(width + across * step, least, 1 - left),
+        height: within(height + down * step, least, 1 - top),
+      }
+    : { ...area, left: within(left + across * step, 0, 1 - width), top: within(top + down * step, 0, 1 - height) };
+}
+
+export function ScanPages({ words, register, scan, pages, hidden, onHidden }: ScanPagesProps): VNode {
+  const [page, setPage] = useState(1);
+  const [drawn, setDrawn] = useState<HiddenArea>();
+  const [shown, setShown] = useState<number | "failed">();
+  const [sheet, adding, start] = [
+    useRef<HTMLDivElement>(null),
+    useRef<HTMLButtonElement>(null),
+    useRef<readonly [number, number] | undefined>(undefined),
+  ];
+  const known = useRef(hidden.length);
+  useEffect(() => {
+    if (hidden.length > known.current)
+      sheet.current?.querySelector<HTMLElement>("button:last-of-type")?.focus({ preventScroll: true });
+    known.current = hidden.length;
+  }, [hidden.length]);
+
+  const pointOf = ({ clientX, clientY }: PointerEvent): [number, number] => {
+    const { left, top, width, height } = (sheet.current as HTMLElement).getBoundingClientRect();
+    return [within((clientX - left) / width, 0, 1), within((clientY - top) / height, 0, 1)];
+  };
+  const areaTo = (event: PointerEvent): HiddenArea | undefined => {
+    if (start.current === undefined) return undefined;
+    const [[x1, y1], [x2, y2]] = [start.current, pointOf(event)];
+    return {
+      page,
+      left: Math.min(x1, x2),
+      top: Math.min(y1, y2),
+      width: within(Math.abs(x2 - x1), 0, 1),
+      height: within(Math.abs(y2 - y1), 0, 1),
+    };
+  };
+  const finish = (event: PointerEvent): void => {
+    const area = areaTo(event);
+    start.current = undefined;
+    setDrawn(undefined);
+    if (area !== undefined && area.width >= least && area.height >= least) onHidden((all) => [...all, area]);
+  };
+  const press = (event: KeyboardEvent, at: number): void => {
+    const arrow = arrows[event.key];
+    if (arrow !== undefined)
+      onHidden((all) => all.map((one, n) => (n === at ? afterKey(one, arrow, event.shiftKey) : one)));
+    else if (event.key === "Delete" || event.key === "Backspace") {
+      onHidden((all) => all.filter((_, n) => n !== at));
+      adding.current?.focus();
+    } else return;
+    event.preventDefault();
+  };
+  const place = ({ left, top, width, height }: HiddenArea): Record<string, string> =>
+    Object.fromEntries(Object.entries({ left, top, width, height }).map(([side, part]) => [side, `${100 * part}%`]));
+  const button = "usa-button usa-button--outline";
+  return (
+    <div class="counter__scan">
+      <div class="buttons">
+        {pages > 1 && (
+          <>
+            <button type="button" class={button} onClick={() => setPage(page === 1 ? pages : page - 1)}>
+              {words.before}
+            </button>
+            <button type="button" class={button} onClick={() => setPage((page % pages) + 1)}>
+              {words.next}
+            </button>
+          </>
+        )}
+        <button
+          type="button"
+          class={button}
+          ref={adding}
+          onClick={() => onHidden((all) => [...all, { page, left: 0.3, top: 0.2, width: 0.4, height: 0.03 }])}
+        >
+          {words.add}
+        </button>
+        {hidden.some((area) => area.page === page) && (
+          <button
+            type="button"
+            class={button}
+            onClick={() => onHidden((all) => all.filter((area) => area.page !== page))}
+          >
+            {words.clear}
+          </button>
+        )}
+      </div>
+      <p role="status">
+        {words.page(page, pages)}. {hidden.length > 0 && words.hidden(hidden.length)}{" "}
+        {shown === "failed" && words.failed}
+      </p>
+      <div class="counter__sheet" ref={sheet} aria-busy={shown !== page}>
+        <img
+          src={`/v1/registers/${encodeURIComponent(register)}/scans/${scan}/pages/${page}`}
+          alt={words.page(page, pages)}
+          draggable={false}
+          onLoad={() => setShown(page)}
+          onError={() => setShown("failed")}
+          onPointerDown={(event) => {
+            event.currentTarget.setPointerCapture(event.pointerId);
+            start.current = shown === page ? pointOf(event) : undefined;
+          }}
+          onPointerMove={(event) => setDrawn(areaTo(event))}
+          onPointerUp={finish}
+          onPointerCancel={finish}
+        />
+        {hidden.map(
+          (area, at) =>
+            area.page === page && (
+              <button
+                key={`area ${at}`}
+                type="button"
+                class="counter__area"
+                style={place(area)}
+                aria-label={words.area(at + 1)}
+                aria-describedby="areas-hint"
+                onKeyDown={(event) => press(event, at)}
+              />
+            ),
+        )}
+        {drawn && <span class="counter__area" style={place(drawn)} />}
+      </div>
+      <p class="field__hint" id="areas-hint">
+        {words.hint}
+      </p>
+    </div>
+  );
+}
