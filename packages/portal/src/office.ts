@@ -4,6 +4,8 @@ interface Office {
   readonly registers?: readonly string[];
   /** Those of the registers to which somebody is appointed. */
   readonly staffed?: readonly string[];
+  /** Whether a register has records that can be divided, as land can. */
+  readonly hasLand?: boolean;
 }
 
 const office: Office = JSON.parse(
@@ -16,9 +18,13 @@ export const timeZone: string | undefined = office.timeZone;
 /** The zone in which days and times are typed. */
 export const typedZone: string = timeZone ?? new Intl.DateTimeFormat().resolvedOptions().timeZone;
 
-/** Whether the office keeps that register, or any register. */
-export function keeps(register?: string): boolean {
-  return office.registers?.some((name) => name === (register ?? name)) ?? true;
+export const keptRegisters: readonly string[] = office.registers ?? [];
+export const staffedRegisters: readonly string[] = office.staffed ?? [];
+export const hasLand: boolean = office.hasLand ?? true;
+
+/** Whether the office keeps any register. */
+export function keeps(): boolean {
+  return office.registers?.length !== 0;
 }
 
 /** Whether anybody can decide an application to that register. */

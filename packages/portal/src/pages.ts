@@ -33,7 +33,9 @@ function page<Words extends PageWords>(
     path,
     async open(language, route) {
       const [{ Page }, { words }] = await Promise.all([load(), dictionaries[language]()]);
-      return { title: words.title, content: h(Page, { words, route }) };
+      const isOfRegister = route.parts["register"] !== undefined && "terms" in words;
+      const own = isOfRegister ? await (await import("./pages/registers/terms.ts")).loadWords(words, route) : words;
+      return { title: words.title, content: h(Page, { words: own, route }) };
     },
   };
 }
@@ -172,6 +174,10 @@ const pages: readonly PageEntry[] = [
   page("staff", /^\/staff$/, () => import("./pages/staff/index.tsx"), staffWords),
   page("staff", /^\/staff\/invitation$/, () => import("./pages/staff/invitation.tsx"), staffWords),
   page("staff", /^\/staff\/approvals$/, () => import("./pages/staff/approvals.tsx"), staffWords),
+  page("admin", /^\/admin\/registers$/, () => import("./pages/registers/design/index.tsx"), {
+    en: () => import("./words/en/register-design.ts"),
+    es: () => import("./words/es/register-design.ts"),
+  }),
   page("admin", /^\/admin(?:\/(?<section>[a-z]+))?$/, () => import("./pages/admin/index.tsx"), {
     en: () => import("./words/en/admin.ts"),
     es: () => import("./words/es/admin.ts"),

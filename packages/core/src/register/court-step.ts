@@ -9,6 +9,9 @@ import type { Entry, Hash, Link, RecordState } from "./record.ts";
 import { courtRegister } from "./rules/defaults.ts";
 import { type Change, changeHash, recordSubject, type Step } from "./step.ts";
 
+/** Whether the records that this register's steps link to are frozen by them. */
+export const freezesLinks = ({ register }: { readonly register: string }): boolean => register === courtRegister;
+
 /**
  * One name for three things: the kind of link from an order to a record that it freezes, the kind of entry on that
  * record, and the step that adds the entry.

@@ -62,3 +62,5 @@ export function draftChange(tidy: (typed: string, field: string) => string = (ty
   };
   return draft;
 }
+
+export { freezesLinks } from "./court-step.ts";

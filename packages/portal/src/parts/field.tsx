@@ -12,6 +12,8 @@ export interface TextFieldProps {
   readonly isDay?: boolean;
   /** Asks for a day and a time, and gives them like 2026-11-02T16:00. */
   readonly isTime?: boolean;
+  /** Gives it several lines, and room for a page of text. */
+  readonly isLong?: boolean;
   onInput(value: string): void;
 }
 
@@ -52,21 +54,22 @@ export function ChoiceField({ id, label, options, hint, error, value, onChange }
   );
 }
 
-/** One line of text of at most 512 characters. */
-export function TextField({ id, label, hint, error, value, isDay, isTime, onInput }: TextFieldProps): VNode {
+/** One line of text of at most 512 characters, unless it is long. */
+export function TextField({ id, label, hint, error, value, isDay, isTime, isLong, onInput }: TextFieldProps): VNode {
+  const Input = (isLong ? "textarea" : "input") as "input";
   return (
     <div class="field">
       <label class="field__label" for={id}>
         {label}
       </label>
-      <input
-        class="usa-input"
+      <Input
+        class={isLong ? "usa-textarea" : "usa-input"}
         {...(isDay && { type: "date" as "text" })}
         {...(isTime && { type: "datetime-local" as "text" })}
         id={id}
         name={id}
         value={value}
-        maxLength={512}
+        maxLength={isLong ? 4096 : 512}
         autocomplete="off"
         spellcheck={false}
         aria-describedby={`${id}-hint ${id}-error`}

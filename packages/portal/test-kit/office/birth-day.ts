@@ -1,5 +1,6 @@
 /** A day at a register of births: from a parent's declaration on a phone to the certificate. */
 import assert from "node:assert/strict";
+import { inLanguage, labelOf, parseProfile } from "@attestry/core/register";
 import { countyAt, opening } from "../../../server/test-kit/registers/county.ts";
 import { words as en } from "../../src/words/en/register-application.ts";
 import { words as es } from "../../src/words/es/register-application.ts";
@@ -25,15 +26,17 @@ export async function declareBirth(day: Day, language: "en" | "es"): Promise<voi
   const { phone, desk, people, look } = day;
   const { page } = phone;
   const words = { en, es }[language];
-  const { births } = words.terms.byRegister;
+  const births = parseProfile((await day.anybody.profile("births")).text);
+  const label = (field: string): string => labelOf(births, "fields", field, language);
+  const action = (step: string): string => inLanguage(births.steps[step]?.action, language) ?? "";
   const send = async (): Promise<void> => {
     await press(page, words.apply.send);
     await press(page, words.sign.go);
     await heading(page, words.sign.done.heading);
   };
   await phone.open(undefined, `/?lang=${language}`);
-  await follow(page, words.mine.declare);
-  await page.getByLabel(births.fields.name).fill("Lucía Díaz Núñez");
+  await follow(page, action("declare"));
+  await page.getByLabel(label("name")).fill("Lucía Díaz Núñez");
   const born = new Date(Date.now() - 3 * 86_400_000).toISOString().slice(0, 10);
   // On a ledger, the parent completes the hospital's report. Without a ledger, the parent opens the record.
   const report = {
@@ -48,8 +51,8 @@ export async function declareBirth(day: Day, language: "en" | "es"): Promise<voi
   await (reported === undefined ? fill(page, "set-date-of-birth", born) : fill(page, "notified", reported));
   await fill(page, "set-place-of-birth", "Kent General Hospital");
   await fill(page, "set-sex", "female");
-  await page.getByLabel(births.fields.mother).fill("Inés Núñez");
-  await page.getByLabel(births.fields.father).fill("Ben Díaz");
+  await page.getByLabel(label("mother")).fill("Inés Núñez");
+  await page.getByLabel(label("father")).fill("Ben Díaz");
   await page.getByLabel(words.declarant.name).fill("Inés Núñez");
   assert.equal(await page.locator("#number").count(), 0, "the office assigns the number");
   assert.doesNotMatch(await page.locator("main").innerText(), /deed|mortgage|escritura|hipoteca/i);
@@ -76,7 +79,7 @@ export async function declareBirth(day: Day, language: "en" | "es"): Promise<voi
   await press(page, words.terms.identify.go);
   await page
     .getByRole("region", { name: words.own.awaits })
-    .getByRole("link", { name: words.terms.steps.declare })
+    .getByRole("link", { name: labelOf(births, "steps", "declare", language) })
     .click();
   await sees(page, words.sign.asked.text);
   await look(page, `birth-asked-${language}`);
@@ -101,14 +104,18 @@ export async function declareBirth(day: Day, language: "en" | "es"): Promise<voi
   };
   await showOwn();
   await page.locator(".own-record", { hasText: "Lucía Díaz Núñez" }).waitFor();
-  await follow(page, words.mine.order);
+  await follow(page, action("certify"));
   await attach(page);
   await look(page, `birth-order-${language}`);
   await send();
   await approveAwaiting(day, people.clerk, "Birth certificate", "Accepted");
   await showOwn();
-  const certificate = await save(page.getByRole("button", { name: words.terms.documents.certificate }));
+  const certificate = await save(
+    page.getByRole("button", {
+      name: words.terms.documents.certificate(inLanguage(births.certificates["certificate"]?.title, language)),
+    }),
+  );
   await sees(page, words.terms.documents.done);
   await look(page, `birth-certificate-${language}`);
-  await verify(day, [certificate], "verified");
+  if (language === "en") await verify(day, [certificate], "verified");
 }

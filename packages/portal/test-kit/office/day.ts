@@ -13,8 +13,6 @@ export interface Day extends Office {
   readonly phone: Device;
   /** The officer's device. Her session has only the role registrar. */
   readonly desk: Device;
-  /** Whether to also run the steps that are the same in every office, such as verifying documents. */
-  readonly isThorough: boolean;
   /** Checks a page's accessibility and width. */
   look(page: Page, name: string): Promise<void>;
 }
@@ -31,6 +29,14 @@ export const sees = (page: Page, text: string | RegExp): Promise<void> => page.g
 export async function approve(page: Page, becomes = "You have approved"): Promise<void> {
   await press(page, "Approve with your passkey");
   await heading(page, becomes);
+}
+
+/** Approves somebody else's application, which is offered only once its names and documents are shown. */
+export async function showAndApprove(page: Page): Promise<void> {
+  await heading(page, "First see what you decide");
+  assert.equal(await page.getByRole("button", { name: /^Approve/ }).count(), 0);
+  await press(page, "Show with your passkey");
+  await approve(page);
 }
 
 /** Finds the application under "My titles", as somebody without an account does, and approves it. */
@@ -75,8 +81,7 @@ export function linkIn({ body }: Mail, part: string): string {
 }
 
 /** Drops files on the front page, and waits for that verdict. */
-export async function verify({ phone, isThorough }: Day, files: readonly TestFile[], outcome: string): Promise<void> {
-  if (!isThorough) return;
+export async function verify({ phone }: Day, files: readonly TestFile[], outcome: string): Promise<void> {
   await phone.open(undefined, "/");
   await phone.page
     .locator(".file-drop input")

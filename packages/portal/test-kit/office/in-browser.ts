@@ -64,14 +64,14 @@ function actionsOf(task: Task, { people }: Office): Action[] {
   const documents = "section[aria-labelledby=documents]";
   return [
     ...type({
-      number: record === undefined ? numbered(task.on) : undefined,
+      number: record === undefined && !task.isOwn ? numbered(task.on) : undefined,
       // The form of a correction may expect a share to move.
       from: task.giver === undefined && rule.change.includes("move") ? "" : undefined,
       [record === undefined ? "holder-0-code" : "to-code"]: to && people[to].party,
       parcels: record === undefined && to ? numbered(task.on) : undefined,
-      kind,
+      kind: task.isOwn ? undefined : kind,
       "whose-code": whose && whose !== task.by[0] ? people[whose].party : undefined,
-      "whose-name": task.forName,
+      "whose-name": task.isOwn ? "Olive Owner" : task.forName,
       links: task.successor && numbered(task.successor),
       ...Object.fromEntries(Object.entries(set).map(([field, value]) => [`set-${field}`, value])),
     }),

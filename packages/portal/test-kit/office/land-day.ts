@@ -17,6 +17,7 @@ import {
   press,
   save,
   sees,
+  showAndApprove,
   verify,
 } from "./day.ts";
 import { applicationOn } from "./device.ts";
@@ -103,7 +104,7 @@ export async function sell(day: Day): Promise<void> {
   const { page } = phone;
   const [ana, jose] = [await identify(day, "Ana Moreau"), await identify(day, "José Müller", passkeyHolder())];
   const oldBank = await identify(day, "Old Savings Bank", people.bank);
-  const extract = day.isThorough ? await issueExtract(day) : undefined;
+  const extract = await issueExtract(day);
 
   // The other owner wants to be told by mail.
   await phone.open(jose, "/registers");
@@ -170,13 +171,13 @@ export async function sell(day: Day): Promise<void> {
   await page.locator("input[type=file]").first().setInputFiles(deed);
   await sees(page, "Yes, this is the document.");
   await look(page, "approve-phone");
-  await approve(page);
+  await showAndApprove(page);
   const request = await smtp.mailTo("jose@example.org", /awaits your approval/); // the mortgage burdens his half as well
   await phone.open(jose, linkIn(request, "/applications/"));
-  await approve(page);
+  await showAndApprove(page);
   await phone.open(oldBank, "/registers/passkey");
   await follow(page, "Transfer");
-  await approve(page);
+  await showAndApprove(page);
   await desk.open(people.officer, "/registers/land/work?mine");
   await sees(desk.page, "Still to approve: The registrar.");
   await look(desk.page, "work-list");
@@ -195,7 +196,7 @@ export async function sell(day: Day): Promise<void> {
   await press(page, "Stop the alerts");
   await heading(page, "The alerts have stopped");
   await look(page, "mail-stopped");
-  if (extract !== undefined) await freeze(day, extract);
+  await freeze(day, extract);
 }
 
 export async function inherit(day: Day): Promise<void> {

@@ -4,14 +4,16 @@ import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { isAttestryError } from "@attestry/core";
 import { type ApplicationState, createRegisterClient, type RegisterClient } from "@attestry/core/client";
-import { shippedRules } from "@attestry/core/register";
+import { parseRules, shippedRules } from "@attestry/core/register";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
+import { templates } from "../../../server/src/registers/state/templates.ts";
 import { type MailServer, startMailServer } from "../../../server/test-kit/mail.ts";
 import { type TestServer, temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { hashOf, tokenWith } from "../../../server/test-kit/register.ts";
 import { startPortal } from "../browser.ts";
 import { type PasskeyHolder, passkeyHolder } from "../passkeys.ts";
 import { startChain } from "./chain.ts";
+import { holderOf } from "./derived-walk.ts";
 
 const officials = ["officer", "senior", "deputy", "surveyor", "clerk", "hospital", "judge", "server"] as const;
 const citizens = ["owner", "buyer", "bank", "lender", "heir", "mother"] as const;
@@ -50,6 +52,7 @@ export async function openOffice(t: TestContext, { database, isOnLedger }: Offic
   const chain = isOnLedger ? await startChain(t) : undefined;
   const server = await startPortal(t, {
     data,
+    registers: [...templates().keys()],
     agency: { name: "Kent County Recorder" },
     clock: () => Date.now() + ahead * 1000,
     ...(database !== undefined && { database }),
@@ -67,7 +70,7 @@ export async function openOffice(t: TestContext, { database, isOnLedger }: Offic
     writeFileSync(join(home, `${who}.pem`), passkey.export({ type: "pkcs8", format: "pem" }), { mode: 0o600 });
 
   const appoint = async (register: string, offices: Readonly<Record<string, readonly Who[]>>): Promise<void> => {
-    if (isOnLedger)
+    if (isOnLedger && shippedRules.has(register))
       await eventually(
         () => anybody.rules(register),
         ({ text }) => text.includes('"ledger"'),
@@ -85,6 +88,10 @@ export async function openOffice(t: TestContext, { database, isOnLedger }: Offic
   await appoint("land", { ...common, officer: ["officer"], surveyor: ["surveyor"] });
   await appoint("births", { ...common, officer: ["officer", "deputy"], hospital: ["hospital"] });
   await appoint("court-orders", { judge: ["judge"], clerk: ["clerk"], server: ["server"] });
+  for (const { name, rules } of templates().values()) {
+    const offices = Object.keys(parseRules(rules).officials).filter((office) => office !== "keeper");
+    if (!shippedRules.has(name)) await appoint(name, Object.fromEntries(offices.map((one) => [one, [holderOf(one)]])));
+  }
 
   const settled: Office["settled"] = (register, application) =>
     eventually(

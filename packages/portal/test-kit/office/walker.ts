@@ -1,7 +1,9 @@
 /** Performs the moves of `walks.ts` by command or in the browser, and checks after each that the register shows it. */
 import assert from "node:assert/strict";
 import type { RegisterRecord } from "@attestry/core/client";
-import { type Party, parseRules, type StepRule, shippedRules } from "@attestry/core/register";
+import { type Party, parseRules, type StepRule } from "@attestry/core/register";
+import { templates } from "../../../server/src/registers/state/templates.ts";
+import { isKeepers } from "./derived-walk.ts";
 import type { Office } from "./office.ts";
 import { type Move, walks } from "./walks.ts";
 
@@ -33,13 +35,16 @@ export interface Way {
  */
 export async function walk(office: Office, way: Way): Promise<() => Promise<void>> {
   const { registrar, people } = office;
-  const numbered = (number: string): string => way.prefix + number;
+  const assigned = new Map<string, string>();
+  const numberIn = (register: string) => (number: string) =>
+    assigned.get(`${register} ${number}`) ?? way.prefix + number;
   const noticed: (readonly [register: string, application: number, move: Move])[] = [];
   const done = new Set<string>();
-  const rulesOf = (register: string) => parseRules(shippedRules.get(register) ?? "");
+  const rulesOf = (register: string) => parseRules(templates().get(register)?.rules ?? "");
 
   async function take(register: string, move: Move): Promise<void> {
     const what = `${register} ${move.step}`;
+    const numbered = numberIn(register);
     const rule = rulesOf(register).steps[move.step];
     assert.ok(rule, what);
     const record = await registrar.record(register, numbered(move.on)).catch(() => undefined);
@@ -48,7 +53,8 @@ export async function walk(office: Office, way: Way): Promise<() => Promise<void
     const application = await way.take({ ...move, register, rule, numbered, record, giver }).catch((cause: unknown) => {
       throw new Error(`${what} could not be completed`, { cause });
     });
-    const { state, reason, message } = await office.settled(register, application);
+    const { state, reason, message, record: number } = await office.settled(register, application);
+    if (move.isOwn) assigned.set(`${register} ${move.on}`, number);
     assert.equal(reason ?? state, rule.notice > 0 ? "NOTICE" : "registered", `${what}: ${message}`);
     if (rule.notice > 0) noticed.push([register, application, move]);
     else done.add(what);
@@ -56,7 +62,7 @@ export async function walk(office: Office, way: Way): Promise<() => Promise<void
 
   for (const { register, table, moves } of walks) {
     await way.importTable(register, table.replaceAll("#", way.prefix));
-    done.add(`${register} ${(await registrar.record(register, numbered("1"))).steps[0]?.name}`);
+    done.add(`${register} ${(await registrar.record(register, `${way.prefix}1`)).steps[0]?.name}`);
     for (const move of moves) await take(register, move);
   }
   await way.rest?.();
@@ -68,8 +74,10 @@ export async function walk(office: Office, way: Way): Promise<() => Promise<void
     }
     for (const { register, later } of walks) for (const move of later) await take(register, move);
     await way.rest?.();
-    const all = [...shippedRules.keys()].flatMap((register) =>
-      Object.keys(rulesOf(register).steps).map((step) => `${register} ${step}`),
+    const all = [...templates().keys()].flatMap((register) =>
+      Object.entries(rulesOf(register).steps).flatMap(([step, rule]) =>
+        isKeepers(rule) && step !== "take-over" ? [] : `${register} ${step}`,
+      ),
     );
     assert.deepEqual(
       all.filter((step) => !done.has(step)),

@@ -1,8 +1,11 @@
 /**
  * Walks: sequences of moves that start from imported records and together take every step of the shipped rule files. A
- * move says what people want; `by-command.ts` and `in-browser.ts` say how it is entered. A new step of a rule file
- * needs a move here.
+ * move says what people want; `by-command.ts` and `in-browser.ts` say how it is entered. A new step of the three
+ * registers below needs a move here; the walk of any other template is derived from its files.
  */
+import { parseProfile, parseRules } from "@attestry/core/register";
+import { templates } from "../../../server/src/registers/state/templates.ts";
+import { deriveWalk } from "./derived-walk.ts";
 import type { Who } from "./office.ts";
 
 export interface Move {
@@ -30,6 +33,8 @@ export interface Move {
   readonly with?: string;
   /** The record that replaces this one. */
   readonly successor?: string;
+  /** A citizen opens a record of their own. The form asks neither for its number nor for their entry. */
+  readonly isOwn?: boolean;
 }
 
 export interface Walk {
@@ -145,4 +150,8 @@ const courtOrders: Walk = {
   later: [],
 };
 
-export const walks: readonly Walk[] = [land, births, courtOrders];
+export const walks: readonly Walk[] = [...templates().values()].map(
+  ({ name, rules, profile }) =>
+    [land, births, courtOrders].find(({ register }) => register === name) ??
+    deriveWalk(parseRules(rules), parseProfile(profile)),
+);

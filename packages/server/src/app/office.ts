@@ -9,6 +9,8 @@ export interface Office {
   readonly registers: readonly string[];
   /** Those of the registers to which somebody is appointed. */
   readonly staffed: readonly string[];
+  /** Whether a register has records that can be divided, as land can. */
+  readonly hasLand: boolean;
 }
 
 /** @param rules each register's rules in force */
@@ -16,7 +18,8 @@ export function describeOffice(timeZone: string | undefined, rules: ReadonlyMap<
   const isStaffed = ({ officials }: Rules): boolean =>
     Object.entries(officials).some(([office, holders]) => office !== "keeper" && holders.length > 0);
   const staffed = [...rules].filter(([, own]) => isStaffed(own)).map(([register]) => register);
-  return { timeZone, registers: [...rules.keys()], staffed };
+  const hasLand = [...rules.values()].some(({ steps }) => Object.values(steps).some(({ opens }) => opens));
+  return { timeZone, registers: [...rules.keys()], staffed, hasLand };
 }
 
 /**

@@ -8,7 +8,7 @@ import { allows, type Rules } from "../rules.ts";
 import { flag, name, named, names, numberFrom } from "../rules-json.ts";
 import { expiredState } from "../validity.ts";
 import { isGranted } from "../visibility.ts";
-import { type Profile, recordParts, stampFacts, type Wording } from "./profile.ts";
+import { type Profile, pageTexts, recordParts, stampFacts, type Wording } from "./profile.ts";
 
 const maxLength = 64 * 1024;
 
@@ -52,11 +52,12 @@ const profileFile: Schema<Profile> = object({
   parts: named(object(term)),
   shares: flag,
   states: named(object({ ...term, next: v.optional(name), provisional: label })),
-  steps: named(object({ ...term, fields: v.optional(v.array(name)), omits: names, offered: flag })),
+  steps: named(object({ ...term, fields: v.optional(v.array(name)), omits: names, offered: flag, action: label })),
   entries: named(object(term)),
   offices: named(object({ ...term, post: label })),
   fields: named(object({ ...term, choices: named(short), search: flag, long: flag })),
   certificates: named(object({ title: label, intro: sentence, headline: names, unnamed: label, labels: named(short) })),
+  texts: named(short),
   stamp: v.optional(
     object({
       corner: v.optional(v.picklist(["top-right", "top-left"]), "top-right"),
@@ -106,6 +107,8 @@ export function checkProfile(profile: Profile, rules: Rules): void {
     const what = `among the ${group} of the rules: ${all.join(", ") || "they have none"}`;
     checkNames(group, Object.keys(profile[group]), (one) => all.includes(one), what);
   }
+  const isText = (one: string): boolean => pageTexts.some((text) => text === one);
+  checkNames("texts", Object.keys(profile.texts), isText, `one of ${pageTexts.join(", ")}`);
   checkNames("fields", Object.keys(profile.fields), (one) => isFieldOf(rules, one), "a field that a step may set");
   for (const [field, { choices }] of Object.entries(profile.fields)) {
     const isChoice = (one: string): unknown => rules.fields[field]?.of.includes(one);

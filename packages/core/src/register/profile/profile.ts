@@ -20,6 +20,21 @@ type Terms<More = object> = Readonly<Record<string, Term & More>>;
 
 export const recordParts = ["holders", "entries", "parcels", "fields"] as const;
 
+/** The portal's texts that a profile may replace. None of them says who sees what. */
+export const pageTexts = [
+  "parties",
+  "officials",
+  "documents",
+  "optional-documents",
+  "drop",
+  "registered",
+  "registered-text",
+  "reported",
+  "reported-hint",
+  "holder",
+  "new-holder",
+] as const;
+
 export interface Profile {
   readonly register: string;
   /** Default: the rule file's. */
@@ -45,6 +60,8 @@ export interface Profile {
     readonly omits: readonly string[];
     /** Whether the front page offers it to the public. */
     readonly offered: boolean;
+    /** The text of a link or button that begins it: "Declare a birth". Default: the label. */
+    readonly action?: Wording | undefined;
   }>;
   readonly entries: Terms;
   readonly offices: Terms<{
@@ -61,6 +78,8 @@ export interface Profile {
   }>;
   /** By the kinds in the rule file. */
   readonly certificates: Readonly<Record<string, CertificateLayout>>;
+  /** In place of the portal's own texts, by their names in `pageTexts`. */
+  readonly texts: Readonly<Record<string, Wording>>;
   readonly stamp?: StampLayout | undefined;
   readonly fees?: FeeTable | undefined;
 }

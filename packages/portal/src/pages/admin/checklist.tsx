@@ -4,6 +4,7 @@ import { Failure } from "../../parts/failure.tsx";
 import { Icon } from "../../parts/icons.tsx";
 import { formatTime } from "../../parts/time.tsx";
 import { useShell } from "../../shell.ts";
+import { useTitles } from "../../use-profiles.ts";
 import { type ItemProps, Remedy } from "./checklist-remedies.tsx";
 import type { AdminContext } from "./context.ts";
 import { useReading } from "./parts.tsx";
@@ -52,8 +53,9 @@ function Item(props: ItemProps): VNode {
   const { language } = useShell();
   const { check, code, result, about = "", names = [], count = 0, time, problem } = item;
   const say = (name: string): string => Object.entries(words.names).find(([known]) => known === name)?.[1] ?? name;
+  const titleOf = useTitles(check === "officers" ? [about] : []);
   const facts = {
-    about: check === "officers" ? say(about) : about,
+    about: check === "officers" ? titleOf(about) : about,
     names: new Intl.ListFormat(language).format(names.map(say)),
     count,
     time: time === undefined ? "" : formatTime(new Date(time), language),

@@ -82,6 +82,7 @@ function Sections({ words, route, session }: SectionsProps): VNode {
               {words.sections[name]}
             </a>
           ))}
+          {may(session, "register:appoint") && <a href="/admin/registers">{words.registers}</a>}
         </nav>
         {!sections.some(({ name }) => name === wanted) ? (
           <p>{words.noSection}</p>

@@ -1,6 +1,14 @@
 /** The names, places and dates by which people recognize a record or an application in a list. */
 import type { RegisterRecord } from "@attestry/core/client";
+import { searchedFields } from "@attestry/core/register";
 import type { VNode } from "preact";
+import { profileOf } from "../../profiles.ts";
+
+/** The fields that people know a register's records by. */
+export function subjectFields(register: string): string[] {
+  const profile = profileOf(register);
+  return profile === undefined ? [] : searchedFields(profile).slice(0, 2);
+}
 
 export function About({ texts = [] }: { readonly texts?: readonly string[] | undefined }): VNode | null {
   if (texts.length === 0) return null;
@@ -11,9 +19,9 @@ export function About({ texts = [] }: { readonly texts?: readonly string[] | und
   );
 }
 
-/** Names the land or the child. */
+/** Names what the record is about, by the first two of the values that find it. */
 export function Subject({ record }: { readonly record: RegisterRecord | undefined }): VNode {
-  const texts = ["place", "address", "name", "date-of-birth"].flatMap(
+  const texts = subjectFields(record?.register ?? "").flatMap(
     (field) => record?.fields.find(({ name }) => name === field)?.value ?? [],
   );
   return <About texts={texts} />;

@@ -20,6 +20,7 @@ import {
 } from "@attestry/core/register";
 import { pause } from "@attestry/core/retry";
 import { askOnce } from "../../ask-once.ts";
+import { loadProfiles } from "../../profiles.ts";
 import { fetchAs, type Session } from "../../session.ts";
 import { currentPass } from "./pass.ts";
 
@@ -32,7 +33,17 @@ export function registersAs(session?: Session): RegisterClient {
   });
 }
 
-export const registers: RegisterClient = registersAs();
+const client = registersAs();
+
+/** Listing the registers also loads their profiles. */
+export const registers: RegisterClient = {
+  ...client,
+  async registers() {
+    const all = await client.registers();
+    await loadProfiles(all.map(({ name }) => name));
+    return all;
+  },
+};
 
 /** The rule file in force, parsed strictly. @throws MALFORMED_RULES, NOT_FOUND, UNAVAILABLE_SERVER */
 export function fetchRules(register: string): Promise<Rules> {

@@ -6,7 +6,7 @@ import { Time } from "../../parts/time.tsx";
 import type { OwnPasskey } from "../../passkeys.ts";
 import { useRemote } from "../../remote.ts";
 import { About } from "./about.tsx";
-import { registers } from "./api.ts";
+import { fetchRules, registers } from "./api.ts";
 import { hasOpenRequest } from "./awaiting.ts";
 import type { ApplicationWords } from "./context.ts";
 import { Declared } from "./declared.tsx";
@@ -26,11 +26,23 @@ export async function listEverywhere(query: ApplicationQuery): Promise<Listed[]>
   return (await Promise.all(pages)).flat();
 }
 
+/** Citizens' applications that an office of these people decides, but that are not listed until an official signs. */
+async function findUnlisted(passkeys: readonly OwnPasskey[]): Promise<Listed[]> {
+  const signed = (await listEverywhere({ state: "received" })).filter(({ signedByApplicant }) => signedByApplicant);
+  const own = signed.map(async (one) => {
+    const { steps, officials } = await fetchRules(one.register);
+    const deciders = steps[one.name]?.needs.flat().flatMap((office) => officials[office] ?? []);
+    return passkeys.some(({ party }) => deciders?.includes(party)) ? [one] : [];
+  });
+  return (await Promise.all(own)).flat();
+}
+
 /** The applications that await these people's approval, or their answer to a request for more. */
 async function findAwaiting(passkeys: readonly OwnPasskey[]): Promise<Listed[]> {
   const lists = await Promise.all([
     ...passkeys.map(({ party }) => listEverywhere({ party })),
     currentPass() === undefined ? [] : listEverywhere({ own: true }).then((own) => own.filter(hasOpenRequest)),
+    currentPass() === undefined ? [] : findUnlisted(passkeys),
   ]);
   return [...new Map(lists.flat().map((one) => [`${one.register} ${one.application}`, one])).values()];
 }

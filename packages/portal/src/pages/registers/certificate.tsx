@@ -1,42 +1,65 @@
-/** Buttons by which a person gets their own extract or birth certificate: one sealed PDF. */
+/** Buttons by which a person gets their own extract or certificate: one sealed PDF. */
 import type { RegisterRecord } from "@attestry/core/client";
-import { isCertifyStep } from "@attestry/core/register";
+import { certifiedBy, forceOf, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Failure } from "../../parts/failure.tsx";
-import { fetchSession, may } from "../../session.ts";
+import { useRemote } from "../../remote.ts";
+import { fetchSession, mayIn } from "../../session.ts";
 import { useShell } from "../../shell.ts";
 import { useAction } from "../../use-action.ts";
-import { registersAs } from "./api.ts";
+import { fetchRules, registersAs } from "./api.ts";
 import { currentPass, signPass } from "./pass.ts";
-import type { Terms } from "./terms.ts";
+import { sayText, type Terms } from "./terms.ts";
 import { AddToWallet } from "./wallet.tsx";
 
 export interface DocumentProps {
   readonly terms: Terms;
-  readonly record: Pick<RegisterRecord, "register" | "number" | "steps">;
+  readonly record: Pick<RegisterRecord, "register" | "number" | "steps" | "state">;
 }
 
-export function hasCertificate({ register, steps }: DocumentProps["record"]): boolean {
-  return isCertifyStep(register, steps.at(-1)?.name ?? "");
+/** The kinds of certificate that can be had now: those of the record's last step, and those that need no step. */
+export function readyCertificates(rules: Rules, { steps, state }: DocumentProps["record"]): string[] {
+  const standing = Object.entries(rules.certificates).filter(([, one]) => one.steps.length === 0);
+  const kinds = forceOf(rules, state) === "full" ? standing.map(([kind]) => kind) : [];
+  return [...certifiedBy(rules, steps.at(-1)?.name ?? ""), ...kinds];
 }
 
-/** Renders nothing unless the record's last step grants a certificate. */
+/** A button for each certificate that is ready. */
 export function Certificate(props: DocumentProps): VNode | null {
-  if (!hasCertificate(props.record)) return null;
+  const { register } = props.record;
+  const { value: rules } = useRemote(() => fetchRules(register), register);
+  const { value: session } = useRemote(fetchSession, "session");
+  if (rules === undefined) return null;
+  const isStaff = session !== undefined && mayIn(session, register, "register:read");
+  const kinds = readyCertificates(rules, props.record).filter(
+    (kind) => isStaff || rules.certificates[kind]?.for !== "staff",
+  );
   return (
     <>
-      <p>{props.terms.documents.ready}</p>
-      <OwnDocument {...props} kind="certificate" />
+      {kinds.some((kind) => rules.certificates[kind]?.steps.length) && <p>{props.terms.documents.ready}</p>}
+      {kinds.map((kind, at) => (
+        <OwnDocument
+          key={kind}
+          {...props}
+          kind={kind}
+          isOpen={rules.certificates[kind]?.for === "anybody"}
+          hasWallet={at === 0}
+        />
+      ))}
     </>
   );
 }
 
-export function OwnDocument({
-  terms,
-  record,
-  kind,
-}: DocumentProps & { readonly kind: "extract" | "certificate" }): VNode {
+interface OwnDocumentProps extends DocumentProps {
+  /** The kind of certificate; undefined for an extract. */
+  readonly kind?: string;
+  /** Whether anybody gets it, without a pass. */
+  readonly isOpen?: boolean;
+  readonly hasWallet?: boolean;
+}
+
+export function OwnDocument({ terms, record, kind, isOpen = false, hasWallet = true }: OwnDocumentProps): VNode {
   const { language } = useShell();
   const { busy, error, run } = useAction();
   const [address, setAddress] = useState<string>();
@@ -51,10 +74,10 @@ export function OwnDocument({
   const issue = (): Promise<boolean> =>
     run(async () => {
       const session = await fetchSession();
-      const isStaff = kind === "certificate" && may(session, "register:read");
-      if (!isStaff && currentPass() === undefined) await signPass();
+      const isStaff = kind !== undefined && mayIn(session, register, "register:read");
+      if (!isStaff && !isOpen && currentPass() === undefined) await signPass();
       const client = registersAs(session);
-      const pdf = await client[kind === "extract" ? "ownExtract" : kind](register, number, language);
+      const pdf = await client[kind === undefined ? "ownExtract" : "certificate"](register, number, language, kind);
       setAddress(URL.createObjectURL(new Blob([pdf as BlobPart], { type: "application/pdf" })));
     });
   const { documents: words } = terms;
@@ -65,7 +88,7 @@ export function OwnDocument({
       <div class="buttons">
         {address === undefined ? (
           <button type="button" class="usa-button" disabled={busy} onClick={issue}>
-            {words[kind]}
+            {kind === undefined ? words.extract : words.certificate(sayText(terms.profile?.certificates[kind]?.title))}
           </button>
         ) : (
           <a class="usa-button usa-button--outline" ref={link} href={address} download={`${name}.pdf`}>
@@ -74,7 +97,7 @@ export function OwnDocument({
         )}
       </div>
       <p role="status">{busy ? words.busy : address !== undefined && words.done}</p>
-      <AddToWallet terms={terms} record={record} />
+      {hasWallet && (!isOpen || currentPass() !== undefined) && <AddToWallet terms={terms} record={record} />}
     </div>
   );
 }

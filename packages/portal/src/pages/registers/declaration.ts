@@ -1,14 +1,15 @@
-/** A birth's record hides its values from parents and clerks, but they may read the declaration that supplied them. */
+/** A record, such as a birth's, may hide its values from parents and clerks, but they may read the declaration that supplied them. */
 import { isAttestryError } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";
-import { isDeclared, type Rules } from "@attestry/core/register";
+import type { Rules } from "@attestry/core/register";
 import { fetchRules, registers } from "./api.ts";
 import { currentPass } from "./pass.ts";
 import { createPeople } from "./people.ts";
+import { nextStep } from "./terms.ts";
 
-/** The number of the application that declared the birth; undefined for an imported birth, and in other registers. */
+/** The number of the application that declared what the office then registered; undefined if there was none. */
 export function declarationOf({ register, steps }: RegisterRecord, rules: Rules): number | undefined {
-  return steps.find(({ name }) => isDeclared({ register, state: rules.steps[name]?.to ?? "" }))?.application;
+  return steps.find(({ name }) => nextStep(register, rules.steps[name]?.to ?? "") !== undefined)?.application;
 }
 
 /** Adds the declared values that the record still has, if this reader may see the declaration. */

@@ -1,34 +1,47 @@
-/** The declared births for whose registration nobody has applied. The notary lists them only for its staff. */
+/** The records for whose next step nobody has applied, such as a declared birth. Only staff get any. */
 import type { VNode } from "preact";
 import { Problem } from "../../parts/problem.tsx";
 import { useRemote } from "../../remote.ts";
 import { About } from "./about.tsx";
 import { registers } from "./api.ts";
 import { applyHref } from "./hrefs.ts";
-import type { Terms } from "./terms.ts";
+import { hasNextSteps, inRegister, nextStep, say, type Terms } from "./terms.ts";
 
 export interface DeclaredProps {
   readonly terms: Terms;
+  /** Default: all registers. */
+  readonly register?: string;
   /** Lists only this record. */
   readonly only?: string;
 }
 
-export function Declared({ terms: { declared: words }, only }: DeclaredProps): VNode | null {
-  const { value, problem } = useRemote(() => registers.declared("births"), "declared", 30_000);
-  const records = value?.records.filter(({ number }) => number === (only ?? number)) ?? [];
+async function load(register: string | undefined) {
+  const names = register === undefined ? (await registers.registers()).map(({ name }) => name) : [register];
+  return Promise.all(names.filter(hasNextSteps).map(async (name) => ({ name, ...(await registers.declared(name)) })));
+}
+
+export function Declared({ terms, register, only }: DeclaredProps): VNode | null {
+  const { declared: words } = terms;
+  const { value = [], problem } = useRemote(() => load(register), `declared ${register}`, 30_000);
+  const isIncomplete = value.some(({ incomplete }) => incomplete);
+  const records = value
+    .flatMap(({ name, records }) => records.map((one) => ({ ...one, name, step: nextStep(name, one.state) ?? "" })))
+    .filter(({ number }) => number === (only ?? number));
   if (problem) return <Problem error={problem} />;
-  if (records.length === 0 && value?.incomplete !== true) return null;
+  if (records.length === 0 && !isIncomplete) return null;
   return (
     <section aria-labelledby="declared">
       <h2 id="declared">{words.heading}</h2>
       <p>
-        {words.text} {value?.incomplete && words.incomplete}
+        {words.text} {isIncomplete && words.incomplete}
       </p>
       <ul class="found">
-        {records.map(({ number, about }) => (
-          <li key={number} class="found__one">
+        {records.map(({ name, number, step, about }) => (
+          <li key={`${name} ${number}`} class="found__one">
             <h3>
-              <a href={applyHref("births", number, { step: "register" })}>{words.go(number)}</a>
+              <a
+                href={applyHref(name, number, { step })}
+              >{`${say(inRegister({ terms }, name).terms.steps, step)}: ${number}`}</a>
             </h3>
             <About texts={about} />
           </li>

@@ -6,8 +6,9 @@ import type { RecordLink } from "@attestry/core/client";
 import { frozenBy } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { Icon } from "../../parts/icons.tsx";
+import { useTitles } from "../../use-profiles.ts";
 import { applicationHref, recordHref } from "./hrefs.ts";
-import { type Terms, titleOf } from "./terms.ts";
+import type { Terms } from "./terms.ts";
 
 export interface FreezesProps {
   readonly terms: Terms;
@@ -17,6 +18,7 @@ export interface FreezesProps {
 
 export function Freezes({ terms, links = [] }: FreezesProps): VNode | null {
   const named = links.flatMap((link) => frozenBy([link]).map((record) => ({ ...link, ...record })));
+  const titleOf = useTitles(named.map(({ register }) => register));
   if (named.length === 0) return null;
   const { freezes: said } = terms;
   return (
@@ -25,7 +27,7 @@ export function Freezes({ terms, links = [] }: FreezesProps): VNode | null {
       <ul class="found">
         {named.map(({ register, number, frozen = true, application }) => (
           <li key={`${register}/${number}`} class="found__one">
-            <a href={recordHref(register, number)}>{number}</a>, {titleOf(terms, { name: register, title: register })}:{" "}
+            <a href={recordHref(register, number)}>{number}</a>, {titleOf(register)}:{" "}
             {application === undefined ? (
               <strong>{frozen ? said.frozen : said.free}</strong>
             ) : (

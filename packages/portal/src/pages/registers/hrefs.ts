@@ -70,7 +70,6 @@ export function importHref(register: string): string {
 
 export const passkeyHref = "/registers/passkey";
 export const ownHref = "/registers/mine";
-export const declareHref = "/registers/births/apply?step=declare";
 
 /** Encodes the values as compactly as possible, since the link goes into QR codes. */
 function encodeValues(values: readonly RegisterValue[]): string {

@@ -3,7 +3,7 @@
 import type { FoundRecord, RegisterSummary } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { takesApplications } from "../../office.ts";
+import { staffedRegisters, takesApplications } from "../../office.ts";
 import type { PageProps } from "../../page.ts";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
 import { FirstStep } from "../../parts/first-step.tsx";
@@ -11,24 +11,16 @@ import { Problem } from "../../parts/problem.tsx";
 import { useRemote } from "../../remote.ts";
 import { fetchSession, mayIn } from "../../session.ts";
 import { useShell } from "../../shell.ts";
+import { useOffers } from "../../use-profiles.ts";
 import { About } from "./about.tsx";
 import { fetchRules, registers } from "./api.ts";
 import type { RegisterWords } from "./context.ts";
 import { CounterLinks } from "./counter/parts.tsx";
 import { type Filter, Filters, isInOrder, readFilter } from "./filters.tsx";
-import {
-  dayBookHref,
-  declareHref,
-  ownHref,
-  passkeyHref,
-  readRoute,
-  recordHref,
-  searchHref,
-  workHref,
-} from "./hrefs.ts";
+import { dayBookHref, ownHref, passkeyHref, readRoute, recordHref, searchHref, workHref } from "./hrefs.ts";
 import { Identify } from "./identify.tsx";
 import { PendingFound } from "./pending-found.tsx";
-import { inRegister, say, sayValue, titleOf } from "./terms.ts";
+import { hasNextSteps, inRegister, say, sayValue, titleOf } from "./terms.ts";
 import "../../style/registers.scss";
 
 /** The records that a search lists at first, and the most that the notary returns. */
@@ -73,7 +65,7 @@ export function Page({ words, route }: PageProps<RegisterWords>): VNode {
           isStaff={isStaff}
         />
       )}
-      {isAsked && (
+      {all && isAsked && (
         <Found key={String(query)} words={words} register={register} text={text} filter={filter} isStaff={isStaff} />
       )}
       {isAsked && <CounterLinks register={register} />}
@@ -97,7 +89,7 @@ interface SearchProps {
 }
 
 function Search({ words: own, all, given, isStaff }: SearchProps): VNode {
-  const { search: words, terms } = own;
+  const { search: words } = own;
   const { navigate } = useShell();
   const [typed, setTyped] = useState(given);
   const { register, filter } = typed;
@@ -114,7 +106,7 @@ function Search({ words: own, all, given, isStaff }: SearchProps): VNode {
       <ChoiceField
         id="register"
         label={words.register}
-        options={all.map((one) => [one.name, titleOf(terms, one)])}
+        options={all.map((one) => [one.name, titleOf(one)])}
         value={typed.register}
         onChange={(chosen) => setTyped({ ...typed, register: chosen, filter: {} })}
       />
@@ -155,7 +147,7 @@ function Found({ words, register, text, filter, isStaff }: FoundProps): VNode {
   );
   const { value: pending } = useRemote(
     async () =>
-      register === "births" && text !== "" ? (await registers.applications(register, { q: text })).applications : [],
+      hasNextSteps(register) && text !== "" ? (await registers.applications(register, { q: text })).applications : [],
     `${register} ${text}`,
   );
   const found = answer?.records;
@@ -246,7 +238,8 @@ interface RegistersProps {
 /** Shown before the first search. */
 function Registers({ words, all, isStaff }: RegistersProps): VNode {
   const { language } = useShell();
-  const { search, terms } = words;
+  const { search } = words;
+  const offers = useOffers(staffedRegisters);
   return (
     <>
       <section aria-labelledby="all">
@@ -254,7 +247,7 @@ function Registers({ words, all, isStaff }: RegistersProps): VNode {
         <ul class="found">
           {all.map(({ name, title, records, uncounted }) => (
             <li key={name} class="found__one">
-              <h3>{titleOf(terms, { name, title })}</h3>
+              <h3>{titleOf({ name, title })}</h3>
               <p>
                 {uncounted
                   ? search.uncounted
@@ -292,17 +285,14 @@ function Registers({ words, all, isStaff }: RegistersProps): VNode {
           </a>
         </div>
       </section>
-      {takesApplications("births") && (
-        <section aria-labelledby="birth">
-          <h2 id="birth">{search.birth}</h2>
-          <p>{search.birthText}</p>
-          <p>
-            <a class="usa-button usa-button--outline" href={declareHref}>
-              {search.birthGo}
-            </a>
-          </p>
+      {offers.map(({ href, label, hint }) => (
+        <section key={href} aria-label={label}>
+          <h2>
+            <a href={href}>{label}</a>
+          </h2>
+          <p>{hint}</p>
         </section>
-      )}
+      ))}
     </>
   );
 }

@@ -37,7 +37,7 @@ export function Holders({ terms, people, state, other, mark }: HoldersProps): VN
         const isMarked = other !== undefined && !other.holders.some((one) => isSame(one, holder));
         return (
           <li key={`${party}-${holder.joint}`} class={isMarked ? "holders__one holders__one--marked" : "holders__one"}>
-            <span class="holders__share">{share.join("/")}</span>
+            {(terms.profile?.shares !== false || share[1] > 1) && <span class="holders__share">{share.join("/")}</span>}
             <span class="holders__who">
               <Who terms={terms} people={people} party={party} />
               {holder.joint !== undefined && <span class="holders__note">{joint}</span>}

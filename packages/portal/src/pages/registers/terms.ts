@@ -1,5 +1,10 @@
-/** Words for the names in rule files. Registers may have rules of their own, so unknown names are shown unchanged. */
+/** Words for the names in rule files. They come from each register's profile; a name that it lacks is shown as it is. */
+import { inLanguage, type Profile, type Term, type Wording } from "@attestry/core/register";
+import { currentLanguage } from "../../language.ts";
+import type { Route } from "../../page.ts";
+import { loadProfiles, profileOf } from "../../profiles.ts";
 import type { terms } from "../../words/en/register-terms.ts";
+import { readRoute } from "./hrefs.ts";
 
 export type Terms = typeof terms;
 
@@ -17,25 +22,63 @@ export function whyRefused(
   return Object.hasOwn(refusals, reason) ? refusals[reason as keyof typeof refusals] : message;
 }
 
-/** A register's name: in the reader's language if there is one, else as its rule file has it. */
-export function titleOf(
-  { registers }: Terms,
-  { name, title }: { readonly name: string; readonly title: string },
-): string {
-  return Object.hasOwn(registers, name) ? say(registers, name) : title;
+/** A profile's text in the reader's language. */
+export const sayText = (text: Wording | undefined): string | undefined => inLanguage(text, currentLanguage());
+
+/** A register's name: as its profile has it, or else its rule file. */
+export function titleOf({ name, title }: { readonly name: string; readonly title: string }): string {
+  return sayText(profileOf(name)?.title) ?? title;
 }
 
-interface RegisterWording {
-  readonly terms: Terms;
-  /** Texts that replace the default ones on the pages of one register, keyed by the register's name. */
-  readonly byRegister?: Readonly<Record<string, object>>;
+/** The words of a page whose address names a register. */
+export async function loadWords<Words extends object>(words: Words, route: Route): Promise<Words> {
+  const [profile] = await loadProfiles([readRoute(route).register]);
+  return withProfile(words, profile);
 }
 
-/** A page's texts with that register's replacements applied, so that a birth is not described like a sale. */
-export function inRegister<Words extends RegisterWording>(words: Words, register: string): Words {
-  const own = (all: Readonly<Record<string, object>> = {}): object =>
-    (Object.hasOwn(all, register) && all[register]) || {};
-  return overlay(words, { ...own(words.byRegister), terms: own(words.terms.byRegister) });
+/** A page's texts with that register's words, so that a birth is not described like a sale. */
+export function inRegister<Words extends { readonly terms: Terms }>(words: Words, register: string): Words {
+  return withProfile(words, profileOf(register));
+}
+
+export function withProfile<Words extends object>(words: Words, profile: Profile | undefined): Words {
+  if (profile === undefined) return words;
+  const all = (texts: Readonly<Record<string, Wording | undefined>>): object =>
+    Object.fromEntries(Object.entries(texts).flatMap(([name, text]) => (text ? [[name, sayText(text)]] : [])));
+  const names = (group: Readonly<Record<string, Term>>, member: keyof Term = "label"): object =>
+    all(Object.fromEntries(Object.entries(group).map(([name, term]) => [name, term[member]])));
+  const { texts, parts, steps, states, entries, offices, fields } = profile;
+  const own = overlay(words, {
+    terms: {
+      ...{ steps: names(steps), uses: names(steps, "hint"), states: names(states), entries: names(entries) },
+      ...{ needs: names(offices), fields: names(fields) },
+      choices: all(Object.assign({}, ...Object.values(fields).map(({ choices }) => choices))),
+      parts: all({ owner: texts["holder"], newOwner: texts["new-holder"] }),
+    },
+  });
+  const ofApplication = {
+    apply: all({
+      ...{ parties: texts["parties"], officials: texts["officials"], drop: texts["drop"] },
+      ...{ documents: texts["documents"], optionalDocuments: texts["optional-documents"] },
+      particulars: parts["fields"]?.label,
+    }),
+    progress: all({ registered: texts["registered"], registeredText: texts["registered-text"] }),
+    declarant: all({ notified: texts["reported"], notifiedHint: texts["reported-hint"] }),
+  };
+  return {
+    ...overlay(own, "declarant" in words ? ofApplication : {}),
+    terms: { ...(own as { readonly terms?: Terms }).terms, profile },
+  };
+}
+
+/** The step that the office takes next for a record in this state; undefined if the record waits for nothing. */
+export function nextStep(register: string, state: string): string | undefined {
+  return profileOf(register)?.states[state]?.next;
+}
+
+/** Whether some of the register's records wait for the office's next step. */
+export function hasNextSteps(register: string): boolean {
+  return Object.values(profileOf(register)?.states ?? {}).some(({ next }) => next !== undefined);
 }
 
 function overlay<T extends object>(usual: T, own: object): T {
@@ -46,7 +89,7 @@ function overlay<T extends object>(usual: T, own: object): T {
   return { ...usual, ...Object.fromEntries(members) };
 }
 
-/** A field's value, translated if it is one of the choices in the shipped rules. */
+/** A field's value, translated if it is one of the register's choices. */
 export function sayValue({ choices }: Terms, value: string | undefined): string | undefined {
   return value !== undefined && Object.hasOwn(choices, value) ? say(choices, value) : value;
 }

@@ -2,22 +2,26 @@
 import { checkOperator, custodyContentType, decodeBase64, thumbprintUri } from "@attestry/core";
 import type { EntrySummary } from "@attestry/core/client";
 import { notary } from "../../api.ts";
+import { keptRegisters } from "../../office.ts";
+import { fetchTitles } from "../../use-profiles.ts";
 import type { words as en } from "../../words/en/search.ts";
 
 type Words = typeof en;
 
 /** The agency that runs the notary, and the issuer names of the notary's own keys. */
 export interface Operator {
+  /** The title of one of its registers. */
+  titleOf(register: string): string;
   readonly name: string | undefined;
   readonly issuers: readonly string[];
 }
 
 /** @throws UNAVAILABLE_SERVER, MALFORMED_COSE */
 export async function fetchOperator(): Promise<Operator> {
-  const { operator } = await notary.status();
-  if (operator === undefined) return { name: undefined, issuers: [] };
+  const [{ operator }, titleOf] = await Promise.all([notary.status(), fetchTitles(keptRegisters)]);
+  if (operator === undefined) return { name: undefined, issuers: [], titleOf };
   const { name, keys } = await checkOperator(decodeBase64(operator, "MALFORMED_COSE"));
-  return { name, issuers: keys.map(thumbprintUri) };
+  return { name, issuers: keys.map(thumbprintUri), titleOf };
 }
 
 /** Kinds by media type; the first that matches counts. */
@@ -52,11 +56,10 @@ export function describeEntry(
   // Only the notary's own entries are called a register's: anybody can write such a subject.
   const [, register, record] = (isOwn && /^register:([^/]+)\/(.+)$/s.exec(subject)) || [];
   const [kind] = kinds.find(([, type]) => type.test(contentType)) ?? ["file" as const];
-  const known = Object.entries(words.registers).find(([name]) => name === register)?.[1];
   const isUnnumbered = subject.startsWith("ni:///") || subject === "register:*"; // RFC 6920: it only repeats the hash
   const other = issuer.startsWith("urn:ietf:params:oauth:ckt:") ? words.namedByKey : issuer;
   return {
-    title: register && record ? words.record(known ?? register, record) : isUnnumbered ? undefined : subject,
+    title: register && record ? words.record(operator.titleOf(register), record) : isUnnumbered ? undefined : subject,
     kind:
       contentType === custodyContentType
         ? words.custodyEvent

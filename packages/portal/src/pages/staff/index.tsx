@@ -65,7 +65,7 @@ function Own({ words, session }: { readonly words: Words; readonly session: Sess
           {words.offices(
             one.title,
             heldIn(one)
-              .map((office) => `“${say(terms.needs, office)}”`)
+              .map((office) => `“${say(one.terms.needs, office)}”`)
               .join(", "),
           )}
         </p>

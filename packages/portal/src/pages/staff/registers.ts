@@ -3,10 +3,12 @@ import type { RulesProposal } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { Rules } from "@attestry/core/register";
 import { fetchRules, registers } from "../registers/api.ts";
-import { type Terms, titleOf } from "../registers/terms.ts";
+import { inRegister, type Terms, titleOf } from "../registers/terms.ts";
 
 export interface RegisterOffices {
   readonly title: string;
+  /** With the words of its profile. */
+  readonly terms: Terms;
   readonly rules: Rules;
   readonly proposals: readonly RulesProposal[];
 }
@@ -17,7 +19,7 @@ export async function fetchOffices(terms: Terms): Promise<RegisterOffices[]> {
   return Promise.all(
     all.map(async (one) => {
       const [rules, proposals] = await Promise.all([fetchRules(one.name), registers.proposals(one.name)]);
-      return { title: titleOf(terms, one), rules, proposals };
+      return { title: titleOf(one), terms: inRegister({ terms }, one.name).terms, rules, proposals };
     }),
   );
 }

@@ -1,29 +1,31 @@
 /** The front page's links to the tasks other than verifying, as far as this office does them. */
 import type { VNode } from "preact";
-import { keeps, takesApplications } from "../../office.ts";
+import { hasLand, keeps, staffedRegisters } from "../../office.ts";
 import { useRemote } from "../../remote.ts";
 import { fetchSession } from "../../session.ts";
+import { useOffers } from "../../use-profiles.ts";
 import type { VerifyWords } from "./context.ts";
 
 export function Tasks({ words }: { readonly words: VerifyWords["tasks"] }): VNode {
   const { value: session } = useRemote(fetchSession, "session");
+  const offers = useOffers(staffedRegisters);
   const { lookUp, apply, staff } = words;
   const lookingUp = {
     title: lookUp.title,
-    text: keeps("land") ? lookUp.text : lookUp.textWithoutLand,
+    text: hasLand ? lookUp.text : lookUp.textWithoutLand,
     links: {
-      ...(keeps() && { "/registers": keeps("land") ? lookUp.registers : lookUp.otherRegisters }),
+      ...(keeps() && { "/registers": hasLand ? lookUp.registers : lookUp.otherRegisters }),
       "/search": lookUp.log,
     },
   };
   const applying = {
     title: apply.title,
-    text: keeps("land") ? apply.text : apply.textWithoutLand,
+    text: hasLand ? apply.text : apply.textWithoutLand,
     links: {
       "/help#apply": apply.how,
       "/registers/passkey": apply.approve,
-      "/registers/mine": keeps("land") ? apply.mine : apply.mineWithoutLand,
-      ...(takesApplications("births") && { "/registers/births/apply?step=declare": apply.declare }),
+      "/registers/mine": hasLand ? apply.mine : apply.mineWithoutLand,
+      ...Object.fromEntries(offers.map(({ href, label }) => [href, label])),
     },
   };
   const tasks = [

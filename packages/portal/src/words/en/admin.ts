@@ -15,6 +15,7 @@ export const words = {
   },
   navigation: "Sections of the administration",
   checklist: checklist as typeof checklist,
+  registers: "Registers and their forms",
   sections: {
     checklist: "Checklist",
     issuers: "Issuers",

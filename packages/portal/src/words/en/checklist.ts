@@ -90,9 +90,6 @@ export const checklist = {
     },
   },
   names: {
-    land: "Land register",
-    births: "Register of births",
-    "court-orders": "Register of court orders",
     officer: "registrar",
     senior: "second registrar",
     judge: "judge",

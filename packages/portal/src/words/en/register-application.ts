@@ -47,7 +47,7 @@ export const words = {
   },
   documents: {
     heading: (count: number): string => (count === 1 ? "Supporting document" : `${count} supporting documents`),
-    compare: "Is it the one that you signed? Drop your copy here or",
+    compare: "Is it the right one? Drop your copy here or",
     choose: "choose it",
     hint: "It stays on your device.",
     hashing: "Reading the file…",
@@ -108,6 +108,10 @@ export const words = {
       heading: "Do you agree?",
       text: "Your device asks for your finger, face or PIN, and signs exactly this change.",
     },
+    unseen: {
+      heading: "First see what you decide",
+      text: "Names and documents are shown only to those whom they concern. Your passkey shows who you are; it approves nothing yet.",
+    },
     done: { heading: "You have approved", text: "There is nothing more for you to do." },
     unsent: { heading: "You have approved, but the office lacks your documents", text: "Send them again, above." },
     asked: { heading: "The office needs more", text: "Read its request, and add the document above." },
@@ -117,7 +121,7 @@ export const words = {
     },
     barred: {
       heading: "You have approved as the applicant. Another officer is needed",
-      text: "Whoever applies cannot also approve as an officer. If nobody else holds your office, a party has to apply instead, such as the heir or the parent.",
+      text: "Whoever applies cannot also approve as an officer. If nobody else holds your office, a party has to apply instead, such as an heir.",
     },
     others: { heading: "Your approval is not needed", text: "Others decide about this application." },
     go: "Approve with your passkey",
@@ -162,7 +166,7 @@ export const words = {
   },
   others: {
     heading: "Others must approve too?",
-    text: "Send them this address, or let them scan it. It contains the names, which the register does not publish.",
+    text: "Send them this address, or let them scan it. It contains the names and details that were entered, so send it to nobody else.",
   },
   exactly: {
     heading: "Exactly what is signed",
@@ -172,8 +176,8 @@ export const words = {
     title: "Apply for a change",
     missing: { NOT_FOUND: "There is no record with this number, or it is not public." },
     closed: "The record is closed and accepts no applications.",
-    parties: "For those who own, buy or lend",
-    officials: "For registrars and courts",
+    parties: "For those whom it concerns",
+    officials: "For the office",
     number: "Number of the new record",
     numberHint: "Leave it empty, and the office assigns one.",
     needed: "It cannot be registered without this.",
@@ -186,7 +190,7 @@ export const words = {
       choice: "Choose one of the options.",
     },
     codeHintForRepresented: "Leave it empty for somebody without a passkey, and give their name.",
-    sendDocuments: "Send a copy to the office. Only you and the office can read it.",
+    sendDocuments: "Send a copy to the office. It is not published.",
     holders: "Who holds it",
     holder: (number: number): string => `Holder ${number}`,
     another: "Another holder",
@@ -219,7 +223,18 @@ export const words = {
     toYou: "It goes to you, with your passkey.",
     naming: naming as typeof naming,
     name: "Name",
-    nameHint: "As it should appear in the register. It is not published.",
+    nameHint: "As it should appear in the register.",
+    /** What the rules do with a value. */
+    privacy: {
+      published: "It is published: anybody can read it.",
+      kept: "It is not published.",
+      certified: "It is not published, but certificates show it.",
+    },
+    privacyOfAll: {
+      published: "All of this is published: anybody can read it.",
+      kept: "None of this is published.",
+      certified: "None of this is published, but certificates show it.",
+    },
     entry: "What is entered",
     optionalEntry: "With a new mortgage or another entry?",
     kind: "Entry",
@@ -289,7 +304,7 @@ export const words = {
     papers: { "signed paper": "The signed paper", "power of attorney": "The deed and the power of attorney" },
     dropIdentity: "Drop a photo of your identity document here or",
     dropWill: "Drop the death certificate, and the will if there is one, here or",
-    drop: "Drop the deed, contract or order here or",
+    drop: "Drop the document here or",
     choose: "choose it",
     dropHint: "The register gets its digital fingerprint, which everybody signs.",
     hashing: "Reading the file…",
@@ -309,46 +324,21 @@ export const words = {
   },
   mine: {
     title: "My titles",
-    intro:
-      "What you own, what you have lent on, and the births that you have declared. Your passkey shows who you are.",
+    intro: "The records in which you have a right. Your passkey shows who you are.",
     partial: "The notary is still searching. More records may appear here in a minute.",
     hide: "Hide my titles",
-    none: "Your passkey has no right in any record; what you have sold is not listed. If you own land, hold a mortgage, or need the certificate of a birth that you did not declare here, go to the register’s office once with an identity document, and it adds your passkey.",
+    withoutLand: { title: "My records", hide: "Hide my records" },
+    none: "Your passkey has no right in any record; what you have sold is not listed. If you own land, hold a mortgage, or need a certificate, go to the register’s office once with an identity document, and it adds your passkey.",
     more: (count: number): string => `Show more (${count} left)`,
     lost: "Lost your phone? Create a new passkey, and take this device and an identity document to the register’s office.",
     applied: "Your pending applications",
-    declare: "Declare a birth",
-    declared:
-      "A registrar must now register the birth. You have nothing to do until then. Afterwards you can order a certificate under “My titles”.",
-    order: "Order a birth certificate",
   },
   declarant: {
-    notified: "Number on the hospital’s report, if you have one",
-    notifiedHint: "Then leave empty what the hospital has reported already.",
+    notified: "Number of an earlier report, if you have one",
+    notifiedHint: "Then leave empty what was reported already.",
     heading: "About you",
     name: "Your full name",
     hint: "You will be able to order certificates with your passkey.",
-  },
-  byRegister: {
-    births: {
-      progress: {
-        registered: "Accepted",
-        registeredText: "The office has entered it.",
-      },
-      documents: { compare: "Is it the right one? Drop your copy here or" },
-      others: {
-        text: "Send them this address, or let them scan it. It contains the child’s details, so send it to nobody else.",
-      },
-      apply: {
-        parties: "For parents and relatives",
-        officials: "For hospitals and the office",
-        particulars: "The child and the parents",
-        documents: "Your identity document, or other proof",
-        optionalDocuments: "The hospital’s confirmation, if you have it",
-        drop: "Drop a photo of the document here or",
-        empty: "Fill in the form to see who must approve.",
-      },
-    },
   },
   own: {
     title: "Your passkey",

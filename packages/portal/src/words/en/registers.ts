@@ -43,9 +43,6 @@ export const words = {
     passkeyText:
       "You approve with a passkey on your phone: no account, no password. Create one, and see what awaits your approval.",
     mine: "My titles",
-    birth: "Have you had a child?",
-    birthText: "Declare the birth on your phone, and order the certificate once it is registered.",
-    birthGo: "Declare a birth",
     passkeyGo: "Your passkey",
   },
   record: {

@@ -35,7 +35,6 @@ export const words = {
     step: "Change in a register",
     event: "Bookkeeping",
   },
-  registers: { land: "Land register", births: "Register of births", "court-orders": "Register of court orders" },
   record: (register: string, number: string): string => `${register}, record ${number}`,
   ownNotary: "this notary",
   namedByKey: "a signer without a name",

@@ -71,7 +71,6 @@ export const words = {
       mine: "My titles",
       textWithoutLand: "Apply to this office. You approve with your phone, without an account.",
       mineWithoutLand: "My records",
-      declare: "Declare a birth",
       how: "How to apply",
       approve: "See what awaits your approval",
     },

@@ -16,6 +16,7 @@ export const words: typeof en = {
   },
   navigation: "Secciones de la administración",
   checklist,
+  registers: "Los registros y sus formularios",
   sections: {
     checklist: "Lista de tareas",
     issuers: "Emisores",

@@ -90,9 +90,6 @@ export const checklist: typeof en = {
     },
   },
   names: {
-    land: "Registro de la propiedad",
-    births: "Registro de nacimientos",
-    "court-orders": "Registro de resoluciones judiciales",
     officer: "registrador",
     senior: "segundo registrador",
     judge: "juez",

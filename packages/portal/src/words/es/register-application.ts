@@ -47,7 +47,7 @@ export const words: typeof en = {
   },
   documents: {
     heading: (count) => (count === 1 ? "El documento que lo respalda" : `Los ${count} documentos que lo respaldan`),
-    compare: "¿Es el que usted firmó? Suelte aquí su copia o",
+    compare: "¿Es el correcto? Suelte aquí su copia o",
     choose: "elíjala",
     hint: "No sale de su dispositivo.",
     hashing: "Leyendo el archivo…",
@@ -107,6 +107,10 @@ export const words: typeof en = {
   },
   approvals: "Quién debe aprobarlo",
   sign: {
+    unseen: {
+      heading: "Vea primero lo que decide",
+      text: "Los nombres y los documentos solo se muestran a los interesados. Su llave de acceso indica quién es usted; todavía no aprueba nada.",
+    },
     yours: {
       heading: "¿Está de acuerdo?",
       text: "Su dispositivo le pide el dedo, la cara o el PIN, y firma exactamente este cambio.",
@@ -168,7 +172,7 @@ export const words: typeof en = {
   },
   others: {
     heading: "¿Deben aprobarlo también otros?",
-    text: "Envíeles esta dirección, o que la escaneen. Lleva los nombres, que el registro no publica.",
+    text: "Envíeles esta dirección, o que la escaneen. Contiene los nombres y datos introducidos; no la envíe a nadie más.",
   },
   exactly: {
     heading: "Qué se firma exactamente",
@@ -178,8 +182,8 @@ export const words: typeof en = {
     title: "Solicitar un cambio",
     missing: { NOT_FOUND: "No hay ninguna inscripción con este número, o no es pública." },
     closed: "No se puede solicitar nada: la inscripción está cerrada.",
-    parties: "Para quienes tienen, compran o prestan",
-    officials: "Para registradores y tribunales",
+    parties: "Para los interesados",
+    officials: "Para la oficina",
     number: "Número de la nueva inscripción",
     numberHint: "Déjelo vacío y la oficina le asigna uno.",
     needed: "Sin este dato no se puede inscribir.",
@@ -192,7 +196,7 @@ export const words: typeof en = {
       choice: "Elija una de las opciones.",
     },
     codeHintForRepresented: "Déjelo vacío si la persona no tiene llave de acceso, y dé su nombre.",
-    sendDocuments: "Enviar una copia a la oficina. Solo usted y la oficina pueden leerla.",
+    sendDocuments: "Enviar una copia a la oficina. No se publica.",
     holders: "Quién es titular",
     holder: (number) => `Titular ${number}`,
     another: "Otro titular",
@@ -225,7 +229,17 @@ export const words: typeof en = {
     toYou: "Pasa a usted, con su llave de acceso.",
     naming,
     name: "Nombre",
-    nameHint: "Como debe constar en el registro. No se publica.",
+    nameHint: "Como debe constar en el registro.",
+    privacy: {
+      published: "Se publica: cualquiera puede leerlo.",
+      kept: "No se publica.",
+      certified: "No se publica, pero consta en los certificados.",
+    },
+    privacyOfAll: {
+      published: "Todo esto se publica: cualquiera puede leerlo.",
+      kept: "Nada de esto se publica.",
+      certified: "Nada de esto se publica, pero consta en los certificados.",
+    },
     entry: "Qué se inscribe",
     optionalEntry: "¿Con una nueva hipoteca u otro asiento?",
     kind: "Asiento",
@@ -297,7 +311,7 @@ export const words: typeof en = {
     papers: { "signed paper": "El documento firmado", "power of attorney": "La escritura y el poder" },
     dropIdentity: "Suelte aquí una foto de su documento de identidad o",
     dropWill: "Suelte aquí el certificado de defunción y, si lo hay, el testamento o",
-    drop: "Suelte aquí la escritura, el contrato o la orden o",
+    drop: "Suelte aquí el documento o",
     choose: "elija el archivo",
     dropHint: "El registro recibe su huella digital, que firman todos.",
     hashing: "Leyendo el archivo…",
@@ -317,46 +331,21 @@ export const words: typeof en = {
   },
   mine: {
     title: "Mis títulos",
-    intro:
-      "Sus propiedades, los préstamos que ha concedido y los nacimientos que ha declarado. Su llave de acceso indica quién es usted.",
+    intro: "Las inscripciones en las que usted tiene un derecho. Su llave de acceso indica quién es usted.",
     partial: "El servicio sigue buscando. En un minuto pueden aparecer aquí más inscripciones.",
     hide: "Ocultar mis títulos",
-    none: "Su llave de acceso no tiene derechos en ninguna inscripción; lo que ha vendido no aparece. Si tiene una finca o una hipoteca a su favor, o necesita el certificado de un nacimiento que no declaró aquí, vaya una vez a la oficina con un documento de identidad, y allí añadirán su llave.",
+    withoutLand: { title: "Mis inscripciones", hide: "Ocultar mis inscripciones" },
+    none: "Su llave de acceso no tiene derechos en ninguna inscripción; lo que ha vendido no aparece. Si tiene una finca o una hipoteca a su favor, o necesita un certificado, vaya una vez a la oficina con un documento de identidad, y allí añadirán su llave.",
     more: (count) => `Mostrar más (quedan ${count})`,
     lost: "¿Ha perdido el teléfono? Cree una llave de acceso nueva y acuda a la oficina del registro con este dispositivo y un documento de identidad.",
     applied: "Sus solicitudes pendientes",
-    declare: "Declarar un nacimiento",
-    declared:
-      "Ahora un registrador debe inscribir el nacimiento. Hasta entonces usted no tiene que hacer nada. Después puede pedir un certificado en «Mis títulos».",
-    order: "Pedir un certificado de nacimiento",
   },
   declarant: {
-    notified: "Número del parte del hospital, si lo tiene",
-    notifiedHint: "En ese caso deje en blanco lo que el hospital ya ha comunicado.",
+    notified: "Número de un parte anterior, si lo tiene",
+    notifiedHint: "En ese caso deje en blanco lo que ya se ha comunicado.",
     heading: "Sobre usted",
     name: "Su nombre completo",
     hint: "Podrá pedir certificados con su llave de acceso.",
-  },
-  byRegister: {
-    births: {
-      progress: {
-        registered: "Aceptada",
-        registeredText: "La oficina lo ha anotado.",
-      },
-      documents: { compare: "¿Es el correcto? Suelte aquí su copia o" },
-      others: {
-        text: "Envíeles esta dirección, o que la escaneen. Contiene los datos del niño o la niña; no la envíe a nadie más.",
-      },
-      apply: {
-        parties: "Para progenitores y familiares",
-        officials: "Para los hospitales y la oficina",
-        particulars: "El niño o la niña y sus progenitores",
-        documents: "Su documento de identidad u otro comprobante",
-        optionalDocuments: "La constancia del hospital, si la tiene",
-        drop: "Suelte aquí una foto del documento o",
-        empty: "Llene el formulario para ver quién debe aprobarlo.",
-      },
-    },
   },
   own: {
     title: "Su llave de acceso",

@@ -43,9 +43,6 @@ export const words: typeof en = {
     passkeyText:
       "Usted aprueba con una llave de acceso en su teléfono: sin cuenta y sin contraseña. Cree una y vea qué espera su respuesta.",
     mine: "Mis títulos",
-    birth: "¿Ha tenido un hijo o una hija?",
-    birthText: "Declare el nacimiento desde su teléfono y pida el certificado cuando esté inscrito.",
-    birthGo: "Declarar un nacimiento",
     passkeyGo: "Su llave de acceso",
   },
   record: {

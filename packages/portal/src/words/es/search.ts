@@ -37,11 +37,6 @@ export const words: typeof en = {
     step: "Cambio en un registro",
     event: "Anotación interna",
   },
-  registers: {
-    land: "Registro de la propiedad",
-    births: "Registro de nacimientos",
-    "court-orders": "Registro de resoluciones judiciales",
-  },
   record: (register, number) => `${register}, inscripción ${number}`,
   ownNotary: "este servicio",
   namedByKey: "un firmante sin nombre",

@@ -69,7 +69,6 @@ export const words: typeof en = {
       mine: "Mis títulos",
       textWithoutLand: "Presente una solicitud. Usted aprueba con su teléfono, sin cuenta.",
       mineWithoutLand: "Mis inscripciones",
-      declare: "Declarar un nacimiento",
       how: "Cómo presentar una solicitud",
       approve: "Ver qué espera su aprobación",
     },

@@ -4,7 +4,7 @@ import type { StaffInvitation, StaffMember } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Time } from "../../../parts/time.tsx";
-import { say } from "../../registers/terms.ts";
+import { inRegister, say } from "../../registers/terms.ts";
 import { Act, Name } from "../parts.tsx";
 import { type PeopleContext, registerTitle } from "./context.ts";
 import { RoleChoices, roleName } from "./roles.tsx";
@@ -39,7 +39,7 @@ export function Member(props: MemberProps): VNode {
         </p>
         {offices.map((one) => (
           <p key={`${one.register} ${one.office} ${one.party}`}>
-            {registerTitle(context, one.register)}, {say(words.work.terms.needs, one.office)}:{" "}
+            {registerTitle(context, one.register)}, {say(inRegister(words.work, one.register).terms.needs, one.office)}:{" "}
             {words.officeStates[one.state]}
           </p>
         ))}

@@ -35,7 +35,7 @@ export function Offices(props: OfficesProps): VNode {
   const { rules, proposals, title } = register;
   const { offices: words, work } = context.words;
   const approvers = rules.amend
-    .map((need) => need.map((office) => `“${say(work.terms.needs, office)}”`).join(" / "))
+    .map((need) => need.map((office) => `“${say(props.register.terms.needs, office)}”`).join(" / "))
     .join(", ");
   return (
     <section class="offices" aria-labelledby={`offices-${rules.register}`}>
@@ -44,7 +44,7 @@ export function Offices(props: OfficesProps): VNode {
       <dl class="offices__held">
         {officesOf(rules).map(([office, holders]) => (
           <div key={office}>
-            <dt>{say(work.terms.needs, office)}</dt>
+            <dt>{say(props.register.terms.needs, office)}</dt>
             <dd>
               <Name text={holders.map((party) => nameOf(props, party)).join(", ") || words.nobody} />
             </dd>
@@ -72,7 +72,7 @@ export function Offices(props: OfficesProps): VNode {
 function Form(props: OfficesProps): VNode {
   const { context } = props;
   const { rules } = props.register;
-  const { offices: words, work } = context.words;
+  const { offices: words } = context.words;
   const [changes, setChanges] = useState<readonly OfficeChange[]>([]);
   const { busy, error, run } = useAction();
   const toggle = (change: OfficeChange): void => {
@@ -93,7 +93,7 @@ function Form(props: OfficesProps): VNode {
         );
         return (
           <fieldset key={office} class="choices">
-            <legend>{say(work.terms.needs, office)}</legend>
+            <legend>{say(props.register.terms.needs, office)}</legend>
             {shown.map((party) => (
               <label key={party}>
                 <input
@@ -106,7 +106,7 @@ function Form(props: OfficesProps): VNode {
             ))}
             <ChoiceField
               id={`add-${rules.register}-${office.replaceAll(" ", "-")}`}
-              label={words.add(say(work.terms.needs, office))}
+              label={words.add(say(props.register.terms.needs, office))}
               options={[["", words.choose], ...others]}
               value=""
               onChange={(party) => party !== "" && toggle({ office, party, how: "joins" })}

@@ -7,11 +7,16 @@ import { applicationHref } from "../hrefs.ts";
 import { say, sayValue } from "../terms.ts";
 import type { Loaded } from "./load.ts";
 
-/** The facts of a birth, and a link to its declaration, which has the documents. */
+/** The facts of a record that is not land, and a link to its declaration, which has the documents. */
 export function Facts({ words, shown }: { readonly words: ApplicationWords; readonly shown: Loaded }): VNode | null {
   const { application, record, rules } = shown;
   const { terms } = words;
-  if (record?.register !== "births" || record.fields.every(({ value }) => value === undefined)) return null;
+  if (
+    record === undefined ||
+    terms.profile?.shares !== false ||
+    record.fields.every(({ value }) => value === undefined)
+  )
+    return null;
   const rows = record.fields.map(({ name, value }) => ({
     label: say(terms.fields, name),
     value: <bdi>{sayValue(terms, value) ?? terms.change.hidden}</bdi>,

@@ -6,7 +6,6 @@
 import { recordStateOf } from "@attestry/core/client";
 import {
   commitStep,
-  isDeclared,
   isForOthers,
   type Missing,
   notifiedRecord,
@@ -22,7 +21,7 @@ import { Failure } from "../../../parts/failure.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { ownPasskeys } from "../../../passkeys.ts";
 import { useRemote } from "../../../remote.ts";
-import { fetchSession, may } from "../../../session.ts";
+import { fetchSession, mayIn } from "../../../session.ts";
 import { Subject } from "../about.tsx";
 import { Approvals } from "../approvals.tsx";
 import { askedFor, barsApplicant, hasOpenRequest } from "../awaiting.ts";
@@ -37,7 +36,7 @@ import { readRoute, readValues, recordHref } from "../hrefs.ts";
 import { Identify } from "../identify.tsx";
 import { Next } from "../next.tsx";
 import { currentPass } from "../pass.ts";
-import { inRegister, say, titleOf } from "../terms.ts";
+import { nextStep, say, sayText, titleOf } from "../terms.ts";
 import { Warnings } from "../warnings.tsx";
 import { shortCode } from "../who.tsx";
 import { Documents } from "./documents.tsx";
@@ -51,16 +50,15 @@ import { Ask, Requests } from "./requests.tsx";
 import { SayingNo } from "./saying-no.tsx";
 import { Sign } from "./sign.tsx";
 import { Together } from "./together.tsx";
-import { Unnamed } from "./unnamed.tsx";
+import { findUnseen, Unnamed } from "./unnamed.tsx";
 import "../../../style/registers.scss";
 
 export function Page({ words, route }: PageProps<ApplicationWords>): VNode {
   return <Application key={route.path} words={words} route={route} />;
 }
 
-function Application({ words: usual, route }: PageProps<ApplicationWords>): VNode {
+function Application({ words, route }: PageProps<ApplicationWords>): VNode {
   const { register, number } = readRoute(route);
-  const words = inRegister(usual, register);
   const { value, problem } = useRemote(() => loadApplication(register, Number(number)), route.path);
   const [newer, setNewer] = useState<Loaded>();
   const heading = useRef<HTMLHeadingElement>(null);
@@ -95,7 +93,7 @@ function Application({ words: usual, route }: PageProps<ApplicationWords>): VNod
           <h1>{say(words.terms.steps, shown.step.name)}</h1>
           <p class="registers__about">
             <a href={recordHref(register, shown.step.record)}>{words.record(shown.step.record)}</a>,{" "}
-            {titleOf(words.terms, { name: register, title: shown.rules.title })}
+            {titleOf({ name: register, title: shown.rules.title })}
             <br />
             {words.application(shown.application.application)}, {words.lodged} <Time at={shown.application.lodgedAt} />
           </p>
@@ -177,8 +175,10 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
   const isAskedForMore = hasOpenRequest(application) && answering.some(people.isYou);
   const afterSending = awaitsCheck ? "unchecked" : "done";
   const afterApproval = isAskedForMore ? "asked" : unsent.length > 0 ? "unsent" : afterSending;
-  // The page can show the parties' names only with a pass, so the user is offered one before approving.
-  const offersPass = isOpen && currentPass() === undefined && session !== undefined && !may(session, "register:read");
+  // The page can show the parties' names and documents only with a pass.
+  const isStranger = currentPass() === undefined && !(session && mayIn(session, step.register, "register:read"));
+  const unseen = isOpen ? findUnseen(shown, people, isStranger) : undefined;
+  const offersPass = isOpen && isStranger && session !== undefined;
   const identify = (
     <Identify terms={terms} register={step.register} always={offersPass || hasFreeText(application)} quietly={isOpen} />
   );
@@ -187,14 +187,14 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
       <Progress words={words} application={awaited} isYours={isYours(missing)} heading={heading}>
         <Next {...telling} application={awaited} rules={rules} applicant={step.applicant} />
       </Progress>
-      {application.state === "registered" &&
-        record &&
-        isDeclared(record) &&
-        people.isYou(step.applicant) &&
-        !isByOffice && <p>{words.mine.declared}</p>}
-      {application.state === "registered" && record && <Certificate terms={terms} record={record} />}
-      {application.state === "registered" && record && isDeclared(record) && (
-        <Declared terms={terms} only={record.number} />
+      {application.state === "registered" && record && (
+        <>
+          {people.isYou(step.applicant) && !isByOffice && <p>{sayText(terms.profile?.states[record.state]?.hint)}</p>}
+          <Certificate terms={terms} record={record} />
+          {nextStep(step.register, record.state) && (
+            <Declared terms={terms} register={step.register} only={record.number} />
+          )}
+        </>
       )}
       {application.state === "registered" && isForOthers(step) && <Freezes terms={terms} links={record?.links} />}
       <Warnings
@@ -225,7 +225,7 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
         />
       )}
       {isOpen && <Unnamed words={words.unnamed} shown={shown} people={people} />}
-      {offersPass && identify}
+      {offersPass && !unseen && identify}
       <Documents
         words={words.documents}
         shown={shown}
@@ -235,13 +235,14 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
         onRead={setReading}
         onAdded={onChanged}
       />
-      {rule?.replaces && <Together words={words} shown={shown} onSigned={onChanged} />}
-      {isOpen && (
+      {rule?.replaces && !unseen && <Together words={words} shown={shown} onSigned={onChanged} />}
+      {isOpen && !(unseen === "official" && whoSigns === "yours") && (
         <Sign
           words={words}
           shown={shown}
           concerned={concerned}
           whoSigns={whoSigns === "done" || (whoSigns === "others" && isAskedForMore) ? afterApproval : whoSigns}
+          isUnseen={unseen === "pass"}
           onSigned={onChanged}
         />
       )}

@@ -7,6 +7,7 @@ import { useAction } from "../../../use-action.ts";
 import { registers } from "../api.ts";
 import type { ApplicationWords } from "../context.ts";
 import { Elsewhere } from "../elsewhere.tsx";
+import { signPass } from "../pass.ts";
 import type { Loaded } from "./load.ts";
 
 export interface SignProps {
@@ -20,10 +21,12 @@ export interface SignProps {
    * `asked`: must answer a request for more. `unsent`: must send documents again. `others`: is not involved.
    */
   readonly whoSigns: "yours" | "barred" | "done" | "asked" | "unsent" | "unchecked" | "others";
+  /** Whether the page lacks something that a pass would show. The pass is then asked for in place of the approval. */
+  readonly isUnseen: boolean;
   onSigned(): Promise<void>;
 }
 
-export function Sign({ words, shown, concerned, whoSigns, onSigned }: SignProps): VNode {
+export function Sign({ words, shown, concerned, whoSigns, isUnseen, onSigned }: SignProps): VNode {
   const { busy, error, run } = useAction();
   const { application, step, rules } = shown;
   const { sign } = words;
@@ -34,18 +37,20 @@ export function Sign({ words, shown, concerned, whoSigns, onSigned }: SignProps)
       await registers.approve(step.register, application.application, approval);
       await onSigned();
     });
+  const show = (): Promise<boolean> => run(() => signPass().then(onSigned));
+  const { heading, text } = sign[isUnseen && whoSigns === "yours" ? "unseen" : whoSigns];
   return (
     <section class="sign" aria-labelledby="sign">
-      <h2 id="sign">{sign[whoSigns].heading}</h2>
-      <p>{sign[whoSigns].text}</p>
+      <h2 id="sign">{heading}</h2>
+      <p>{text}</p>
       {error && <Failure words={words} error={error} />}
       <button
         type="button"
         class={whoSigns === "yours" ? "usa-button usa-button--big" : "usa-button usa-button--outline"}
         disabled={busy}
-        onClick={approve}
+        onClick={isUnseen ? show : approve}
       >
-        {whoSigns === "yours" ? sign.go : sign.another}
+        {isUnseen ? words.terms.identify.go : whoSigns === "yours" ? sign.go : sign.another}
       </button>
     </section>
   );

@@ -11,6 +11,32 @@ export interface UnnamedProps {
   readonly people: People;
 }
 
+/** A new passkey takes its holder's name, and is shown by its code. */
+const isUnnamed = (party: Party, people: People): boolean =>
+  !people.isYou(party) && people.partOf(party)?.as !== "newKey" && people.nameOf(party) === undefined;
+
+/**
+ * What must happen before this reader can see what the step decides: they show their `pass`, or another `official`
+ * approves first. Undefined if the page has all that it can get. The applicant knows what they have asked for.
+ */
+export function findUnseen(
+  { application, step, record }: Loaded,
+  people: People,
+  isStranger: boolean,
+): "pass" | "official" | undefined {
+  if (people.isYou(step.applicant)) return undefined;
+  const unnamed = partiesIn(step.change).filter((party) => isUnnamed(party, people));
+  const lacksValue = step.change.some(
+    (one) => "digest" in one && one.digest && people.valueOf(one.digest) === undefined,
+  );
+  if (isStranger) return unnamed.length > 0 || lacksValue || step.instruments.length > 0 ? "pass" : undefined;
+  // Somebody whom the step brings into the record may have no name at all.
+  const lacksName = [...(record?.holders ?? []), ...(record?.entries ?? [])].some(({ party = "" }) =>
+    unnamed.includes(party),
+  );
+  return lacksName && application.nameAccess === "after-official" ? "official" : undefined;
+}
+
 export function Unnamed({ words, shown, people }: UnnamedProps): VNode | null {
   const { application, step, record, joined } = shown;
   const rights = [...(record === undefined ? [] : [record]), ...joined].flatMap(({ holders, entries }) => [
@@ -18,9 +44,7 @@ export function Unnamed({ words, shown, people }: UnnamedProps): VNode | null {
     ...entries,
   ]);
   const parties: Party[] = [...rights.flatMap(({ party }) => party ?? []), ...partiesIn(step.change)];
-  // A new passkey takes its holder's name, and is shown by its code.
-  const isKnown = (party: Party): boolean => people.isYou(party) || people.partOf(party)?.as === "newKey";
-  const lacksName = parties.some((party) => !isKnown(party) && people.nameOf(party) === undefined);
+  const lacksName = parties.some((party) => isUnnamed(party, people));
   const { nameAccess } = application;
   // The rules may hide a birth's values from somebody who gets them all from its declaration.
   const lacksValue =

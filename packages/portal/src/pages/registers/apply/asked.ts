@@ -59,10 +59,10 @@ function readParticulars({ form, draft, rules, record, change, wrong, set }: She
   }
 }
 
-function readOpening({ form, draft, change, wrong, name }: Sheet): void {
+function readOpening({ form, draft, change, wrong, name, partyOf }: Sheet): void {
   if (!form.opens) return;
   const holders = form.holds ? draft.holders : [];
-  const read = readHolders(holders);
+  const read = readHolders(holders, partyOf);
   const names = holders.flatMap(({ person }) => {
     const party = readParty(person.code);
     return party === undefined ? [] : name(party, nameOf(person));

@@ -1,40 +1,37 @@
-/** A parent who declares a birth becomes entitled to its certificates, and is asked only for their own name. */
+/** Whoever applies for a record of their own, such as a parent or a café, is asked only for their own name. */
 import type { Party, Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { TextField } from "../../../parts/field.tsx";
 import type { StepForm } from "./options.ts";
 import type { PartProps } from "./part.ts";
 
-/** Officials get the whole form, since they declare for others. */
-export function isDeclarant({ isForParties, adds }: StepForm, { officials }: Rules, own: Party | undefined): boolean {
-  return (
-    isForParties &&
-    adds.includes("entitled") &&
-    !Object.values(officials)
-      .flat()
-      .includes(own ?? "")
-  );
+/** The kind of entry by which the applicant of a new record later takes steps on it, or gets its certificate. */
+export function ownEntry({ adds, rule }: StepForm, { steps, entries, certificates }: Rules): string | undefined {
+  const needs = Object.values(steps).flatMap((step) => step.needs.flat());
+  const isForParties = Object.values(certificates).some((one) => one.for === "parties");
+  const isPlain = (kind: string): boolean => entries[kind]?.burdens === false && entries[kind].stops.length === 0;
+  return adds.find((kind) => rule.from.includes("none") && isPlain(kind) && (isForParties || needs.includes(kind)));
 }
 
-export function DeclarantPart({ words: { declarant }, draft, change }: PartProps): VNode {
+/** Officials get the whole form, since they apply for others. */
+export function isDeclarant(form: StepForm, rules: Rules, own: Party | undefined): boolean {
+  const isOfficial = Object.values(rules.officials).some((holders) => holders.includes(own ?? ""));
+  return form.isForParties && !isOfficial && (form.holds ? !form.hasShares : ownEntry(form, rules) !== undefined);
+}
+
+export function DeclarantPart({ words: { declarant, apply }, form, rules, draft, wrong, change }: PartProps): VNode {
+  const hasCertificates = Object.values(rules.certificates).some((one) => one.for !== "staff");
   return (
     <section aria-labelledby="declarant">
       <h2 id="declarant">{declarant.heading}</h2>
       <TextField
         id="whose-name"
         label={declarant.name}
-        hint={declarant.hint}
+        hint={hasCertificates && !form.holds ? `${apply.nameHint} ${declarant.hint}` : apply.nameHint}
+        error={wrong.has("holders") ? apply.fieldWrong.empty : undefined}
         value={draft.whose.name}
         onInput={(name) => change({ whose: { code: "", name } })}
       />
     </section>
   );
-}
-
-const usualOrder = ["name", "date-of-birth", "place-of-birth", "sex", "mother", "father", "parent"];
-
-/** The form as a parent gets it: the child first, and without the office's marginal note. */
-export function declaredBy(form: StepForm): StepForm {
-  const others = form.sets.filter((field) => field !== "note" && !usualOrder.includes(field));
-  return { ...form, sets: [...usualOrder.filter((field) => form.sets.includes(field)), ...others] };
 }

@@ -32,7 +32,7 @@ import { createPeople } from "../people.ts";
 import { whyRefused } from "../terms.ts";
 import { readDraft } from "./asked.ts";
 import { likelyCurrency, rememberCurrency } from "./currency.ts";
-import { DeclarantPart, declaredBy, isDeclarant } from "./declarant.tsx";
+import { DeclarantPart, isDeclarant, ownEntry } from "./declarant.tsx";
 import { DocumentsPart } from "./documents.tsx";
 import { type Draft, emptyDraft } from "./draft.ts";
 import { EndPart, EntryPart } from "./entries.tsx";
@@ -40,6 +40,7 @@ import { HoldersPart, MovePart } from "./holders.tsx";
 import { Outlook } from "./outlook.tsx";
 import type { ApplyFormProps, PartProps } from "./part.ts";
 import { LinksPart, ParticularsPart, RanksPart } from "./particulars.tsx";
+import { promiseOf } from "./privacy.ts";
 import { showPassIfNeeded } from "./show-pass.ts";
 import { firstParts } from "./succession.ts";
 import { SuccessionPart } from "./successors.tsx";
@@ -48,21 +49,32 @@ import { Unstaffed } from "./unstaffed.tsx";
 /** A placeholder for the applicant until they have a passkey. */
 const somebody: Party = "f".repeat(64);
 
-export function ApplyForm(props: ApplyFormProps): VNode {
-  const { words, form, rules, record } = props;
+export function ApplyForm(given: ApplyFormProps): VNode {
+  const { form, rules, record, isSample } = given;
+  const { nameHint, privacy } = given.words.apply;
+  const words = {
+    ...given.words,
+    apply: { ...given.words.apply, nameHint: `${nameHint} ${privacy[promiseOf(rules)]}` },
+  };
+  const props = { ...given, words };
   const { navigate, language } = useShell();
   const { busy, error, run } = useAction();
-  const [passkey, setPasskey] = useState(() => ownPasskeys()[0]);
+  const [passkey, setPasskey] = useState(() => (isSample ? undefined : ownPasskeys()[0]));
   const [draft, setDraft] = useState<Draft>(() => begin(props, passkey?.party));
   const [refused, setRefused] = useState<string>();
   const [number, setNumber] = useState("");
   const [isTried, setTried] = useState(false);
   const [reads, setReads] = useState(0);
   const applicant = passkey?.party ?? somebody;
-  const isParent = isDeclarant(form, rules, passkey?.party);
-  const notified = isParent && form.opens ? notifiedRecord(rules, form.rule, number.trim()) : undefined;
+  const isOwn = isDeclarant(form, rules, passkey?.party);
+  const notified = isOwn && form.opens ? notifiedRecord(rules, form.rule, number.trim()) : undefined;
   const before = record ? recordStateOf(record) : number.trim() === "" ? undefined : notified;
-  const asked = readDraft(draft, { form: { ...form, opens: before === undefined }, rules, record, applicant });
+  const asked = readDraft(isOwn && form.holds ? heldBy(applicant, draft) : draft, {
+    form: { ...form, opens: before === undefined },
+    rules,
+    record,
+    applicant,
+  });
   const step: Step = {
     register: rules.register,
     rules: rules.hash,
@@ -79,11 +91,11 @@ export function ApplyForm(props: ApplyFormProps): VNode {
   const lodging = { rules, record: before, others: joined, step: { ...step, at: { number: 0, time: now } }, now };
   const outlook = preview({ ...lodging, step: commitStep(lodging), approvals: [] });
   const isBarred = outlook.decision === "possible" && barsApplicant(outlook.missing, rules, applicant);
-  const unfilled = findVacancies(rules, form.rule.needs);
+  const unfilled = isSample ? [] : findVacancies(rules, form.rule.needs);
   // An official cannot approve their own application, so an office can be vacant for this applicant alone.
-  const vacancies = unfilled.length > 0 ? [] : findVacancies(rules, form.rule.needs, applicant);
-  // For a birth or an order, the particulars are the main content.
-  const isAboutParticulars = rules.held.length === 0 && form.sets.length > 0;
+  const vacancies = unfilled.length > 0 || isSample ? [] : findVacancies(rules, form.rule.needs, applicant);
+  // Where there are no shares, the particulars are the main content.
+  const isAboutParticulars = !form.hasShares && form.sets.length > 0;
   const isRight = asked.wrong.size === 0 && outlook.decision === "possible";
   /** Reloads the records after they have changed, and keeps the user's input. */
   const catchUp = async (): Promise<void> => {
@@ -151,10 +163,10 @@ export function ApplyForm(props: ApplyFormProps): VNode {
     );
   return (
     <Known.Provider value={{ own: isRepresented(form.rule) ? undefined : passkey?.party, inRecord }}>
-      {Object.hasOwn(terms.uses, form.name) && <p class="intro">{terms.uses[form.name as keyof typeof terms.uses]}</p>}
+      {Object.hasOwn(terms.uses, form.name) && <p class="intro">{terms.uses[form.name]}</p>}
       <Unstaffed words={words} vacancies={unfilled} />
       <form class="apply" onSubmit={send}>
-        {form.opens && !isParent && (
+        {form.opens && !isOwn && (
           <TextField id="number" label={apply.number} hint={apply.numberHint} value={number} onInput={setNumber} />
         )}
         {notified && (
@@ -166,11 +178,11 @@ export function ApplyForm(props: ApplyFormProps): VNode {
             onInput={setNumber}
           />
         )}
-        {form.holds && <HoldersPart {...part} />}
-        {isAboutParticulars && <ParticularsPart {...part} form={isParent ? declaredBy(form) : form} />}
+        {form.holds && !isOwn && <HoldersPart {...part} />}
+        {isAboutParticulars && <ParticularsPart {...part} />}
         {form.givers.length > 0 && <MovePart {...part} people={people} />}
         {form.succession !== undefined && <SuccessionPart {...part} people={people} />}
-        {form.adds.length > 0 && (isParent ? <DeclarantPart {...part} /> : <EntryPart {...part} />)}
+        {isOwn ? <DeclarantPart {...part} /> : form.adds.length > 0 && <EntryPart {...part} />}
         {form.ends.length > 0 && <EndPart {...part} people={people} />}
         {form.ranks && <RanksPart {...part} people={people} />}
         {form.sets.length > 0 && !isAboutParticulars && <ParticularsPart {...part} />}
@@ -187,7 +199,7 @@ export function ApplyForm(props: ApplyFormProps): VNode {
         />
         {isBarred && <p>{words.sign.barred.text}</p>}
         {vacancies.length > 0 && <p class="stopped">{describeVacancies(terms, vacancies, language)}</p>}
-        {passkey === undefined ? (
+        {isSample ? null : passkey === undefined ? (
           <section aria-labelledby="who">
             <h2 id="who">{apply.passkey}</h2>
             <NewPasskey terms={terms} page={rules.page} onPasskey={setPasskey} />
@@ -215,6 +227,12 @@ export function ApplyForm(props: ApplyFormProps): VNode {
   );
 }
 
+/** The applicant holds the new record alone. Without a name they are left out, so that the form asks for it. */
+function heldBy(applicant: Party, draft: Draft): Draft {
+  const { name } = draft.whose;
+  return { ...draft, holders: [{ person: { code: name.trim() === "" ? "" : applicant, name }, share: "1/1" }] };
+}
+
 /** The initial draft, prefilled with what can be determined before any input. */
 function begin({ form, rules, record, from }: ApplyFormProps, own: Party | undefined): Draft {
   const { givers, adds, rule } = form;
@@ -231,7 +249,11 @@ function begin({ form, rules, record, from }: ApplyFormProps, own: Party | undef
     currency: likelyCurrency(record),
     from: isMove ? String(at) : "",
     share: isMove ? (giver?.share ?? "") : "",
-    kind: isDeclarant(form, rules, own) ? "entitled" : isEntryAlone && adds.length === 1 ? (adds[0] as string) : "",
+    kind: isDeclarant(form, rules, own)
+      ? (ownEntry(form, rules) ?? "")
+      : isEntryAlone && adds.length === 1
+        ? (adds[0] as string)
+        : "",
     end: form.ends.length === 1 && !rule.change.includes("end") && !isRepresented(rule) ? form.ends : [],
   };
 }

@@ -42,7 +42,7 @@ export function MovePart(props: PartWithPeopleProps): VNode {
           ["", apply.nobody],
           ...form.givers.map(({ party, name, share, kind }, at): [string, string] => [
             String(at),
-            `${kind === undefined ? share : say(terms.entries, kind)}: ${name ?? (people.isYou(party) ? terms.people.you : describeUnnamed({ terms, people, party }))}`,
+            `${kind !== undefined ? `${say(terms.entries, kind)}: ` : form.hasShares ? `${share}: ` : ""}${name ?? (people.isYou(party) ? terms.people.you : describeUnnamed({ terms, people, party }))}`,
           ]),
         ]}
         value={draft.from}
@@ -50,13 +50,15 @@ export function MovePart(props: PartWithPeopleProps): VNode {
       />
       {giver !== undefined && taker === "named" && (
         <>
-          <ShareField
-            words={apply}
-            id="share-of"
-            share={draft.share}
-            isWrong={wrong.has("share")}
-            onChange={(share) => change({ share })}
-          />
+          {form.hasShares && (
+            <ShareField
+              words={apply}
+              id="share-of"
+              share={draft.share}
+              isWrong={wrong.has("share")}
+              onChange={(share) => change({ share })}
+            />
+          )}
           <PersonFields
             words={apply}
             id="to"
@@ -65,13 +67,15 @@ export function MovePart(props: PartWithPeopleProps): VNode {
             person={draft.to}
             onChange={(to) => change({ to })}
           />
-          <HolderFields
-            words={{ ...apply, holder: (number) => apply.alsoTo(number + 1), another: apply.anotherTo }}
-            id="also"
-            holders={draft.alsoTo}
-            isWrong={wrong.has("alsoTo")}
-            onChange={(alsoTo) => change({ alsoTo })}
-          />
+          {form.hasShares && (
+            <HolderFields
+              words={{ ...apply, holder: (number) => apply.alsoTo(number + 1), another: apply.anotherTo }}
+              id="also"
+              holders={draft.alsoTo}
+              isWrong={wrong.has("alsoTo")}
+              onChange={(alsoTo) => change({ alsoTo })}
+            />
+          )}
         </>
       )}
       {giver !== undefined && taker === "applicant" && <p>{apply.toYou}</p>}
@@ -102,25 +106,41 @@ function ShareField({ words, id, share, isWrong, onChange }: ShareFieldProps): V
 }
 
 /** Who holds a new record, and the land that it is about. */
-export function HoldersPart({ words, draft, wrong, change }: PartProps): VNode {
-  const { apply } = words;
+export function HoldersPart({ words, form, draft, wrong, change }: PartProps): VNode {
+  const apply = mayNameTaker(form.rule)
+    ? { ...words.apply, codeHint: words.apply.codeHintForRepresented }
+    : words.apply;
+  const isWrong = wrong.has("holders");
   return (
     <section aria-labelledby="holders">
       <h2 id="holders">{apply.holders}</h2>
-      <HolderFields
-        words={apply}
-        id="holder"
-        holders={draft.holders}
-        isWrong={wrong.has("holders")}
-        onChange={(holders) => change({ holders })}
-      />
-      <TextField
-        id="parcels"
-        label={apply.parcels}
-        hint={apply.parcelsHint}
-        value={draft.parcels}
-        onInput={(parcels) => change({ parcels })}
-      />
+      {form.hasShares ? (
+        <HolderFields
+          words={apply}
+          id="holder"
+          holders={draft.holders}
+          isWrong={isWrong}
+          onChange={(holders) => change({ holders })}
+        />
+      ) : (
+        <PersonFields
+          words={apply}
+          id="holder-0"
+          who={apply.holder(1)}
+          isWrong={isWrong}
+          person={draft.holders[0]?.person ?? nobody}
+          onChange={(person) => change({ holders: [{ person, share: "1/1" }] })}
+        />
+      )}
+      {form.hasParcels && (
+        <TextField
+          id="parcels"
+          label={apply.parcels}
+          hint={apply.parcelsHint}
+          value={draft.parcels}
+          onInput={(parcels) => change({ parcels })}
+        />
+      )}
     </section>
   );
 }

@@ -11,7 +11,7 @@ import { fetchRules, registers } from "../api.ts";
 import type { ApplicationWords } from "../context.ts";
 import { applyHref, readRoute, recordHref, searchHref } from "../hrefs.ts";
 import { Identify } from "../identify.tsx";
-import { inRegister, say, titleOf } from "../terms.ts";
+import { say, titleOf } from "../terms.ts";
 import { ApplyForm } from "./form.tsx";
 import { findForms, type StepForm } from "./options.ts";
 import "../../../style/registers.scss";
@@ -29,24 +29,21 @@ async function load(register: string, number: string | undefined): Promise<Loade
   return { rules, record: found };
 }
 
-export function Page({ words: usual, route }: PageProps<ApplicationWords>): VNode {
+export function Page({ words, route }: PageProps<ApplicationWords>): VNode {
   const { register } = readRoute(route);
-  const words = inRegister(usual, register);
   const number = route.query.get("record") ?? undefined;
   const key = `${register} ${number}`;
   const { value, problem } = useRemote(() => load(register, number), key);
   const [newer, setNewer] = useState<Loaded & { readonly key: string }>();
   const loaded = newer?.key === key ? newer : value;
   const { terms, apply } = words;
-  const forms = loaded && findForms(loaded.rules, loaded.record);
+  const forms = loaded && findForms(loaded.rules, loaded.record, terms.profile);
   const chosen = forms?.find(({ name }) => name === route.query.get("step"));
   return (
     <div class="registers">
       <p class="registers__up">
         {number === undefined ? (
-          <a href={searchHref(register)}>
-            {titleOf(terms, { name: register, title: loaded?.rules.title ?? register })}
-          </a>
+          <a href={searchHref(register)}>{titleOf({ name: register, title: loaded?.rules.title ?? register })}</a>
         ) : (
           <a href={recordHref(register, number)}>{words.record(number)}</a>
         )}
@@ -68,7 +65,7 @@ export function Page({ words: usual, route }: PageProps<ApplicationWords>): VNod
           from={route.query.get("from")}
           renew={async () => {
             const now = await load(register, number);
-            const form = findForms(now.rules, now.record).find(({ name }) => name === chosen.name);
+            const form = findForms(now.rules, now.record, terms.profile).find(({ name }) => name === chosen.name);
             // If the step is no longer possible, the old form keeps the user's input and shows the refusal.
             if (form !== undefined) setNewer({ ...now, key });
             return form ?? chosen;

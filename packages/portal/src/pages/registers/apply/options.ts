@@ -1,6 +1,16 @@
-/** Turns a rule file into form options. Every register's form is generated here, from its rule file alone. */
+/** Turns a rule file into form options. Every register's form is generated here, from its rule file and profile. */
 import type { RegisterRecord } from "@attestry/core/client";
-import { courtRegister, hidesLink, isByName, isRepresented, type Rules, type StepRule } from "@attestry/core/register";
+import { freezesLinks } from "@attestry/core/internal/draft";
+import {
+  fieldsOf,
+  hidesLink,
+  isByName,
+  isNameField,
+  isRepresented,
+  type Profile,
+  type Rules,
+  type StepRule,
+} from "@attestry/core/register";
 
 /** The parts of the form that a step needs. */
 export interface StepForm {
@@ -10,6 +20,9 @@ export interface StepForm {
   readonly opens: boolean;
   /** Whether a new record has holders. */
   readonly holds: boolean;
+  /** Whether the form asks how much of the whole each holder has. */
+  readonly hasShares: boolean;
+  readonly hasParcels: boolean;
   /** Whether the step closes the record. */
   readonly closes: boolean;
   /** How closed records get successors: a split makes several from one, and a merge makes one from several. */
@@ -45,10 +58,12 @@ const partyNeeds = ["losers", "taker", "owner", "holder", "applicant"];
  * The steps that can be taken, in the order of the rule file.
  * @param record if undefined, the steps that open a record are returned
  */
-export function findForms(rules: Rules, record: RegisterRecord | undefined): StepForm[] {
+export function findForms(rules: Rules, record: RegisterRecord | undefined, profile?: Profile): StepForm[] {
   return Object.entries(rules.steps).flatMap(([name, rule]) => {
-    if (!rule.from.includes(record?.state ?? "none") || (record === undefined && rule.opens !== undefined)) return [];
-    const form = formOf(name, rule, rules, record);
+    const state = record?.expiredFrom ?? record?.state ?? "none";
+    if (!rule.from.includes(state) || (record === undefined && rule.opens !== undefined)) return [];
+    if (rule.needs.flat().every((need) => need === "keeper")) return []; // the notary takes it itself
+    const form = formOf(name, rule, rules, record, profile);
     if (rule.checks.includes("assigns") && form.ends.length === 0) return [];
     const parts = [form.givers, form.adds, form.ends, form.sets];
     const hasWork = form.opens || form.closes || form.ranks || parts.some((some) => some.length > 0);
@@ -56,7 +71,15 @@ export function findForms(rules: Rules, record: RegisterRecord | undefined): Ste
   });
 }
 
-function formOf(name: string, rule: StepRule, rules: Rules, record: RegisterRecord | undefined): StepForm {
+function formOf(
+  name: string,
+  rule: StepRule,
+  rules: Rules,
+  record: RegisterRecord | undefined,
+  profile?: Profile,
+): StepForm {
+  // Without a profile, the rules show whether shares change hands and whether there is land to divide.
+  const steps = Object.keys(profile?.steps ?? {}).length === 0 ? Object.values(rules.steps) : [];
   const { holders = [], entries = [] } = record ?? {};
   const all = (verb: string): boolean => rule.change.includes(verb);
   const ended = about(rule, "end");
@@ -66,13 +89,15 @@ function formOf(name: string, rule: StepRule, rules: Rules, record: RegisterReco
     rule,
     opens: record === undefined,
     holds: record === undefined && rules.held.includes(rule.to ?? ""),
+    hasShares: profile?.shares === true || steps.some(({ change }) => change.includes("move")),
+    hasParcels: profile?.parts["parcels"] !== undefined || steps.some(({ opens }) => opens !== undefined),
     closes: all("close"),
     succession,
     givers: all("move") ? giversOf(rule, rule.replaces && record ? replaceable(record) : holders) : [],
     adds: all("add") ? Object.keys(rules.entries) : about(rule, "add"),
     // Entries that do not pass on to a successor are chosen in the successor's part of the form.
     ends: succession ? [] : entries.flatMap(({ id, kind }) => (all("end") || ended.includes(kind) ? [id] : [])),
-    sets: particularsOf(rule, rules, record),
+    sets: particularsOf(name, rules, record, profile),
     ranks: all("set ranks") && entries.filter(({ rank }) => rank !== undefined).length > 1,
     links: linksOf(rule, rules),
     // A step that rests on a ground, such as a death, needs only officials' approvals. An official may not approve
@@ -83,9 +108,9 @@ function formOf(name: string, rule: StepRule, rules: Rules, record: RegisterReco
   };
 }
 
-function linksOf(rule: StepRule, { register }: Rules): StepForm["links"] {
+function linksOf(rule: StepRule, rules: Rules): StepForm["links"] {
   if (!rule.change.includes("link")) return undefined;
-  if (register === courtRegister) return "frozen";
+  if (freezesLinks(rules)) return "frozen";
   return hidesLink(rule) ? "hidden" : "open";
 }
 
@@ -95,18 +120,19 @@ function about(rule: StepRule, verb: string): string[] {
 }
 
 /**
- * The fields that can be set: those that the step's rule names. If it may set any field: those that the record has, and
- * those that the rule file names anywhere.
+ * The fields that the form asks for, in the profile's order. Unless the profile lists them for the step, one that may set
+ * any field also gets those that the record has, and those that the rule file names anywhere.
  */
-function particularsOf(rule: StepRule, rules: Rules, record: RegisterRecord | undefined): string[] {
+function particularsOf(step: string, rules: Rules, record: RegisterRecord | undefined, profile?: Profile): string[] {
+  const [rule, listed] = [rules.steps[step] as StepRule, fieldsOf(rules, profile, step)];
+  if (profile?.steps[step]?.fields !== undefined) return listed;
+  const named = (rule.change.includes("set") ? Object.values(rules.steps) : [rule]).flatMap((one) => about(one, "set"));
+  const kept = [...(record?.fields.map(({ name }) => name) ?? []), ...[rules.visibility.confidentialBy ?? []].flat()];
   // In a register with holders, "name" is a holder's name, which the form asks for beside the share.
-  const isParticular = (field: string): boolean => field !== "ranks" && !(field === "name" && rules.held.length > 0);
-  if (!rule.change.includes("set")) return about(rule, "set").filter(isParticular);
-  const named = Object.values(rules.steps).flatMap((one) => about(one, "set"));
-  const kept = record?.fields.map(({ name }) => name) ?? [];
-  const usual = [...(rules.held.length > 0 ? ["place"] : []), ...[rules.visibility.confidentialBy ?? []].flat()];
-  return [...new Set([...kept, ...named, ...Object.keys(rules.fields), ...usual])].filter(
-    (field) => isParticular(field) && field !== "outline" && field !== "geometry",
+  const others = ["ranks", "outline", "geometry", ...(rules.held.length > 0 && !rules.fields["name"] ? ["name"] : [])];
+  others.push(...(profile?.steps[step]?.omits ?? []));
+  return [...new Set([...listed, ...named, ...(rule.change.includes("set") ? kept : [])])].filter(
+    (field) => !others.includes(field) && !isNameField(field),
   );
 }
 

@@ -14,6 +14,8 @@ export interface ApplyFormProps {
   readonly record: RegisterRecord | undefined;
   /** The party that gives a share, if the page's URL names one. */
   readonly from: string | null;
+  /** Shows the form as a member of the public gets it, without a way to send it. */
+  readonly isSample?: boolean;
   /** Reloads the rules and the record after they have changed, and returns the updated form. */
   renew(): Promise<StepForm | undefined>;
 }

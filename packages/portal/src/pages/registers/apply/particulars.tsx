@@ -7,16 +7,31 @@ import { timeZone } from "../../../office.ts";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import { Icon } from "../../../parts/icons.tsx";
 import { EntryLine } from "../state.tsx";
-import { say } from "../terms.ts";
+import { say, sayText } from "../terms.ts";
 import type { PartProps, PartWithPeopleProps } from "./part.ts";
+import { promiseOf } from "./privacy.ts";
 
 /** If the step also covers shares and entries, the particulars are collapsed. */
 export function ParticularsPart(props: PartProps): VNode {
   const { words, form, rules } = props;
   const { apply } = words;
-  const fields = form.sets.map((field) => <Particular key={field} {...props} field={field} />);
+  const [promise, other] = new Set(form.sets.map((field) => promiseOf(rules, field)));
+  const isAlike = promise !== undefined && other === undefined && form.sets.length > 1;
+  const fields = (
+    <>
+      {isAlike && <p>{apply.privacyOfAll[promise]}</p>}
+      {form.sets.map((field) => (
+        <Particular
+          key={field}
+          {...props}
+          field={field}
+          promise={isAlike ? "" : apply.privacy[promiseOf(rules, field)]}
+        />
+      ))}
+    </>
+  );
   const isAlone = form.givers.length + form.adds.length + form.ends.length === 0;
-  if (isAlone || form.opens || rules.held.length === 0)
+  if (isAlone || form.opens || !form.hasShares)
     return (
       <section aria-labelledby="particulars">
         <h2 id="particulars">{apply.particulars}</h2>
@@ -43,7 +58,8 @@ function Particular({
   wrong,
   change,
   field,
-}: PartProps & { readonly field: string }): VNode {
+  promise,
+}: PartProps & { readonly field: string; readonly promise: string }): VNode {
   const { apply, terms } = words;
   const rule = rules.fields[field];
   const value = draft.set[field] ?? "";
@@ -54,19 +70,16 @@ function Particular({
   const common = { id: `set-${field}`, label: say(terms.fields, field), value };
   const put = (typed: string): void => change({ set: { ...draft.set, [field]: typed } });
   const isNeeded = known === undefined && rule !== undefined && rule.required.length > 0;
-  const hint = known?.value === undefined ? (isNeeded ? apply.needed : "") : apply.now(known.value);
+  const term = terms.profile?.fields[field];
+  const state = known?.value === undefined ? isNeeded && apply.needed : apply.now(known.value);
+  const hint = [sayText(term?.hint), promise, state].filter(Boolean).join(" ");
   if (rule?.type !== "choice") {
     const isDay = rule === undefined ? field.startsWith("date") : rule.type === "date";
-    return <TextField {...common} hint={hint} error={error} isDay={isDay} onInput={put} />;
+    return <TextField {...common} hint={hint} error={error} isDay={isDay} isLong={term?.long === true} onInput={put} />;
   }
-  const options = rule.of.map((one) => [one, say(terms.choices, one)] as const);
+  const options = rule.of.map((one) => [one, sayText(term?.choices[one]) ?? say({}, one)] as const);
   return (
-    <>
-      <ChoiceField {...common} options={[["", apply.nobody], ...options]} onChange={put} />
-      <p class={error === undefined ? "field__hint" : "field__error"} role="status">
-        {error ?? hint}
-      </p>
-    </>
+    <ChoiceField {...common} hint={hint} error={error} options={[["", apply.nobody], ...options]} onChange={put} />
   );
 }
 

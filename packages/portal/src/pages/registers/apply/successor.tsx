@@ -2,6 +2,7 @@
 import type { VNode } from "preact";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import { EntryLine } from "../state.tsx";
+import { say } from "../terms.ts";
 import { nobody, type ParcelTyped, type PartTyped } from "./draft.ts";
 import { HolderFields } from "./holders.tsx";
 import type { PartWithPeopleProps } from "./part.ts";
@@ -34,7 +35,7 @@ export function SuccessorFields(props: SuccessorFieldsProps): VNode {
       <Parcels {...props} isTried={isTried} />
       <TextField
         id={`part-${at}-place`}
-        label={terms.fields.place}
+        label={say(terms.fields, "place")}
         hint=""
         value={part.place}
         onInput={(place) => onChange({ place })}

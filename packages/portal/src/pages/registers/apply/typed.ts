@@ -1,12 +1,15 @@
 /** Parses the codes and shares that users type. */
 import type { Holder, Party, Share } from "@attestry/core/register";
 import { parseCard } from "../naming/card.ts";
-import type { HolderTyped } from "./draft.ts";
+import type { HolderTyped, PersonTyped } from "./draft.ts";
 
 /** The holders whose code and share are both valid. */
-export function readHolders(typed: readonly HolderTyped[]): Holder[] {
+export function readHolders(
+  typed: readonly HolderTyped[],
+  partyOf = ({ code }: PersonTyped): Party | undefined => readParty(code),
+): Holder[] {
   return typed.flatMap(({ person, share }) => {
-    const [party, part] = [readParty(person.code), readShare(share)];
+    const [party, part] = [partyOf(person), readShare(share)];
     return party === undefined || part === undefined ? [] : [{ party, share: part }];
   });
 }

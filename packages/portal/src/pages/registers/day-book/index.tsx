@@ -44,7 +44,7 @@ export function Page({ words: usual, route }: PageProps<RegisterWords>): VNode {
   return (
     <div class="registers">
       <p class="registers__up">
-        <a href={searchHref(register)}>{titleOf(words.terms, { name: register, title: register })}</a>
+        <a href={searchHref(register)}>{titleOf({ name: register, title: register })}</a>
       </p>
       <h1>{said.title}</h1>
       {book && <p class="intro">{said.intro(book.timeZone)}</p>}

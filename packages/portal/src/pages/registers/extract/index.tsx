@@ -97,7 +97,7 @@ export function Page({ words, route }: PageProps<Words>): VNode {
     <div class="registers" data-verdict={paper?.verdict}>
       <h1>{words.heading(number)}</h1>
       <p class="intro">
-        {titleOf(words.terms, { name: register, title: loaded?.rules.title ?? register })}, {words.version(version)}
+        {titleOf({ name: register, title: loaded?.rules.title ?? register })}, {words.version(version)}
       </p>
       {problem && <Failure words={words} error={problem} />}
       {!loaded && !problem && <p role="status">{words.loading}</p>}

@@ -58,7 +58,7 @@ function Import({ words, register, session }: ImportProps): VNode {
   return (
     <div class="registers">
       <p class="registers__up">
-        <a href={searchHref(register)}>{titleOf(words.terms, { name: register, title: register })}</a>
+        <a href={searchHref(register)}>{titleOf({ name: register, title: register })}</a>
       </p>
       <h1>{words.title}</h1>
       <p>

@@ -4,17 +4,19 @@
  */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { hasLand, staffedRegisters } from "../../../office.ts";
 import type { PageProps } from "../../../page.ts";
 import { Failure } from "../../../parts/failure.tsx";
 import { Problem } from "../../../parts/problem.tsx";
 import { canSignAt, ownPasskeys } from "../../../passkeys.ts";
 import { useRemote } from "../../../remote.ts";
 import { useAction } from "../../../use-action.ts";
+import { useOffers } from "../../../use-profiles.ts";
 import { findSigningPage, registers } from "../api.ts";
 import { Awaits, listEverywhere } from "../awaits.tsx";
 import type { ApplicationWords } from "../context.ts";
 import { Elsewhere } from "../elsewhere.tsx";
-import { declareHref, passkeyHref } from "../hrefs.ts";
+import { passkeyHref } from "../hrefs.ts";
 import { NewPasskey } from "../own-passkey.tsx";
 import { currentPass, forgetPass, signPass } from "../pass.ts";
 import { Applied } from "./applied.tsx";
@@ -23,7 +25,9 @@ import { OwnRecords } from "./own-records.tsx";
 import "../../../style/registers.scss";
 
 export function Page({ words }: PageProps<ApplicationWords>): VNode {
-  const { mine, terms } = words;
+  const { terms } = words;
+  const mine = hasLand ? words.mine : { ...words.mine, ...words.mine.withoutLand };
+  const offers = useOffers(staffedRegisters);
   const [passkeys, setPasskeys] = useState(ownPasskeys);
   const [pass, setPass] = useState(currentPass);
   const { value: signing, problem } = useRemote(findSigningPage, "signing");
@@ -69,9 +73,11 @@ export function Page({ words }: PageProps<ApplicationWords>): VNode {
         </div>
       )}
       <ul>
-        <li>
-          <a href={declareHref}>{mine.declare}</a>
-        </li>
+        {offers.map(({ href, label }) => (
+          <li key={href}>
+            <a href={href}>{label}</a>
+          </li>
+        ))}
         <li>
           <a href={passkeyHref}>{words.own.title}</a>
         </li>

@@ -1,22 +1,24 @@
 /** A person's records in one register, each with their right in it and the documents that they can get. */
 import { type FoundRecord, type RegisterSummary, recordStateOf } from "@attestry/core/client";
-import { isPublicRegister, type Rules } from "@attestry/core/register";
+import { certifiedBy, isPublicRegister, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Problem } from "../../../parts/problem.tsx";
 import { ownPasskeys } from "../../../passkeys.ts";
 import { useRemote } from "../../../remote.ts";
 import { useShell } from "../../../shell.ts";
+import { subjectFields } from "../about.tsx";
 import { fetchRules, registers } from "../api.ts";
+import { findForms } from "../apply/options.ts";
 import { hasOpenRequest } from "../awaiting.ts";
-import { Certificate, hasCertificate, OwnDocument } from "../certificate.tsx";
+import { Certificate, OwnDocument, readyCertificates } from "../certificate.tsx";
 import type { ApplicationWords } from "../context.ts";
 import { withDeclaredValues } from "../declaration.ts";
 import { applicationHref, applyHref, recordHref } from "../hrefs.ts";
 import { Next } from "../next.tsx";
 import { createPeople } from "../people.ts";
 import { Entries, Holders, landText, type StateProps } from "../state.tsx";
-import { inRegister, say, titleOf } from "../terms.ts";
+import { inRegister, say, sayText, titleOf } from "../terms.ts";
 
 export interface OwnRecordsProps {
   readonly words: ApplicationWords;
@@ -34,7 +36,7 @@ export function OwnRecords({ words: usual, register, records }: OwnRecordsProps)
   const { value: rules } = useRemote(() => fetchRules(name), name);
   return (
     <section aria-labelledby={`own-${name}`}>
-      <h2 id={`own-${name}`}>{titleOf(words.terms, register)}</h2>
+      <h2 id={`own-${name}`}>{titleOf(register)}</h2>
       <ul class="found">
         {rules &&
           records.slice(0, shown).map((one) => <OwnRecord key={one.number} words={words} rules={rules} found={one} />)}
@@ -55,7 +57,7 @@ interface OwnRecordProps {
 }
 
 function OwnRecord({ words, rules, found: { number, state, parcels } }: OwnRecordProps): VNode {
-  const { terms, mine } = words;
+  const { terms } = words;
   const { register } = rules;
   const { language } = useShell();
   const { value: record, problem } = useRemote(
@@ -63,13 +65,19 @@ function OwnRecord({ words, rules, found: { number, state, parcels } }: OwnRecor
     number,
   );
   const people = createPeople({ record, own: ownPasskeys().map(({ party }) => party) });
-  const called = record?.fields.find(({ name, value }) => ["address", "place", "name"].includes(name) && value)?.value;
+  const called = record?.fields.find(({ name, value }) => subjectFields(register).includes(name) && value)?.value;
   const facts = [
     say(terms.states, state),
     called,
     parcels.length > 0 && terms.change.parcels(landText(parcels, language)),
   ];
-  const mayOrder = register === "births" && rules.steps["certify"]?.from.includes(state);
+  const { profile } = terms;
+  const hint = sayText(profile?.states[state]?.hint);
+  const orders = (record === undefined ? [] : findForms(rules, record, profile)).filter(
+    ({ name, isForParties }) =>
+      isForParties &&
+      certifiedBy(rules, name).some((kind) => record && !readyCertificates(rules, record).includes(kind)),
+  );
   return (
     <li class="found__one own-record">
       <h3>
@@ -89,18 +97,18 @@ function OwnRecord({ words, rules, found: { number, state, parcels } }: OwnRecor
               <Next terms={terms} application={application} rules={rules} people={people} />
             </div>
           ))}
-          {register === "births" && state === "declared" && !record.applications.some(hasOpenRequest) && (
-            <p>{mine.declared}</p>
+          {hint !== undefined && !record.applications.some(hasOpenRequest) && <p>{hint}</p>}
+          {isPublicRegister(rules) && (
+            <OwnDocument terms={terms} record={record} hasWallet={readyCertificates(rules, record).length === 0} />
           )}
-          {isPublicRegister(rules) && <OwnDocument terms={terms} record={record} kind="extract" />}
           <Certificate terms={terms} record={record} />
-          {mayOrder && !hasCertificate(record) && (
-            <div class="buttons">
-              <a class="usa-button" href={applyHref(register, number, { step: "certify" })}>
-                {mine.order}
+          {orders.map(({ name: step }) => (
+            <div key={step} class="buttons">
+              <a class="usa-button" href={applyHref(register, number, { step })}>
+                {sayText(profile?.steps[step]?.action) ?? say(terms.steps, step)}
               </a>
             </div>
-          )}
+          ))}
         </>
       )}
     </li>

@@ -22,7 +22,7 @@ export function Holds({ words, terms, people, record, rules, state, isStaff }: H
   const unidentified =
     isStaff && rules?.steps["identify"] !== undefined ? replaceable(record).filter(({ party }) => isByName(party)) : [];
   const isHeld = holders.length > 0 || (rules?.held.length ?? 0) > 0;
-  const isLand = register === "land";
+  const isLand = terms.profile?.parts["parcels"] !== undefined;
   const isOver = rules !== undefined && !rules.held.includes(state.state);
   const heading = isLand ? (isOver ? said.lastOwners : said.owners) : said.holders;
   const hasCharges = Object.values(rules?.entries ?? {}).some(({ ranked }) => ranked);

@@ -46,7 +46,7 @@ export function Page({ words: usual, route }: PageProps<RegisterWords>): VNode {
   return (
     <div class="registers">
       <p class="registers__up">
-        <a href={searchHref(register)}>{titleOf(words.terms, { name: register, title: rules?.title ?? register })}</a>
+        <a href={searchHref(register)}>{titleOf({ name: register, title: rules?.title ?? register })}</a>
       </p>
       <h1>{words.record.title(number)}</h1>
       {problem && (

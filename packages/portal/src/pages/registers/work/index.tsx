@@ -66,7 +66,7 @@ function Work({ words: usual, route }: PageProps<Words>): VNode {
   return (
     <div class="registers">
       <p class="registers__up">
-        <a href={searchHref(register)}>{titleOf(words.terms, { name: register, title: register })}</a>
+        <a href={searchHref(register)}>{titleOf({ name: register, title: register })}</a>
       </p>
       <h1>{words.title}</h1>
       {own !== undefined && (
@@ -112,7 +112,7 @@ function Work({ words: usual, route }: PageProps<Words>): VNode {
           </a>
         </p>
       )}
-      {register === "births" && <Declared terms={words.terms} />}
+      <Declared terms={words.terms} register={register} />
       <p>
         <a href={dayBookHref(register)}>{words.dayBook}</a>
       </p>

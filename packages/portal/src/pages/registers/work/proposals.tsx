@@ -11,7 +11,7 @@ import { useRemote } from "../../../remote.ts";
 import { useAction } from "../../../use-action.ts";
 import type { words as en } from "../../../words/en/register-work.ts";
 import { fetchRules, registers } from "../api.ts";
-import { say } from "../terms.ts";
+import { inRegister, say } from "../terms.ts";
 
 export interface ProposalsProps {
   readonly words: typeof en;
@@ -43,7 +43,8 @@ export interface ProposalListProps {
   onChange(): void;
 }
 
-export function ProposalList({ words, rules, proposals, party, onChange }: ProposalListProps): VNode {
+export function ProposalList({ words: usual, rules, proposals, party, onChange }: ProposalListProps): VNode {
+  const words = inRegister(usual, rules.register);
   const { busy, error, run } = useAction();
   const inOffice = new Set<Party>(rules.amend.flat().flatMap((office) => rules.officials[office] ?? []));
   const approve = ({ text }: RulesProposal): Promise<boolean> =>

@@ -1,0 +1,114 @@
+/** The controls that the parts of the page share. */
+import type { Wording } from "@attestry/core/register";
+import type { ComponentChildren, VNode } from "preact";
+import { useId, useRef, useState } from "preact/hooks";
+import { TextField } from "../../../parts/field.tsx";
+import { Icon } from "../../../parts/icons.tsx";
+import type { words as en } from "../../../words/en/register-design.ts";
+import type { Design } from "./design.ts";
+
+export type DesignWords = typeof en;
+
+export interface EditorProps {
+  readonly words: DesignWords;
+  readonly design: Design;
+  /** Whether the register is yet to be made. Otherwise only its profile can change. */
+  readonly isNew: boolean;
+  /** @param change gets a copy to change */
+  edit(change: (design: Design) => unknown): void;
+}
+
+interface WordingFieldProps extends Pick<EditorProps, "words" | "isNew"> {
+  readonly label: string;
+  readonly text: Wording | undefined;
+  onChange(text: Wording | undefined): void;
+}
+
+/** A text in both languages. A template's Spanish goes when its English is replaced, since it says something else. */
+export function WordingField({ words, isNew, label, text, onChange }: WordingFieldProps): VNode {
+  const id = useId();
+  const isOwnSpanish = useRef(!isNew);
+  const put = (en: string, es = ""): void =>
+    onChange(en.trim() === "" && es.trim() === "" ? undefined : { en, ...(es.trim() !== "" && { es }) });
+  return (
+    <div class="wording">
+      <TextField
+        id={id}
+        label={label}
+        error={text?.en.trim() === "" ? words.needsEnglish : undefined}
+        value={text?.en ?? ""}
+        onInput={(en) => put(en, isOwnSpanish.current ? text?.es : "")}
+      />
+      <TextField
+        id={`${id}-es`}
+        label={words.inSpanish(label)}
+        value={text?.es ?? ""}
+        onInput={(es) => {
+          isOwnSpanish.current = true;
+          put(text?.en ?? "", es);
+        }}
+      />
+    </div>
+  );
+}
+
+interface TickProps {
+  readonly label: string;
+  readonly isOn: boolean;
+  readonly isDisabled?: boolean;
+  onChange(isOn: boolean): void;
+}
+
+export function Tick({ label, isOn, isDisabled, onChange }: TickProps): VNode {
+  return (
+    <label>
+      <input type="checkbox" checked={isOn} disabled={isDisabled} onChange={() => onChange(!isOn)} />
+      {label}
+    </label>
+  );
+}
+
+/** A text, and a button that adds it to a list. */
+export function Adder({
+  label,
+  go,
+  onAdd,
+}: {
+  readonly label: string;
+  readonly go: string;
+  onAdd(text: string): void;
+}): VNode {
+  const id = useId();
+  const [text, setText] = useState("");
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    onAdd(text.trim());
+    setText("");
+  };
+  return (
+    <form onSubmit={submit}>
+      <TextField id={id} label={label} value={text} onInput={setText} />
+      <button type="submit" class="usa-button usa-button--outline" disabled={text.trim() === ""}>
+        {go}
+      </button>
+    </form>
+  );
+}
+
+interface PanelProps {
+  readonly heading: string;
+  readonly isOpen?: boolean;
+  readonly children: ComponentChildren;
+}
+
+export function Panel({ heading, isOpen, children }: PanelProps): VNode {
+  return (
+    <details class="panel" open={isOpen} aria-label={heading}>
+      <summary>
+        <h3>{heading}</h3>
+        <Icon name="chevron" />
+      </summary>
+      <div class="panel__body">{children}</div>
+    </details>
+  );
+}

@@ -1,0 +1,106 @@
+// Somebody new makes a register of dog licenses as docs/register-templates.md says, and a dog's owner gets the certificate.
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { test } from "node:test";
+import { createRegisterClient } from "@attestry/core/client";
+import type { Locator, Page } from "playwright-core";
+import { look, openBrowser, startPortal } from "../../../../test-kit/browser.ts";
+import { approve, follow, heading, press, save, sees } from "../../../../test-kit/office/day.ts";
+import { openPhone } from "../../../../test-kit/passkeys.ts";
+import { acceptInvitation, appoint, goTo } from "../../../../test-kit/people.ts";
+
+const skip = spawnSync("pdftotext", ["-v"]).error ? "pdftotext is not installed: apt-get install poppler-utils" : false;
+
+const write = (within: Page | Locator, label: string, text: string): Promise<void> =>
+  within.getByLabel(label, { exact: true }).fill(text);
+
+test("an administrator makes a register of dog licenses from a template, and later changes its words", {
+  skip,
+}, async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  const server = await startPortal(t, { agency: { name: "Kent County" } });
+  const anybody = createRegisterClient({ url: server.url });
+  const desk = await acceptInvitation(t, (await server.inviteAdministrator()).link, { name: "Ana Lee" });
+  const panel = (name: string): Locator => desk.getByRole("group", { name, exact: true });
+  const opened = async (name: string): Promise<Locator> => {
+    await panel(name).locator("summary").click();
+    return panel(name);
+  };
+  await goTo(desk, "/admin");
+  await follow(desk, "Registers and their forms");
+  await follow(desk, "Start from “Register of licenses”");
+  await write(desk, "Title of the register", "Land");
+  await press(desk, "See the form and the certificate");
+  await sees(desk, "A register has this short name already");
+  await write(desk, "Title of the register", "Dog licenses");
+  await write(desk, "Text before each number", "DL-");
+  for (const field of ["Category", "Premises"])
+    await (await opened(field)).getByRole("button", { name: "Remove the field" }).click();
+  await write(await opened("Name"), "Label", "Dog’s name");
+  await write(desk, "Label of a new field", "Size");
+  await press(desk, "Add the field");
+  await panel("Size").getByLabel("What is entered").selectOption("choice");
+  await panel("Size").getByLabel("It is printed on").check();
+  await press(desk, "See the form and the certificate");
+  await sees(desk, "Check the field “size”. A choice needs an option.");
+  for (const option of ["Small", "Very large"]) {
+    await write(desk, "A new option", option);
+    await press(desk, "Add the option");
+  }
+  await write(desk, "Title of the certificate", "Dog license");
+  await look(desk, "register-design");
+  assert.doesNotMatch((await desk.locator("main").textContent()) ?? "", /[[{]|":/, "the page shows no JSON");
+  await press(desk, "See the form and the certificate");
+  await desk.getByRole("region", { name: "The form" }).getByLabel("Size").waitFor();
+  await desk.getByRole("region", { name: "Dog license" }).getByRole("link", { name: "Open the file" }).waitFor();
+  await look(desk, "register-specimen");
+  await assert.rejects(anybody.rules("dog-licenses"), { code: "NOT_FOUND" }, "looking makes nothing");
+  await press(desk, "Make the register");
+  await heading(desk, "The register is made");
+  await appoint(desk, "Dog licenses", [["The licensing officer", "Ana Lee"]]);
+
+  const phone = await openPhone(t, new URL("/", desk.url()).href);
+  await follow(phone, "Application for a license");
+  await write(phone, "Dog’s name", "Rex");
+  await phone.getByLabel("Size").selectOption("Very large");
+  await write(phone, "Your full name", "Olive Owner");
+  assert.match(await phone.locator("#set-name-hint").innerText(), /It is published/);
+  assert.match(await phone.locator("#set-size-hint").innerText(), /not published, but certificates show it/);
+  assert.doesNotMatch((await phone.locator("form.apply").textContent()) ?? "", /parcel|share|whole|code/i);
+  await look(phone, "dog-form");
+  await press(phone, "Create a passkey");
+  await press(phone, "Apply");
+  await approve(phone);
+
+  // New words end no pending application.
+  await goTo(desk, "/admin/registers");
+  await follow(desk, "Change the words of “Dog licenses”");
+  await write(await opened("Size"), "Label", "Size of the dog");
+  assert.ok(await panel("Size of the dog").getByLabel("Anybody can read it").isDisabled());
+  await press(desk, "See the form and the certificate");
+  await press(desk, "Save the changes");
+  await heading(desk, "The changes are saved");
+
+  await goTo(desk, "/registers/mine");
+  await press(desk, "Show with your passkey");
+  await desk
+    .getByRole("region", { name: "What awaits you" })
+    .getByRole("link", { name: /^Application for/ })
+    .click();
+  await sees(desk, "Size of the dog: Very large");
+  await approve(desk, "Registered");
+  await desk.getByRole("link", { name: /^Record DL-/ }).click();
+  await follow(desk, "Apply for a change");
+  await follow(desk, "Issue of the license");
+  await write(desk, "Valid until", "2099-01-31");
+  await press(desk, "Apply");
+  await approve(desk, "Registered");
+
+  await phone.evaluate(() => sessionStorage.clear());
+  await goTo(phone, "/registers/mine");
+  await press(phone, "Show with your passkey");
+  const certificate = await save(phone.getByRole("button", { name: "Get the dog license (PDF)" }));
+  await look(phone, "dog-certificate");
+  const { stdout } = spawnSync("pdftotext", ["-layout", "-", "-"], { input: certificate.buffer, encoding: "utf8" });
+  assert.match(stdout, /Dog license.*Rex.*Size of the dog.*Very large/is);
+});

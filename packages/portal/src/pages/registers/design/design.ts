@@ -1,0 +1,193 @@
+/** A register that is being adapted: its rule file and its profile, and the changes that keep the two in step. */
+import {
+  checkProfile,
+  fieldsOf,
+  isGranted,
+  type Profile,
+  parseProfile,
+  parseRules,
+  type Rules,
+} from "@attestry/core/register";
+
+type Editable<T> = { -readonly [K in keyof T]: Editable<T[K]> };
+
+/** The members of a rule file that the page changes. The others stay as they are. */
+interface RuleFile {
+  register: string;
+  title: string;
+  numbers?: string;
+  expires?: string;
+  fields: Record<string, { type?: string; of?: string[]; required?: string[] }>;
+  steps: Record<string, { from: string[]; to?: string; change: string[] }>;
+  visibility: Editable<Rules["visibility"]>;
+  certificates: Editable<Rules["certificates"]>;
+}
+
+export interface Design {
+  rules: RuleFile;
+  profile: Editable<Profile>;
+}
+
+export function designOf(rules: string, profile: string): Design {
+  const { visibility, certificates } = parseRules(rules);
+  const design = {
+    rules: { fields: {}, ...JSON.parse(rules), visibility, certificates },
+    profile: parseProfile(profile),
+  };
+  const copy: Design = JSON.parse(JSON.stringify(design));
+  prune(copy.profile, parseRules(rules));
+  for (const field of Object.keys(copy.rules.fields)) copy.profile.fields[field] ??= plainField();
+  return copy;
+}
+
+/** A profile may name what the register's own rules lack, if they are older or newer than it is. */
+function prune(profile: Design["profile"], rules: Rules): void {
+  const keep = (terms: Record<string, unknown>, isKnown: (name: string) => unknown): void => {
+    for (const name of Object.keys(terms)) if (!isKnown(name)) delete terms[name];
+  };
+  for (const group of ["steps", "entries", "certificates"] as const) keep(profile[group], (name) => rules[group][name]);
+  keep(profile.offices, (name) => rules.officials[name]);
+  keep(profile.states, (name) => rules.states.includes(name) || (name === "expired" && rules.expires));
+  const fields = fieldsOf(rules, profile);
+  keep(profile.fields, (name) => fields.includes(name));
+  for (const [field, { choices }] of Object.entries(profile.fields))
+    keep(choices, (choice) => rules.fields[field]?.of.includes(choice));
+  for (const [step, term] of Object.entries(profile.steps)) {
+    term.fields &&= fieldsOf(rules, profile, step);
+    term.omits = term.omits.filter((field) => fields.includes(field));
+  }
+}
+
+const plainField = (): Design["profile"]["fields"][string] => ({ choices: {}, search: false, long: false });
+
+export interface Checked {
+  readonly rules: Rules;
+  readonly profile: Profile;
+  readonly texts: { readonly rules: string; readonly profile: string };
+}
+
+/** @param inForce the rule file of a register that exists, which stays as it is @throws MALFORMED_RULES */
+export function checkDesign(design: Design, inForce?: string): Checked {
+  const write = (file: object): string => `${JSON.stringify(file, undefined, 2)}\n`;
+  const texts = { rules: inForce ?? write(design.rules), profile: write(design.profile) };
+  const [rules, profile] = [parseRules(texts.rules), parseProfile(texts.profile)];
+  checkProfile(profile, rules);
+  return { rules, profile, texts };
+}
+
+/** The name that a rule file has for these words, and that is not among `taken`: "dogs-name" for "Dog’s name". */
+export function nameFor(words: string, taken: readonly string[] = []): string {
+  const plain = words
+    .normalize("NFKD")
+    .replace(/[\p{M}'’]/gu, "")
+    .toLowerCase()
+    .slice(0, 48);
+  const name = plain.match(/[a-z0-9]+/g)?.join("-") ?? "x";
+  for (let count = 1; ; count++) {
+    const one = count === 1 ? name : `${name}-${count}`;
+    if (!taken.includes(one) && !(one in Object.prototype) && one !== "prototype") return one;
+  }
+}
+
+/** Adds the item to the list, or removes it. */
+function setListed(list: string[], item: string, isListed: boolean): void {
+  if (list.includes(item) && !isListed) list.splice(list.indexOf(item), 1);
+  else if (isListed && !list.includes(item)) list.push(item);
+}
+
+/** These have a meaning of their own in steps and records. */
+const reserved = ["name", "names", "ranks", "outline", "geometry"];
+
+/** A new field is not public. The steps that open a record ask for it, and so do those that set several fields. */
+export function addField({ rules, profile }: Design, label: string): string {
+  const field = nameFor(label, [...reserved, ...Object.keys(profile.fields)]);
+  spellOutGrants({ rules, profile });
+  rules.fields[field] = {};
+  profile.fields[field] = { ...plainField(), label: { en: label } };
+  for (const [step, { from, change }] of Object.entries(rules.steps)) {
+    const listed = profile.steps[step]?.fields;
+    const count = listed?.length ?? change.filter((one) => one.startsWith("set ")).length;
+    if (!from.includes("none") && count < 2) continue;
+    if (!change.includes("set")) change.push(`set ${field}`);
+    listed?.push(field);
+  }
+  return field;
+}
+
+export function removeField({ rules, profile }: Design, field: string): void {
+  const { offices, confidentialBy: _, ...audiences } = rules.visibility;
+  delete rules.fields[field];
+  delete profile.fields[field];
+  for (const { change } of Object.values(rules.steps)) setListed(change, `set ${field}`, false);
+  for (const grants of Object.values({ ...offices, ...audiences })) setListed(grants, `field ${field}`, false);
+  for (const { fields = [], omits = [] } of Object.values(profile.steps))
+    for (const listed of [fields, omits]) setListed(listed, field, false);
+  for (const kind of Object.keys(rules.certificates)) setCertified({ rules, profile }, kind, field, false);
+  if (profile.fees) profile.fees.items = profile.fees.items.filter(({ when }) => !(field in when));
+}
+
+export function moveUp({ profile }: Design, field: string): void {
+  const all = Object.entries(profile.fields);
+  const at = all.findIndex(([name]) => name === field);
+  all.splice(at - 1, 0, ...all.splice(at, 1));
+  profile.fields = Object.fromEntries(all);
+  const place = (name: string): number => all.findIndex(([one]) => one === name);
+  for (const { fields } of Object.values(profile.steps)) fields?.sort((a, b) => place(a) - place(b));
+}
+
+/** Each form that opens a record then asks for a required field. */
+export function setRequired({ rules, profile }: Design, field: string, isRequired: boolean): void {
+  const opening = Object.entries(rules.steps).filter(([, { from }]) => from.includes("none"));
+  for (const [step, { change }] of isRequired ? opening : []) {
+    if (!change.includes("set")) setListed(change, `set ${field}`, true);
+    setListed(profile.steps[step]?.fields ?? [], field, true);
+    setListed(profile.steps[step]?.omits ?? [], field, false);
+  }
+  const required = isRequired ? [...new Set(opening.flatMap(([, { to }]) => to ?? []))] : [];
+  rules.fields[field] = { ...rules.fields[field], required };
+}
+
+/** Replaces a public grant of all fields by one for each, so that single fields can be kept back. */
+function spellOutGrants({ rules: { visibility }, profile }: Design): void {
+  if (!isGranted(visibility.public, "field")) return;
+  const each = Object.keys(profile.fields).map((field) => `field ${field}`);
+  const rest = visibility.public.flatMap((one) =>
+    one === "all" ? ["all but values", "names"] : one === "field" ? [] : one,
+  );
+  visibility.public = [...new Set([...rest, ...each])];
+}
+
+/** A certificate that anybody gets cannot show what is not public. */
+export function setPublic(design: Design, field: string, isPublic: boolean): void {
+  spellOutGrants(design);
+  setListed(design.rules.visibility.public, `field ${field}`, isPublic);
+  for (const [kind, certificate] of Object.entries(design.rules.certificates))
+    if (!isPublic && certificate.for === "anybody") setCertified(design, kind, field, false);
+}
+
+export function setCertified({ rules, profile }: Design, kind: string, field: string, isCertified: boolean): void {
+  setListed(rules.certificates[kind]?.fields ?? [], field, isCertified);
+  if (isCertified) return;
+  setListed(profile.certificates[kind]?.headline ?? [], field, false);
+  delete profile.certificates[kind]?.labels[field];
+}
+
+export function setType({ rules, profile }: Design, field: string, type: string): void {
+  rules.fields[field] = { type: type === "long" ? "text" : type, required: rules.fields[field]?.required ?? [] };
+  Object.assign(profile.fields[field] ?? {}, { long: type === "long", choices: {} });
+}
+
+export function addChoice({ rules, profile }: Design, field: string, label: string): void {
+  const of = rules.fields[field]?.of ?? [];
+  const choice = nameFor(label, of);
+  rules.fields[field] = { ...rules.fields[field], of: [...of, choice] };
+  Object.assign(profile.fields[field]?.choices ?? {}, { [choice]: { en: label } });
+}
+
+export function removeChoice({ rules, profile }: Design, field: string, choice: string): void {
+  setListed(rules.fields[field]?.of ?? [], choice, false);
+  delete profile.fields[field]?.choices[choice];
+  if (profile.fees === undefined) return;
+  for (const { when } of profile.fees.items) setListed(when[field] ?? [], choice, false);
+  profile.fees.items = profile.fees.items.filter(({ when }) => when[field]?.length !== 0);
+}

@@ -1,0 +1,168 @@
+/** Adapts one register. Nothing is sent before its form and certificates have been shown. */
+import { AttestryError } from "@attestry/core";
+import { parseRules } from "@attestry/core/register";
+import type { VNode } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { Failure } from "../../../parts/failure.tsx";
+import { TextField } from "../../../parts/field.tsx";
+import { setProfile } from "../../../profiles.ts";
+import type { Session } from "../../../session.ts";
+import { useAction } from "../../../use-action.ts";
+import { registers, registersAs } from "../api.ts";
+import { applyHref } from "../hrefs.ts";
+import { type DesignWords, type EditorProps, WordingField } from "./controls.tsx";
+import { type Checked, checkDesign, type Design, designOf, nameFor } from "./design.ts";
+import { Fields } from "./fields.tsx";
+import { Specimen } from "./specimen.tsx";
+import { Certificates, Wordings } from "./wordings.tsx";
+
+export interface Given extends Pick<EditorProps, "words" | "isNew"> {
+  readonly session: Session;
+  readonly texts: Checked["texts"];
+}
+
+/** Pages below /registers/ have these addresses. */
+const pageNames = ["passkey", "card", "invitation", "alerts", "mine"];
+
+export function Editor({ words, session, texts, isNew }: Given): VNode {
+  const [design, setDesign] = useState(() => designOf(texts.rules, texts.profile));
+  const [checked, setChecked] = useState<Checked>();
+  const [isDone, setDone] = useState(false);
+  const { busy, error, run } = useAction();
+  const [tried, setTried] = useState<Design>();
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => heading.current?.focus(), [checked, isDone]);
+  const edit = (change: (design: Design) => unknown): void => {
+    const next = structuredClone(design);
+    change(next);
+    setDesign(next);
+  };
+  /** A rule file with a register's name would be proposed as that register's next version. */
+  const checkName = async (): Promise<void> => {
+    const taken = isNew ? [...pageNames, ...(await registers.registers()).map(({ name }) => name)] : [];
+    if (taken.includes(design.rules.register)) throw new AttestryError("CONFLICT_EXISTS");
+  };
+  const check = (): Promise<boolean> => {
+    setTried(design);
+    return run(() => checkName().then(() => setChecked(checkDesign(design, isNew ? undefined : texts.rules))));
+  };
+  const send = ({ rules: { register }, profile, texts: made }: Checked): Promise<boolean> =>
+    run(async () => {
+      await checkName();
+      const client = registersAs(session);
+      await (isNew
+        ? client.proposeRules(register, made.rules, made.profile)
+        : client.proposeProfile(register, made.profile));
+      setProfile(profile);
+      setDone(true);
+    });
+  const said = words[isNew ? "making" : "changing"];
+  const { steps, states, officials, entries } = parseRules(texts.rules);
+  const names = {
+    steps: Object.keys(steps).filter((step) => step !== "take-over"),
+    states,
+    offices: Object.keys(officials).filter((office) => office !== "keeper"),
+    entries: Object.keys(entries),
+  };
+  const props = { words, design, isNew, edit };
+  return (
+    <>
+      <h1 tabIndex={-1} ref={heading}>
+        {isDone ? said.done : checked ? words.specimen.heading : said.heading}
+      </h1>
+      <p class="intro">{isDone ? said.next : checked ? said.lasting : said.intro}</p>
+      <div hidden={checked !== undefined}>
+        <Names {...props} />
+        <Fields {...props} />
+        <Certificates {...props} />
+        <Wordings {...props} names={names} />
+      </div>
+      {checked && !isDone && <Specimen words={words} checked={checked} session={session} />}
+      {error && tried === design && <Refusal words={words} error={error} />}
+      <div class="buttons">
+        {isDone ? (
+          <>
+            {isNew && (
+              <a class="usa-button" href="/admin/people">
+                {words.appoint}
+              </a>
+            )}
+            <a class="usa-button usa-button--outline" href={applyHref(design.rules.register, undefined)}>
+              {words.open}
+            </a>
+          </>
+        ) : (
+          <button
+            type="button"
+            class="usa-button usa-button--big"
+            disabled={busy}
+            onClick={() => (checked ? send(checked) : check())}
+          >
+            {checked ? said.go : words.specimen.go}
+          </button>
+        )}
+        {checked && !isDone && (
+          <button type="button" class="usa-button usa-button--outline" onClick={() => setChecked(undefined)}>
+            {words.specimen.back}
+          </button>
+        )}
+      </div>
+    </>
+  );
+}
+
+function Names(props: EditorProps): VNode {
+  const { words, design, isNew, edit } = props;
+  const { rules, profile } = design;
+  const rename = (next: Design, register: string): void => {
+    next.rules.register = register;
+    next.profile.register = register;
+  };
+  const [, prefix = "", pattern = "{year}-{application}"] =
+    /^([^{]*)(.*)$/.exec(rules.numbers ?? "{year}-{application}") ?? [];
+  return (
+    <>
+      <WordingField
+        {...props}
+        label={words.names.title}
+        text={profile.title}
+        onChange={(title) =>
+          edit((next) => {
+            next.profile.title = title;
+            if (!isNew || title === undefined || title.en === profile.title?.en) return;
+            next.rules.title = title.en.trim();
+            rename(next, nameFor(title.en));
+          })
+        }
+      />
+      {isNew && (
+        <div class="import__fields">
+          <TextField
+            id="name"
+            {...words.names.name}
+            value={rules.register}
+            onInput={(name) => edit((next) => rename(next, name))}
+          />
+          <TextField
+            id="prefix"
+            {...words.names.prefix}
+            value={prefix}
+            onInput={(text) =>
+              edit((next) => Object.assign(next.rules, { numbers: text.replace(/[^\w/.-]/g, "") + pattern }))
+            }
+          />
+        </div>
+      )}
+    </>
+  );
+}
+
+/** The checks name a place in the files. The page names it in its own words. */
+function Refusal({ words, error }: { readonly words: DesignWords; readonly error: AttestryError }): VNode {
+  const [part = "", name = ""] = String(error.data["place"] ?? "").split(/[.[\]]/);
+  const own = Object.entries(words.wrong).find(([known]) => known === part)?.[1];
+  const text = (own ?? words.wrong.title)(name.replaceAll("-", " "));
+  return (
+    <Failure words={{ errors: { ...words.errors, ...(part !== "" && { MALFORMED_RULES: text }) } }} error={error} />
+  );
+}

@@ -1,0 +1,137 @@
+/** A register's fields: their words and order, and for a new register also their kinds and who sees them. */
+import { isGranted, labelOf } from "@attestry/core/register";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { ChoiceField } from "../../../parts/field.tsx";
+import { useShell } from "../../../shell.ts";
+import { say, sayText } from "../terms.ts";
+import { Adder, type EditorProps, Panel, Tick, WordingField } from "./controls.tsx";
+import * as change from "./design.ts";
+
+export function Fields(props: EditorProps): VNode {
+  const { words, design, isNew, edit } = props;
+  const { language } = useShell();
+  const [added, setAdded] = useState<string>();
+  return (
+    <section aria-labelledby="fields">
+      <h2 id="fields">{words.fields.heading}</h2>
+      {Object.keys(design.profile.fields).map((field, at) => (
+        <Panel key={field} heading={labelOf(design.profile, "fields", field, language)} isOpen={field === added}>
+          <Field {...props} field={field} isFirst={at === 0} />
+        </Panel>
+      ))}
+      {isNew && (
+        <Adder {...words.fields.add} onAdd={(label) => edit((next) => setAdded(change.addField(next, label)))} />
+      )}
+    </section>
+  );
+}
+
+type FieldProps = EditorProps & { readonly field: string };
+
+function Field({ isFirst, ...props }: FieldProps & { readonly isFirst: boolean }): VNode {
+  const { words, design, isNew, edit, field } = props;
+  const { rules, profile } = design;
+  const { fields: said } = words;
+  const [term, rule] = [profile.fields[field], rules.fields[field]];
+  const put = (some: object): void => edit((next) => Object.assign(next.profile.fields[field] ?? {}, some));
+  const { public: grants, confidentialBy } = rules.visibility;
+  const isPublic = isGranted(grants, "field", field);
+  const isFixed = !isNew || field === rules.expires || field === confidentialBy;
+  return (
+    <>
+      <WordingField {...props} label={words.label} text={term?.label} onChange={(label) => put({ label })} />
+      <WordingField {...props} label={words.hint} text={term?.hint} onChange={(hint) => put({ hint })} />
+      {!isFixed && (
+        <ChoiceField
+          id={`type-${field}`}
+          label={said.type}
+          options={Object.entries(said.types)}
+          value={term?.long ? "long" : (rule?.type ?? "text")}
+          onChange={(type) => edit((next) => change.setType(next, field, type))}
+        />
+      )}
+      {rule?.type === "choice" && <Choices {...props} />}
+      <div class="choices">
+        <Tick
+          label={said.required}
+          isOn={(rule?.required?.length ?? 0) > 0}
+          isDisabled={isFixed}
+          onChange={(isOn) => edit((next) => change.setRequired(next, field, isOn))}
+        />
+        {isGranted(grants, "record") && (
+          <Tick
+            label={said.public}
+            isOn={isPublic}
+            isDisabled={!isNew}
+            onChange={(isOn) => edit((next) => change.setPublic(next, field, isOn))}
+          />
+        )}
+        {Object.entries(rules.certificates).map(([kind, certificate]) => (
+          <Tick
+            key={kind}
+            label={said.certified(
+              sayText(profile.certificates[kind]?.title) ?? say({}, kind),
+              certificate.for === "anybody",
+            )}
+            isOn={certificate.fields.includes(field)}
+            isDisabled={!isNew || (certificate.for === "anybody" && !isPublic)}
+            onChange={(isOn) => edit((next) => change.setCertified(next, kind, field, isOn))}
+          />
+        ))}
+        <Tick label={said.search} isOn={term?.search === true} onChange={(search) => put({ search })} />
+      </div>
+      <div class="buttons">
+        {!isFirst && (
+          <button
+            type="button"
+            class="usa-button usa-button--outline"
+            onClick={() => edit((next) => change.moveUp(next, field))}
+          >
+            {said.up}
+          </button>
+        )}
+        {!isFixed && (
+          <button
+            type="button"
+            class="usa-button usa-button--outline"
+            onClick={() => edit((next) => change.removeField(next, field))}
+          >
+            {said.remove}
+          </button>
+        )}
+      </div>
+    </>
+  );
+}
+
+function Choices(props: FieldProps): VNode {
+  const { words, design, isNew, edit, field } = props;
+  const { fields: said } = words;
+  return (
+    <>
+      {design.rules.fields[field]?.of?.map((choice, at) => (
+        <div key={choice}>
+          <WordingField
+            {...props}
+            label={said.choice(at + 1)}
+            text={design.profile.fields[field]?.choices[choice] ?? { en: say({}, choice) }}
+            onChange={(text = { en: "" }) =>
+              edit((next) => Object.assign(next.profile.fields[field]?.choices ?? {}, { [choice]: text }))
+            }
+          />
+          {isNew && (
+            <button
+              type="button"
+              class="usa-button usa-button--unstyled"
+              onClick={() => edit((next) => change.removeChoice(next, field, choice))}
+            >
+              {said.removeChoice(at + 1)}
+            </button>
+          )}
+        </div>
+      ))}
+      {isNew && <Adder {...said.addChoice} onAdd={(label) => edit((next) => change.addChoice(next, field, label))} />}
+    </>
+  );
+}

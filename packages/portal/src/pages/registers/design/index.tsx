@@ -1,0 +1,88 @@
+/** An administrator starts a register from a template, or changes the words of one that the office keeps. */
+import { AttestryError } from "@attestry/core";
+import { parseProfile, parseRules } from "@attestry/core/register";
+import type { VNode } from "preact";
+import type { PageProps } from "../../../page.ts";
+import { Failure } from "../../../parts/failure.tsx";
+import { Staff } from "../../../parts/staff.tsx";
+import { useRemote } from "../../../remote.ts";
+import { registers } from "../api.ts";
+import { sayText, titleOf } from "../terms.ts";
+import type { DesignWords } from "./controls.tsx";
+import { Editor, type Given } from "./editor.tsx";
+import "../../../style/registers.scss";
+
+const hrefOf = (query: Readonly<Record<string, string>>): string => `/admin/registers?${new URLSearchParams(query)}`;
+
+export function Page({ words, route }: PageProps<DesignWords>): VNode {
+  const [template, register] = [route.query.get("template"), route.query.get("register")];
+  const name = template ?? register;
+  return (
+    <Staff words={words} needs={["register:appoint"]} name="registers">
+      {(session) => (
+        <div class="registers">
+          <p class="registers__up">
+            {name === null ? <a href="/admin">{words.up}</a> : <a href="/admin/registers">{words.title}</a>}
+          </p>
+          {name === null ? (
+            <Choose words={words} />
+          ) : (
+            <Loading key={`${template} ${register}`} {...{ words, session, name }} isNew={template !== null} />
+          )}
+        </div>
+      )}
+    </Staff>
+  );
+}
+
+async function load(name: string, isNew: boolean): Promise<Given["texts"]> {
+  if (!isNew) return { rules: (await registers.rules(name)).text, profile: (await registers.profile(name)).text };
+  const template = (await registers.templates()).find((one) => one.name === name);
+  if (template === undefined) throw new AttestryError("NOT_FOUND");
+  return template;
+}
+
+function Loading({ name, ...given }: Omit<Given, "texts"> & { readonly name: string }): VNode {
+  const { value: texts, problem } = useRemote(() => load(name, given.isNew), name);
+  if (texts !== undefined) return <Editor {...given} texts={texts} />;
+  return problem ? <Failure words={given.words} error={problem} /> : <p role="status">{given.words.loading}</p>;
+}
+
+function Choose({ words }: { readonly words: DesignWords }): VNode {
+  const { value, problem } = useRemote(() => Promise.all([registers.registers(), registers.templates()]), "registers");
+  const [kept = [], templates = []] = value ?? [];
+  return (
+    <>
+      <h1>{words.title}</h1>
+      <p class="intro">
+        {words.intro} <a href="/manual/register-templates">{words.manual}</a>
+      </p>
+      {problem && <Failure words={words} error={problem} />}
+      <h2>{words.templates}</h2>
+      <ul class="found">
+        {templates.map(({ name, rules, profile: text }) => {
+          const { title, steps } = parseProfile(text);
+          return (
+            <li key={name} class="found__one">
+              <h3>
+                <a href={hrefOf({ template: name })}>{words.start(sayText(title) ?? parseRules(rules).title)}</a>
+              </h3>
+              <p>
+                {Object.values(steps)
+                  .flatMap(({ label }) => sayText(label) ?? [])
+                  .slice(0, 6)
+                  .join(" · ")}
+              </p>
+            </li>
+          );
+        })}
+      </ul>
+      {kept.length > 0 && <h2>{words.kept}</h2>}
+      {kept.map((one) => (
+        <p key={one.name}>
+          <a href={hrefOf({ register: one.name })}>{words.change(titleOf(one))}</a>
+        </p>
+      ))}
+    </>
+  );
+}

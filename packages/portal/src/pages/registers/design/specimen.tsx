@@ -1,0 +1,83 @@
+/** What people will get: the form of each step that opens a record, and each certificate. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { Failure } from "../../../parts/failure.tsx";
+import { ChoiceField } from "../../../parts/field.tsx";
+import { Preview } from "../../../parts/preview.tsx";
+import { useRemote } from "../../../remote.ts";
+import type { Session } from "../../../session.ts";
+import { useShell } from "../../../shell.ts";
+import { registersAs } from "../api.ts";
+import { ApplyForm } from "../apply/form.tsx";
+import { findForms } from "../apply/options.ts";
+import { say, sayText, withProfile } from "../terms.ts";
+import type { DesignWords } from "./controls.tsx";
+import type { Checked } from "./design.ts";
+
+interface SpecimenProps {
+  readonly words: DesignWords;
+  readonly checked: Checked;
+  readonly session: Session;
+}
+
+export function Specimen(props: SpecimenProps): VNode {
+  const { words, checked } = props;
+  const { rules, profile } = checked;
+  const own = withProfile(words.application, profile);
+  const forms = findForms(rules, undefined, profile);
+  const [step, setStep] = useState(forms.find(({ name }) => profile.steps[name]?.offered)?.name);
+  const form = forms.find(({ name }) => name === step) ?? forms[0];
+  return (
+    <>
+      {form && (
+        <section class="specimen" aria-labelledby="specimen">
+          <h2 id="specimen">{words.specimen.form}</h2>
+          <ChoiceField
+            id="step"
+            label={words.specimen.step}
+            options={forms.map(({ name }) => [name, say(own.terms.steps, name)])}
+            value={form.name}
+            onChange={setStep}
+          />
+          <ApplyForm
+            key={form.name}
+            words={own}
+            {...{ form, rules }}
+            record={undefined}
+            from={null}
+            isSample
+            renew={async () => form}
+          />
+        </section>
+      )}
+      {Object.keys(rules.certificates).map((kind) => (
+        <Certificate key={kind} {...props} kind={kind} />
+      ))}
+    </>
+  );
+}
+
+function Certificate({
+  words,
+  checked: { texts, profile },
+  session,
+  kind,
+}: SpecimenProps & { readonly kind: string }): VNode {
+  const { language } = useShell();
+  const title = sayText(profile.certificates[kind]?.title) ?? say({}, kind);
+  const { value: file, problem } = useRemote(async () => {
+    const pdf = await registersAs(session).previewCertificate({ ...texts, kind, language });
+    return new File([pdf as BlobPart], `${title}.pdf`);
+  }, `${kind} ${language}`);
+  return (
+    <section aria-label={title}>
+      <h2>{title}</h2>
+      {problem && <Failure words={words} error={problem} />}
+      {file ? (
+        <Preview words={words.application.documents} file={file} />
+      ) : (
+        !problem && <p role="status">{words.loading}</p>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,30 @@
+/** The registers' profiles. A tab fetches each once: a profile only presents, so an older one does no harm. */
+import { createRegisterClient } from "@attestry/core/client";
+import { type Profile, parseProfile } from "@attestry/core/register";
+
+const client = createRegisterClient({ url: globalThis.location?.origin ?? "http://localhost" });
+const profiles = new Map<string, Profile>();
+const loading = new Map<string, Promise<unknown>>();
+
+/** Undefined until it is loaded. */
+export const profileOf = (register: string): Profile | undefined => profiles.get(register);
+
+/** For the tab that has just changed it. */
+export function setProfile(profile: Profile): void {
+  profiles.set(profile.register, profile);
+}
+
+/** Those of the profiles that can be had. Without its profile, a page shows a register by the names in its rules. */
+export async function loadProfiles(registers: readonly string[]): Promise<Profile[]> {
+  for (const register of registers) {
+    if (profiles.has(register) || loading.has(register)) continue;
+    const load = client
+      .profile(register)
+      .then(({ text }) => profiles.set(register, parseProfile(text)))
+      .catch(() => undefined) // harmless: optional; the next page asks again
+      .finally(() => loading.delete(register));
+    loading.set(register, load);
+  }
+  await Promise.all(registers.map((register) => loading.get(register)));
+  return registers.flatMap((register) => profiles.get(register) ?? []);
+}
