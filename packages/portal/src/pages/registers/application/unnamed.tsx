@@ -34,7 +34,9 @@ export function findUnseen(
   const lacksName = [...(record?.holders ?? []), ...(record?.entries ?? [])].some(({ party = "" }) =>
     unnamed.includes(party),
   );
-  return lacksName && application.nameAccess === "after-official" ? "official" : undefined;
+  // Once it is listed, an official gets the names that there are.
+  const isEarly = application.state === "received" && application.nameAccess === "after-official";
+  return lacksName && isEarly ? "official" : undefined;
 }
 
 export function Unnamed({ words, shown, people }: UnnamedProps): VNode | null {
