@@ -80,10 +80,9 @@ export async function makeRelease(parts: ReleaseParts, wish: ReleaseWish): Promi
     const own = await upload("application/cose", [
       encodeProofFile({ ...registered, receipts, source: { bytes: release.source } }),
     ]);
+    await vault.fileWith(file.id, source.id, actor);
     await vault.commit(own.id, await sign(own, `${subject}.proof`), actor);
-    const stored = await vault.commit(file.id, { entryIndex: index }, actor);
-    await vault.fileWith(stored.id, source.id, actor);
-    return stored;
+    return await vault.commit(file.id, { entryIndex: index }, actor);
   } catch (error) {
     await Promise.allSettled(uploads.map((id) => vault.cancel(id))); // harmless: clean-up; the sweep removes the rest
     throw error;

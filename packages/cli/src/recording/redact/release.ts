@@ -116,6 +116,11 @@ function byRecipe(order: Order, note: Note): Compose {
     const data = frames && tracksOf(frames).flatMap(({ kind, channel }) => (kind === "data" ? [channel] : []));
     tellDataChannels(data ?? [], wanted.channels, note);
     tellUnasked(release, out, note);
+    const end = Math.max(...(release.clip?.parts.map(({ to }) => to) ?? [Number.POSITIVE_INFINITY]));
+    if (order.recipeFile !== undefined && [...wanted.boxes, ...wanted.mutes].some(({ from = 0 }) => from >= end))
+      note(
+        `A box or range of ${order.recipeFile} begins after the release's end. Check it before you release the file.`,
+      );
     const { recipe, ...made } = release;
     return edit === undefined ? release : made;
   };
