@@ -90,7 +90,7 @@ async function measureWaits(office: Office, count: number): Promise<Figure[]> {
       for (const [at, ask] of Object.values(questions).entries()) times[at]?.push(1000 * (await seconds(ask)));
     return times.map((all) => percentile(all, 0.99));
   }
-  await during(pause(5000)); // warm-up
+  await during(pause(15_000)); // warm-up; meanwhile the notary finishes its indexes
   const idle = await during(pause(15_000));
   const waits = {
     "an audit": await during(run("/v1/audit")),
