@@ -38,7 +38,7 @@ export interface RunningDemo {
  */
 export async function startDemo(options: DemoOptions): Promise<RunningDemo> {
   await using opening = new AsyncDisposableStack();
-  const names = chapters.map(({ name }) => name);
+  const names = [...chapters.map(({ name }) => name), "recorder"]; // the counter has data, but no chapter
   const folder = opening.use(claimFolder(options.data, names));
   const front = opening.use(await openFrontServer(options.port));
   const shell = { folder: folder.path, server: `http://127.0.0.1:${front.port}`, program: options.program };

@@ -4,6 +4,7 @@ import { createRegisterClient, type OldRecord } from "@attestry/core/client";
 import type { Stage } from "../stage/stage.ts";
 import { fillLand, frozenParcels } from "./land.ts";
 import { cast, castMember, keyFile, nameOf, type Role } from "./people.ts";
+import { fillRecorder } from "./recorder.ts";
 import { busRoute, chance, onEarth } from "./survey.ts";
 
 const issuers = {
@@ -32,6 +33,7 @@ export async function fillCounty(stage: Stage): Promise<void> {
   await must("notarize", "--list", "deeds.csv", "--store", "--key", keyFile("recorder"));
   await createRegisterClient(stage.connection()).importRecords("births", { records: births() });
   await makeCourtOrders(stage);
+  await fillRecorder(stage);
   writeFileSync(stage.path("files/bus-9.gpx"), busTrack());
   const recording = ["--name", "bus-9", "--segment", "1k", "--out", "files", "--store", "--key", keyFile("bus")];
   await must("record", "files/bus-9.gpx", ...recording);

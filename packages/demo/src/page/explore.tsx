@@ -11,6 +11,14 @@ const en = {
     "This is the portal that citizens and staff use. Some pages need staff, so these buttons sign you in as the demo’s administrator.",
   places: {
     "/registers/land/work": ["The registrar’s work list", "Sales that wait for approval."],
+    "/registers/instruments/counter": [
+      "The recorder’s counter",
+      "Record files/deed-to-record.pdf from the demo’s folder, or a scan of your own.",
+    ],
+    "/registers?in=instruments&q=Larkspur+Savings": [
+      "The grantor–grantee index",
+      "A mortgage and its release, with certified copies.",
+    ],
     "/registers/births/records/B-101": ["A birth", "Closed to the public, open to staff."],
     "/registers/court-orders/records/CV-17": ["A court order", "It freezes a title until the heirs are known."],
     "/vault": ["The vault", "Stored deeds, the video and a bus’s track."],
@@ -28,6 +36,14 @@ const es: typeof en = {
     "Este es el portal que usan la ciudadanía y el personal. Algunas páginas son solo para el personal, así que estos botones inician la sesión de administración de la demo.",
   places: {
     "/registers/land/work": ["La lista de trabajo del registro", "Ventas que esperan aprobación."],
+    "/registers/instruments/counter": [
+      "La ventanilla de inscripción",
+      "Inscriba files/deed-to-record.pdf, de la carpeta de la demo, o un archivo suyo.",
+    ],
+    "/registers?in=instruments&q=Larkspur+Savings": [
+      "El índice de otorgantes y beneficiarios",
+      "Una hipoteca y su cancelación, con copias certificadas.",
+    ],
     "/registers/births/records/B-101": ["Un nacimiento", "Cerrado al público, abierto al personal."],
     "/registers/court-orders/records/CV-17": ["Una orden judicial", "Bloquea un título hasta conocer a los herederos."],
     "/vault": ["La custodia", "Escrituras guardadas, el vídeo y el trayecto de un autobús."],

@@ -1,0 +1,73 @@
+/** The county's recorder: a register started from its template, with an old index and a morning at the counter. */
+import { writeFileSync } from "node:fs";
+import { buffer } from "node:stream/consumers";
+import { createCounterClient, createRegisterClient, type NewInstrument, type OldRecord } from "@attestry/core/client";
+import PDFDocument from "pdfkit";
+import type { Stage } from "../stage/stage.ts";
+import { nameOf } from "./people.ts";
+import { type Parcel, parcels } from "./survey.ts";
+
+const [register, bank] = ["instruments", "LARKSPUR SAVINGS"];
+
+/** As an index writes a name: ALVAREZ, MARIA. */
+const indexed = (resident: number): string => nameOf(resident).toUpperCase().split(" ").reverse().join(", ");
+
+interface Instrument {
+  readonly kind: "deed" | "mortgage" | "release";
+  readonly grantor: string;
+  readonly grantee: string;
+  readonly parcel: Parcel;
+}
+
+const verbs = { deed: "conveys", mortgage: "mortgages", release: "releases" } as const;
+
+const linesOf = ({ grantor, grantee, parcel }: Instrument): NewInstrument["lines"] =>
+  Object.entries({ grantor, grantee, parcel: parcel.number }).map(([role, name]) => ({ role, name }));
+
+function print({ kind, grantor, grantee, parcel }: Instrument): Promise<Uint8Array> {
+  const doc = new PDFDocument({ size: "LETTER" }).font("Times-Roman");
+  doc.fontSize(22).text(kind.toUpperCase(), 72, 90).fontSize(12).text("Larkspur County (invented for a demo)");
+  doc.text(`${grantor} ${verbs[kind]} to ${grantee} the land at ${parcel.address}, parcel ${parcel.number}.`, 72, 160);
+  doc.text("The grantor's account: 0000-1234-5678", 72, 240).text(`Signed: ${grantor}`, 72, 300);
+  doc.end();
+  return buffer(doc);
+}
+
+export async function fillRecorder(stage: Stage): Promise<void> {
+  const [client, counter] = [
+    createRegisterClient(stage.connection()),
+    createCounterClient(register, stage.connection()),
+  ];
+  const { rules = "", profile } = (await client.templates()).find(({ name }) => name === register) ?? {};
+  await client.proposeRules(register, rules, profile);
+  const deed = (at: number): Instrument => ({
+    kind: "deed",
+    grantor: indexed(2 * at),
+    grantee: indexed(2 * at + 1),
+    parcel: parcels[at] as Parcel,
+  });
+  const records = Array.from(
+    { length: 20 },
+    (_, at): OldRecord => ({
+      number: `${2000 + at}-000${100 + 7 * at}`,
+      holders: [],
+      entries: linesOf(deed(at)).map(({ role, name }) => ({ kind: role, name })),
+      fields: { kind: "deed", recorded: `${2000 + at}-05-1${at % 10}` },
+    }),
+  );
+  await client.importRecords(register, { records });
+
+  async function record(instrument: Instrument, more: Partial<NewInstrument> = {}): Promise<string> {
+    const { scan } = await counter.storeScan(await print(instrument));
+    return (await counter.record({ scan, values: { kind: instrument.kind }, lines: linesOf(instrument), ...more }))
+      .number;
+  }
+
+  const { grantee: buyer, parcel } = deed(20);
+  await record(deed(20));
+  const account = { page: 1, left: 0.1, top: 0.295, width: 0.5, height: 0.03 };
+  const mortgage = await record({ kind: "mortgage", grantor: buyer, grantee: bank, parcel }, { hidden: [account] });
+  await counter.reject({ reason: "The description of the land is missing.", request: "demo" });
+  await record({ kind: "release", grantor: bank, grantee: buyer, parcel }, { refers: [mortgage] });
+  writeFileSync(stage.path("files/deed-to-record.pdf"), await print(deed(21)));
+}
