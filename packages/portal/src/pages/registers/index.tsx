@@ -15,7 +15,7 @@ import { useOffers } from "../../use-profiles.ts";
 import { About } from "./about.tsx";
 import { fetchRules, registers } from "./api.ts";
 import type { RegisterWords } from "./context.ts";
-import { CounterLinks } from "./counter/parts.tsx";
+import { CounterLinks, useCounter } from "./counter/parts.tsx";
 import { type Filter, Filters, isInOrder, readFilter } from "./filters.tsx";
 import { dayBookHref, ownHref, passkeyHref, readRoute, recordHref, searchHref, workHref } from "./hrefs.ts";
 import { Identify } from "./identify.tsx";
@@ -92,6 +92,7 @@ function Search({ words: own, all, given, isStaff }: SearchProps): VNode {
   const { search: words } = own;
   const { navigate } = useShell();
   const [typed, setTyped] = useState(given);
+  const hasCounter = useCounter(typed.register);
   const { register, filter } = typed;
   const { value: rules } = useRemote(() => fetchRules(register), register);
   const submit = (event: Event): void => {
@@ -112,7 +113,7 @@ function Search({ words: own, all, given, isStaff }: SearchProps): VNode {
       />
       <TextField
         id="record"
-        label={isStaff ? words.textForStaff : words.text}
+        label={isStaff || hasCounter ? words.textForStaff : words.text}
         hint={isStaff ? words.hintForStaff : words.hint}
         value={typed.text}
         onInput={(text) => setTyped({ ...typed, text })}
