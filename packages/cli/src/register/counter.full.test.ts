@@ -1,6 +1,6 @@
 // Two clerks record at once while the notary is killed again and again, and repeat what got no answer.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { officeAt, paper, startInstruments } from "../../../server/test-kit/registers/counter.ts";
@@ -46,6 +46,10 @@ test("two clerks, repeated requests and SIGKILL lose and double nothing", async 
   assert.equal((await anybody.registers()).find(({ name }) => name === "instruments")?.records, files.length);
   for (const [at, number] of numbers)
     assert.match(JSON.stringify(await anybody.record("instruments", number)), new RegExp(`"Paper ${at}"`));
+  writeFileSync(join(home, "deed.pdf"), files[0] as Uint8Array);
+  const verified = await run(["verify", "deed.pdf", "--server", notary.url, "--data", notary.data], { home });
+  assert.equal(verified.code, 0, verified.stdout + verified.stderr);
+  assert.ok(verified.stdout.includes(numbers.get(0) ?? "?"), verified.stdout);
   await notary.stop();
   const audit = await run(["audit", "--data", notary.data], { home });
   assert.equal(audit.code, 0, audit.stdout + audit.stderr);

@@ -993,6 +993,8 @@ export interface PaperStep {
   readonly entryIndex: number;
   /** The registered step, base64url, whose SHA-256 is in that entry. Only if the caller may see all of it */
   readonly step?: string;
+  /** For a counter's scan: base64url, the salt of the hash that stands for it in the step */
+  readonly salt?: string;
   /** The later step that ended its effect */
   readonly ended?: {
     readonly application: number;

@@ -5,6 +5,7 @@
 import { decodeBase64Url, encodeHex } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
 import { ifValid } from "../../fallback.ts";
+import { fieldDigest } from "../../register/field.ts";
 import { parseRegisteredStep } from "../../register/registered.ts";
 import { parseStep } from "../../register/step.ts";
 import { closedSubject, recordSubject, stepContentType } from "../../register/subject.ts";
@@ -37,7 +38,9 @@ async function judgeStep(told: PaperStep, digest: Uint8Array, context: JudgeCont
   const bytes = ifValid(() => decodeBase64Url(String(told.step)));
   const registered = bytes && ifValid(() => parseRegisteredStep(bytes));
   const step = registered && ifValid(() => parseStep(registered.step));
-  if (!bytes || !registered || !step?.instruments.includes(encodeHex(digest))) return damaged;
+  const [hash, { salt }] = [encodeHex(digest), told];
+  const named = salt === undefined ? hash : ifValid(() => fieldDigest(decodeBase64Url(salt), "scan", hash));
+  if (!bytes || !registered || !step?.instruments.includes(named ?? "")) return damaged;
   if (!Number.isSafeInteger(told.entryIndex) || told.entryIndex < 0) return damaged;
   const question = { digest: sha256(bytes), record: told.entryIndex, isOfEntry: true };
   const answer = await judge(question, { ...context, rehash: undefined });

@@ -1,10 +1,8 @@
-/**
- * The scans that a counter has taken in, as they arrived, in the vault. A scan's id is a keyed hash of the file: the same
- * file gets the same id, and only staff learn it. The log has nothing but hashes that are salted with it.
- */
-import { AttestryError, concatBytes, decodeHex, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
-import { fieldDigest, type Hash } from "@attestry/core/register";
+/** The scans that a counter has taken in, as they arrived, in the vault. The log has only salted hashes of them. */
+import { AttestryError, concatBytes, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
+import type { Hash } from "@attestry/core/register";
 import { type DocumentVault, readWrapped, storeWrapped } from "../applications/documents.ts";
+import { nameScan, namesOfScan } from "../records/scans.ts";
 import type { ReadContext } from "../state/context.ts";
 import type { Press } from "./press.ts";
 
@@ -31,8 +29,6 @@ const headOf = (id: Hash): Uint8Array =>
   encodeUtf8(
     `Message-ID: <${id}@attestry.invalid>\r\nMIME-Version: 1.0\r\nContent-Type: application/octet-stream\r\nContent-Transfer-Encoding: binary\r\n\r\n`,
   );
-const paperOf = (id: Hash, file: Uint8Array): Hash =>
-  fieldDigest(decodeHex(id).subarray(0, 16), "scan", encodeHex(sha256(file)));
 
 export function createScans(context: ReadContext, vault: DocumentVault, own: Press): Scans {
   const recent = new Map<Hash, Scan>();
@@ -45,11 +41,11 @@ export function createScans(context: ReadContext, vault: DocumentVault, own: Pre
   return {
     async store(register, file, who) {
       const read = await own.run("read", file);
-      const id = (await context.secrets()).messageIdOf(`scan ${register} ${encodeHex(sha256(file))}`);
+      const { id, paper } = await nameScan(context, register, encodeHex(sha256(file)));
       const about = { contentType, subject: subjectOf(register, id) };
       const actor = { who, purpose: `the counter of the register ${register}` };
       await storeWrapped(context, vault, { message: concatBytes(headOf(id), file), name: "scan", about, actor });
-      return { id, ...remember(id, { ...read, paper: paperOf(id, file) }) };
+      return { id, ...remember(id, { ...read, paper }) };
     },
     async open(register, id, who, press) {
       const { state } = context.issuer;
@@ -61,7 +57,10 @@ export function createScans(context: ReadContext, vault: DocumentVault, own: Pre
       if (known !== undefined) return known;
       const actor = { who, purpose: `a copy from the register ${register}` };
       const file = await readWrapped(vault, object, actor, headOf(id).length);
-      return remember(id, { ...(await press.run("read", file)), paper: paperOf(id, file) });
+      return remember(id, {
+        ...(await press.run("read", file)),
+        paper: namesOfScan(id, encodeHex(sha256(file))).paper,
+      });
     },
   };
 }

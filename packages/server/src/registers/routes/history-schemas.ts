@@ -139,6 +139,7 @@ export const paperAnswer: TSchema = Type.Object({
       step: described(
         "The registered step, base64url, whose SHA-256 is in that entry. Only if the caller may see all of it",
       ),
+      salt: described("For a counter's scan: base64url, the salt of the hash that stands for it in the step"),
       ended: Type.Optional(
         Type.Object(
           { ...registered, isPartly: flag("Some of it is still in effect") },

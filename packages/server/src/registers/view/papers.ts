@@ -7,6 +7,7 @@ import { isoTime } from "../../system/iso-time.ts";
 import type { Viewer } from "../audience/viewer.ts";
 import { exactly, paperKey } from "../index/keys.ts";
 import { findEnding } from "../records/effect.ts";
+import { mayKnowScan, nameScan, type ScanNames } from "../records/scans.ts";
 import type { ReadContext } from "../state/context.ts";
 import type { HistoryStep } from "../state/history.ts";
 import { skipMismatch } from "../state/mismatch.ts";
@@ -30,12 +31,15 @@ export async function findPaper(
   const isComplete = await words.catchUp();
   const steps: Shown<PaperStep>[] = [];
   for (const register of rules.registers) {
-    const entries = words.find([[exactly(paperKey(register, hash))]], { most: mostExamined });
+    const hasScans = rules.all(register).some((file) => "record" in file.rules.steps);
+    const scan = hasScans ? await nameScan(context, register, hash) : undefined;
+    const keys = [hash, ...(scan ? [scan.paper] : [])].map((one) => exactly(paperKey(register, one)));
+    const entries = words.find([keys], { most: mostExamined });
     if (entries.length === 0) continue;
     const view = viewFor(context, register, await viewerIn(register));
     if (!isPartlyGranted(view.grants, "step") && view.viewer.parties.length === 0) continue;
     for (const candidate of await words.stepsAt(entries)) {
-      const describing = steps.length < mostShown ? describe(context, view, candidate, hash) : undefined;
+      const describing = steps.length < mostShown ? describe(context, view, candidate, hash, scan) : undefined;
       // Damage is an error only for those who may know of every step.
       const step = await (view.seesThroughout(["record", "step"])
         ? describing
@@ -46,7 +50,7 @@ export async function findPaper(
   return { steps, ...(!isComplete && { incomplete: true }) };
 }
 
-async function describe(context: ReadContext, view: View, candidate: HistoryStep, hash: Hash) {
+async function describe(context: ReadContext, view: View, candidate: HistoryStep, hash: Hash, scan?: ScanNames) {
   const { register } = view.rules;
   const records = await context.reader.readRecords(register, recordsOf(candidate.parsed));
   return view.within(records, async ([grants = [], ...others]): Promise<PaperStep | undefined> => {
@@ -55,7 +59,10 @@ async function describe(context: ReadContext, view: View, candidate: HistoryStep
     const history = await context.reader.readSteps(register, record.number);
     const at = history.findIndex(({ entry }) => entry === candidate.entry);
     const step = history[at];
-    if (!step?.parsed.instruments.includes(hash)) return undefined;
+    if (step === undefined) return undefined;
+    const isScan = scan !== undefined && step.parsed.instruments.includes(scan.paper);
+    if (isScan ? !(await mayKnowScan(context, record, grants)) : !step.parsed.instruments.includes(hash))
+      return undefined;
     const when = ({ number, parsed, registered }: HistoryStep) => ({
       application: number,
       name: parsed.name,
@@ -72,6 +79,7 @@ async function describe(context: ReadContext, view: View, candidate: HistoryStep
       ...when(step),
       entryIndex: step.entry,
       ...(seesAll && { step: encodeBase64Url(step.step) }),
+      ...(isScan && { salt: encodeBase64Url(scan.salt) }),
       ...(isTold && { ended: { ...when(ending.step), ...(ending.isPartly && { isPartly: true }) } }),
     };
   });
