@@ -141,7 +141,7 @@ interface TickProps {
   onChange(isOn: boolean): void;
 }
 
-export function Tick({ label, isOn, onChange }: TickProps): VNode {
+function Tick({ label, isOn, onChange }: TickProps): VNode {
   return (
     <label class="counter__tick">
       <input type="checkbox" checked={isOn} onChange={(event) => onChange(event.currentTarget.checked)} /> {label}
