@@ -18,6 +18,7 @@ import { type AppOptions, createApp } from "./app.ts";
 import { addAuditMetrics } from "./audit/metrics.ts";
 import { openAuditing } from "./audit/schedule.ts";
 import { openUnfinishedAudits } from "./audit/unfinished.ts";
+import { watchStart } from "./long-start.ts";
 import { parseRegisters } from "./office.ts";
 import { openBase } from "./open-base.ts";
 import { openFeatures } from "./open-features.ts";
@@ -25,7 +26,6 @@ import { addOperationMetrics } from "./operation-metrics.ts";
 import { routeLimits } from "./routes/limits.ts";
 import type { RunningServer, ServerOptions } from "./server-options.ts";
 import { unconfirmedWarnings } from "./unconfirmed.ts";
-import { watchStart } from "./upgrade/long-start.ts";
 
 export type { RunningServer, ServerOptions };
 
@@ -54,8 +54,8 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const { peers } = notary;
   const isProxied = options.trustProxy !== undefined && options.trustProxy !== false;
   const rateLimits = options.rateLimits ?? (loopback && !isProxied ? undefined : defaultRateLimits);
-  const { securityLog: securityLogPath = folder.securityLog, ...others } = options;
-  const common = { ...others, registers: undefined, notary, agency, logger, ...(rateLimits && { rateLimits }) };
+  const { securityLog: _log, backups: _plan, registers: _chosen, ...others } = options; // the app takes them opened
+  const common = { ...others, notary, agency, logger, ...(rateLimits && { rateLimits }) };
   await using start = watchStart({ ...common, host, port });
   const { upgradeAccess, ...features } = await openFeatures({ ...options, registers: chosen }, base, opening, start);
   const { access, programs, noRegisters } = features;
@@ -81,7 +81,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   });
   opening.defer(auditing.close);
   addAuditMetrics(notary.metrics.registry, () => auditing.state().last);
-  const securityLog = openSecurityLog(securityLogPath, logger);
+  const securityLog = openSecurityLog(options.securityLog ?? folder.securityLog, logger);
   opening.defer(securityLog.close);
   let { tls } = options;
   addOperationMetrics({ notary, folder, securityLog, tls: () => tls, pdfExpiry: pdfSigning?.expiry });

@@ -156,7 +156,7 @@ test("from each of its bookmarks, an audit does only the rest, and comes to the 
   for (const byte of [1, 2, 3]) await server.store(new Uint8Array(100).fill(byte));
   const records = Array.from({ length: 30 }, (_, at) => ({
     number: `${at}`,
-    holders: [{ name: "Ana", share: [1, 1] }],
+    holders: [{ name: "Ana", share: [1, 1] as const }],
   }));
   await createRegisterClient({ url: server.url, token: server.token }).importRecords("land", { records });
   await server.close();

@@ -7,8 +7,8 @@ import { AttestryError } from "@attestry/core";
 import { every } from "@attestry/core/internal/every";
 import type { FastifyInstance } from "fastify";
 import type { Logger } from "pino";
-import { listen, stop } from "../../http/listen.ts";
-import { type AppOptions, createApp } from "../app.ts";
+import { listen, stop } from "../http/listen.ts";
+import { type AppOptions, createApp } from "./app.ts";
 
 const tasks = { map: "reading the log", registers: "deriving the registers from the log" };
 

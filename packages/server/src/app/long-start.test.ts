@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { pino } from "pino";
-import { findPort } from "../../../../network/src/ports.ts";
-import { startTestServer } from "../../../test-kit/notary.ts";
+import { findPort } from "../../../network/src/ports.ts";
+import { startTestServer } from "../../test-kit/notary.ts";
 import { watchStart } from "./long-start.ts";
 
 test("during a long start, proofs are served, and all else is told the progress", async (t) => {
