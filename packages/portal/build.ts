@@ -95,6 +95,8 @@ function moveIfThere(from: string, to: string): void {
 
 /** Large files that few visitors need. They stay out of the offline cache. */
 const rarelyLoaded = /^import-|^remux-|^sql-wasm/;
+/** Of the pages' own code, only the readers of files stay out. */
+const readers = /intake[\\/]src[\\/]files[\\/]/;
 const importModules = /packages[\\/]intake|registers[\\/]import|node_modules[\\/](proj4|fflate|sql\.js)/;
 
 /**
@@ -120,7 +122,10 @@ async function bundle(outDir: string): Promise<void> {
         // Turns off the warning about dynamic imports: core's client loads some register code on demand, which the
         // registers' pages import statically.
         checks: { pluginTimings: false, ineffectiveDynamicImport: false },
-        output: { codeSplitting: { groups: chunkGroups } },
+        output: {
+          codeSplitting: { groups: chunkGroups },
+          chunkFileNames: ({ moduleIds }) => fileNameOf({ moduleIds: moduleIds.filter((id) => readers.test(id)) }),
+        },
       },
     },
     worker: {
