@@ -42,6 +42,12 @@ interface Directory {
   readonly ends: number[];
 }
 
+interface Page {
+  readonly number: number;
+  readonly bytes: Buffer;
+  readonly list: readonly (readonly [key: string, length: number])[];
+}
+
 export const entryLength = 5;
 const pageLength = 4096;
 
@@ -145,11 +151,20 @@ function parseSegment(key: KeyObject, size: number, slice: (from: number, to: nu
     return low;
   }
 
+  // A search asks for a word in each of many fields, and those that a register lacks all lead to one page.
+  let recent: Page | undefined;
+  function readPage(number: number): Page {
+    if (recent?.number === number) return recent;
+    const bytes = unseal(key, `${id} ${number}`, slice(ends[number - 1] ?? 0, ends[number] as number));
+    recent = { number, bytes, list: JSON.parse(bytes.toString("utf8", 4, 4 + bytes.readUInt32BE())) };
+    return recent;
+  }
+
   function* read(from = "", to?: string): Generator<Item, undefined> {
     for (let number = firstPageFor(from); number < ends.length; number++) {
-      const page = unseal(key, `${id} ${number}`, slice(ends[number - 1] ?? 0, ends[number] as number));
+      const { bytes: page, list } = readPage(number);
       let at = 4 + page.readUInt32BE();
-      for (const [name, length] of JSON.parse(page.toString("utf8", 4, at)) as [string, number][]) {
+      for (const [name, length] of list) {
         if (to !== undefined && name > to) return;
         if (name >= from) yield [name, page.subarray(at, at + length)];
         if (name === to) return;
