@@ -191,6 +191,7 @@ async function catalogueStatements(made: Map<string, NamedStatement>): Promise<v
     recordClass: "r",
     state: "whole",
     ...{ withoutProofs: true, device: "d", labelPart: "p", around: { from: 1, to: 2, days: ["d"], labelParts: ["p"] } },
+    ...{ order: "o", dueAt: 1 },
     below: 9,
     limit: 5,
   } as const;
