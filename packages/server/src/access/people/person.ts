@@ -82,7 +82,8 @@ export function parseRoles(given: readonly string[], registers: readonly string[
   for (const one of folded) {
     const [role, register] = splitRole(one);
     if (!isRole(role) || !roles.includes(role)) throw wrong(`People's roles are ${roles.join(", ")}; not "${one}".`);
-    if (register === undefined || rolesOfCases.includes(role)) continue;
+    // `reader:land` is a mistake, not a case.
+    if (register === undefined || (rolesOfCases.includes(role) && !registers.includes(register))) continue;
     if (!rolesOfRegisters.includes(role))
       throw wrong(
         `Only ${rolesOfRegisters.join(" and ")} can be limited to a register, and reader and custodian to a case; not "${role}".`,
