@@ -7,10 +7,12 @@ import { sha256 } from "../crypto/index.ts";
 import type { Order } from "./order.ts";
 import type { Entry, Hash, Link, RecordState } from "./record.ts";
 import { courtRegister } from "./rules/defaults.ts";
+import type { Rules } from "./rules.ts";
 import { type Change, changeHash, recordSubject, type Step } from "./step.ts";
 
-/** Whether the records that this register's steps link to are frozen by them. */
-export const freezesLinks = ({ register }: { readonly register: string }): boolean => register === courtRegister;
+/** Whether the records that this register's steps link to are frozen by them: a court's register names itself. */
+export const freezesLinks = ({ register, ordersFrom }: Pick<Rules, "register" | "ordersFrom">): boolean =>
+  register === ordersFrom;
 
 /**
  * One name for three things: the kind of link from an order to a record that it freezes, the kind of entry on that
