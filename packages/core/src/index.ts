@@ -92,13 +92,11 @@ export { belowManifest, isManifestPath, manifestName } from "./document/manifest
 export {
   checkSealable,
   encodeSeal,
-  listSeals,
   maxSealedPdfLength,
   openSealedPdf,
   type SealRefusal,
   sealPdf,
 } from "./document/seal.ts";
-export { beginsLikePdf, headerRoom } from "./document/search.ts";
 export * from "./errors.ts";
 export {
   type EvidenceBundle,
@@ -201,11 +199,8 @@ export { hasNoOriginalPicture } from "./recording/redaction.ts";
 export { maxRenewals, type RenewalHash, type RenewalRule } from "./renewal/rule.ts";
 export { decodeSavedProof } from "./saved-proof.ts";
 export { decodeSavedText, isInCodePage } from "./saved-text.ts";
-export { imitatesName } from "./skeleton.ts";
 export { checkClaims, type Relation, type StatementClaims } from "./statement/claims.ts";
 export { type Evidence, encodeEvidence, parseEvidence } from "./statement/evidence.ts";
-export { checkOperator, signOperator } from "./statement/operator.ts";
-export { guardOf, ownerOf } from "./statement/owners.ts";
 export {
   encodeProofFile,
   isProofFileName,
@@ -247,7 +242,6 @@ export {
 } from "./trust.ts";
 export { spellingsOf, tidyText } from "./typed-text.ts";
 export { createVerifyCache, type VerifyCache } from "./verify/cache.ts";
-export { describeIssuer } from "./verify/issued-by.ts";
 export type { RecordStatusOptions, VerifyOptions } from "./verify/options.ts";
 export type {
   Check,

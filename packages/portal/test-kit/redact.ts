@@ -27,7 +27,7 @@ export async function openEditor(page: Page): Promise<void> {
 }
 
 /** Drags from one point of the editor's picture to another. Points are shares of its width and height. */
-export async function drag(page: Page, ...points: readonly (readonly [number, number])[]): Promise<void> {
+async function drag(page: Page, ...points: readonly (readonly [number, number])[]): Promise<void> {
   const layer = page.locator(".redact__layer");
   await layer.evaluate((element) => element.scrollIntoView({ block: "center", behavior: "instant" }));
   const { x, y, width, height } = (await layer.boundingBox()) ?? assert.fail("no picture");

@@ -37,7 +37,7 @@ export function isStream(path: string): boolean {
 }
 
 /** Its `read` throws CONFLICT_FILE_CHANGED if the file has become shorter. */
-export function contentOf(file: FileHandle, size: number): Content {
+function contentOf(file: FileHandle, size: number): Content {
   const read: Content["read"] = async (from, to) => {
     const bytes = new Uint8Array(to - from);
     for (let at = 0; at < Math.min(to, size) - from; ) {

@@ -1,6 +1,7 @@
 /** Reads PDFs from disk, and the proofs inside sealed ones. */
 import { closeSync, fstatSync, openSync, readFileSync, readSync, realpathSync, statSync } from "node:fs";
-import { beginsLikePdf, encodeSeal, headerRoom, maxSealedPdfLength, openSealedPdf } from "@attestry/core";
+import { encodeSeal, maxSealedPdfLength, openSealedPdf } from "@attestry/core";
+import { beginsLikePdf, headerRoom } from "@attestry/core/internal/proofs";
 import { fileError } from "../errors.ts";
 import { writeFileWhole } from "./write-file.ts";
 

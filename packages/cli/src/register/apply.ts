@@ -8,9 +8,9 @@ import {
   type RegisterValue,
   recordStateOf,
 } from "@attestry/core/client";
+import { certifiedBy } from "@attestry/core/internal/register";
 import {
   type AskedFor,
-  certifiedBy,
   describeVacancies,
   encodeStep,
   findVacancies,

@@ -4,16 +4,8 @@ import { join } from "node:path";
 import { AttestryError, encodeUtf8, isAttestryError } from "@attestry/core";
 import type { CertificateDraft, RegisterClient } from "@attestry/core/client";
 import { fallbackIf } from "@attestry/core/internal/fallback";
-import {
-  checkProfile,
-  fieldsOf,
-  labelOf,
-  type Profile,
-  parseProfile,
-  parseRules,
-  privacyOf,
-  type Rules,
-} from "@attestry/core/register";
+import { fieldsOf, labelOf, privacyOf } from "@attestry/core/internal/register";
+import { checkProfile, type Profile, parseProfile, parseRules, type Rules } from "@attestry/core/register";
 import { type Command, Option } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { writeFileWhole } from "../files/write-file.ts";

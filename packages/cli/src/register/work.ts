@@ -2,7 +2,8 @@
 
 import { decodeBase64Url, encodeHex, sha256 } from "@attestry/core";
 import type { ApplicationQuery, ApplicationSummary, FoundRecord, RegisterClient } from "@attestry/core/client";
-import { type AnswerKind, answerHash, parseRules, readable, signApproval } from "@attestry/core/register";
+import { readable } from "@attestry/core/internal/register";
+import { type AnswerKind, answerHash, parseRules, signApproval } from "@attestry/core/register";
 import { type Command, Option } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { addAdministratorOptions } from "../settings/administrator.ts";

@@ -1,6 +1,7 @@
 /** Tells whoever seals a PDF what verifiers will say about a sealed document inside it. */
-import { listSeals, sha256 } from "@attestry/core";
+import { sha256 } from "@attestry/core";
 import { contentOf, reachNotary } from "@attestry/core/client/judge";
+import { listSeals } from "@attestry/core/internal/proofs";
 import { readPdf } from "../files/pdf.ts";
 import { openPins } from "../settings/pins.ts";
 import { dataFolder, serverUrl } from "../settings/settings.ts";

@@ -1,6 +1,7 @@
 /** Reads standard input for the judge, which needs more than the hash of a PDF, a credential or a row's proof. */
-import { headerRoom, maxSealedPdfLength } from "@attestry/core";
+import { maxSealedPdfLength } from "@attestry/core";
 import { contentOf, type Exhibit, mayCarryMore } from "@attestry/core/client/judge";
+import { headerRoom } from "@attestry/core/internal/proofs";
 import { hashStandardInput } from "../files/hash-file.ts";
 
 /** Keeps the bytes only if the judge would read them from a file. */

@@ -27,13 +27,7 @@ export { createRegisterClient, type RegisterClient, type RegisterClientOptions }
 export { createRegisterDataClient, type RegisterDataClient } from "./register-data-client.ts";
 export type { CertificateDraft, NewCourtOrder, SignedAnswer } from "./register-resources.ts";
 export type { HistorySpan, NotaryStatus } from "./resources.ts";
-export {
-  createStaffClient,
-  type OfficeChange,
-  type SignWithPasskey,
-  type StaffClient,
-  signInHash,
-} from "./staff-client.ts";
+export { createStaffClient, type OfficeChange, type SignWithPasskey, type StaffClient } from "./staff-client.ts";
 export {
   createVaultClient,
   type NewUpload,

@@ -25,12 +25,9 @@ export {
   signApproval,
 } from "./approval.ts";
 export { type AskedFor, isAsAsked } from "./asked.ts";
-export { askedParties, outcomeOn } from "./asked-parties.ts";
-export { certifiedBy } from "./certificates.ts";
 export { type LedgerReason, NotTaken } from "./contract/not-taken.ts";
 export { type LedgerStep, ledgerStep } from "./contract/sending.ts";
 export { type LedgerStepContext, takeStep } from "./contract/take.ts";
-export { billFor, counterData, counterFields, hasCounter, refersKind } from "./counter.ts";
 export {
   freezesBy,
   frozenBy,
@@ -90,18 +87,6 @@ export { checkPass, encodePass, passHash, passSeconds } from "./pass.ts";
 export { type Assertion, isPasskeyApproval, type PasskeyApproval, passkeyApproval, passkeyKeys } from "./passkey.ts";
 export { type Application, embeddedEngine, type RegisterEngine } from "./port.ts";
 export { recordsOf } from "./priority.ts";
-export { type Privacy, privacyOf } from "./privacy.ts";
-export { type Bill, feesFor, type Service, stampLines } from "./profile/counter.ts";
-export {
-  choiceLabel,
-  fieldsOf,
-  hintOf,
-  inLanguage,
-  labelOf,
-  readable,
-  searchedFields,
-  type TermGroup,
-} from "./profile/labels.ts";
 export { checkProfile, parseProfile } from "./profile/parse.ts";
 export * from "./profile/profile.ts";
 export { type RefusalReason, refusals, type WaitReason, waits } from "./reasons.ts";
@@ -144,7 +129,7 @@ export {
 export { closedSubject, logSubjectOf } from "./subject.ts";
 export { inOrder, type Successor, succeed } from "./succeed.ts";
 export { decideUnexamined, notifiedRecord } from "./unexamined.ts";
-export { canExpire, expiredState, type Force, forceOf, isPast } from "./validity.ts";
+export { type Force, forceOf } from "./validity.ts";
 export { hashesIn, type NamedValue, parcelsIn, partiesIn, valuesIn } from "./verbs.ts";
 export {
   coversDecisions,

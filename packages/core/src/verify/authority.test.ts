@@ -12,7 +12,6 @@ import {
   parseTrustFile,
   type Report,
   type Signer,
-  signOperator,
   signStatement,
   type Trust,
   type TrustedLog,
@@ -21,6 +20,7 @@ import {
 } from "../index.ts";
 import { scanContentType } from "../row/scan.ts";
 import { namesLookAlike } from "../skeleton.ts";
+import { signOperator } from "../statement/operator.ts";
 
 const time = 1_790_000_000;
 const origin = "log.example.gov/1";

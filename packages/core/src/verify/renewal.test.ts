@@ -22,13 +22,13 @@ import {
   type SegmentsReport,
   selectMarks,
   sha256,
-  signOperator,
   type VerifyOptions,
   verify,
   withTreeEvidence,
 } from "../index.ts";
 import * as renewal from "../renewal/index.ts";
 import { label } from "../statement/labels.ts";
+import { signOperator } from "../statement/operator.ts";
 import { withUnprotected } from "../statement/statement.ts";
 import { encodeImprint } from "../timestamp/request.ts";
 

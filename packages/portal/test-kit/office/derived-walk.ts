@@ -1,5 +1,7 @@
 /** Derives a walk from a rule file and its profile, so that a new template is covered without a line of its own. */
-import { fieldsOf, type Profile, type Rules, type StepRule } from "@attestry/core/register";
+
+import { fieldsOf } from "@attestry/core/internal/register";
+import type { Profile, Rules, StepRule } from "@attestry/core/register";
 import type { Who } from "./office.ts";
 import type { Move, Walk } from "./walks.ts";
 

@@ -1,5 +1,7 @@
 /** The certificate of a record: a framed page with its facts as the profile lays them out, and who certifies them. */
-import { choiceLabel, inLanguage, isDay, labelOf, type Rules } from "@attestry/core/register";
+
+import { choiceLabel, inLanguage, labelOf } from "@attestry/core/internal/register";
+import { isDay, type Rules } from "@attestry/core/register";
 import { encode } from "uqr";
 import type { ExtractOptions } from "./extract.ts";
 import { extractLink, orderedFields } from "./extract-code.ts";

@@ -2,15 +2,8 @@
  * The last step of admission: may this signer sign this? Only the notary speaks for its registers and its own events,
  * and a guard's name belongs to the issuer that used it first (docs/format/authority.md).
  */
-import {
-  AttestryError,
-  decodeBase64Url,
-  guardOf,
-  imitatesName,
-  ownerOf,
-  parseStatement,
-  type Statement,
-} from "@attestry/core";
+import { AttestryError, decodeBase64Url, parseStatement, type Statement } from "@attestry/core";
+import { guardOf, imitatesName, ownerOf } from "@attestry/core/internal/proofs";
 import { createLock } from "@attestry/core/lock";
 import { eventsKey } from "@attestry/core/map";
 import { guardSubject, scanContentType } from "@attestry/core/row";

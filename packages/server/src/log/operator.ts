@@ -2,7 +2,8 @@
  * Which keys speak for the notary: for admission, and for verifiers, who get them in the operator statement
  * (docs/format/authority.md).
  */
-import { equalBytes, keyThumbprint, type PublicKey, type Statement, signOperator } from "@attestry/core";
+import { equalBytes, keyThumbprint, type PublicKey, type Statement } from "@attestry/core";
+import { signOperator } from "@attestry/core/internal/proofs";
 import type { HeadSigner } from "./heads.ts";
 import type { LogState } from "./map/log-state.ts";
 import { createOwnState, type OwnState } from "./map/own-state.ts";

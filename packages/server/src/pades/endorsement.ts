@@ -1,7 +1,8 @@
 /** Prints an office's stamp on every page of a PDF, on strips that cover nothing. */
 import { randomBytes } from "node:crypto";
-import { checkSealable, listSeals } from "@attestry/core";
+import { checkSealable } from "@attestry/core";
 import { pagesOf } from "@attestry/core/internal/pdf";
+import { listSeals } from "@attestry/core/internal/proofs";
 import { outlineOf } from "./lettering.ts";
 import { openEditor } from "./pdf/editor.ts";
 import { isSigned } from "./signature-field.ts";

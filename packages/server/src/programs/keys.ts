@@ -3,7 +3,8 @@
  * outlasts the program's tokens. It is derived from the notary's own key, and is replaced when that one is.
  */
 import { createHmac } from "node:crypto";
-import { AttestryError, encodeBase64Url, imitatesName, keyThumbprint, type Signer } from "@attestry/core";
+import { AttestryError, encodeBase64Url, keyThumbprint, type Signer } from "@attestry/core";
+import { imitatesName } from "@attestry/core/internal/proofs";
 import { createLock } from "@attestry/core/lock";
 import type { Access } from "../access/access.ts";
 import { startPrincipal } from "../access/action-event.ts";

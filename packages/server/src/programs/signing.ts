@@ -8,12 +8,12 @@ import {
   defaultSubject,
   encodeProofFile,
   equalBytes,
-  ownerOf,
   parseStatement,
   type Relation,
   type StatementClaims,
   signStatement,
 } from "@attestry/core";
+import { ownerOf } from "@attestry/core/internal/proofs";
 import { createLock } from "@attestry/core/lock";
 import { type FoundEntry, findAll } from "../log/search.ts";
 import type { Notary } from "../notary/notary.ts";

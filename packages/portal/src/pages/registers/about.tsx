@@ -1,6 +1,6 @@
 /** The names, places and dates by which people recognize a record or an application in a list. */
 import type { RegisterRecord } from "@attestry/core/client";
-import { searchedFields } from "@attestry/core/register";
+import { searchedFields } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { profileOf } from "../../profiles.ts";
 

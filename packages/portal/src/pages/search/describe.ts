@@ -1,6 +1,7 @@
 /** An entry in a citizen's words: what it is about, what kind of document it is, and who signed it. */
-import { checkOperator, custodyContentType, decodeBase64, thumbprintUri } from "@attestry/core";
+import { custodyContentType, decodeBase64, thumbprintUri } from "@attestry/core";
 import type { EntrySummary } from "@attestry/core/client";
+import { checkOperator } from "@attestry/core/internal/proofs";
 import { notary } from "../../api.ts";
 import { keptRegisters } from "../../office.ts";
 import { fetchTitles } from "../../use-profiles.ts";

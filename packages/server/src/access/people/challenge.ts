@@ -3,7 +3,7 @@
  * it, so any notary of the log can check the answer. It works in one browser, for ten minutes.
  */
 import { AttestryError, isAttestryError } from "@attestry/core";
-import { signInHash } from "@attestry/core/client";
+import { signInHash } from "@attestry/core/internal/staff-client";
 import { checkApprovals, type Party, readApproval, type WrittenApproval } from "@attestry/core/register";
 import { type TProperties, Type } from "typebox";
 import type { NotaryIssuer } from "../notary-issuer.ts";

@@ -2,7 +2,8 @@
  * Names the entries that their signers were not entitled to. Earlier versions admitted them. They are not damage: they
  * stay in the log for good, and no repair removes them, so they are listed apart from the findings.
  */
-import { encodeHex, guardOf, handOverKind, ownerOf, type Statement } from "@attestry/core";
+import { encodeHex, handOverKind, type Statement } from "@attestry/core";
+import { guardOf, ownerOf } from "@attestry/core/internal/proofs";
 import { scanContentType } from "@attestry/core/row";
 
 export interface AuthorityAudit {

@@ -6,7 +6,6 @@ import {
   AttestryError,
   encodeBase64Url,
   encodeCoseKey,
-  imitatesName,
   isAttestryError,
   keyThumbprint,
   type PublicKey,
@@ -15,6 +14,7 @@ import {
   thumbprintUri,
 } from "@attestry/core";
 import { ifValid } from "@attestry/core/internal/fallback";
+import { imitatesName } from "@attestry/core/internal/proofs";
 import { createLock } from "@attestry/core/lock";
 import type { Proved } from "../map/own-state.ts";
 import { type Issuer, type IssuerStore, notEnrolled, type Revocation } from "./issuer-store.ts";

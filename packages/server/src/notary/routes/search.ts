@@ -1,5 +1,6 @@
 /** The forgiving search behind the portal's page. Programs use the exact one, `GET /v1/entries`. */
-import { checkOperator, decodeHex, thumbprintUri } from "@attestry/core";
+import { decodeHex, thumbprintUri } from "@attestry/core";
+import { checkOperator } from "@attestry/core/internal/proofs";
 import type { FastifyInstance } from "fastify";
 import { type TObject, Type } from "typebox";
 import { failures } from "../../http/schemas.ts";

@@ -6,7 +6,8 @@
 import { createHash, randomBytes } from "node:crypto";
 import { AttestryError } from "@attestry/core";
 import type { MailSubscription } from "@attestry/core/client";
-import { hasCounter, isGranted } from "@attestry/core/register";
+import { hasCounter } from "@attestry/core/internal/register";
+import { isGranted } from "@attestry/core/register";
 import type { Logger } from "pino";
 import { countRows } from "../../db/sql/select.ts";
 import { createRateLimiter } from "../../http/rate-limit.ts";

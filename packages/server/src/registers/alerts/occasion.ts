@@ -1,5 +1,7 @@
 /** Decides whether an application's event is worth a mail to a subscriber, and which one. */
-import { certifiedBy, isGranted, type Rules, recordsOf, type Step } from "@attestry/core/register";
+
+import { certifiedBy } from "@attestry/core/internal/register";
+import { isGranted, type Rules, recordsOf, type Step } from "@attestry/core/register";
 import { signersOf } from "../applications/approvals.ts";
 import { canApprove } from "../applications/describe.ts";
 import { isAskedForMore } from "../applications/documents.ts";

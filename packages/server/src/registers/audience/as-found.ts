@@ -2,7 +2,9 @@
  * The records as a step found them. They fix who is a party to its application, so that a right which somebody gains
  * later opens no earlier case.
  */
-import { outcomeOn, type RecordState } from "@attestry/core/register";
+
+import { outcomeOn } from "@attestry/core/internal/register";
+import type { RecordState } from "@attestry/core/register";
 import { relatedSteps } from "../records/related-steps.ts";
 import { type Application, isDecided } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";

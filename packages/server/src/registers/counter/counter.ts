@@ -11,8 +11,9 @@ import type {
   ScanAnswer,
   Shielding,
 } from "@attestry/core/client";
+import { hasCounter } from "@attestry/core/internal/register";
 import { createKeyedLock } from "@attestry/core/lock";
-import { type Hash, hasCounter, isGranted } from "@attestry/core/register";
+import { type Hash, isGranted } from "@attestry/core/register";
 import type { CertificateLanguage } from "../../documents/words.ts";
 import type { DocumentVault } from "../applications/documents.ts";
 import type { Viewer } from "../audience/viewer.ts";

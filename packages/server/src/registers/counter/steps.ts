@@ -2,8 +2,9 @@
 import { AttestryError, tidyText } from "@attestry/core";
 import type { IndexLine } from "@attestry/core/client";
 import { type ChangeDraft, draftChange } from "@attestry/core/internal/draft";
+import { refersKind } from "@attestry/core/internal/register";
 import { clockAt } from "@attestry/core/internal/time-zone";
-import { type Change, type Hash, partyField, type RecordState, refersKind, type Step } from "@attestry/core/register";
+import { type Change, type Hash, partyField, type RecordState, type Step } from "@attestry/core/register";
 import { followedNames } from "../alerts/names.ts";
 import { applyAsNotary } from "../applications/applications.ts";
 import type { ReadContext, Transaction } from "../state/context.ts";

@@ -2,9 +2,10 @@
  * Revokes the extracts, certificates and credentials of records that have expired. A revocation in the log reaches
  * every verifier and every wallet's status list, though none of them can read the record's last day.
  */
+
+import { isPast } from "@attestry/core/internal/register";
 import { dayAt, endOfDay } from "@attestry/core/internal/time-zone";
 import { createLock } from "@attestry/core/lock";
-import { isPast } from "@attestry/core/register";
 import { selectRows } from "../../db/sql/select.ts";
 import { lastDayOf } from "../records/expiry.ts";
 import type { ReadContext, RegisterContext } from "../state/context.ts";

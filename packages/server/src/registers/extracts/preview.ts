@@ -1,8 +1,9 @@
 /** A specimen of a certificate, for rules and a profile that are not in force. */
 import { AttestryError } from "@attestry/core";
 import type { CertificateDraft } from "@attestry/core/client";
+import { labelOf } from "@attestry/core/internal/register";
 import { clockAt, dayAt } from "@attestry/core/internal/time-zone";
-import { checkProfile, labelOf, parseProfile, parseRules } from "@attestry/core/register";
+import { checkProfile, parseProfile, parseRules } from "@attestry/core/register";
 import type { Notary } from "../../notary/notary.ts";
 import { lacksCertificate } from "./certificates.ts";
 

@@ -1,6 +1,7 @@
 /** Makes the step that opens an imported record, and asks the rules about it. It writes nothing. */
 import { isAttestryError, tidyText } from "@attestry/core";
 import type { OldHolder, OldRecord } from "@attestry/core/client";
+import { refersKind } from "@attestry/core/internal/register";
 import {
   type Change,
   encodeStep,
@@ -11,7 +12,6 @@ import {
   partyField,
   type RecordState,
   type Rules,
-  refersKind,
   type Step,
 } from "@attestry/core/register";
 import type { Evaluator } from "../applications/evaluator.ts";

@@ -1,15 +1,8 @@
 /** A record in tabular form: the format of imports from older registers, and of exports. */
 import { tidyText } from "@attestry/core";
 import type { OldEntry, OldHolder, OldRecord } from "@attestry/core/client";
-import {
-  charges,
-  isByName,
-  isNameField,
-  type Parcel,
-  type Party,
-  type RecordState,
-  refersKind,
-} from "@attestry/core/register";
+import { refersKind } from "@attestry/core/internal/register";
+import { charges, isByName, isNameField, type Parcel, type Party, type RecordState } from "@attestry/core/register";
 import { isoTime } from "../../system/iso-time.ts";
 import type { Names } from "../records/describe.ts";
 

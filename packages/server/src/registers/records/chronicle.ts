@@ -1,8 +1,8 @@
 /** The names and values of a record's history, as far as they are granted. */
 import type { StepChange } from "@attestry/core/client";
+import { counterData } from "@attestry/core/internal/register";
 import {
   type Change,
-  counterData,
   type Entry,
   type Grants,
   type Hash,

@@ -1,9 +1,9 @@
 /** Describes a record for display, from the parts that the viewer is granted. Other values are not decrypted. */
 
 import type { RegisterRecord, RegisterStep } from "@attestry/core/client";
+import { expiredState } from "@attestry/core/internal/register";
 import {
   current,
-  expiredState,
   type Grants,
   isGranted,
   isNameField,

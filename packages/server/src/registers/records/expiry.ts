@@ -1,7 +1,8 @@
 /** A record's last day in force, where its rule file names a field for that. */
 import { AttestryError } from "@attestry/core";
+import { canExpire, isPast } from "@attestry/core/internal/register";
 import { dayAt } from "@attestry/core/internal/time-zone";
-import { canExpire, isPast, type RecordState } from "@attestry/core/register";
+import type { RecordState } from "@attestry/core/register";
 import type { ReadContext } from "../state/context.ts";
 
 /** Undefined if the record does not expire; empty if the value is erased, or was never supplied. */

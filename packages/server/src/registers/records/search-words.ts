@@ -1,16 +1,9 @@
 /** Finds records by informal input: a surname, part of an address, a number without its dashes, a date in any order. */
 
 import type { FoundRecord, SearchFilter } from "@attestry/core/client";
+import { searchedFields } from "@attestry/core/internal/register";
 import { dayAt } from "@attestry/core/internal/time-zone";
-import {
-  type Grants,
-  isGranted,
-  type Party,
-  partiesOf,
-  type RecordState,
-  recordsOf,
-  searchedFields,
-} from "@attestry/core/register";
+import { type Grants, isGranted, type Party, partiesOf, type RecordState, recordsOf } from "@attestry/core/register";
 import { isPlaceField } from "../fields/places.ts";
 import { compact, hasWords, isLetters, readingsOf, searchableWordsOf, wordedFields } from "../fields/words.ts";
 import { beginningWith, exactly, keyOf, type Part } from "../index/keys.ts";

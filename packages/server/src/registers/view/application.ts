@@ -2,8 +2,8 @@
 
 import { encodeBase64Url } from "@attestry/core";
 import type { ApplicationState, ApplicationWarning, RegisterValue } from "@attestry/core/client";
+import { askedParties } from "@attestry/core/internal/register";
 import {
-  askedParties,
   coversDecisions,
   type Grants,
   hashesIn,

@@ -1,8 +1,8 @@
 /** Turns a rule file into form options. Every register's form is generated here, from its rule file and profile. */
 import type { RegisterRecord } from "@attestry/core/client";
 import { freezesLinks } from "@attestry/core/internal/draft";
+import { fieldsOf } from "@attestry/core/internal/register";
 import {
-  fieldsOf,
   hidesLink,
   isByName,
   isNameField,

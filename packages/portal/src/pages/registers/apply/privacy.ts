@@ -1,5 +1,7 @@
 /** What a form promises about a value. It follows from the rules, so no profile can promise more. */
-import { privacyOf, type Rules } from "@attestry/core/register";
+
+import { privacyOf } from "@attestry/core/internal/register";
+import type { Rules } from "@attestry/core/register";
 
 /** @param field undefined for the names of parties */
 export function promiseOf(rules: Rules, field?: string): "published" | "certified" | "kept" {

@@ -1,6 +1,6 @@
 /** A clerk's two changes to a recorded instrument: correcting its index, and changing what the public sees. */
 import type { HiddenArea, RegisterRecord } from "@attestry/core/client";
-import { labelOf } from "@attestry/core/register";
+import { labelOf } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { TextField } from "../../../parts/field.tsx";

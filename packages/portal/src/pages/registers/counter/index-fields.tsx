@@ -1,6 +1,6 @@
 /** The part of a form in which a clerk indexes an instrument: its kind, its names and parcels, and what it refers to. */
 import type { IndexLine, NewInstrument } from "@attestry/core/client";
-import { choiceLabel, counterFields, fieldsOf, hintOf, labelOf } from "@attestry/core/register";
+import { choiceLabel, counterFields, fieldsOf, hintOf, labelOf } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import { useRemote } from "../../../remote.ts";

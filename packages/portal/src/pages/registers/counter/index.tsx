@@ -1,6 +1,7 @@
 /** The counter: a clerk drops a scan, indexes it, and gets its number, its stamped copy and its receipt. */
 import { type CounterAnswer, type HiddenArea, maxScanBytes, type ScanAnswer } from "@attestry/core/client";
-import { billFor, formatMoney } from "@attestry/core/register";
+import { billFor } from "@attestry/core/internal/register";
+import { formatMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { PageProps } from "../../../page.ts";

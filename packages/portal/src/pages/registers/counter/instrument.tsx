@@ -1,6 +1,7 @@
 /** A record of a register that has a counter: its lines of the index, also the wrong ones, and its copies. */
 import type { RegisterRecord } from "@attestry/core/client";
-import { choiceLabel, counterData, fieldsOf, isDay, labelOf } from "@attestry/core/register";
+import { choiceLabel, counterData, fieldsOf, labelOf } from "@attestry/core/internal/register";
+import { isDay } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Rows } from "../../../parts/rows.tsx";

@@ -1,7 +1,7 @@
 /** Imports an office's old index from its tables of documents, parties, parcels and references. */
 import { AttestryError } from "@attestry/core";
 import type { ImportAnswer, OldRecord } from "@attestry/core/client";
-import { choiceLabel, labelOf } from "@attestry/core/register";
+import { choiceLabel, labelOf } from "@attestry/core/internal/register";
 import {
   askAboutIndex,
   type IndexAnswers,

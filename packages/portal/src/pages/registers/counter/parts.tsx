@@ -1,6 +1,6 @@
 /** What a counter adds to the pages of every register. Its code and words are loaded only for a register that has one. */
 import type { RegisterRecord } from "@attestry/core/client";
-import { hasCounter } from "@attestry/core/register";
+import { hasCounter } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { Problem } from "../../../parts/problem.tsx";
 import { useRemote } from "../../../remote.ts";

@@ -1,13 +1,7 @@
 /** A register that is being adapted: its rule file and its profile, and the changes that keep the two in step. */
-import {
-  checkProfile,
-  fieldsOf,
-  isGranted,
-  type Profile,
-  parseProfile,
-  parseRules,
-  type Rules,
-} from "@attestry/core/register";
+
+import { fieldsOf } from "@attestry/core/internal/register";
+import { checkProfile, isGranted, type Profile, parseProfile, parseRules, type Rules } from "@attestry/core/register";
 
 type Editable<T> = { -readonly [K in keyof T]: Editable<T[K]> };
 

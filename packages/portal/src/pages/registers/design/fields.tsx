@@ -1,5 +1,7 @@
 /** A register's fields: their words and order, and for a new register also their kinds and who sees them. */
-import { isGranted, labelOf } from "@attestry/core/register";
+
+import { labelOf } from "@attestry/core/internal/register";
+import { isGranted } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { ChoiceField } from "../../../parts/field.tsx";

@@ -1,6 +1,7 @@
 /** A person's records in one register, each with their right in it and the documents that they can get. */
 import { type FoundRecord, type RegisterSummary, recordStateOf } from "@attestry/core/client";
-import { certifiedBy, isPublicRegister, type Rules } from "@attestry/core/register";
+import { certifiedBy } from "@attestry/core/internal/register";
+import { isPublicRegister, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Problem } from "../../../parts/problem.tsx";

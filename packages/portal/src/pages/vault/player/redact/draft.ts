@@ -69,7 +69,7 @@ export function placed(box: DraftBox, time: number, place: Rectangle): DraftBox 
   return { ...box, moments: [...others, moment].sort((a, b) => a.at - b.at) };
 }
 
-export function secondsOf({ from, to }: TypedRange): Record<keyof TypedRange, number | undefined> {
+function secondsOf({ from, to }: TypedRange): Record<keyof TypedRange, number | undefined> {
   return { from: parseTime(from), to: parseTime(to) };
 }
 

@@ -1,0 +1,17 @@
+/** `@attestry/core/internal/register`: what only our own packages need of registers and profiles. It promises nothing. */
+export { askedParties, outcomeOn } from "./asked-parties.ts";
+export { certifiedBy } from "./certificates.ts";
+export { billFor, counterData, counterFields, hasCounter, refersKind } from "./counter.ts";
+export { type Privacy, privacyOf } from "./privacy.ts";
+export { type Bill, feesFor, type Service, stampLines } from "./profile/counter.ts";
+export {
+  choiceLabel,
+  fieldsOf,
+  hintOf,
+  inLanguage,
+  labelOf,
+  readable,
+  searchedFields,
+  type TermGroup,
+} from "./profile/labels.ts";
+export { canExpire, expiredState, isPast } from "./validity.ts";
