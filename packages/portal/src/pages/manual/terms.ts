@@ -18,6 +18,7 @@ verify check validate authentic genuine fake forge tamper real
 notarize upload submit
 revoke cancel void withdraw invalidate mistake wrong
 supersede replace amend
+correct fix typo misspell
 erase delete remove expunge purge destroy
 restore recover disaster crash
 upgrade update
@@ -27,6 +28,8 @@ vault store storage
 retention keep retain
 recording video footage bodycam
 clip trim
+redact blur mask pixelate censor
+disclose discovery
 mail email smtp
 token apikey authenticate
 api rest endpoint sdk integrate integration
