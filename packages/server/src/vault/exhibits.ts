@@ -43,6 +43,9 @@ export interface ExhibitParts {
   readonly labels: Pick<LabelSearch, "labelledCases" | "labelledWith">;
 }
 
+/** Such an act on a part is one on every recording that has it. */
+const changing: readonly Permission[] = ["object:hold", "object:classify"];
+
 export const isWhole = ({ state }: ObjectFacts): boolean => state === "whole";
 
 /** Whether one of the cases has one of these folded numbers. */
@@ -120,6 +123,12 @@ export function createExhibits({ reader, lookUp, binding, caseFiles, members, la
     };
   }
 
+  async function hasEachRecording(part: ObjectFacts, folded: readonly string[]): Promise<boolean> {
+    for (const recording of (await binding.recordingsOf(part)).filter(isWhole))
+      if (!isAmong((await gather(recording)).cases, folded)) return false;
+    return true;
+  }
+
   return {
     gather,
     filedIn,
@@ -134,7 +143,9 @@ export function createExhibits({ reader, lookUp, binding, caseFiles, members, la
       let isSeen = can(principal, "object:read");
       for (const object of await lookUp.named(ref)) {
         const { cases } = await gather(object);
-        if (isAmong(cases, casesFor(principal, permission))) return toVaultObject(object);
+        const own = casesFor(principal, permission);
+        if (isAmong(cases, own) && (!changing.includes(permission) || (await hasEachRecording(object, own))))
+          return toVaultObject(object);
         isSeen ||= isAmong(cases, casesFor(principal, "object:read"));
       }
       if (isSeen) throw new AttestryError("POLICY_FORBIDDEN");

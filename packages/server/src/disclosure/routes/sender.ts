@@ -3,6 +3,7 @@ import { AttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
+import { foldCase } from "../../access/case-number.ts";
 import { principalOf } from "../../access/hook.ts";
 import { pageFor, passkeyAddressOf } from "../../access/people/address.ts";
 import { forbidCaching } from "../../http/no-store.ts";
@@ -10,6 +11,7 @@ import { resource } from "../../http/resource.ts";
 import { failures } from "../../http/schemas.ts";
 import { addressOf } from "../../notary/routes/certificates.ts";
 import { isoTime } from "../../system/iso-time.ts";
+import { limitOf } from "../../vault/routes/in-case.ts";
 import type { Disclosure } from "../collections.ts";
 import { linkOf } from "../letters.ts";
 import type { DisclosureWish, ExportWish } from "../open.ts";
@@ -183,7 +185,8 @@ export async function senderRoutes(app: FastifyInstance, { disclosing }: Disclos
     },
     async handler(request) {
       const { case: number, exhibit } = request.query;
-      const filed = number === undefined ? [] : (await vault.exhibitsOf(number)).map(({ object }) => object.id);
+      const isVisible = number !== undefined && limitOf(request)?.includes(foldCase(number)) !== false;
+      const filed = isVisible ? (await vault.exhibitsOf(number)).map(({ object }) => object.id) : [];
       const shown: object[] = [];
       for (const one of await disclosures.of(exhibit === undefined ? filed : [exhibit, ...filed]))
         if (await isPermitted(request, one)) shown.push(show(one));
@@ -192,7 +195,7 @@ export async function senderRoutes(app: FastifyInstance, { disclosing }: Disclos
   });
 
   const isPermitted = (request: FastifyRequest, { exhibits }: Disclosure): Promise<boolean> =>
-    permit(request, exhibits.split(" ")).then(() => true, fallbackIf(hasCode("NOT_FOUND"), false));
+    permit(request, exhibits.split(" ")).then(() => true, fallbackIf(hasCode("NOT_FOUND", "POLICY_FORBIDDEN"), false));
 
   app.post<{ Params: IdParams }>("/v1/disclosures/:id/withdrawal", {
     config,

@@ -45,7 +45,7 @@ export async function showObject(vault: Vault, request: FastifyRequest, own: Vau
       ...own,
       ...(own.state === "whole" && { holds, ...(isRetained && { recordClass, retainUntil }) }),
     }),
-    ...(!isMain && { partOf: main.id }),
+    ...(!isMain && (await isVisible(main.id)) && { partOf: main.id }),
     ...(isMain && parts.length > 0 && { parts: parts.map(({ id, subject, role }) => ({ id, subject, role })) }),
     ...(cases.length > 0 && { cases }),
     ...(source !== undefined && (await isVisible(source)) && { source }),
