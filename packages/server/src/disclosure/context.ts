@@ -27,6 +27,11 @@ export function secretFor({ access }: DisclosingParts, ...about: readonly (strin
   return createHmac("sha256", access.ownIssuer.derive("packages")).update(JSON.stringify(about)).digest("base64url");
 }
 
+/** A link ends when this changes: with a new key, and at a successor log, which may have lost its withdrawal. */
+export function ownKeyOf({ access, notary }: DisclosingParts): string {
+  return `${access.ownIssuer.name} ${notary.origin}`;
+}
+
 /** Runs a few at a time, so that their entries share the log's batches. None is still running when it rejects. */
 export async function inBatches<T, R>(items: readonly T[], run: (item: T) => Promise<R>): Promise<R[]> {
   const results: R[] = [];

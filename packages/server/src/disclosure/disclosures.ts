@@ -12,7 +12,7 @@ import { createKeyedLock, createLock } from "@attestry/core/lock";
 import type { Principal } from "../access/roles.ts";
 import { openDerived } from "../log/state/derived.ts";
 import { type Disclosure, disclosureRows } from "./collections.ts";
-import { type DisclosingParts, inBatches } from "./context.ts";
+import { type DisclosingParts, inBatches, ownKeyOf } from "./context.ts";
 import { linkLetter } from "./letters.ts";
 import type { Shelf } from "./package/shelf.ts";
 
@@ -47,7 +47,7 @@ export function openDisclosures(parts: DisclosingParts, shelf: Shelf): Disclosur
   const [each, table] = [createKeyedLock(), createLock()];
   let changes = 0;
   const read = (id: string): Promise<Disclosure | undefined> => rows.read({ id });
-  const isUnderOldKey = ({ own_key }: Disclosure): boolean => own_key !== access.ownIssuer.name;
+  const isUnderOldKey = ({ own_key }: Disclosure): boolean => own_key !== ownKeyOf(parts);
   const isOpen = (one: Disclosure): boolean =>
     openStates.includes(one.state) && now() < one.expires_at && !isUnderOldKey(one);
 

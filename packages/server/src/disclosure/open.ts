@@ -7,7 +7,7 @@ import { hashSecret } from "../access/secrets.ts";
 import { isMailAddress } from "../notices/config.ts";
 import { leading } from "../peers/peers.ts";
 import type { Disclosure } from "./collections.ts";
-import { type DisclosingParts, inBatches } from "./context.ts";
+import { type DisclosingParts, inBatches, ownKeyOf } from "./context.ts";
 import { type Disclosures, openDisclosures } from "./disclosures.ts";
 import { createJobs } from "./jobs.ts";
 import type { Archive } from "./package/archive.ts";
@@ -42,7 +42,7 @@ export interface Disclosing {
 const day = 24 * 3600;
 
 export function openDisclosing(parts: DisclosingParts): Disclosing {
-  const { access, vault, notary, mail, now, logger } = parts;
+  const { vault, notary, mail, now, logger } = parts;
   const [shelf, jobs] = [openShelf(parts), createJobs()];
   const disclosures = openDisclosures(parts, shelf);
   const idOf = (who: Principal, wish: ExportWish): string => hashSecret(JSON.stringify([who.name, wish])).slice(0, 20);
@@ -88,7 +88,7 @@ export function openDisclosing(parts: DisclosingParts): Disclosing {
         const exhibits = await examine(parts, wish, progress, signal);
         const row: Disclosure = {
           ...{ id, recipient: recipient.trim(), address, sender: who.name, purpose, language, page },
-          own_key: access.ownIssuer.name,
+          own_key: ownKeyOf(parts),
           exhibits: exhibits.map((one) => one.id).join(" "),
           objects: [...new Set(exhibits.flatMap((one) => one.objects))].join(" "),
           ...{ made_at: now(), expires_at: now() + wish.days * day, state: "packing" },

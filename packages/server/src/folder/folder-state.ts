@@ -10,6 +10,20 @@ import { replacePrivateFile } from "../system/private-file.ts";
 export const restoringName = "restore.tmp";
 /** A file that says why this copy must not register. */
 export const retiredName = "retired.txt";
+/** A file with the number of entries that the last restore brought back. */
+const restoredName = "restored.txt";
+
+export function markRestored(folder: string, treeSize: number): Promise<void> {
+  return replacePrivateFile(join(folder, restoredName), `${treeSize}\n`);
+}
+
+/** How many of the log's entries came from a backup; 0 if the folder was never restored. @throws USAGE_FILE */
+export function restoredEntries(folder: string): number {
+  const path = join(folder, restoredName);
+  const text = existsSync(path) ? readFileSync(path, "utf8").trim() : "0";
+  if (/^\d+$/.test(text)) return Number(text);
+  throw new AttestryError("USAGE_FILE", `${path} is damaged. Write the log's number of entries into it.`);
+}
 
 /** @throws USAGE_FILE */
 export function checkRestored(folder: string): void {

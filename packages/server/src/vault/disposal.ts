@@ -18,14 +18,19 @@ export interface DisposalParts {
   /** Whole seconds of Unix time. */
   readonly now: () => number;
   readonly unconfirmedSeconds: () => number;
+  /** An approval among these first entries of the log is void: the backup may lack what ended it. */
+  readonly restoredEntries?: number;
   readonly logger: Pick<Logger, "error">;
 }
 
 /** Seconds in which an approval can be taken back. */
 const waitingTime = 7 * 86_400;
 const notary: Actor = { who: "notary (disposal)", purpose: "the record is kept, so its disposal is stopped" };
+const restorer: Actor = { ...notary, purpose: "a backup was restored, so the disposal must be approved again" };
 
-export function createDisposal({ steps, reader, lookUp, now, unconfirmedSeconds, logger }: DisposalParts): Disposal {
+export function createDisposal(parts: DisposalParts): Disposal {
+  const { steps, reader, lookUp, now, unconfirmedSeconds, restoredEntries = 0, logger } = parts;
+
   /** Returns whether the object was erased. */
   async function carryOut(id: string): Promise<boolean> {
     const after = await steps.on(id, notary, async (exhibit, named) => {
@@ -34,10 +39,12 @@ export function createDisposal({ steps, reader, lookUp, now, unconfirmedSeconds,
       const isKept = exhibit.holds.length > 0 || exhibit.cases.some(({ isOpen }) => isOpen);
       if (isKept) return steps.stopDisposal(exhibit, notary);
       if (exhibit.main.id !== id) return approvalOf(exhibit.main) ? undefined : steps.lift(id, order, notary);
+      const events = await reader.events(await lookUp.latest(id));
+      const approved = events.findLast(({ event }) => event.action === "held" && event.order === order);
+      if (approved === undefined || approved.entryIndex < restoredEntries) return steps.stopDisposal(exhibit, restorer);
       if (now() - unconfirmedSeconds() < notBefore) return;
       if (steps.keeping(exhibit) !== undefined) return steps.stopDisposal(exhibit, notary);
-      const events = (await reader.events(await lookUp.latest(id))).map(({ event }) => event);
-      const { who, purpose } = events.findLast((event) => event.action === "held" && event.order === order) as Actor;
+      const { who, purpose } = approved.event;
       await steps.destroy(named, "approved disposal", { who, purpose }, ({ holds }) => {
         if (!holds.includes(order)) throw new AttestryError("POLICY_RETAINED", "The approval was taken back.");
       });

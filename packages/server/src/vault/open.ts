@@ -7,6 +7,7 @@ import type { NotaryIssuer } from "../access/notary-issuer.ts";
 import type { Storage } from "../db/storage.ts";
 import { openStorage } from "../db/storage.ts";
 import type { DataFolder } from "../folder/data-folder.ts";
+import { restoredEntries } from "../folder/folder-state.ts";
 import { readOwnKeys, saveOwnKeys } from "../keys/own-keys.ts";
 import type { Notary } from "../notary/notary.ts";
 import { leading } from "../peers/peers.ts";
@@ -85,6 +86,7 @@ export async function openVault({
   const unchecked = await createVault({
     ...parts,
     saveRecordClass,
+    restoredEntries: restoredEntries(location.folder.folder),
     ...(clock && { clock }),
     ...(peers && { loggedClasses }),
     ...(notary.unconfirmedSeconds && { unconfirmedSeconds: notary.unconfirmedSeconds }),

@@ -320,6 +320,8 @@ export interface VaultOptions {
   readonly checkStore?: () => Promise<void>;
   /** As `Notary.unconfirmedSeconds`. Default: none. */
   readonly unconfirmedSeconds?: () => number;
+  /** How many of the log's entries came from a backup. Default: none. */
+  readonly restoredEntries?: number;
   readonly notary: Pick<Notary, "register" | "entry" | "find" | "state">;
   /** Signs the custody events. */
   readonly issuer: NotaryIssuer;

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { makeFolder, syncFolderSync } from "@attestry/files";
 import { createDataFolder, dataFolder } from "../../folder/data-folder.ts";
-import { restoringName, retire, retiredName, whyRetired } from "../../folder/folder-state.ts";
+import { markRestored, restoringName, retire, retiredName, whyRetired } from "../../folder/folder-state.ts";
 import { checkOrigin } from "../../log/heads.ts";
 import { openHighWaterMark } from "../../log/store/high-water.ts";
 import { openSettings } from "../../settings/file.ts";
@@ -89,6 +89,7 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
   await restoreFiles(repository, snapshot, data);
   const retired = whyRetired(data);
   rmSync(join(data, retiredName), { force: true });
+  await markRestored(data, snapshot.treeSize);
   dropUploads(data);
   const hasLeftObjectStore = await leaveObjectStore(options);
   // The copy must not start on the database of the notary that was backed up.
