@@ -13,6 +13,8 @@ export interface Day extends Office {
   readonly phone: Device;
   /** The officer's device. Her session has only the role registrar. */
   readonly desk: Device;
+  /** Whether to also run the steps that are the same in every office, such as verifying documents. */
+  readonly isThorough: boolean;
   /** Checks a page's accessibility and width. */
   look(page: Page, name: string): Promise<void>;
 }
@@ -81,7 +83,8 @@ export function linkIn({ body }: Mail, part: string): string {
 }
 
 /** Drops files on the front page, and waits for that verdict. */
-export async function verify({ phone }: Day, files: readonly TestFile[], outcome: string): Promise<void> {
+export async function verify({ phone, isThorough }: Day, files: readonly TestFile[], outcome: string): Promise<void> {
+  if (!isThorough) return;
   await phone.open(undefined, "/");
   await phone.page
     .locator(".file-drop input")

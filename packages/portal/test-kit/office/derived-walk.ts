@@ -2,13 +2,10 @@
 
 import { fieldsOf } from "@attestry/core/internal/register";
 import type { Profile, Rules, StepRule } from "@attestry/core/register";
-import type { Who } from "./office.ts";
-import type { Move, Walk } from "./walks.ts";
+import { holderOf, type Move, type Walk, type Who } from "./moves.ts";
 
 /** Whether the notary takes the step itself, as for an import or at the recorder's counter. No form or command does. */
 export const isKeepers = ({ needs }: StepRule): boolean => needs.flat().every((need) => need === "keeper");
-
-export const holderOf = (office: string): Who => (office === "clerk" || office === "officer" ? office : "deputy");
 
 /** What the moves so far have made of a record. */
 interface Played {

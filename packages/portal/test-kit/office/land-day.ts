@@ -104,7 +104,7 @@ export async function sell(day: Day): Promise<void> {
   const { page } = phone;
   const [ana, jose] = [await identify(day, "Ana Moreau"), await identify(day, "José Müller", passkeyHolder())];
   const oldBank = await identify(day, "Old Savings Bank", people.bank);
-  const extract = await issueExtract(day);
+  const extract = day.isThorough ? await issueExtract(day) : undefined;
 
   // The other owner wants to be told by mail.
   await phone.open(jose, "/registers");
@@ -196,7 +196,7 @@ export async function sell(day: Day): Promise<void> {
   await press(page, "Stop the alerts");
   await heading(page, "The alerts have stopped");
   await look(page, "mail-stopped");
-  await freeze(day, extract);
+  if (extract !== undefined) await freeze(day, extract);
 }
 
 export async function inherit(day: Day): Promise<void> {

@@ -13,11 +13,7 @@ import { hashOf, tokenWith } from "../../../server/test-kit/register.ts";
 import { startPortal } from "../browser.ts";
 import { type PasskeyHolder, passkeyHolder } from "../passkeys.ts";
 import { startChain } from "./chain.ts";
-import { holderOf } from "./derived-walk.ts";
-
-const officials = ["officer", "senior", "deputy", "surveyor", "clerk", "hospital", "judge", "server"] as const;
-const citizens = ["owner", "buyer", "bank", "lender", "heir", "mother"] as const;
-export type Who = (typeof officials)[number] | (typeof citizens)[number];
+import { citizens, holderOf, officials, type Who } from "./moves.ts";
 
 export interface Office {
   readonly server: TestServer;

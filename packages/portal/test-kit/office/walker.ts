@@ -4,8 +4,9 @@ import type { RegisterRecord } from "@attestry/core/client";
 import { type Party, parseRules, type StepRule } from "@attestry/core/register";
 import { templates } from "../../../server/src/registers/state/templates.ts";
 import { isKeepers } from "./derived-walk.ts";
+import type { Move } from "./moves.ts";
 import type { Office } from "./office.ts";
-import { type Move, walks } from "./walks.ts";
+import { walks } from "./walks.ts";
 
 /** A move, with its record and people looked up. */
 export interface Task extends Move {

@@ -1,6 +1,6 @@
-// A registry office works a whole day in the browser, each person with minimal rights. Then every step of every template
-// is completed from imported records. Two offices together cover both storages, registers on and off a ledger, and the
-// steps by command and in the browser. ATTESTRY_TEST_ALL_OFFICES=1 runs every combination.
+// A registry office works a whole day in the browser, each person with minimal rights. Then every step of every shipped
+// rule file is completed from imported records. Two offices together cover both storages, registers on and off a ledger,
+// and the steps by command and in the browser. ATTESTRY_TEST_ALL_OFFICES=1 runs every combination.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { postgresForTests } from "../../../../server/test-kit/postgres/server.ts";
@@ -39,19 +39,14 @@ for (const office of offices.slice(0, isAll ? undefined : 2)) {
       ...opened,
       phone,
       desk,
+      isThorough: isAll || office === offices[0],
       look: (page, name) => (office === offices[0] || name.endsWith("-es") ? look(page, name) : Promise.resolve()),
     };
-    await work(t, day, office, isAll || office === offices[0]);
+    await work(t, day, office);
   });
 }
 
-/** @param hasLand whether to play the land register's day. Its pages do not differ by office, and the walk takes its steps */
-async function work(
-  t: TestContext,
-  day: Day,
-  { isOnLedger, language }: (typeof offices)[number],
-  hasLand: boolean,
-): Promise<void> {
+async function work(t: TestContext, day: Day, { isOnLedger, language }: (typeof offices)[number]): Promise<void> {
   const { phone, desk } = day;
   const later: (() => Promise<void>)[] = [];
   const chapter = (name: string, run: () => Promise<unknown>): Promise<void> =>
@@ -64,12 +59,10 @@ async function work(
         throw error;
       });
     });
-  if (hasLand) {
-    await chapter("a county is imported from a workbook and a shapefile", () => importCounty(day));
-    await chapter("a sale pays off the old loan and takes a new one", () => sell(day));
-    await chapter("two heirs inherit in an office with one officer", () => inherit(day));
-    await chapter("an heir has lost his phone", async () => later.push(await losePhone(day)));
-  }
+  await chapter("a county is imported from a workbook and a shapefile", () => importCounty(day));
+  await chapter("a sale pays off the old loan and takes a new one", () => sell(day));
+  await chapter("two heirs inherit in an office with one officer", () => inherit(day));
+  await chapter("an heir has lost his phone", async () => later.push(await losePhone(day)));
   await chapter("a birth goes from declaration to certificate", () => declareBirth(day, language));
 
   const lookAt = ({ register, step }: Task) =>
@@ -87,7 +80,7 @@ async function work(
     administerBirths(day, prefix),
   );
   await chapter("the periods of notice end, and no step is left", async () => {
-    assert.equal(later.length, Number(hasLand) + Object.keys(ways).length);
+    assert.equal(later.length, 1 + Object.keys(ways).length);
     await day.passNotices();
     for (const finish of later) await finish();
   });
