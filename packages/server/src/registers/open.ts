@@ -143,6 +143,8 @@ export async function openRegisters({
     store,
     state: issuer.state,
     secrets: () => key.secrets(),
+    hasRecords: async () => (await Promise.all(rules.registers.map((one) => reader.countRecords(one)))).some(Boolean),
+    settled: state.logWriter.settled,
     logger,
   });
   opening.defer(words.close);

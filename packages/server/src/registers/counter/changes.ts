@@ -43,9 +43,9 @@ export function correct(desk: Desk, number: string, given: IndexCorrection): Pro
  * Moves the names to a field that only staff see, and then erases them from the index, in every version. So no page,
  * search or alert can show them. A request that was cut off between the two is completed by repeating it.
  */
-export function shield(desk: Desk, number: string, { names = [], hidden = [] }: Shielding): Promise<void> {
+export async function shield(desk: Desk, number: string, { names = [], hidden = [] }: Shielding): Promise<void> {
   const { register, clerk } = desk;
-  return change(desk, number, async (tx, record) => {
+  await change(desk, number, async (tx, record) => {
     const [secrets, values] = [await tx.secrets(), await valuesOf(tx, record)];
     const isSame = (a: string) => (b: string) => equalBytes(secrets.lookUpOf(a), secrets.lookUpOf(b));
     const steps = await tx.reader.readSteps(register, number);
@@ -68,4 +68,5 @@ export function shield(desk: Desk, number: string, { names = [], hidden = [] }: 
     const order = encodeHex(sha256((await tx.reader.readSteps(register, number)).at(-1)?.step ?? new Uint8Array()));
     await tx.erase(encodeErasure({ register, record: number, digests, order, time: tx.now() }));
   });
+  await desk.context.words.forgetErased();
 }

@@ -30,6 +30,12 @@ export const paperKey = (register: string, hash: string): string => `${register}
 /** Of a step that links to this record. @param target `REGISTER/NUMBER` */
 export const linkKey = (target: string): string => `\0link\0${target}`;
 
+/** Of a step whose keys were made with this name or value, so that an erasure finds them. */
+export const valueKey = (hash: string): string => `\0value\0${hash.slice(0, 12)}`;
+
+/** Of an entry whose row was missing, or was not what the log has. */
+export const lostKey = (kind: "step" | "erasure"): string => `\0lost\0${kind}`;
+
 /** A day begins at a full quarter of an hour in every time zone, so the index does not depend on the agency's. */
 const quarter = 900;
 

@@ -15,20 +15,22 @@ export type Item = readonly [key: string, entries: Buffer];
 
 /** Which steps a segment covers. */
 export interface Span {
-  /** Those whose log entries are above `after`, up to `last`. */
+  /** Those in the log's entries above `after`, up to `last`. */
   readonly after: number;
   readonly last: number;
   readonly steps: number;
-  /** SHA-256 of the last step, which ties the segment to one history. */
+  /** SHA-256 of the last entry, which ties the segment to one history. */
   readonly lastHash: string;
-  /** The log entry of the newest erasure when the steps were read; 0 for none. */
-  readonly erasure: number;
+  /** How often the segment was written again with other keys. */
+  readonly revision: number;
 }
 
 export interface Segment {
   readonly span: Span;
   /** Undefined if it is only in memory. */
   readonly path: string | undefined;
+  /** It answers differently from what is stored: see `revise`. */
+  readonly isRevised?: true;
   /** The items whose keys are in that range, ends included; default: all. @throws if a page is damaged */
   read(from?: string, to?: string): Generator<Item, undefined>;
   close(): void;
@@ -50,11 +52,22 @@ interface Page {
 
 export const entryLength = 5;
 const pageLength = 4096;
+/** A file's length is a multiple of this, so that it tells nothing of a single step, or of what an erasure removed. */
+const fileUnit = 65_536;
+/** The bytes that `seal` adds. */
+const sealLength = 28;
 
 export function encodeEntries(entries: readonly number[]): Buffer {
   const bytes = Buffer.allocUnsafe(entries.length * entryLength);
   for (const [at, entry] of entries.entries()) bytes.writeUIntBE(entry, at * entryLength, entryLength);
   return bytes;
+}
+
+export function decodeEntries(lists: readonly Buffer[]): number[] {
+  const entries: number[] = [];
+  for (const list of lists)
+    for (let at = 0; at < list.length; at += entryLength) entries.push(list.readUIntBE(at, entryLength));
+  return entries;
 }
 
 /**
@@ -63,9 +76,11 @@ export function encodeEntries(entries: readonly number[]): Buffer {
  * @throws the system's error, or what `items` throws
  */
 export async function writeSegment(key: KeyObject, span: Span, items: Iterable<Item>, path?: string): Promise<Segment> {
-  const pieces = encode(key, span, items);
+  const pieces = encode(key, span, items, path === undefined ? 1 : fileUnit);
   if (path !== undefined) {
-    await writeAtomically(path, pieces, { mode: 0o600, folderMode: 0o700 });
+    // A power failure may cost a new segment, but must not bring back an earlier revision.
+    const sync = span.revision > 0 && ({ sync: "content-and-name" } as const);
+    await writeAtomically(path, pieces, { mode: 0o600, folderMode: 0o700, ...sync });
     return openSegment(key, path);
   }
   const bytes = Buffer.concat(await Array.fromAsync(pieces));
@@ -92,8 +107,31 @@ export function openSegment(key: KeyObject, path: string): Segment {
 }
 
 /** The items of consecutive segments, as those of one. */
-export function* mergeItems(segments: readonly Segment[]): Generator<Item> {
-  const readers = segments.map((segment) => segment.read());
+export function mergeItems(segments: readonly Segment[]): Generator<Item, undefined> {
+  return interleave(segments.map((segment) => segment.read()), (parts) => Buffer.concat(parts)); // biome-ignore format: one line
+}
+
+/** The segment, in which these entries have the keys that `fresh` gives them, and no others. */
+export function revise(segment: Segment, entries: ReadonlySet<number>, fresh: Segment): Segment {
+  const { after, last } = segment.span;
+  const own = new Set(entries.values().filter((entry) => entry > after && entry <= last));
+  if (own.size === 0) return segment;
+  function* filtered(items: Iterable<Item>, isOwn: boolean): Generator<Item, undefined> {
+    for (const [name, list] of items) {
+      const kept = decodeEntries([list]).filter((entry) => own.has(entry) === isOwn);
+      if (kept.length > 0) yield [name, kept.length * entryLength === list.length ? list : encodeEntries(kept)];
+    }
+  }
+  const join = (parts: Buffer[]): Buffer => encodeEntries(decodeEntries(parts).sort((a, b) => a - b));
+  const read: Segment["read"] = (...range) =>
+    interleave([filtered(segment.read(...range), false), filtered(fresh.read(...range), true)], join);
+  return { ...segment, isRevised: true, read };
+}
+
+function* interleave(
+  readers: readonly Generator<Item, undefined>[],
+  join: (parts: Buffer[]) => Buffer,
+): Generator<Item, undefined> {
   const heads = readers.map((reader) => reader.next().value);
   for (;;) {
     let least: string | undefined;
@@ -105,11 +143,11 @@ export function* mergeItems(segments: readonly Segment[]): Generator<Item> {
       parts.push(head[1]);
       heads[at] = readers[at]?.next().value;
     }
-    yield [least, parts.length === 1 ? (parts[0] as Buffer) : Buffer.concat(parts)];
+    yield [least, parts.length === 1 ? (parts[0] as Buffer) : join(parts)];
   }
 }
 
-async function* encode(key: KeyObject, span: Span, items: Iterable<Item>): AsyncGenerator<Buffer> {
+async function* encode(key: KeyObject, span: Span, items: Iterable<Item>, unit: number): AsyncGenerator<Buffer> {
   const directory: Directory = { id: randomUUID(), span, lastKeys: [], ends: [] };
   let [page, length, sealed]: [Item[], number, Buffer[]] = [[], 0, []];
   function endPage(): void {
@@ -132,7 +170,9 @@ async function* encode(key: KeyObject, span: Span, items: Iterable<Item>): Async
     await nextTurn();
   }
   if (page.length > 0) endPage();
-  const last = seal(key, "directory", Buffer.from(JSON.stringify(directory)));
+  const listed = Buffer.from(JSON.stringify(directory));
+  const size = (directory.ends.at(-1) ?? 0) + listed.length + sealLength + 4;
+  const last = seal(key, "directory", Buffer.concat([listed, Buffer.alloc(Math.ceil(size / unit) * unit - size, " ")]));
   yield Buffer.concat([...sealed, last, lengthOf(last)]);
 }
 

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { beginningWith, exactly } from "./keys.ts";
-import { encodeEntries } from "./segment.ts";
+import { encodeEntries, openSegment } from "./segment.ts";
 import { listFiles, openSegments, type Segments } from "./segments.ts";
 
 const key = createSecretKey(randomBytes(32));
@@ -17,7 +17,7 @@ async function add(segments: Segments, count: number): Promise<void> {
   const pairs = upTo(count).flatMap((at) => wordsOf(after + 1 + at).map((word) => [word, after + 1 + at] as const));
   const byWord = Map.groupBy(pairs, ([word]) => word);
   const items = [...byWord.keys()].sort().map((word) => [word, encodeEntries((byWord.get(word) ?? []).map(([, entry]) => entry))] as const); // biome-ignore format: one line
-  await segments.add({ after, last: after + count, steps: count, lastHash: "", erasure: 0 }, items);
+  await segments.add({ after, last: after + count, steps: count, lastHash: "", revision: 0 }, items);
 }
 
 function open(t: TestContext, folder: string, own = key) {
@@ -69,4 +69,58 @@ test("what a crash leaves is dropped; so is a file of another key, and a changed
   await damaged.close();
   const other = open(t, folder, createSecretKey(randomBytes(32)));
   assert.deepEqual([other.segments.span(), other.errors.length, listFiles(folder)], [undefined, 1, []]);
+});
+
+/** Whether any file has a key, whichever segments would be opened. */
+const isStored = (folder: string, word: string): boolean =>
+  listFiles(folder).some((path) => {
+    const segment = openSegment(key, path);
+    const found = [...segment.read(word, word)];
+    segment.close();
+    return found.length > 0;
+  });
+
+test("replaced keys leave the answers at once, and only their own file is written again", async (t) => {
+  const folder = temporaryFolder(t);
+  const { segments, errors } = open(t, folder);
+  for (const count of [2000, 500]) await add(segments, count);
+  const [older = "", newer = ""] = listFiles(folder).sort();
+  const [stale, untouched] = [readFileSync(older), readFileSync(newer)];
+  await segments.replace(new Set([8]), [["lane1", encodeEntries([8])]]);
+  const answersOf = (one: Segments) => [
+    one.find([[exactly("own8")]]),
+    one.find([[exactly("lane1")]], { after: 5, most: 3 }),
+    [...one.count(beginningWith("lane")).values()],
+  ];
+  const expected = [[], [7, 8, 9], [1249, 1251]];
+  assert.deepEqual(answersOf(segments), expected);
+  await segments.close();
+  assert.deepEqual([isStored(folder, "own8"), isStored(folder, "own9"), errors], [false, true, []]);
+  assert.deepEqual(readFileSync(newer), untouched);
+
+  writeFileSync(older, stale); // as after a crash before the old file was deleted
+  assert.deepEqual(answersOf(open(t, folder).segments), expected);
+  assert.equal(isStored(folder, "own8"), false);
+});
+
+test("a replacement outlasts a running merge, and nothing later is stored before it", async (t) => {
+  const folder = temporaryFolder(t);
+  const { segments } = open(t, folder);
+  for (const count of [10_000, 20_000]) await add(segments, count);
+  await segments.replace(new Set([8]), []);
+  await add(segments, 300);
+  assert.deepEqual(listFiles(folder).filter((path) => path.includes("30000-")), []); // biome-ignore format: one line
+  await segments.idle();
+  assert.deepEqual([segments.find([[exactly("own8")]]), isStored(folder, "own8")], [[], false]);
+});
+
+test("a damaged file that cannot be written again does not keep a replaced key", async (t) => {
+  const folder = temporaryFolder(t);
+  const { segments } = open(t, folder);
+  await add(segments, 300);
+  const [path = ""] = listFiles(folder);
+  writeFileSync(path, readFileSync(path).fill(0, 20, 40));
+  await segments.replace(new Set([8]), []);
+  await segments.close();
+  assert.deepEqual([segments.isDamaged(), listFiles(folder)], [true, []]);
 });

@@ -2,11 +2,24 @@
  * The segments of the search index, in the order of the log. New steps make a small segment, and small ones are merged
  * into larger ones, so their number grows only with the logarithm of the steps. The files are a cache: one that is
  * missing or damaged is made again.
+ *
+ * While a file has keys that `replace` has taken away, no later segment is stored. So after a crash the stored segments
+ * end before the entry that called for the replacement, and whoever adds that entry again replaces them again.
  */
 import type { KeyObject } from "node:crypto";
 import { existsSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { entryLength, type Item, mergeItems, openSegment, type Segment, type Span, writeSegment } from "./segment.ts";
+import {
+  decodeEntries,
+  entryLength,
+  type Item,
+  mergeItems,
+  openSegment,
+  revise,
+  type Segment,
+  type Span,
+  writeSegment,
+} from "./segment.ts";
 
 /** The keys from the first to the second, both included. */
 export type Range = readonly [from: string, to: string];
@@ -26,19 +39,30 @@ export interface Segments {
   span(): Span | undefined;
   /** Adds the segment that follows the newest. @param items sorted by key */
   add(span: Span, items: readonly Item[]): Promise<void>;
+  /**
+   * Gives entries that were added before these keys, and no others. Answers change at once, and the files that have the
+   * entries are written again in the background. It must not overlap with `add`.
+   * @param items sorted by key
+   */
+  replace(entries: ReadonlySet<number>, items: readonly Item[]): Promise<void>;
   /** The entries that meet every condition, in ascending order. @throws if a segment is damaged */
   find(conditions: readonly Condition[], wanted?: Wanted): number[];
   /** For each key in the range, the number of its entries. @throws if a segment is damaged */
   count(range: Range): Map<string, number>;
-  /** Resolves when no merge is running. */
+  /** Whether a segment could not be read when it was to be written again. Only `discard` helps then. */
+  isDamaged(): boolean;
+  /** Resolves when nothing is being merged or written again. */
   idle(): Promise<void>;
-  /** Deletes the files. The segments can still be read, until `close`. */
+  /** Closes, and deletes the files. */
   discard(): Promise<void>;
+  /** Abandons a merge, but leaves no file with a key that `replace` has taken away. */
   close(): Promise<void>;
 }
 
-/** Smaller segments stay in memory: they are quickly made again, and their sizes would tell of single steps. */
+/** Segments with fewer steps stay in memory, since they are quickly made again. */
 export const leastStored = 256;
+/** So many other entries of the log count as one step. */
+export const entriesPerStep = 256;
 /** A segment is merged with the later ones once they have this many times its steps. */
 const growth = 2;
 
@@ -52,66 +76,89 @@ export function listFiles(folder: string): string[] {
  */
 export function openSegments(folder: string, key: KeyObject, report: (error: unknown) => void): Segments {
   const all = loadChain(folder, key, report);
-  let merging: Promise<void> | undefined;
-  let isStopped = false;
+  let working: Promise<void> | undefined;
+  /** The replacements since the segment that is being written was begun. */
+  let late: ((segment: Segment) => Segment)[] = [];
+  let [isClosing, isDiscarded, isDamaged] = [false, false, false];
 
   async function write(span: Span, items: () => Iterable<Item>): Promise<Segment> {
-    if (span.steps < leastStored) return writeSegment(key, span, items());
+    if (weightOf(span) < leastStored) return writeSegment(key, span, items());
     try {
-      return await writeSegment(key, span, items(), join(folder, `${span.after + 1}-${span.last}`));
+      return await writeSegment(key, span, items(), join(folder, `${span.after + 1}-${span.last}.${span.revision}`));
     } catch (error) {
-      if (isStopped) throw error;
-      report(error);
+      if (error !== abandoned) report(error);
       return writeSegment(key, span, items());
     }
   }
 
-  /** The position of the first segment that is due to be merged with all later ones; -1 if none is. */
-  function findDue(): number {
-    return all.findIndex(({ span, path }, at) => {
-      const later = stepsIn(all.slice(at + 1));
+  /** What is due to be written as one: the oldest revised segment, or else one that is small beside all later ones. */
+  function findDue(): Segment[] {
+    const revised = all.find(({ isRevised }) => isRevised);
+    if (isDiscarded || isDamaged) return [];
+    if (revised !== undefined) return [revised];
+    const first = all.findIndex(({ span, path }, at) => {
+      const [own, later] = [weightOf(span), all.slice(at + 1).reduce((sum, one) => sum + weightOf(one.span), 0)];
       // A stored segment counts after a start only if all before it are stored too.
-      return later >= growth * span.steps || (path === undefined && later > 0 && span.steps + later >= leastStored);
+      return later >= growth * own || (path === undefined && later > 0 && own + later >= leastStored);
     });
+    return first < 0 || isClosing ? [] : all.slice(first);
   }
 
-  function* untilStopped(items: Iterable<Item>): Generator<Item> {
-    for (const item of items) {
-      if (isStopped) throw new Error("The index is closed.");
+  function* untilAbandoned(parts: readonly Segment[]): Generator<Item> {
+    for (const item of mergeItems(parts)) {
+      if (isDiscarded || (isClosing && parts.length > 1)) throw abandoned;
       yield item;
     }
   }
 
-  async function merge(): Promise<void> {
-    for (let at = findDue(); at >= 0; at = findDue()) {
-      const parts = all.slice(at);
-      const span = {
-        ...(parts.at(-1) as Segment).span,
-        after: (parts[0] as Segment).span.after,
-        steps: stepsIn(parts),
-      };
-      all.splice(at, parts.length, await write(span, () => untilStopped(mergeItems(parts))));
-      for (const part of parts) remove(part);
-    }
+  async function writeAsOne(parts: readonly Segment[]): Promise<void> {
+    const [first, last] = [parts[0] as Segment, parts.at(-1) as Segment];
+    const at = all.indexOf(first);
+    const steps = parts.reduce((sum, { span }) => sum + span.steps, 0);
+    const revision = parts.length === 1 ? first.span.revision + 1 : 0;
+    late = [];
+    const written = await write({ ...last.span, after: first.span.after, steps, revision }, () => untilAbandoned(parts)); // biome-ignore format: one line
+    all.splice(at, parts.length, late.splice(0).reduce((segment, change) => change(segment), written)); // biome-ignore format: one line
+    for (const part of parts) remove(part);
   }
 
-  async function stop(): Promise<void> {
-    isStopped = true;
-    await merging;
+  async function work(): Promise<void> {
+    for (let parts = findDue(); parts.length > 0; parts = findDue())
+      await writeAsOne(parts).catch((error: unknown) => {
+        if (error === abandoned) return;
+        isDamaged = true;
+        report(error);
+      });
+    working = undefined;
+  }
+
+  function wake(): void {
+    if (findDue().length > 0) working ??= work();
+  }
+
+  async function close(): Promise<void> {
+    isClosing = true;
+    await working;
+    for (const segment of all) segment.close();
+    if (isDiscarded || isDamaged) rmSync(folder, { recursive: true, force: true });
   }
 
   return {
     span: () => all.at(-1)?.span,
     async add(span, items) {
-      all.push(await write(span, () => items));
-      merging ??= merge()
-        .catch((error: unknown) => (isStopped ? undefined : report(error)))
-        .finally(() => {
-          merging = undefined;
-        });
+      const mustWait = all.some(({ isRevised }) => isRevised);
+      all.push(await (mustWait ? writeSegment(key, span, items) : write(span, () => items)));
+      wake();
+    },
+    async replace(entries, items) {
+      const fresh = await writeSegment(key, { after: -1, last: -1, steps: 0, lastHash: "", revision: 0 }, items);
+      const change = (segment: Segment): Segment => revise(segment, entries, fresh);
+      for (const [at, segment] of all.entries()) all[at] = change(segment);
+      late.push(change);
+      wake();
     },
     find(conditions, { after = -1, most = Number.POSITIVE_INFINITY, except = [] } = {}) {
-      const excepted = new Set(all.flatMap((segment) => decode(listsOf(segment, except))));
+      const excepted = new Set(all.flatMap((segment) => decodeEntries(listsOf(segment, except))));
       let found: number[] = [];
       for (const segment of all) {
         if (found.length >= most) break;
@@ -127,26 +174,26 @@ export function openSegments(folder: string, key: KeyObject, report: (error: unk
           counts.set(name, (counts.get(name) ?? 0) + length / entryLength);
       return counts;
     },
-    idle: async () => merging,
-    async discard() {
-      await stop();
-      rmSync(folder, { recursive: true, force: true });
+    isDamaged: () => isDamaged,
+    idle: async () => working,
+    discard() {
+      isDiscarded = true;
+      return close();
     },
-    async close() {
-      await stop();
-      for (const segment of all) segment.close();
-    },
+    close,
   };
 }
 
-const stepsIn = (segments: readonly Segment[]): number => segments.reduce((sum, { span }) => sum + span.steps, 0);
+const abandoned = new Error("The index is closed.");
+
+const weightOf = ({ after, last, steps }: Span): number => Math.max(steps, (last - after) / entriesPerStep);
 
 function remove({ path, close }: Segment): void {
   close();
   if (path !== undefined) rmSync(path, { force: true });
 }
 
-/** A crash during a merge leaves the parts beside the whole, so the longest segment at each point is taken. */
+/** A crash leaves old files beside the new one, so at each point the longest segment is taken, in its last revision. */
 function loadChain(folder: string, key: KeyObject, report: (error: unknown) => void): Segment[] {
   const opened = listFiles(folder).flatMap((path) => {
     try {
@@ -158,9 +205,9 @@ function loadChain(folder: string, key: KeyObject, report: (error: unknown) => v
     }
   });
   const chain: Segment[] = [];
-  for (const segment of opened.sort((a, b) => a.span.after - b.span.after || b.span.last - a.span.last)) {
-    const { last = -1, erasure = segment.span.erasure } = chain.at(-1)?.span ?? {};
-    if (segment.span.after === last && segment.span.erasure === erasure) chain.push(segment);
+  opened.sort(({ span: a }, { span: b }) => a.after - b.after || b.last - a.last || b.revision - a.revision);
+  for (const segment of opened) {
+    if (segment.span.after === (chain.at(-1)?.span.last ?? -1)) chain.push(segment);
     else remove(segment);
   }
   return chain;
@@ -168,13 +215,6 @@ function loadChain(folder: string, key: KeyObject, report: (error: unknown) => v
 
 function listsOf(segment: Segment, condition: Condition): Buffer[] {
   return condition.flatMap((range) => Array.from(segment.read(...range), ([, entries]) => entries));
-}
-
-function decode(lists: readonly Buffer[]): number[] {
-  const entries: number[] = [];
-  for (const list of lists)
-    for (let at = 0; at < list.length; at += entryLength) entries.push(list.readUIntBE(at, entryLength));
-  return entries;
 }
 
 function has(list: Buffer, entry: number): boolean {
@@ -193,7 +233,7 @@ function among(entries: readonly number[], lists: readonly Buffer[]): number[] {
   if (entries.length * lists.length * 100 < sizeOf(lists))
     return entries.filter((entry) => lists.some((list) => has(list, entry)));
   const wanted = new Set(entries);
-  return decode(lists).filter((entry) => wanted.delete(entry));
+  return decodeEntries(lists).filter((entry) => wanted.delete(entry));
 }
 
 const sizeOf = (lists: readonly Buffer[]): number => lists.reduce((sum, { length }) => sum + length, 0);
@@ -207,6 +247,6 @@ function findIn(segment: Segment, conditions: readonly Condition[]): number[] {
     all.push(lists);
   }
   const [rarest = [], ...others] = all.sort((a, b) => sizeOf(a) - sizeOf(b));
-  const first = rarest.length === 1 ? decode(rarest) : [...new Set(decode(rarest))];
+  const first = rarest.length === 1 ? decodeEntries(rarest) : [...new Set(decodeEntries(rarest))];
   return others.reduce(among, first).sort((a, b) => a - b);
 }

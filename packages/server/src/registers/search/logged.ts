@@ -1,49 +1,156 @@
-/** Tells which stored steps the log has, so that the index counts none that somebody wrote into the database. */
-import { equalBytes, sha256 } from "@attestry/core";
-import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+/**
+ * Finds the steps and erasures in the log, and their rows. The index follows the log and not the tables, so a row that
+ * somebody added is not counted, and one that they deleted is missed.
+ */
+import { hash } from "node:crypto";
+import { equalBytes, type Statement, sha256 } from "@attestry/core";
+import { fallbackIf, hasCode, isRefusal } from "@attestry/core/internal/fallback";
 import { parseIfStatement } from "@attestry/core/map";
-import { stepContentType } from "@attestry/core/register";
+import { erasureContentType, stepContentType } from "@attestry/core/register";
+import { selectRows } from "../../db/sql/select.ts";
 import type { OwnState } from "../../log/map/own-state.ts";
 import type { EntryRun } from "../../log/map/proved-entries.ts";
-import { isLogged } from "../../log/state/documents.ts";
-import type { StoredStep } from "../store.ts";
+import { readStepsAt } from "../store/steps.ts";
+import type { RegisterStore, StoredStep } from "../store.ts";
 
-/** From this many steps on, and if few other entries lie between them, one proof for a run beats one for each. */
-const [many, spread] = [100, 8];
+/** One of the notary's steps or erasures. A damaged entry may have been a step, and counts as one without a statement. */
+export interface LoggedEvent {
+  readonly entry: number;
+  readonly kind: "step" | "erasure";
+  readonly statement: Statement | undefined;
+}
 
-/** The returned function takes steps in the order of the log. A damaged entry counts as none. */
-export function createLoggedFilter(own: OwnState): (rows: readonly StoredStep[]) => Promise<StoredStep[]> {
+/** Consecutive entries of the log. */
+interface LogPage {
+  readonly last: number;
+  /** As from `hashAt`. */
+  readonly lastHash: string;
+  readonly events: readonly LoggedEvent[];
+  /** More entries may follow. */
+  readonly isFull: boolean;
+}
+
+export interface EventRows {
+  readonly steps: readonly StoredStep[];
+  /** Each from `encodeErasure`. */
+  readonly erasures: readonly Uint8Array[];
+  /** The events whose rows are missing, or are not what the log has. */
+  readonly lost: readonly LoggedEvent[];
+}
+
+/** The most events, and the most entries, of a page. */
+export const pageLength = 500;
+const mostEntries = 32_768;
+
+const kinds = new Map<string | undefined, LoggedEvent["kind"]>([
+  [stepContentType, "step"],
+  [erasureContentType, "erasure"],
+]);
+
+/** `other`: an entry that is no statement. Undefined: beyond the log's end. */
+type Found = Statement | "damaged" | "other" | undefined;
+
+async function statementAt(own: OwnState, entry: number): Promise<Found> {
+  try {
+    return (await own.log.entry(entry)).statement;
+  } catch (error) {
+    if (hasCode("FATAL_CORRUPT")(error)) return "damaged";
+    if (hasCode("MALFORMED_REQUEST")(error)) return undefined;
+    if (isRefusal(error)) return "other";
+    throw error;
+  }
+}
+
+const hashOf = (statement: Found): string =>
+  typeof statement === "object" ? hash("sha256", statement.toBeSigned) : "";
+
+/** Ties an index to one history of the log. Empty if the log has no such entry, or it is damaged. */
+export const hashAt = async (own: OwnState, entry: number): Promise<string> => hashOf(await statementAt(own, entry));
+
+/** The events at entries that a page has listed before. */
+export function eventsAt(own: OwnState, entries: readonly number[]): Promise<LoggedEvent[]> {
+  return Promise.all(
+    entries.map(async (entry) => {
+      const found = await statementAt(own, entry);
+      const statement = typeof found === "object" ? found : undefined;
+      return { entry, kind: kinds.get(statement?.contentType) ?? "step", statement };
+    }),
+  );
+}
+
+/** The returned function reads the page after an entry; undefined at the log's end. */
+export function createLogPager(own: OwnState): (after: number) => Promise<LogPage | undefined> {
   let run: EntryRun | undefined;
+  /** A run with a damaged entry cannot be proved, so entries below this one are proved singly. */
+  let singlyBelow = 0;
 
-  async function isInRun({ entry, step }: StoredStep): Promise<boolean> {
-    if (run?.entries[entry - run.from] === undefined)
-      for await (const next of own.log.scan(entry)) {
-        run = next;
-        break;
-      }
-    const bytes = run?.entries[entry - run.from];
-    const statement = bytes && parseIfStatement(bytes);
-    if (statement?.contentType !== stepContentType || !(step instanceof Uint8Array)) return false;
-    return own.isOwnKey(statement.key.thumbprint) && equalBytes(statement.digest, sha256(step));
+  async function readRun(from: number): Promise<EntryRun | undefined> {
+    for await (const next of own.log.scan(from)) return next;
+    return undefined;
   }
 
-  async function byRuns(rows: readonly StoredStep[]): Promise<boolean[]> {
-    const logged: boolean[] = [];
-    for (const row of rows) logged.push(await isInRun(row));
-    return logged;
+  /** @returns the entry's bytes if they came with a run; otherwise as `statementAt` */
+  async function read(entry: number): Promise<Uint8Array | Found> {
+    if (run?.entries[entry - run.from] === undefined && entry >= singlyBelow) {
+      const next = await readRun(entry).catch(fallbackIf(hasCode("FATAL_CORRUPT"), "damaged" as const));
+      if (next === "damaged") singlyBelow = entry + pageLength;
+      else run = next;
+    }
+    return run?.entries[entry - run.from] ?? (entry < singlyBelow ? statementAt(own, entry) : undefined);
   }
 
-  const isDamage = hasCode("FATAL_CORRUPT");
-  const oneByOne = (rows: readonly StoredStep[]): Promise<boolean[]> =>
-    Promise.all(
-      rows.map(({ entry, step }) => isLogged(own, entry, stepContentType, step).catch(fallbackIf(isDamage, false))),
-    );
+  return async (after) => {
+    // Events of earlier releases state no facts, and those of closed records all have one subject.
+    const listed = new Map<string, Set<number>>();
+    async function counts(index: number, statement: Statement): Promise<boolean> {
+      if (!own.isOwnKey(statement.key.thumbprint)) return false;
+      if ((statement.facts?.length ?? 0) > 0) return own.counts({ index, statement });
+      const { contentType = "", subject = "" } = statement;
+      const id = `${contentType} ${subject}`;
+      const indexes = listed.get(id) ?? new Set(await own.indexesOf(contentType, subject));
+      listed.set(id, indexes);
+      return indexes.has(index);
+    }
 
-  return async (rows) => {
     await own.log.refresh();
-    const [first = 0, last = 0] = [rows[0]?.entry, rows.at(-1)?.entry];
-    const isDense = rows.length >= many && first >= 0 && last - first < spread * rows.length;
-    const logged = (isDense && (await byRuns(rows).catch(fallbackIf(isDamage, undefined)))) || (await oneByOne(rows));
-    return rows.filter((_, at) => logged[at]);
+    const events: LoggedEvent[] = [];
+    let last = after;
+    let newest: Uint8Array | Found;
+    const isFull = (): boolean => events.length === pageLength || last - after === mostEntries;
+    while (!isFull()) {
+      const found = await read(last + 1);
+      if (found === undefined) break;
+      [last, newest] = [last + 1, found];
+      const statement = found instanceof Uint8Array ? parseIfEvent(found) : found;
+      if (statement === "damaged") events.push({ entry: last, kind: "step", statement: undefined });
+      if (typeof statement !== "object") continue;
+      const kind = kinds.get(statement.contentType);
+      if (kind !== undefined && (await counts(last, statement))) events.push({ entry: last, kind, statement });
+    }
+    const lastHash = hashOf(newest instanceof Uint8Array ? parseIfStatement(newest) : newest);
+    return last === after ? undefined : { last, lastHash, events, isFull: isFull() };
   };
+}
+
+function parseIfEvent(entry: Uint8Array): Statement | undefined {
+  const bytes = Buffer.from(entry.buffer, entry.byteOffset, entry.length);
+  return bytes.includes(stepContentType) || bytes.includes(erasureContentType) ? parseIfStatement(entry) : undefined;
+}
+
+/** A row is written after its entry, so one that is lost here may be on its way. */
+export async function readRows(store: RegisterStore, events: readonly LoggedEvent[]): Promise<EventRows> {
+  const stored = await readStepsAt(store, events.flatMap(({ entry, kind }) => (kind === "step" ? entry : []))); // biome-ignore format: one line
+  const byEntry = Map.groupBy(stored, ({ entry }) => Number(entry));
+  const [steps, erasures, lost]: [StoredStep[], Uint8Array[], LoggedEvent[]] = [[], [], []];
+  for (const event of events) {
+    const { entry, kind, statement } = event;
+    const fits = (bytes: unknown): boolean =>
+      statement !== undefined && bytes instanceof Uint8Array && equalBytes(statement.digest, sha256(bytes));
+    const step = byEntry.get(entry)?.find((row) => fits(row.step));
+    const [erasure] = kind === "erasure" ? await selectRows(store, "erasures", { entry }) : [];
+    if (step !== undefined) steps.push(step);
+    else if (erasure !== undefined && fits(erasure.body)) erasures.push(erasure.body);
+    else lost.push(event);
+  }
+  return { steps, erasures, lost };
 }

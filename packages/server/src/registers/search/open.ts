@@ -1,88 +1,170 @@
 /**
  * The search index of all registers: from words, days, links and documents to the log entries of steps. It is derived
- * from the steps and stored encrypted in the data folder, so a start need not build it. It only suggests: whoever asks it
- * must read the records that it names, and check them.
+ * from the log and its steps, and stored encrypted in the data folder, so a start need not build it. It only suggests:
+ * whoever asks it must read the records that it names, and check them.
  */
 
-import { hash, type KeyObject } from "node:crypto";
+import type { KeyObject } from "node:crypto";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { AttestryError } from "@attestry/core";
 import { every } from "@attestry/core/internal/every";
+import { fallbackIf } from "@attestry/core/internal/fallback";
 import { createLock } from "@attestry/core/lock";
+import { parseErasure } from "@attestry/core/register";
 import type { Logger } from "pino";
 import { highestOf } from "../../db/sql/select.ts";
 import type { OwnState } from "../../log/map/own-state.ts";
-import { leastStored, listFiles, openSegments, type Segments } from "../index/segments.ts";
+import type { StoredItem } from "../../log/map/stored-item.ts";
+import { exactly, lostKey, valueKey } from "../index/keys.ts";
+import type { Item } from "../index/segment.ts";
+import { entriesPerStep, leastStored, listFiles, openSegments, type Segments } from "../index/segments.ts";
 import type { Secrets } from "../secrets/secrets.ts";
 import { orNone } from "../state/follower.ts";
 import { type HistoryStep, parseHistoryStep } from "../state/history.ts";
 import type { SearchIndex } from "../state/search-index.ts";
 import { newestStep, readStepsAt, scanSteps } from "../store/steps.ts";
 import type { RegisterStore, StoredStep } from "../store.ts";
-import { createLoggedFilter } from "./logged.ts";
-import { itemsOf } from "./step-keys.ts";
+import { createLogPager, type EventRows, eventsAt, hashAt, type LoggedEvent, pageLength, readRows } from "./logged.ts";
+import { addKeys, createItems } from "./step-keys.ts";
 
 export interface SearchIndexParts {
   readonly folder: string;
   readonly store: RegisterStore;
   readonly state: OwnState;
   readonly secrets: () => Promise<Secrets>;
+  /** Whether any register has a record, according to the log. */
+  readonly hasRecords: () => Promise<boolean>;
+  /** Resolves when everything that is in the log by now has its rows. */
+  readonly settled: () => Promise<void>;
   readonly logger: Pick<Logger, "warn">;
 }
 
-/** The steps of a new segment, and how many such pages `catchUp` waits for. */
-const [pageLength, awaitedPages] = [500, 4];
+/** How many pages of the log `catchUp` waits for. */
+const awaitedPages = 4;
 /** Milliseconds between looks for new steps. If more entries than `busy` came in that time, an import is running. */
 const [interval, busy] = [10_000, 5000];
+/** Seconds by which the time of an entry may be before that of an earlier one. */
+const disorder = 3600;
 
 export async function openSearchIndex(parts: SearchIndexParts): Promise<SearchIndex & { close(): Promise<void> }> {
   const { folder, store, state, logger } = parts;
+  const { mismatches } = state.log;
   const report = (err: unknown): void => logger.warn({ err }, "a file of the search index is made again");
-  const [lock, keepLogged] = [createLock(), createLoggedFilter(state)];
+  const [lock, readPage] = [createLock(), createLogPager(state)];
   let current: Segments | undefined;
-  /** What answers while the index is built again after an erasure. Its files are deleted already. */
-  let former: Segments | undefined;
   let building: Promise<void> | undefined;
-  let [isDamaged, isClosed, lastSeen] = [false, false, -1];
+  /** Steps whose rows were lost after they were indexed. */
+  const missed = new Set<number>();
+  /** The newest erasure without a row for which the index was begun anew. */
+  let begunFor = -1;
+  let [isDamaged, isBegunAnew, isClosed] = [false, false, false];
+  /** The error that last said that a logged step is still without its row, as on a full disk. */
+  let stillStoring: unknown;
+  let seen = { step: -1, erasure: -1 };
 
-  /** A restore may have put the registers back, beside an index that has later steps. */
+  const hasSteps = async (): Promise<boolean> => (await newestStep(store)) !== undefined || parts.hasRecords();
+
+  /** A restore may have put the log back, beside an index that has later entries. */
   async function open(key: KeyObject): Promise<Segments> {
     const stored = openSegments(folder, key, report);
     const span = stored.span();
-    const [last] = span === undefined ? [] : await readStepsAt(store, [span.last]);
-    if (span === undefined || (last !== undefined && hashOf(last) === span.lastHash)) return stored;
-    await stored.discard().finally(stored.close);
+    try {
+      if (span === undefined || (span.lastHash !== "" && (await hashAt(state, span.last)) === span.lastHash))
+        return stored;
+    } catch (error) {
+      await stored.close();
+      throw error;
+    }
+    await stored.discard();
     return openSegments(folder, key, report);
   }
 
-  /** Adds one page of steps, and returns whether there may be more. */
-  async function advance(): Promise<boolean> {
-    if (current === undefined && (await newestStep(store)) === undefined) return false;
-    const [secrets, erasure] = [await parts.secrets(), await highestOf(store, "erasures", "entry")];
-    current ??= await open(secrets.indexKey);
-    // An erased name may be in any number of records, so no file outlasts an erasure.
-    if (isDamaged || (current.span()?.erasure ?? erasure) !== erasure) {
-      await current.discard();
-      if (isDamaged || former !== undefined) await current.close();
-      else former = current;
-      if (isDamaged) await dropFormer();
-      [current, isDamaged] = [openSegments(folder, secrets.indexKey, report), false];
-    }
-    const after = current.span()?.last ?? -1;
-    const rows = await scanSteps(store, after, pageLength);
-    const last = rows.at(-1);
-    if (last !== undefined) {
-      const span = { after, last: Number(last.entry), steps: rows.length, lastHash: hashOf(last), erasure };
-      await current.add(span, await itemsOf(store, secrets, parse(await keepLogged(rows))));
-    }
-    if (rows.length < pageLength) await dropFormer();
-    return rows.length === pageLength;
+  async function discard(): Promise<void> {
+    const discarded = current;
+    [current, isDamaged, isBegunAnew] = [undefined, false, true];
+    await discarded?.discard();
   }
 
-  async function dropFormer(): Promise<void> {
-    const dropped = former;
-    former = undefined;
-    await dropped?.close();
+  /** Reports the rows that stay lost once the running writes have finished. */
+  async function rowsOf(events: readonly LoggedEvent[]): Promise<EventRows> {
+    let rows = await readRows(store, events);
+    if (rows.lost.length === 0) return rows;
+    await parts.settled().catch((error: unknown) => {
+      stillStoring = error;
+      throw error;
+    });
+    rows = await readRows(store, events);
+    for (const { entry } of rows.lost) mismatches.report(rowAt(entry));
+    return rows;
+  }
+
+  async function itemsOf(secrets: Secrets, pages: Iterable<EventRows> | AsyncIterable<EventRows>): Promise<Item[]> {
+    const { add, sorted } = createItems();
+    for await (const { steps, lost } of pages) {
+      await addKeys(store, secrets, parse(steps), add);
+      for (const { kind, entry } of lost) add(lostKey(kind), entry);
+    }
+    return sorted();
+  }
+
+  /** Indexes again the steps whose keys were made with what these erasures have deleted, and some more entries. */
+  async function renew(
+    segments: Segments,
+    secrets: Secrets,
+    erasures: readonly Uint8Array[],
+    more: readonly number[] = [],
+  ): Promise<void> {
+    const erased = erasures.flatMap((body) => parseErasure(body).digests).map((hash) => exactly(valueKey(hash)));
+    const entries = [...new Set([...find([erased]), ...more])].sort((a, b) => a - b);
+    async function* pages(): AsyncGenerator<EventRows> {
+      for (let at = 0; at < entries.length; at += pageLength) {
+        yield await rowsOf(await eventsAt(state, entries.slice(at, at + pageLength)));
+        await nextTurn();
+      }
+    }
+    if (entries.length > 0) await segments.replace(new Set(entries), await itemsOf(secrets, pages()));
+  }
+
+  /** Takes the lost rows that are back. */
+  async function recover(segments: Segments, secrets: Secrets): Promise<void> {
+    const lost = find([[exactly(lostKey("step")), exactly(lostKey("erasure"))]], { most: pageLength });
+    const entries = [...new Set([...lost, ...missed])].slice(0, pageLength);
+    if (entries.length === 0) return;
+    const rows = await readRows(store, await eventsAt(state, entries));
+    const back = new Set(entries).difference(new Set(rows.lost.map(({ entry }) => entry)));
+    for (const { entry } of rows.lost) mismatches.report(rowAt(entry));
+    for (const entry of back) {
+      missed.delete(entry);
+      mismatches.clear(rowAt(entry));
+    }
+    await renew(segments, secrets, rows.erasures, lost.filter((entry) => back.has(entry))); // biome-ignore format: one line
+  }
+
+  /** Adds one page of the log, and returns whether there may be more. */
+  async function advance(): Promise<boolean> {
+    if (isDamaged || current?.isDamaged()) await discard();
+    if (current === undefined && !(await hasSteps())) return false;
+    const secrets = await parts.secrets();
+    current ??= await open(secrets.indexKey);
+    const [segments, after] = [current, current.span()?.last ?? -1];
+    const page = await readPage(after);
+    if (page !== undefined) {
+      // An erasure's row is written when its values are deleted, so the values are read after the rows.
+      const rows = await rowsOf(page.events);
+      const unknown = rows.lost.findLast(({ kind }) => kind === "erasure")?.entry ?? -1;
+      if (unknown > begunFor && after >= 0) {
+        begunFor = unknown; // nothing tells what it has erased, so any file may have that
+        await discard();
+        return true;
+      }
+      await renew(segments, secrets, rows.erasures);
+      const span = { after, last: page.last, steps: page.events.length, lastHash: page.lastHash, revision: 0 };
+      await segments.add(span, await itemsOf(secrets, [rows]));
+      if (page.isFull) return true;
+    }
+    await recover(segments, secrets);
+    isBegunAnew = false;
+    return false;
   }
 
   /** Adds up to `most` pages. Returns whether none is left. */
@@ -106,9 +188,8 @@ export async function openSearchIndex(parts: SearchIndexParts): Promise<SearchIn
     });
 
   function ask<T>(question: (segments: Segments) => T, none: T): T {
-    const served = former ?? current;
     try {
-      return served === undefined ? none : question(served);
+      return current === undefined ? none : question(current);
     } catch (cause) {
       isDamaged = true;
       const message = "The search index was damaged, and is being built again. Try again in a moment.";
@@ -116,37 +197,58 @@ export async function openSearchIndex(parts: SearchIndexParts): Promise<SearchIn
     }
   }
 
+  const find: SearchIndex["find"] = (conditions, wanted) => ask((segments) => segments.find(conditions, wanted), []);
+
+  async function loggedStepsAt(entries: readonly number[]): Promise<HistoryStep[]> {
+    const { steps, lost } = await rowsOf(await eventsAt(state, entries));
+    for (const { entry } of lost) missed.add(entry);
+    return parse(steps);
+  }
+
   /** A few steps are left to the next search, so that the registers' key is opened only if somebody needs it. */
+  async function isDue(): Promise<boolean> {
+    if (listFiles(folder).length > 0 || (await scanSteps(store, -1, leastStored)).length === leastStored) return true;
+    return (await hashAt(state, leastStored * entriesPerStep)) !== "";
+  }
+
   async function follow(): Promise<void> {
-    const [before, newest] = [lastSeen, Number((await newestStep(store))?.entry ?? -1)];
-    lastSeen = newest;
-    if (before >= 0 && newest - before > busy) return;
-    const isDue = listFiles(folder).length > 0 || (await scanSteps(store, -1, leastStored)).length === leastStored;
-    if (isDue) await catchUp();
+    const before = seen;
+    seen = { step: Number((await newestStep(store))?.entry ?? -1), erasure: await highestOf(store, "erasures", "entry") }; // biome-ignore format: one line
+    if (before.step >= 0 && seen.step - before.step > busy && seen.erasure === before.erasure) return;
+    if (await isDue()) await catchUp();
   }
 
   const schedule = every("indexing the registers", interval, follow, { logger });
   if (listFiles(folder).length > 0) await schedule.run();
   return {
-    catchUp,
+    catchUp: () => catchUp().catch(fallbackIf((error) => error === stillStoring, false)),
     async complete() {
       while (!isClosed && !(await catchUp())) await building;
     },
-    async forgetErased() {
-      lastSeen = -1;
-      await schedule.run();
-    },
-    find: (conditions, wanted) => ask((segments) => segments.find(conditions, wanted), []),
+    forgetErased: schedule.run,
+    find,
     count: (range) => ask((segments) => segments.count(range), new Map()),
-    stepsAt: async (entries) => parse(await readStepsAt(store, entries)),
+    async stepsAt(entries) {
+      const steps = parse(await readStepsAt(store, entries));
+      return steps.length === entries.length ? steps : loggedStepsAt(entries);
+    },
+    loggedStepsAt,
+    async checkWhole(since = Number.NEGATIVE_INFINITY) {
+      if (isBegunAnew) return false;
+      const lost = [...find([[exactly(lostKey("step"))]]), ...missed].reduce((a, b) => Math.max(a, b), -1);
+      const [event] = lost < 0 ? [] : await eventsAt(state, [lost]);
+      // A step is logged after it is registered.
+      if (event === undefined || (event.statement?.issuedAt ?? since) + disorder < since) return true;
+      throw mismatches.report(rowAt(lost));
+    },
     async close() {
       isClosed = true;
       await schedule.stop();
       await lock.run(async () => building);
-      await Promise.all([current?.close(), dropFormer()]);
+      await (isDamaged ? discard() : current?.close());
     },
   };
 }
 
-const hashOf = ({ step }: StoredStep): string => hash("sha256", step instanceof Uint8Array ? step : String(step));
+const rowAt = (entry: number): StoredItem => ({ part: "registers", kind: "rows", id: String(entry) });
 const parse = (rows: readonly StoredStep[]): HistoryStep[] => rows.flatMap((row) => orNone(() => [parseHistoryStep(row)])); // biome-ignore format: one line

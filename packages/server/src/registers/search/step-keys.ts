@@ -5,7 +5,7 @@
 import { isByName, type RecordState, recordsOf } from "@attestry/core/register";
 import { isPlaceField } from "../fields/places.ts";
 import { compact, searchableWordsOf } from "../fields/words.ts";
-import { keyOf, linkKey, paperKey, timeKey } from "../index/keys.ts";
+import { keyOf, linkKey, paperKey, timeKey, valueKey } from "../index/keys.ts";
 import { encodeEntries, type Item } from "../index/segment.ts";
 import { dayField, kindField, listMentions, type Mention, setBy } from "../records/mentions.ts";
 import type { Secrets } from "../secrets/secrets.ts";
@@ -19,7 +19,8 @@ import type { RegisterStore } from "../store.ts";
 const mostWords = 500;
 
 type Add = (key: string, entry: number) => void;
-type TextOf = (hash: string | undefined) => string | undefined;
+/** @param field if given, only a value that was stored for this field counts: a step can put any hash anywhere */
+type TextOf = (hash: string | undefined, field?: string) => string | undefined;
 
 interface Changed {
   readonly record: RecordState;
@@ -28,29 +29,49 @@ interface Changed {
   readonly mentions: readonly Mention[];
 }
 
-/** The records are read unchecked. A damaged one lacks keys until the repair, which has the index built again. */
-export async function itemsOf(store: RegisterStore, secrets: Secrets, steps: readonly HistoryStep[]): Promise<Item[]> {
+/** Collects keys, each with the entries that have it. */
+export function createItems(): { readonly add: Add; sorted(): Item[] } {
   const entries = new Map<string, number[]>();
-  const add: Add = (key, entry) => {
-    const known = entries.get(key);
-    if (known === undefined) entries.set(key, [entry]);
-    else if (known.at(-1) !== entry) known.push(entry);
+  return {
+    add(key, entry) {
+      const known = entries.get(key);
+      if (known === undefined) entries.set(key, [entry]);
+      else if (known.at(-1) !== entry) known.push(entry);
+    },
+    sorted: () =>
+      [...entries.keys()].sort().map((key) => [key, encodeEntries(entries.get(key)?.sort((a, b) => a - b) ?? [])]),
   };
+}
+
+/** The records are read unchecked. A damaged one lacks keys until the repair, which has the index built again. */
+export async function addKeys(
+  store: RegisterStore,
+  secrets: Secrets,
+  steps: readonly HistoryStep[],
+  add: Add,
+): Promise<void> {
   for (const [register, own] of Map.groupBy(steps, ({ parsed }) => parsed.register)) {
     const changed = await readChanged(store, register, own);
     const hashes = changed.flatMap(({ mentions }) => mentions.flatMap((one) => one.hashes));
+    hashes.push(...own.flatMap(({ parsed }) => setBy(parsed, kindField) ?? []));
     const opened = await secrets.open(hashes.filter((hash) => /^[0-9a-f]{64}$/.test(hash)));
-    const textOf: TextOf = (hash) => (hash === undefined ? undefined : orNone(() => [opened(hash)])[0]?.value);
-    for (const step of own) for (const key of keysOfStep(step, textOf)) add(key, step.entry);
+    const textsFor =
+      (entry: number): TextOf =>
+      (hash, field) => {
+        const [opening] = hash === undefined ? [] : orNone(() => [opened(hash)]);
+        if (hash === undefined || opening === undefined || (field ?? opening.field) !== opening.field) return undefined;
+        add(valueKey(hash), entry);
+        return opening.value;
+      };
+    for (const step of own) for (const key of keysOfStep(step, textsFor(step.entry))) add(key, step.entry);
     for (const one of changed) {
       const last = one.history.at(-1) as HistoryStep;
-      for (const key of orNone(() => [...keysOfRecord(register, one, textOf)])) add(key, last.entry);
+      for (const key of orNone(() => [...keysOfRecord(register, one, textsFor(last.entry))])) add(key, last.entry);
       // A step that touches several records may still be the newest of another.
       for (const { entry, parsed } of one.history.slice(0, -1))
         if (recordsOf(parsed).length === 1) add(keyOf(register, "past"), entry);
     }
   }
-  return [...entries.keys()].sort().map((key) => [key, encodeEntries(entries.get(key)?.sort((a, b) => a - b) ?? [])]);
 }
 
 async function readChanged(store: RegisterStore, register: string, steps: readonly HistoryStep[]): Promise<Changed[]> {
@@ -68,7 +89,7 @@ async function readChanged(store: RegisterStore, register: string, steps: readon
 
 function* keysOfStep({ parsed, registered }: HistoryStep, textOf: TextOf): Generator<string> {
   const { register, name, instruments, change } = parsed;
-  yield timeKey(register, { time: registered.entered, name, kind: textOf(setBy(parsed, kindField)) });
+  yield timeKey(register, { time: registered.entered, name, kind: textOf(setBy(parsed, kindField), kindField) });
   yield* instruments.map((hash) => paperKey(register, hash));
   // A link names a record of the step's own register, or `REGISTER/NUMBER`. Numbers may have slashes too.
   for (const one of change)

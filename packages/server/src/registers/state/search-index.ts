@@ -5,12 +5,15 @@ import type { HistoryStep } from "./history.ts";
 export interface SearchIndex {
   /**
    * Indexes the steps registered since the last call. Returns false if there are too many to wait for; indexing then
-   * continues in the background.
+   * continues in the background. It is also false while a logged step's row cannot be stored.
    */
   catchUp(): Promise<boolean>;
   /** As `catchUp`, but waits however many steps there are. */
   complete(): Promise<void>;
-  /** Deletes the files that were written before the newest erasure. A failure is logged, and tried again. */
+  /**
+   * Begins to write again the files that have an erased value's words. No answer has them after `catchUp`, whether this
+   * is called or not. A failure is logged, and tried again.
+   */
   forgetErased(): Promise<void>;
   /** The log entries of the steps that meet every condition, ascending. @throws UNAVAILABLE_STORAGE */
   find(conditions: readonly Condition[], wanted?: Wanted): number[];
@@ -18,4 +21,13 @@ export interface SearchIndex {
   count(range: Range): Map<string, number>;
   /** The stored steps at these entries, unchecked, ascending. */
   stepsAt(entries: readonly number[]): Promise<HistoryStep[]>;
+  /** As `stepsAt`, but only those that the log has. `checkWhole` then knows of the others. */
+  loggedStepsAt(entries: readonly number[]): Promise<HistoryStep[]>;
+  /**
+   * Call it after `catchUp` and the questions, before telling that there is no such step, or how many there are.
+   * @param since only steps that were registered from then on matter; in seconds of Unix time
+   * @returns false if the index was begun anew meanwhile
+   * @throws UNAVAILABLE_MISMATCH if the log has a step, of any register, whose row is known to be lost
+   */
+  checkWhole(since?: number): Promise<boolean>;
 }

@@ -24,8 +24,9 @@ function daysOf(context: ReadContext, { rules }: View, query: Pick<DayBookQuery,
   const timeZone = zoneOf(context);
   const today = dayAt(context.now(), timeZone);
   const { from = query.to ?? today, to = from > today ? from : today } = query;
-  const range: Range = timeRange(rules.register, startOfDay(from, timeZone), endOfDay(to, timeZone) || context.now());
-  return { range, days: { from, to, timeZone } };
+  const start = startOfDay(from, timeZone);
+  const range: Range = timeRange(rules.register, start, endOfDay(to, timeZone) || context.now());
+  return { range, start, days: { from, to, timeZone } };
 }
 
 /** A list of all steps would show a hidden record by its gap, so it is only for those from whom none is hidden. */
@@ -38,11 +39,12 @@ const parts: readonly Part[] = ["record", "step"];
 export function readDayBook(context: ReadContext, view: View, query: DayBookQuery): Promise<Shown<DayBook>> {
   return view.throughout(parts, async (grants) => {
     const { reader, words } = context;
-    const { range, days } = daysOf(context, view, query);
-    const isComplete = await words.catchUp();
+    const { range, start, days } = daysOf(context, view, query);
+    const isCaughtUp = await words.catchUp();
     const entries = words.find([[range]], { after: query.after, most: pageLength + 1 });
     const page = entries.slice(0, pageLength);
     const stored = await words.stepsAt(page);
+    const isComplete = (await words.checkWhole(start)) && isCaughtUp;
     if (stored.length < page.length) throw new AttestryError("UNAVAILABLE_MISMATCH");
 
     async function describe({ entry, parsed: { record: number } }: HistoryStep): Promise<DayBookLine> {
@@ -70,13 +72,14 @@ export function readDayBook(context: ReadContext, view: View, query: DayBookQuer
 /**
  * Counts in the index, whose steps were compared with the log when they were added: reading a year's steps again would
  * take minutes.
- * @throws POLICY_FORBIDDEN, MALFORMED_REQUEST
+ * @throws POLICY_FORBIDDEN, MALFORMED_REQUEST, UNAVAILABLE_MISMATCH
  */
 export function countSteps(context: ReadContext, view: View, query: StepCountsQuery): Promise<Shown<StepCounts>> {
   return view.throughout([...parts, "count"], async (grants) => {
-    const { range, days } = daysOf(context, view, query);
-    const isComplete = await context.words.catchUp();
-    const seesKinds = isGranted(grants, "field", kindField);
+    const { range, start, days } = daysOf(context, view, query);
+    const isCaughtUp = await context.words.catchUp();
+    // An index that is behind may not have come to the erasure of a kind.
+    const seesKinds = isCaughtUp && isGranted(grants, "field", kindField);
     const counted = new Map<string, StepCounts["counts"][number]>();
     const periods = new Map<number, string>();
     for (const [key, count] of context.words.count(range)) {
@@ -87,6 +90,7 @@ export function countSteps(context: ReadContext, view: View, query: StepCountsQu
       const id = `${period} ${kind}`;
       counted.set(id, { period, kind, count: count + (counted.get(id)?.count ?? 0) });
     }
+    const isComplete = (await context.words.checkWhole(start)) && isCaughtUp;
     const counts = [...counted.keys()].sort().flatMap((id) => counted.get(id) ?? []);
     return { ...days, counts, ...(!isComplete && { incomplete: true }) };
   });

@@ -1,10 +1,13 @@
 // What a register's history tells, and to whom: former names, links, the day book, and the papers behind steps.
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
 import { encodeBase64Url, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import type { RegisterClient, RegisterValue, SearchFilter } from "@attestry/core/client";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { dayAt } from "@attestry/core/internal/time-zone";
 import { type Change, encodeStep, hashOfValue, nameFieldOf, partyField } from "@attestry/core/register";
 import { startTestServer, type TestServer } from "../../../test-kit/notary.ts";
@@ -24,6 +27,11 @@ async function verify(server: TestServer, paper: string, headers: Record<string,
     body: JSON.stringify({ sha256: hashOfPaper(paper) }),
   });
   return (await response.json()) as { verdict: string; summary: string; issuedBy?: object };
+}
+
+function edit(data: string, sql: string): void {
+  using database = new DatabaseSync(join(data, "registers.db"), { timeout: 10_000 });
+  database.exec(sql);
 }
 
 async function startCounty(t: TestContext, timeZone = "UTC") {
@@ -309,19 +317,21 @@ test("the day book and the counts follow the agency's days, page by page", async
         await assert.rejects(ask(register), { code: "POLICY_FORBIDDEN" });
 });
 
-test("the index outlasts a start, but neither an erasure nor damage", async (t) => {
+test("the index outlasts a start and an erasure, but not damage", async (t) => {
   const first = await startTestServer(t);
-  const records = Array.from({ length: 2100 }, (_, at) => ({
+  const records = Array.from({ length: 2900 }, (_, at) => ({
     number: `B${at}`,
     holders: [],
-    fields: { name: `Ana Child${"bcd"[at % 3]} ${at}` },
+    fields: { name: `Ana Child${"bcd"[at % 3]} ${at}`, ...(at === 50 && { kind: "foundling" }) },
   }));
-  await countyAt(first).admin.importRecords("births", { records });
+  for (let at = 0; at < records.length; at += 500)
+    await countyAt(first).admin.importRecords("births", { records: records.slice(at, at + 500) });
   const indexed = (server: TestServer) => clientOf(server, createPeople().mother).ownRecords("births"); // it waits for the index
   await indexed(first);
   await first.close();
   const folder = dataFolder(first.data).searchIndex;
   for (const path of listFiles(folder)) assert.doesNotMatch(readFileSync(path, "latin1"), /child|births/i);
+  const before = new Map(listFiles(folder).map((path) => [path, readFileSync(path)]));
 
   const server = await startTestServer(t, { data: first.data });
   const { admin } = countyAt(server);
@@ -329,22 +339,108 @@ test("the index outlasts a start, but neither an erasure nor damage", async (t) 
   assert.deepEqual([found.map(({ number }) => number), rest], [["B2050"], {}]);
   const page = await admin.lookUp("births", "Childb", { most: 60 });
   assert.deepEqual([page.records.length, page.more], [60, true]);
+  const kindsAt = async (one: TestServer) => {
+    const { counts, incomplete } = await countyAt(one).admin.counts("births", { from: "2020-01-01", per: "year" });
+    return [counts.map(({ kind, count }) => `${kind} ${count}`).join(), incomplete];
+  };
+  assert.deepEqual(await kindsAt(server), ["foundling 1,take-over 2899", undefined]);
 
-  const before = listFiles(folder).map((path) => readFileSync(path, "hex"));
-  const erased = await fetch(`${server.url}/v1/registers/births/records/B2050/erasures`, {
+  async function checkErased(one: TestServer): Promise<void> {
+    assert.deepEqual(await countyAt(one).admin.lookUp("births", "Ana 50"), { records: [] });
+    assert.deepEqual(await kindsAt(one), ["take-over 2900", undefined]);
+    assert.equal(await numbers(countyAt(one).admin, "births", "Ana 7"), "B7");
+    assert.equal((await verify(one, "unknown")).verdict, "not_found");
+    await one.close();
+    const [, oldest] = before.entries().find(([path]) => basename(path).startsWith("0-")) ?? assert.fail();
+    const kept = listFiles(folder).filter((path) => oldest.equals(readFileSync(path)));
+    assert.deepEqual(kept, [], "the file with the erased words is gone");
+  }
+  const erased = await fetch(`${server.url}/v1/registers/births/records/B50/erasures`, {
     method: "POST",
     headers: { authorization: `Bearer ${server.token}`, "content-type": "application/json" },
     body: JSON.stringify({ order: "1".repeat(64), reason: "order 7" }),
   });
   assert.equal(erased.status, 200);
-  await indexed(server);
-  assert.deepEqual([await numbers(admin, "births", "Ana 2050"), await numbers(admin, "births", "Ana 7")], ["", "B7"]);
-  await server.close();
-  assert.ok(before.length > 0 && listFiles(folder).every((path) => !before.includes(readFileSync(path, "hex"))));
+  await checkErased(server);
 
-  for (const path of listFiles(folder)) writeFileSync(path, readFileSync(path).fill(0, 0, 40_000));
+  // The files as a crash would leave them, just after the erasure was logged.
+  for (const path of listFiles(folder)) rmSync(path);
+  for (const [path, bytes] of before) writeFileSync(path, bytes);
+  await checkErased(await startTestServer(t, { data: first.data }));
+
+  // Without the erasure's row, only the log tells of it.
+  for (const path of listFiles(folder)) rmSync(path);
+  for (const [path, bytes] of before) writeFileSync(path, bytes);
+  edit(first.data, "CREATE TABLE taken AS SELECT * FROM erasures; DELETE FROM erasures");
+  const robbed = await startTestServer(t, { data: first.data });
+  await indexed(robbed);
+  assert.deepEqual(await kindsAt(robbed), ["take-over 2900", undefined]);
+  edit(first.data, "INSERT INTO erasures SELECT * FROM taken; DROP TABLE taken");
+  await checkErased(robbed);
+
+  for (const path of listFiles(folder)) {
+    const bytes = readFileSync(path);
+    writeFileSync(path, bytes.fill(0, 0, bytes.length - 4 - bytes.readUInt32BE(bytes.length - 4))); // all pages
+  }
   const last = await startTestServer(t, { data: first.data });
-  await assert.rejects(numbers(countyAt(last).admin, "births", "Ana 7"), { code: "UNAVAILABLE_STORAGE" });
+  // Either the start or this search comes upon the damage.
+  const { records: some, incomplete } = await countyAt(last)
+    .admin.lookUp("births", "Ana 7")
+    .catch(fallbackIf(hasCode("UNAVAILABLE_STORAGE"), { records: [], incomplete: true }));
+  assert.ok(incomplete || some.length === 1);
   await indexed(last);
   assert.equal(await numbers(countyAt(last).admin, "births", "Ana 7"), "B7");
+});
+
+test("neither a verdict nor a count denies a step whose row was deleted or changed", async (t) => {
+  const { server: first } = await startSales(t);
+  const { data } = first;
+  const second = "(SELECT number FROM steps WHERE register = 'land' ORDER BY entry LIMIT 1 OFFSET 1)";
+  const isSale = `register = 'land' AND number = ${second}`;
+  const putBack = "INSERT OR REPLACE INTO steps SELECT * FROM taken";
+  const outcomeOf = (asked: Promise<unknown>) => asked.then(() => "told", ({ code }: { code: string }) => code); // biome-ignore format: one line
+  const answersOf = async (server: TestServer) => [
+    (await verify(server, "first deed")).verdict,
+    (await verify(server, "unknown")).verdict,
+    await outcomeOf(countyAt(server).anybody.counts("land", { from: "2020-01-01" })),
+    await outcomeOf(countyAt(server).anybody.dayBook("land", { from: "2020-01-01" })),
+    await outcomeOf(countyAt(server).anybody.dayBook("land", { from: "2090-01-01" })),
+  ];
+  const [whole, unsure] = [
+    ["verified", "not_found", "told", "told", "told"],
+    ["incomplete", "incomplete", "UNAVAILABLE_MISMATCH", "UNAVAILABLE_MISMATCH", "told"],
+  ];
+  assert.deepEqual(await answersOf(first), whole);
+  edit(data, `CREATE TABLE taken AS SELECT * FROM steps WHERE ${isSale}`);
+  const other = "(SELECT step FROM steps WHERE register = 'births' LIMIT 1)";
+  for (const sql of [`UPDATE steps SET step = ${other} WHERE ${isSale}`, `DELETE FROM steps WHERE ${isSale}`]) {
+    edit(data, putBack);
+    assert.deepEqual(await answersOf(first), whole);
+    edit(data, sql);
+    assert.deepEqual(await answersOf(first), unsure, sql);
+  }
+  await first.close();
+
+  const server = await startTestServer(t, { data });
+  assert.deepEqual(await answersOf(server), unsure);
+  edit(data, putBack);
+  assert.deepEqual(await answersOf(server), whole);
+});
+
+test("a damaged record gives a stranger the same verdict on its paper as on any other file", async (t) => {
+  const { server, people, take } = await startCounty(t);
+  await take(["court-orders", "C-1", "make"], [opening], "open order", people.judge);
+  assert.equal((await verify(server, "unknown")).verdict, "not_found");
+  edit(server.data, "DELETE FROM records WHERE record = 'C-1'");
+  const answer = { ...(await verify(server, "open order")), hash: "" };
+  assert.equal(answer.verdict, "incomplete");
+  assert.deepEqual({ ...(await verify(server, "unknown")), hash: "" }, answer);
+});
+
+test("a count never shows the value of another field as a kind", async (t) => {
+  const { admin, people, take, value } = await startCounty(t);
+  const digest = value("price", "secret");
+  const change: Change[] = [opening, { verb: "set", field: "kind", digest }, { verb: "set", field: "price", digest }];
+  await take(["court-orders", "C-1", "make"], change, "order", people.judge);
+  assert.doesNotMatch(JSON.stringify(await admin.counts("court-orders")), /secret/);
 });

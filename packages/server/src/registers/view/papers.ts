@@ -16,29 +16,37 @@ import { coversStep, type Shown, type View, viewFor } from "./view.ts";
 /** One deed may be for several titles, and the file of an import is behind thousands. */
 const [mostShown, mostExamined] = [8, 200];
 
+/** The kinds of data that are read to describe a step. */
+const readKinds = ["record", "history", "record-value"];
+
 export interface PaperSteps {
   readonly steps: readonly Shown<PaperStep>[];
   readonly incomplete?: true;
 }
 
-/** Oldest first, in each register. @param viewerIn an account's roles may count in one register only */
+/**
+ * Oldest first, in each register. Damage that may hide a step makes the answer for every paper without one incomplete,
+ * so it neither denies a step nor tells which paper has a hidden one.
+ * @param viewerIn an account's roles may count in one register only
+ */
 export async function findPaper(
   context: ReadContext,
   hash: Hash,
   viewerIn: (register: string) => Promise<Viewer>,
 ): Promise<PaperSteps> {
   const { words, rules } = context;
-  const isComplete = await words.catchUp();
+  const { mismatches } = context.issuer.state.log;
+  let isComplete = await words.catchUp();
+  let isSure = true;
   const steps: Shown<PaperStep>[] = [];
   for (const register of rules.registers) {
+    const view = viewFor(context, register, await viewerIn(register));
+    if (!isPartlyGranted(view.grants, "step") && view.viewer.parties.length === 0) continue;
     const hasScans = rules.all(register).some((file) => "record" in file.rules.steps);
     const scan = hasScans ? await nameScan(context, register, hash) : undefined;
     const keys = [hash, ...(scan ? [scan.paper] : [])].map((one) => exactly(paperKey(register, one)));
     const entries = words.find([keys], { most: mostExamined });
-    if (entries.length === 0) continue;
-    const view = viewFor(context, register, await viewerIn(register));
-    if (!isPartlyGranted(view.grants, "step") && view.viewer.parties.length === 0) continue;
-    for (const candidate of await words.stepsAt(entries)) {
+    for (const candidate of await words.loggedStepsAt(entries)) {
       const describing = steps.length < mostShown ? describe(context, view, candidate, hash, scan) : undefined;
       // Damage is an error only for those who may know of every step.
       const step = await (view.seesThroughout(["record", "step"])
@@ -46,7 +54,9 @@ export async function findPaper(
         : describing?.catch(skipMismatch(undefined)));
       if (step !== undefined) steps.push(step);
     }
+    if (readKinds.some((kind) => mismatches.has({ register, kind }))) isSure = false;
   }
+  if (steps.length === 0) isComplete &&= isSure && (await words.checkWhole().catch(skipMismatch(false)));
   return { steps, ...(!isComplete && { incomplete: true }) };
 }
 
