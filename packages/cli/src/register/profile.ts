@@ -30,7 +30,7 @@ type Texts = { readonly rules: string; readonly profile: string };
 const administrator = "the administrator's token";
 
 export function addProfiles(command: Command): void {
-  const list = addNotary(command.command("templates")).description(
+  const list = addAdministratorOptions(addNotary(command.command("templates"))).description(
     "Lists the templates that a register can start from.",
   );
   list.addHelpText("after", examples(["attestry register templates", "their names and steps"]));
