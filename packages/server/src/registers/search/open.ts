@@ -114,7 +114,7 @@ export async function openSearchIndex(parts: SearchIndexParts): Promise<SearchIn
     erasures: readonly Uint8Array[],
     more: readonly number[] = [],
   ): Promise<void> {
-    const erased = erasures.flatMap((body) => parseErasure(body).digests).map((hash) => exactly(valueKey(hash)));
+    const erased = digestsOf(erasures).map((hash) => exactly(valueKey(hash)));
     const entries = [...new Set([...find([erased]), ...more])].sort((a, b) => a - b);
     async function* pages(): AsyncGenerator<EventRows> {
       for (let at = 0; at < entries.length; at += pageLength) {
@@ -122,7 +122,8 @@ export async function openSearchIndex(parts: SearchIndexParts): Promise<SearchIn
         await nextTurn();
       }
     }
-    if (entries.length > 0) await segments.replace(new Set(entries), await itemsOf(secrets, pages()));
+    if (entries.length > 0)
+      await segments.replace(new Set(entries), await itemsOf(without(secrets, erasures), pages()));
   }
 
   /** Takes the lost rows that are back. */
@@ -159,7 +160,7 @@ export async function openSearchIndex(parts: SearchIndexParts): Promise<SearchIn
       }
       await renew(segments, secrets, rows.erasures);
       const span = { after, last: page.last, steps: page.events.length, lastHash: page.lastHash, revision: 0 };
-      await segments.add(span, await itemsOf(secrets, [rows]));
+      await segments.add(span, await itemsOf(without(secrets, rows.erasures), [rows]));
       if (page.isFull) return true;
     }
     await recover(segments, secrets);
@@ -246,6 +247,20 @@ export async function openSearchIndex(parts: SearchIndexParts): Promise<SearchIn
       await schedule.stop();
       await lock.run(async () => building);
       await (isDamaged ? discard() : current?.close());
+    },
+  };
+}
+
+const digestsOf = (erasures: readonly Uint8Array[]): string[] => erasures.flatMap((body) => parseErasure(body).digests);
+
+/** Leaves out the erased values, even if somebody has put their rows back. Only a key can be given a name again. */
+function without(secrets: Secrets, erasures: readonly Uint8Array[]): Secrets {
+  const erased = new Set(digestsOf(erasures));
+  return {
+    ...secrets,
+    async open(...query) {
+      const opened = await secrets.open(...query);
+      return (hash) => (erased.has(hash) && opened(hash)?.salt.length !== 0 ? undefined : opened(hash));
     },
   };
 }

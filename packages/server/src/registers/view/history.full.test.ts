@@ -355,6 +355,7 @@ test("the index outlasts a start and an erasure, but not damage", async (t) => {
     const kept = listFiles(folder).filter((path) => oldest.equals(readFileSync(path)));
     assert.deepEqual(kept, [], "the file with the erased words is gone");
   }
+  edit(first.data, "CREATE TABLE kept AS SELECT * FROM secrets");
   const erased = await fetch(`${server.url}/v1/registers/births/records/B50/erasures`, {
     method: "POST",
     headers: { authorization: `Bearer ${server.token}`, "content-type": "application/json" },
@@ -363,10 +364,15 @@ test("the index outlasts a start and an erasure, but not damage", async (t) => {
   assert.equal(erased.status, 200);
   await checkErased(server);
 
-  // The files as a crash would leave them, just after the erasure was logged.
+  // The files as a crash would leave them, just after the erasure was logged. And somebody has put the values back.
   for (const path of listFiles(folder)) rmSync(path);
   for (const [path, bytes] of before) writeFileSync(path, bytes);
+  edit(
+    first.data,
+    "DELETE FROM kept WHERE digest IN (SELECT digest FROM secrets); INSERT INTO secrets SELECT * FROM kept",
+  );
   await checkErased(await startTestServer(t, { data: first.data }));
+  edit(first.data, "DELETE FROM secrets WHERE digest IN (SELECT digest FROM kept); DROP TABLE kept");
 
   // Without the erasure's row, only the log tells of it.
   for (const path of listFiles(folder)) rmSync(path);
