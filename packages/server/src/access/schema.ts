@@ -26,7 +26,7 @@ export interface AccessTables {
     seal: string | null;
   };
   programs: { name: string; salt: string; key: string };
-  profiles: { register: string; version: number; text: string };
+  profiles: { register: string; version: number; content: string };
   webhooks: { program: string; id: string; url: string; events: string; since: number };
   webhook_progress: {
     id: string;
@@ -186,7 +186,10 @@ async function addPeople({ createTable, addColumn }: Migrator): Promise<void> {
 }
 
 async function addProfiles({ createTable }: Migrator): Promise<void> {
-  await createTable("profiles", { columns: { register: "name", version: "integer", text: "long" }, key: ["register"] });
+  await createTable("profiles", {
+    columns: { register: "name", version: "integer", content: "long" },
+    key: ["register"],
+  });
 }
 
 async function addDisclosures({ createTable }: Migrator): Promise<void> {
@@ -233,7 +236,7 @@ export const accessSchema: Schema<AccessTables> = {
     webhooks: { may, sharedName: "access_webhook", isOptional: true },
     webhook_progress: { may, sharedName: "access_webhook_progress", isOptional: true },
     people: { may: ["UPDATE"], sharedName: "access_person", isOptional: true },
-    profiles: { may, sharedName: "access_profile", isOptional: true, sharedColumns: { text: "content" } },
+    profiles: { may, sharedName: "access_profile", isOptional: true },
     disclosures: { may: ["UPDATE"], sharedName: "access_disclosure", isOptional: true },
     packages: { may: ["DELETE"], sharedName: "access_package", isOptional: true },
   },

@@ -36,7 +36,8 @@ export function openProfiles(access: Pick<Access, "sources" | "actions"> | undef
 
   async function read(register: string): Promise<{ readonly version: number; readonly text: string }> {
     const usual = (): string => templates().get(register)?.profile ?? `${JSON.stringify({ register })}\n`;
-    return (await rows?.read({ register })) ?? { version: 0, text: usual() };
+    const row = await rows?.read({ register });
+    return { version: row?.version ?? 0, text: row?.content ?? usual() };
   }
 
   return {
@@ -57,7 +58,7 @@ export function openProfiles(access: Pick<Access, "sources" | "actions"> | undef
       if (before.version > 0 && before.text === text) return;
       const version = before.version + 1;
       const facts = { register, version, sha256: hashOf(text) };
-      const change = await rows.put({ register, version, text });
+      const change = await rows.put({ register, version, content: text });
       await access.actions.perform(who, { action: "profile-changed", facts, ...change });
     },
   };
