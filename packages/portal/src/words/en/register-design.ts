@@ -37,6 +37,10 @@ export const words = {
     done: "The changes are saved",
     next: "Forms and new certificates have them from now on.",
   },
+  counter: {
+    next: "Give its clerks the role Registrar. They find its counter under Registers.",
+    invite: "Invite its clerks",
+  },
   appoint: "Appoint its officers",
   open: "Open its forms",
   names: {

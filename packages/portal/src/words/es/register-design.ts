@@ -38,6 +38,10 @@ export const words: typeof en = {
     done: "Los cambios están guardados",
     next: "Los formularios y los nuevos certificados los tienen desde ahora.",
   },
+  counter: {
+    next: "Dé a su personal el rol Registrador. Encontrarán la ventanilla en Registros.",
+    invite: "Invitar a su personal",
+  },
   appoint: "Nombrar a sus funcionarios",
   open: "Abrir sus formularios",
   names: {

@@ -1,6 +1,6 @@
 /** A register that is being adapted: its rule file and its profile, and the changes that keep the two in step. */
 
-import { fieldsOf } from "@attestry/core/internal/register";
+import { counterFields, fieldsOf, hasCounter } from "@attestry/core/internal/register";
 import { checkProfile, isGranted, type Profile, parseProfile, parseRules, type Rules } from "@attestry/core/register";
 
 type Editable<T> = { -readonly [K in keyof T]: Editable<T[K]> };
@@ -129,9 +129,16 @@ export function moveUp({ profile }: Design, field: string): void {
   for (const { fields } of Object.values(profile.steps)) fields?.sort((a, b) => place(a) - place(b));
 }
 
-/** Each form that opens a record then asks for a required field. */
+/** The counter fills in such a field, and relies on its type and on who sees it: protected names are in one. */
+export function isCountersOwn({ profile }: Design, field: string): boolean {
+  return hasCounter(profile) && counterFields.includes(field);
+}
+
+/** Each form that opens a record then asks for a required field. A counter's rejection has no such form. */
 export function setRequired({ rules, profile }: Design, field: string, isRequired: boolean): void {
-  const opening = Object.entries(rules.steps).filter(([, { from }]) => from.includes("none"));
+  const opening = Object.entries(rules.steps).filter(
+    ([step, { from }]) => from.includes("none") && !(hasCounter(profile) && step === "reject"),
+  );
   for (const [step, { change }] of isRequired ? opening : []) {
     if (!change.includes("set")) setListed(change, `set ${field}`, true);
     setListed(profile.steps[step]?.fields ?? [], field, true);

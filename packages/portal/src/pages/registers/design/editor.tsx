@@ -1,5 +1,6 @@
 /** Adapts one register. Nothing is sent before its form and certificates have been shown. */
 import { AttestryError } from "@attestry/core";
+import { hasCounter } from "@attestry/core/internal/register";
 import { parseRules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
@@ -64,13 +65,15 @@ export function Editor({ words, session, texts, isNew }: Given): VNode {
     offices: Object.keys(officials).filter((office) => office !== "keeper"),
     entries: Object.keys(entries),
   };
+  const isCounter = hasCounter(design.profile);
+  const afterwards = isNew && isCounter ? words.counter.next : said.next;
   const props = { words, design, isNew, edit };
   return (
     <>
       <h1 tabIndex={-1} ref={heading}>
         {isDone ? said.done : checked ? words.specimen.heading : said.heading}
       </h1>
-      <p class="intro">{isDone ? said.next : checked ? said.lasting : said.intro}</p>
+      <p class="intro">{isDone ? afterwards : checked ? said.lasting : said.intro}</p>
       <div hidden={checked !== undefined}>
         <Names {...props} />
         <Fields {...props} />
@@ -84,12 +87,14 @@ export function Editor({ words, session, texts, isNew }: Given): VNode {
           <>
             {isNew && (
               <a class="usa-button" href="/admin/people">
-                {words.appoint}
+                {isCounter ? words.counter.invite : words.appoint}
               </a>
             )}
-            <a class="usa-button usa-button--outline" href={applyHref(design.rules.register, undefined)}>
-              {words.open}
-            </a>
+            {!isCounter && (
+              <a class="usa-button usa-button--outline" href={applyHref(design.rules.register, undefined)}>
+                {words.open}
+              </a>
+            )}
           </>
         ) : (
           <button

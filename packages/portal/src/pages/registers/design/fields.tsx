@@ -39,7 +39,8 @@ function Field({ isFirst, ...props }: FieldProps & { readonly isFirst: boolean }
   const put = (some: object): void => edit((next) => Object.assign(next.profile.fields[field] ?? {}, some));
   const { public: grants, confidentialBy } = rules.visibility;
   const isPublic = isGranted(grants, "field", field);
-  const isFixed = !isNew || field === rules.expires || field === confidentialBy;
+  const isSettled = !isNew || change.isCountersOwn(design, field);
+  const isFixed = isSettled || field === rules.expires || field === confidentialBy;
   return (
     <>
       <WordingField {...props} label={words.label} text={term?.label} onChange={(label) => put({ label })} />
@@ -65,7 +66,7 @@ function Field({ isFirst, ...props }: FieldProps & { readonly isFirst: boolean }
           <Tick
             label={said.public}
             isOn={isPublic}
-            isDisabled={!isNew}
+            isDisabled={isSettled}
             onChange={(isOn) => edit((next) => change.setPublic(next, field, isOn))}
           />
         )}
