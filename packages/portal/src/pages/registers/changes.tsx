@@ -1,5 +1,6 @@
 /** Shows a step's changes line by line, including everything that is signed. */
-import { type Change, isNameField, type RecordState } from "@attestry/core/register";
+import type { StepChange } from "@attestry/core/client";
+import { type Change, formatMoney, isNameField, type RecordState } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useShell } from "../../shell.ts";
 import type { DisplayContext } from "./context.ts";
@@ -13,31 +14,48 @@ export interface ChangesProps extends DisplayContext {
   readonly before: RecordState | undefined;
   /** Whether the step gives a holder a passkey, so that a moved share stays with the same person. */
   readonly replaces?: boolean | undefined;
+  /** What the record's history tells of the step, once it is registered. The entries that it ended are only there. */
+  readonly told?: readonly StepChange[] | undefined;
 }
 
-export function Changes({ changes, ...props }: ChangesProps): VNode {
+export function Changes({ changes, told = [], ...props }: ChangesProps): VNode {
+  const ending: readonly Change[] = changes.filter(({ verb }) => verb === "end");
+  // An assignment is told as one move of its entry, which has no share.
+  const ended = told.filter(({ verb, share }) => verb === "end" || (verb === "move" && share === undefined));
+  const formerOf = (change: Change): StepChange | undefined =>
+    ended.length === ending.length ? ended[ending.indexOf(change)] : undefined;
   return (
     <ul class="changes">
       {changes.map((change, at) => (
         <li key={`${at}-${change.verb}`} class={`changes__one changes__one--${change.verb}`}>
-          <ChangeLine {...props} change={change} />
+          <ChangeLine {...props} change={change} former={formerOf(change)} />
         </li>
       ))}
     </ul>
   );
 }
 
-interface ChangeLineProps extends Omit<ChangesProps, "changes"> {
+interface ChangeLineProps extends Omit<ChangesProps, "changes" | "told"> {
   readonly change: Change;
+  readonly former: StepChange | undefined;
 }
 
-function ChangeLine({ terms, people, before, replaces, change }: ChangeLineProps): VNode {
+function ChangeLine({ terms, people, before, replaces, change, former }: ChangeLineProps): VNode {
   const { language } = useShell();
   const said = terms.change;
   const telling = { terms, people };
   const entryOf = (id: string): VNode | string => {
     const entry = before?.entries.find((one) => one.id === id);
-    return entry === undefined ? said.formerEntry(id) : <EntryLine {...telling} entry={entry} />;
+    if (entry !== undefined) return <EntryLine {...telling} entry={entry} />;
+    if (former === undefined) return said.formerEntry(id);
+    const { role, from, amount, currency } = former;
+    return (
+      <span>
+        <strong>{say(terms.entries, role)}</strong>
+        {from !== undefined && ` ${terms.people.for} ${from}`}
+        {amount !== undefined && currency !== undefined && `, ${formatMoney({ amount, currency }, language)}`}
+      </span>
+    );
   };
   switch (change.verb) {
     case "move":

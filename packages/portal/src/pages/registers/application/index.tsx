@@ -215,7 +215,13 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
       />
       {isOpen && <Facts words={words} shown={shown} />}
       <h2>{words.changes}</h2>
-      <Changes {...telling} changes={step.change} before={before} replaces={rule?.replaces} />
+      <Changes
+        {...telling}
+        changes={step.change}
+        before={before}
+        replaces={rule?.replaces}
+        told={record?.steps.find((one) => one.application === application.application)?.changes}
+      />
       {step.change.length === 0 && <p>{rule?.to === undefined ? words.noChange : words.onlyState}</p>}
       {after?.decision === "possible" && (
         <Compared
