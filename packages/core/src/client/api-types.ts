@@ -812,6 +812,8 @@ export interface IndexCorrection {
   readonly note: string;
   /** The ids of the wrong entries */
   readonly ended?: readonly string[];
+  /** The wrong references */
+  readonly wrongRefers?: readonly string[];
   readonly lines?: readonly IndexLine[];
   /** By field, such as `kind` */
   readonly values?: Readonly<Record<string, string>>;
@@ -1266,6 +1268,8 @@ export interface SearchFilter {
 
 /** What the public no longer sees of an instrument. `hidden` replaces the earlier areas */
 export interface Shielding {
+  /** The version of the record that the clerk has looked at */
+  readonly version: number;
   /** Further protected names */
   readonly names?: readonly string[];
   readonly hidden?: readonly HiddenArea[];

@@ -6,10 +6,15 @@ import type { Profile } from "./profile/profile.ts";
 export const refersKind = "refers";
 
 /** The fields that only programs read. */
-export const counterData: readonly string[] = ["counter-scan", "counter-bill", "counter-hidden"];
+export const counterData: readonly string[] = ["counter-scan", "counter-bill", "counter-hidden", "counter-wrong"];
 
 /** The fields that the counter fills in, and that no clerk enters. */
 export const counterFields: readonly string[] = ["recorded", "pages", "fee", "copy", "protected", "clerk", "reason", "note", ...counterData]; // biome-ignore format: one list
+
+/** The references of an instrument that were indexed in error, given its value of `counter-wrong`. A link never ends. */
+export function wrongReferences(value: string | undefined): string[] {
+  return JSON.parse(value ?? "[]");
+}
 
 export function hasCounter(profile: Profile | undefined): boolean {
   return profile?.stamp !== undefined && profile.fees !== undefined;

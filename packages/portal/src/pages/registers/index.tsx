@@ -15,7 +15,7 @@ import { useOffers } from "../../use-profiles.ts";
 import { About } from "./about.tsx";
 import { fetchRules, registers } from "./api.ts";
 import type { RegisterWords } from "./context.ts";
-import { CounterLinks, useCounter } from "./counter/parts.tsx";
+import { CounterLinks, useCounter, WithoutCounter } from "./counter/parts.tsx";
 import { type Filter, Filters, isInOrder, readFilter } from "./filters.tsx";
 import { dayBookHref, ownHref, passkeyHref, readRoute, recordHref, searchHref, workHref } from "./hrefs.ts";
 import { Identify } from "./identify.tsx";
@@ -255,13 +255,15 @@ function Registers({ words, all, isStaff }: RegistersProps): VNode {
                   : records === 0
                     ? search.empty
                     : search.records(records.toLocaleString(language))}
-                {!takesApplications(name) && ` · ${search.unstaffed}`}
-                {!uncounted && records > 0 && (
-                  <>
-                    {" · "}
-                    <a href={dayBookHref(name)}>{words.history.dayBook.title}</a>
-                  </>
-                )}
+                <WithoutCounter register={name}>
+                  {!takesApplications(name) && ` · ${search.unstaffed}`}
+                  {!uncounted && records > 0 && (
+                    <>
+                      {" · "}
+                      <a href={dayBookHref(name)}>{words.history.dayBook.title}</a>
+                    </>
+                  )}
+                </WithoutCounter>
                 {isStaff(name) && (
                   <>
                     {" · "}

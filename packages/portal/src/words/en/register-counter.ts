@@ -63,6 +63,8 @@ export const words = {
   related: "Related documents",
   referredBy: "Referred to by",
   correct: "Correct the index",
+  wrongReference: "Indexed in error. This reference does not count.",
+  wrongRefers: "Wrong references, which stay visible",
   wrongLines: "Wrong lines, which stay visible",
   rightLines: "Enter only what is to be added or changed.",
   why: "Why it is corrected",

@@ -65,6 +65,8 @@ export const words: typeof en = {
   related: "Documentos relacionados",
   referredBy: "Lo cita",
   correct: "Corregir el índice",
+  wrongReference: "Indexada por error. Esta referencia no cuenta.",
+  wrongRefers: "Referencias erróneas, que siguen visibles",
   wrongLines: "Líneas erróneas, que siguen visibles",
   rightLines: "Escriba solo lo que se añade o cambia.",
   why: "Por qué se corrige",

@@ -1,6 +1,7 @@
 /** Corrects the index of a recorded instrument, and changes what the public sees of it. The paper is never altered. */
 import { AttestryError, encodeHex, equalBytes, sha256, tidyText } from "@attestry/core";
 import type { IndexCorrection, Shielding } from "@attestry/core/client";
+import { wrongReferences } from "@attestry/core/internal/register";
 import { encodeErasure, partiesIn, type RecordState } from "@attestry/core/register";
 import { makeRoom } from "../applications/strangers.ts";
 import { noRecord, type Transaction } from "../state/context.ts";
@@ -20,30 +21,46 @@ async function change(
   });
 }
 
+function checkVersion(record: RecordState, version: number): void {
+  if (record.version !== version)
+    throw new AttestryError("CONFLICT_EXISTS", `${record.number} has changed meanwhile. Look at it again.`);
+}
+
 /** The wrong lines end, and stay in the history and in the search. @throws CONFLICT_EXISTS if the record has changed */
 export function correct(desk: Desk, number: string, given: IndexCorrection): Promise<void> {
   const { register, clerk } = desk;
-  const { version, note, ended = [], lines = [], refers = [], values = {} } = given;
+  const { version, note, ended = [], lines = [], refers = [], wrongRefers = [], values = {} } = given;
   return change(desk, number, async (tx, record) => {
-    if (record.version !== version)
-      throw new AttestryError("CONFLICT_EXISTS", `${number} has changed meanwhile. Look at it again.`);
+    checkVersion(record, version);
     checkEntered(given);
     if (tidyText(note) === "") throw refusal("A correction needs a reason.", "reason");
     if (lines.some(({ isProtected }) => isProtected)) throw refusal("Shield a person apart from a correction.", "name");
-    if (ended.length + lines.length + refers.length + Object.keys(values).length === 0)
+    if (ended.length + lines.length + refers.length + wrongRefers.length + Object.keys(values).length === 0)
       throw refusal("The correction changes nothing.", "unchanged");
     if (refers.includes(number)) throw refusal("An instrument cannot refer to itself.", "rejected");
     await checkReferences(tx, register, given);
+    const isLinked = (other: string): boolean => record.links.some((link) => link.record === other);
+    const unknown = wrongRefers.find((other) => !isLinked(other));
+    if (unknown !== undefined) throw refusal(`${number} does not refer to ${unknown}.`, "not_referred");
+    const before = wrongReferences((await valuesOf(tx, record))["counter-wrong"]);
+    const wrong = [...new Set([...before, ...wrongRefers])].filter((other) => !refers.includes(other));
+    const marks = before.length + wrong.length > 0 && { "counter-wrong": JSON.stringify(wrong) };
     const named = { register, record: number, version, name: "correct-index", clerk };
-    await takeStep(tx, { ...named, ended, lines, refers, values: { ...values, note } });
+    const added = refers.filter((other) => !isLinked(other));
+    await takeStep(tx, { ...named, ended, lines, refers: added, values: { ...values, ...marks, note } });
   });
 }
 
 /**
  * Moves the names to a field that only staff see, and then erases them from the index, in every version. So no page,
  * search or alert can show them. A request that was cut off between the two is completed by repeating it.
+ * @throws CONFLICT_EXISTS if the record has changed, since the areas replace those that a colleague may have drawn
  */
-export async function shield(desk: Desk, number: string, { names = [], hidden = [] }: Shielding): Promise<void> {
+export async function shield(
+  desk: Desk,
+  number: string,
+  { version, names = [], hidden = [] }: Shielding,
+): Promise<void> {
   const { register, clerk } = desk;
   await change(desk, number, async (tx, record) => {
     const [secrets, values] = [await tx.secrets(), await valuesOf(tx, record)];
@@ -61,8 +78,10 @@ export async function shield(desk: Desk, number: string, { names = [], hidden = 
       ...(values["counter-scan"] !== undefined && publicCopy(hidden, Number(values["pages"]), all.length > 0)),
       ...(all.length > 0 && { protected: all.join(nameSeparator) }),
     };
-    if (Object.entries(next).some(([field, value]) => values[field] !== value))
-      await takeStep(tx, { register, record: number, version: record.version, name: "shield", clerk, values: next });
+    if (Object.entries(next).some(([field, value]) => values[field] !== value)) {
+      checkVersion(record, version);
+      await takeStep(tx, { register, record: number, version, name: "shield", clerk, values: next });
+    }
     const digests = parties.filter((party) => names.some(isSame(opened(party)?.value ?? "")) && opened(party));
     if (digests.length === 0) return;
     const order = encodeHex(sha256((await tx.reader.readSteps(register, number)).at(-1)?.step ?? new Uint8Array()));

@@ -1,10 +1,17 @@
 // The counter of a register that has another name than its template, through the API.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { openSealedPdf, sha256, verify } from "@attestry/core";
+import { encodeHex, openSealedPdf, sha256, verify } from "@attestry/core";
 import { createCounterClient } from "@attestry/core/client";
 import { startTestServer, trustIn } from "../../../test-kit/notary.ts";
-import { noPdfText, officeAt, paper, startInstruments, textOf } from "../../../test-kit/registers/counter.ts";
+import {
+  noPdfText,
+  officeAt,
+  paper,
+  secretArea,
+  startInstruments,
+  textOf,
+} from "../../../test-kit/registers/counter.ts";
 import { localTime } from "./steps.ts";
 
 test("the time of receipt is the office's own", () => {
@@ -57,6 +64,35 @@ test("a counter", async (t) => {
     assert.equal((await valuesOf(43))["reason"], "Not signed");
     await assert.rejects(record(release, "release", "A", "B", { refers: [numbered(43)] }), refused("rejected"));
     assert.equal((await record(release, "release", "A", "B", { refers: [numbered(42)] })).number, numbered(44));
+  });
+
+  await t.test("marks a wrong reference, and takes the mark back if it was right after all", async () => {
+    const [release, wrong, right] = [numbered(44), numbered(42), numbered(41)];
+    const correct = (version: number, change: { refers?: string[]; wrongRefers?: string[] }): Promise<void> =>
+      clerk.correct(release, { version, note: "Misread", ...change });
+    await assert.rejects(correct(1, { wrongRefers: [right] }), /does not refer to/);
+    await correct(1, { wrongRefers: [wrong], refers: [right] });
+    assert.equal((await valuesOf(44))["counter-wrong"], JSON.stringify([wrong]));
+    await correct(2, { refers: [wrong] });
+    assert.equal((await valuesOf(44))["counter-wrong"], "[]");
+    const { links = [] } = await anybody.record("deeds", release);
+    assert.deepEqual(links.map((link) => link.record).sort(), [right, wrong]);
+  });
+
+  await t.test("does not let a page that was open earlier uncover what a colleague has blacked out", async () => {
+    const { number } = await record(await paper("LEASE"), "lease", "OAK, BEN", "BIRCH, EVA");
+    for (const _ of [1, 2]) await clerk.shield(number, { version: 1, hidden: [secretArea] });
+    await assert.rejects(clerk.shield(number, { version: 1, hidden: [] }), { code: "CONFLICT_EXISTS" });
+    assert.equal((await valuesOf(45))["copy"], "redacted");
+    await clerk.shield(number, { version: 2, hidden: [] });
+    assert.equal((await valuesOf(45))["copy"], "whole");
+  });
+
+  await t.test("does not say that a correction of the index has ended a paper's effect", async () => {
+    const ended = (await staff.record("deeds", numbered(42))).entries.slice(0, 1).map(({ id }) => id);
+    await clerk.correct(numbered(42), { version: 1, note: "Misread", ended });
+    const { steps } = await (await server.fetch(`/v1/papers/${encodeHex(sha256(mortgage))}`)).json();
+    assert.deepEqual([steps.length, steps[0].ended], [1, undefined]);
   });
 
   await t.test("hands out sealed copies", async () => {

@@ -32,9 +32,9 @@ async function observe(t: TestContext, base: string, token: string, name: string
   const { number: later } = await record(deed, "deed", "BIRCH, EVA", `${name}X`);
   const ended = (await staff.record("instruments", later)).entries.slice(1).map(({ id }) => id);
   await clerk.correct(later, { version: 1, note: `It is ${name}`, ended, lines: [{ role: "grantee", name }] });
-  await clerk.shield(later, { names: [name, `${name}X`] });
+  await clerk.shield(later, { version: 2, names: [name, `${name}X`] });
   await assert.rejects(stranger.paper(later, "certified-copy"), { code: "POLICY_FORBIDDEN" });
-  for (const _ of [1, 2]) await clerk.shield(later, { names: [name], hidden: [secretArea] });
+  for (const _ of [1, 2]) await clerk.shield(later, { version: 3, names: [name], hidden: [secretArea] });
 
   for (const watched of [...names, "Eva Birch", "Eva Oak"]) {
     await anybody.followName("instruments", "watcher@example.org", watched);

@@ -10,7 +10,8 @@ export interface Ending {
 }
 
 /**
- * A split or merge ends nothing, since the rights go on in the successors.
+ * A split or merge ends nothing, since the rights go on in the successors. Nor does a counter's correction of its
+ * index, which says only where a paper is found.
  * @param at the step's position in the record's history
  */
 export function findEnding(
@@ -33,7 +34,7 @@ export function findEnding(
   const set = own.flatMap(([, one]) => (one.verb === "set" && one.field && !isNameField(one.field) ? one.field : []));
   const fields = new Set(takers.size + entries.size === 0 ? set : []);
   let last: HistoryStep | undefined;
-  for (const next of later) {
+  for (const next of later.filter(({ parsed }) => parsed.name !== "correct-index")) {
     const [changes, rule] = [changesOf(next), ruleOf(next)];
     for (const [, one] of changes) {
       if (one.verb === "set" && fields.delete(one.field ?? "")) last = next;

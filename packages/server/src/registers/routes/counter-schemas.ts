@@ -70,6 +70,7 @@ export const indexCorrection: TSchema = resource(
     version: { ...positive, description: "The version of the record that is wrong" },
     note: { ...text, description: "Why" },
     ended: Type.Optional(Type.Array(name, { maxItems: 500, description: "The ids of the wrong entries" })),
+    wrongRefers: Type.Optional(Type.Array(number, { maxItems: 100, description: "The wrong references" })),
     lines: Type.Optional(Type.Array(line, { maxItems: 500 })),
     values: Type.Optional(values),
     ...references,
@@ -80,6 +81,10 @@ export const indexCorrection: TSchema = resource(
 export const shielding: TSchema = resource(
   "Shielding",
   "What the public no longer sees of an instrument. `hidden` replaces the earlier areas",
-  { names: Type.Optional(Type.Array(text, { maxItems: 500, description: "Further protected names" })), hidden },
+  {
+    version: { ...positive, description: "The version of the record that the clerk has looked at" },
+    names: Type.Optional(Type.Array(text, { maxItems: 500, description: "Further protected names" })),
+    hidden,
+  },
   strict,
 );

@@ -1,6 +1,6 @@
 /** A clerk's two changes to a recorded instrument: correcting its index, and changing what the public sees. */
 import type { HiddenArea, RegisterRecord } from "@attestry/core/client";
-import { labelOf } from "@attestry/core/internal/register";
+import { labelOf, wrongReferences } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { TextField } from "../../../parts/field.tsx";
@@ -20,17 +20,20 @@ interface AmendProps {
   onChanged(): Promise<void>;
 }
 
-export function Correction({ words, desk, record: { number, version, entries }, onChanged }: AmendProps): VNode {
+export function Correction({ words, desk, record, values, onChanged }: AmendProps): VNode {
+  const { number, version, entries, links = [] } = record;
   const { language } = useShell();
   const { busy, error, run } = useAction();
   const [typed, setTyped] = useState(nothingTyped);
   const [ended, setEnded] = useState<string[]>([]);
+  const [wrongRefers, setWrongRefers] = useState<string[]>([]);
   const [note, setNote] = useState("");
   const [isSaved, setSaved] = useState(false);
   async function correct(): Promise<void> {
-    await desk.counter.correct(number, { ...enteredOf(desk, typed), version, ended, note: note || " " });
+    await desk.counter.correct(number, { ...enteredOf(desk, typed), version, ended, wrongRefers, note: note || " " });
     setTyped(nothingTyped);
     setEnded([]);
+    setWrongRefers([]);
     setNote("");
     await onChanged();
   }
@@ -43,11 +46,16 @@ export function Correction({ words, desk, record: { number, version, entries }, 
     ({ id, kind, name = words.withheld }) =>
       [id, `${labelOf(desk.profile, "entries", kind, language)}: ${name}`] as const,
   );
+  const wrong = wrongReferences(values["counter-wrong"]);
+  const references = links.flatMap(({ record: other }) =>
+    other === undefined || wrong.includes(other) ? [] : [[other, `${words.refers}: ${other}`] as const],
+  );
   return (
     <details class="counter__more">
       <summary>{words.correct}</summary>
       <form onSubmit={submit}>
         <Ticks legend={words.wrongLines} options={lines} chosen={ended} onChange={setEnded} />
+        <Ticks legend={words.wrongRefers} options={references} chosen={wrongRefers} onChange={setWrongRefers} />
         <p>{words.rightLines}</p>
         <IndexFields words={words} desk={desk} step="correct-index" typed={typed} onTyped={setTyped} />
         <TextField id="note" label={words.why} value={note} onInput={setNote} />
@@ -61,7 +69,13 @@ export function Correction({ words, desk, record: { number, version, entries }, 
   );
 }
 
-export function Shield({ words, desk, record: { number, entries, steps }, values, onChanged }: AmendProps): VNode {
+export function Shield({
+  words,
+  desk,
+  record: { number, version, entries, steps },
+  values,
+  onChanged,
+}: AmendProps): VNode {
   const { busy, error, run } = useAction();
   const [names, setNames] = useState<string[]>([]);
   const [hidden, setHidden] = useState<readonly HiddenArea[]>(() => JSON.parse(values["counter-hidden"] ?? "[]"));
@@ -76,7 +90,7 @@ export function Shield({ words, desk, record: { number, entries, steps }, values
     setSaved(false);
     const shield = (): Promise<void> =>
       desk.counter
-        .shield(number, { names, hidden })
+        .shield(number, { version, names, hidden })
         .then(() => setNames([]))
         .then(onChanged);
     if (!busy) void run(shield).then(setSaved);

@@ -55,6 +55,9 @@ test("a recorder's day", { skip: noPdfText }, async (t) => {
       .then(() => clerk.locator("h2:focus", { hasText: words.recordedAs(number) }).waitFor());
 
   await t.test("a citizen asks for alerts under her name", async () => {
+    await citizen.getByRole("link", { name: words.links["name-alerts"] }).waitFor();
+    const listed = citizen.getByRole("listitem").filter({ hasText: "Recorded instruments" });
+    assert.doesNotMatch(await listed.innerText(), /takes no applications/);
     await follow(citizen, words.links["name-alerts"]);
     await citizen.getByLabel(words.alerts.name).fill("Eva Birch");
     await citizen.getByLabel(words.alerts.address).fill("eva@example.org");
@@ -69,12 +72,19 @@ test("a recorder's day", { skip: noPdfText }, async (t) => {
     await follow(clerk, words.links.counter);
     await drop("letter.txt", Buffer.from("Dear recorder"));
     await shows(clerk, words.faults.not_scan);
+    // The refusal of a wrong file that arrives after the right one was dropped is not about the right one.
+    const held = Promise.withResolvers<() => Promise<void>>();
+    await clerk.route(/\/scans$/, (route) => held.resolve(() => route.continue()), { times: 1 });
+    await drop("cut.pdf", Buffer.from("%PDF-1.7 and no more"));
+    const letThrough = await held.promise;
     await index(tiff, "M", "BIRCH, EVA\nBIRCH, AL", "FIRST BANK", "02-022-005");
+    await Promise.all([clerk.waitForResponse(/\/scans$/), letThrough()]);
     await shows(clerk, /Fee: USD\s27\.00/);
     await clerk.locator('.counter__sheet[aria-busy="false"]').waitFor();
     await look(clerk, "counter-form");
     await record(mortgage);
     await look(clerk, "counter-done");
+    assert.equal(await clerk.getByText(words.faults.damaged).count(), 0);
     assert.match(
       textOf(await saved(clerk, words.papers.receipt)),
       /Received\s.* P[SD]T.*Mortgage.*Rita.*Total\s+USD\s27\.00/s,
@@ -131,8 +141,14 @@ test("a recorder's day", { skip: noPdfText }, async (t) => {
     await press(clerk, words.correctGo);
     await clerk.locator("del", { hasText: "BURCH, EVA" }).waitFor();
     await look(clerk, "counter-correct");
+    await clerk.getByLabel(`${words.refers}: ${mortgage}`).press("Space");
+    await clerk.getByLabel(words.why).fill("Another mortgage");
+    await press(clerk, words.correctGo);
+    await clerk.locator("del", { hasText: `Mortgage ${mortgage}` }).waitFor();
+    await citizen.goto(`${at}/applications/5`);
+    await shows(citizen, "Ends: Grantee for BURCH, EVA");
     await follow(clerk, `Mortgage ${mortgage}`);
-    await clerk.getByRole("link", { name: `Release ${release}` }).waitFor();
+    await clerk.locator("del", { hasText: `Release ${release}` }).waitFor();
     await clerk.getByText(words.shield).press("Enter");
     await clerk.getByLabel("BIRCH, AL", { exact: true }).press("Space");
     await press(clerk, words.shieldGo);

@@ -45,8 +45,12 @@ function Counter({ words, desk }: PartProps): VNode {
   async function take(file: File): Promise<void> {
     newest.current = file;
     setScan(undefined);
-    const stored = await desk.counter.storeScan(new Uint8Array(await file.slice(0, maxScanBytes + 1).arrayBuffer()));
+    const bytes = new Uint8Array(await file.slice(0, maxScanBytes + 1).arrayBuffer());
+    const storing = desk.counter.storeScan(bytes);
+    await Promise.allSettled([storing]);
+    // Neither the answer nor the refusal of an earlier file is about the one that the clerk has now.
     if (newest.current !== file) return;
+    const stored = await storing;
     if (stored.number === undefined) setScan({ ...stored, name: file.name });
     else finish({ number: stored.number, isRepeated: true });
   }

@@ -1,6 +1,6 @@
 /** A record of a register that has a counter: its lines of the index, also the wrong ones, and its copies. */
 import type { RegisterRecord } from "@attestry/core/client";
-import { choiceLabel, counterData, fieldsOf, labelOf } from "@attestry/core/internal/register";
+import { choiceLabel, counterData, fieldsOf, labelOf, wrongReferences } from "@attestry/core/internal/register";
 import { isDay } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -127,17 +127,19 @@ function Lines({ words, desk: { profile, roles }, record: { entries, steps } }: 
 }
 
 /** The instruments that this one names, and those that name it: a mortgage and its release show each other. */
-function Related({ words, desk: { register, profile }, record: { number, links = [] } }: PartProps): VNode {
+function Related({ words, desk: { register, profile }, record: own }: PartProps): VNode {
+  const { number, links = [] } = own;
   const { language } = useShell();
   const { value: rows = [], problem } = useRemote(async () => {
     const { linkedFrom } = await whenIndexed(() => registers.linkedFrom(register, number));
     const later = linkedFrom.filter((link) => link.register === register);
     const all = [
-      ...links.map(({ record }) => [words.refers, record]),
-      ...later.map(({ record }) => [words.referredBy, record]),
+      ...links.map(({ record }) => ({ other: record ?? "", isLater: false })),
+      ...later.map(({ record }) => ({ other: record, isLater: true })),
     ];
     return Promise.all(
-      all.map(async ([label = "", other = ""]) => {
+      all.map(async ({ other, isLater }) => {
+        const label = isLater ? words.referredBy : words.refers;
         const found = await findRecord(register, other);
         const kind = found?.fields.find(({ name }) => name === "kind")?.value;
         const link = (
@@ -145,6 +147,9 @@ function Related({ words, desk: { register, profile }, record: { number, links =
             {`${kind ? choiceLabel(profile, "kind", kind, language) : ""} ${other}`.trim()}
           </a>
         );
+        const marks = (isLater ? found : own)?.fields.find(({ name }) => name === "counter-wrong")?.value;
+        if (wrongReferences(marks).includes(isLater ? number : other))
+          return { label, value: <del>{found === undefined ? other : link}</del>, note: words.wrongReference };
         return found === undefined ? { label, value: other, note: words.notIndexed } : { label, value: link };
       }),
     );

@@ -1,7 +1,7 @@
 /** What a counter adds to the pages of every register. Its code and words are loaded only for a register that has one. */
 import type { RegisterRecord } from "@attestry/core/client";
 import { hasCounter } from "@attestry/core/internal/register";
-import type { VNode } from "preact";
+import type { ComponentChildren, VNode } from "preact";
 import { Problem } from "../../../parts/problem.tsx";
 import { useRemote } from "../../../remote.ts";
 import { fetchSession, mayIn } from "../../../session.ts";
@@ -46,6 +46,16 @@ export function CounterPart({ register, record, days }: CounterPartProps): VNode
   if (record !== undefined) return <Instrument key={record.number} words={words} record={record} session={session} />;
   if (days !== undefined) return <Balance words={words} register={register} days={days} />;
   return <DeskLinks words={words} register={register} isClerk={mayIn(session, register, "register:decide")} />;
+}
+
+interface WithoutCounterProps {
+  readonly register: string;
+  readonly children: ComponentChildren;
+}
+
+/** What is not true of a register with a counter, or what its own links say already. */
+export function WithoutCounter({ register, children }: WithoutCounterProps): ComponentChildren {
+  return useCounter(register) === false && children;
 }
 
 /** Nothing for a register without a counter. */
