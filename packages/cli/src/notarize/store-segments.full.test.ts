@@ -26,3 +26,14 @@ test("a recording goes into the vault with the list of its segments beside it, o
   assert.equal(again.code, 0, again.stderr);
   assert.equal((await list()).length, 1);
 });
+
+test("a recorder whose clock is ahead stores its recording and the proof", async () => {
+  const out = join(home, "ahead");
+  const env = { NODE_OPTIONS: `--import=${import.meta.resolve("../../test-kit/clock.ts")}`, CLOCK_AHEAD: "7200" };
+  const args = ["record", "-", "--name", "cam-8", "--out", out, "--store", ...notaryArgs];
+  const recorded = await runJson(args, { home, env, input: randomBytes(100) });
+  assert.equal(recorded.code, 0, recorded.stderr);
+  const [name = ""] = readdirSync(out).filter((file) => !/^\.|\.proof$/.test(file));
+  const listed = await runJson(["vault", "list", "--subject", `${name}.proof`, ...notaryArgs], { home });
+  assert.equal(listed.values.length, 1);
+});

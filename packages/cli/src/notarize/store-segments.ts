@@ -5,11 +5,12 @@
 
 import { statSync } from "node:fs";
 import { resolve } from "node:path";
-import { encodeHex, isWhole, parseProofFile, sha256 } from "@attestry/core";
+import { encodeHex, isAttestryError, isWhole, parseProofFile, sha256 } from "@attestry/core";
 import type { VaultClient } from "@attestry/core/client";
 import { ifValid } from "@attestry/core/internal/fallback";
 import { readProofBytes } from "../files/proof.ts";
-import { type StatementContext, signDigest } from "./thumbprint.ts";
+import type { Connection } from "./notarize.ts";
+import { signDigest } from "./thumbprint.ts";
 import type { Journal } from "./uploads.ts";
 
 export interface StoreSegmentsOptions {
@@ -24,7 +25,7 @@ const contentType = "application/cose";
 /** Does nothing if the proof is not of a recording, or is stored already. @throws the errors of storing a file */
 export async function storeSegments(
   proofPath: string,
-  connection: StatementContext & { readonly vault: VaultClient },
+  connection: Connection & { readonly vault: VaultClient },
   { server, journal, recordClass, purpose }: StoreSegmentsOptions,
 ): Promise<void> {
   const proof = readProofBytes(proofPath);
@@ -33,11 +34,20 @@ export async function storeSegments(
   const digest = sha256(proof);
   const stored = encodeHex(digest);
   if (journal.find(proofPath)?.stored === stored) return;
-  const { vault } = connection;
+  const { vault, notary } = connection;
   const id = await vault.beginUpload({ size: proof.length, contentType, ...(recordClass && { recordClass }) });
   await vault.append(id, 0, proof);
   const subject = `${statement.subject}.proof`;
-  await vault.commit(id, await signDigest(digest, connection, { subject, contentType }), purpose);
+  try {
+    await vault.commit(id, await signDigest(digest, connection, { subject, contentType }), purpose);
+  } catch (error) {
+    // A device's clock may be ahead. The statement then gets the log's time, as the recording's own did.
+    if (!isAttestryError(error) || error.code !== "POLICY_CLAIMS") throw error;
+    const { checkpointTime } = await notary.status();
+    if (checkpointTime === undefined) throw error;
+    const issuedAt = Math.floor(Date.parse(checkpointTime) / 1000);
+    await vault.commit(id, await signDigest(digest, connection, { subject, contentType }, issuedAt), purpose);
+  }
   const mtime = String(statSync(proofPath, { bigint: true }).mtimeNs);
   journal.save({ server, path: resolve(proofPath), size: proof.length, mtime, id, stored });
 }

@@ -57,7 +57,8 @@ export async function stateFile(
 }
 
 /**
- * A signed statement about content with that hash, as of now.
+ * A signed statement about content with that hash.
+ * @param issuedAt in seconds of Unix time; default: now
  * @throws MALFORMED_STATEMENT when a claim is out of bounds
  */
 export function signDigest(
@@ -65,11 +66,12 @@ export function signDigest(
   { identity: { signer, issuer, chain }, after }: StatementContext,
   options: Pick<StatementOptions, "subject" | "contentType" | "relation"> &
     Pick<StatementClaims, "redaction" | "recipe">,
+  issuedAt: number = Math.floor(Date.now() / 1000),
 ): Promise<Uint8Array> {
   const claims: StatementClaims = {
     issuer,
     subject: options.subject ?? defaultSubject(digest),
-    issuedAt: Math.floor(Date.now() / 1000),
+    issuedAt,
     digest,
     ...(options.contentType === undefined ? {} : { contentType: options.contentType }),
     ...(options.relation === undefined ? {} : { relation: options.relation }),
