@@ -117,7 +117,8 @@ async function describe({ notary, vault }: DisclosingParts, exhibit: ExaminedExh
     const [path, hash] = [`${folder}/${file.name}`, encodeHex(file.object.contentHash)];
     const { registeredAt, statement } = entry;
     const custody = await vault.custodyOf(file.object.id);
-    return { ...file, path, hash, standing, registeredAt, signer: statement.issuer, custody };
+    const release = { redactedFrom: statement.redaction?.subject, redactedBy: statement.recipe?.by };
+    return { ...file, ...release, path, hash, standing, registeredAt, signer: statement.issuer, custody };
   });
   return { ...exhibit, folder, files };
 }

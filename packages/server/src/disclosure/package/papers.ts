@@ -10,6 +10,9 @@ import { paperWords } from "./words.ts";
 interface DescribedFile extends ExaminedFile, Omit<ExhibitFile, "size"> {
   readonly registeredAt: number;
   readonly signer: string;
+  /** For a release, as its statement says: the original's record number, and the person who made it. */
+  readonly redactedFrom: string | undefined;
+  readonly redactedBy: string | undefined;
   readonly custody: readonly CustodyRecord[];
 }
 
@@ -41,6 +44,8 @@ export function fileFacts(about: Described, file: DescribedFile, name: Html | st
     [words.size, file.object.size.toLocaleString("en-US")],
     ["SHA-256", html`<code>${file.hash}</code>`],
     [words.record, file.object.subject],
+    [words.redactedFrom, file.redactedFrom],
+    [words.redactedBy, file.redactedBy],
     [words.signer, file.signer],
     [words.registered, `${spellTime(file.registeredAt, about)} (${words.entry(file.object.entryIndex)})`],
     [

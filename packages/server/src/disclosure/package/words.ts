@@ -7,7 +7,7 @@ import type { Language } from "../context.ts";
 type Label =
   | ("index" | "custody" | "custodyNote" | "certificate" | "verify" | "declaration")
   | ("agency" | "package" | "made" | "by" | "purpose" | "log" | "officer")
-  | ("file" | "size" | "record" | "signer" | "registered" | "warning")
+  | ("file" | "size" | "record" | "signer" | "registered" | "warning" | "redactedFrom" | "redactedBy")
   | ("when" | "recipient" | "order" | "recordClass");
 
 interface PaperWords extends Readonly<Record<Label, string>> {
@@ -39,6 +39,8 @@ const en: PaperWords = {
   signer: "Signed by",
   registered: "Registered",
   warning: "Warning",
+  redactedFrom: "Redacted copy of",
+  redactedBy: "Redacted by",
   when: "When",
   recipient: "Recipient",
   order: "Order",
@@ -102,6 +104,8 @@ const es: PaperWords = {
   signer: "Firmado por",
   registered: "Inscrito",
   warning: "Advertencia",
+  redactedFrom: "Copia censurada de",
+  redactedBy: "Censurada por",
   when: "Cuándo",
   recipient: "Destinatario",
   order: "Orden",
