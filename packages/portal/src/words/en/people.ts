@@ -21,6 +21,7 @@ export const words = {
   caseNumber: "Only one case: its number",
   caseHint: "They see that case’s exhibits, and no others. Repeat this for more cases.",
   caseWrong: "Enter the case number, with at most 60 characters.",
+  caseUnused: "Choose what they may do in this case with a button below, or clear the number.",
   addInCase: { reader: "Let them read it", custodian: "Let them work on it" },
   onlyIn: (role: string, register: string): string => `${role}, only: ${register}`,
   submit: "Create the link",

@@ -23,6 +23,7 @@ export const words: typeof en = {
   caseNumber: "Solo un caso: su número",
   caseHint: "Ve las pruebas de ese caso y ninguna otra. Repítalo para más casos.",
   caseWrong: "Escriba el número del caso, con 60 caracteres como máximo.",
+  caseUnused: "Elija con un botón de abajo qué puede hacer en este caso, o borre el número.",
   addInCase: { reader: "Permitir que lo lea", custodian: "Permitir que trabaje en él" },
   onlyIn: (role, register) => `${role}, solo: ${register}`,
   submit: "Crear el enlace",

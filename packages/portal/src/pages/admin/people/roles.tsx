@@ -1,6 +1,6 @@
 /** A person's roles, of which some can be limited to a register or a case. */
 import type { VNode } from "preact";
-import { useId, useState } from "preact/hooks";
+import { useId, useLayoutEffect, useState } from "preact/hooks";
 import { TextField } from "../../../parts/field.tsx";
 import { type PeopleContext, registerTitle } from "./context.ts";
 
@@ -62,16 +62,32 @@ export function RoleChoices({ context, chosen, onChange }: RoleChoicesProps): VN
   );
 }
 
+/** The roles that can be limited to a case. Without a limit, each sees every case. */
+const caseRoles = ["reader", "custodian"] as const;
+
 function InCase({ context: { words }, chosen, onChange }: RoleChoicesProps): VNode {
   const id = useId();
   const [typed, setTyped] = useState("");
-  const [isWrong, setWrong] = useState(false);
+  const [problem, setProblem] = useState<"caseWrong" | "caseUnused">();
+  // While a number is typed but not added, the form is not sent: its roles would lack the limit.
+  useLayoutEffect(() => {
+    const input = document.getElementById(id);
+    if (!(input instanceof HTMLInputElement)) return undefined;
+    const refuse = (event: Event): void => {
+      event.preventDefault();
+      setProblem("caseUnused");
+      input.focus();
+    };
+    input.setCustomValidity(typed.trim() === "" ? "" : words.caseUnused);
+    input.addEventListener("invalid", refuse);
+    return () => input.removeEventListener("invalid", refuse);
+  }, [id, typed, words]);
   const add = (role: string): void => {
     const number = typed.trim().replaceAll(":", "-");
     const isNumber = /[\p{L}\d]/u.test(number) && number.length <= 60;
-    setWrong(!isNumber);
+    setProblem(isNumber ? undefined : "caseWrong");
     if (!isNumber) return;
-    onChange([...new Set([...chosen.filter((one) => one !== role), `${role}:${number}`])]);
+    onChange([...new Set([...chosen.filter((one) => !caseRoles.some((whole) => whole === one)), `${role}:${number}`])]);
     setTyped("");
   };
   return (
@@ -80,11 +96,14 @@ function InCase({ context: { words }, chosen, onChange }: RoleChoicesProps): VNo
         id={id}
         label={words.caseNumber}
         hint={words.caseHint}
-        error={isWrong ? words.caseWrong : undefined}
+        error={problem && words[problem]}
         value={typed}
-        onInput={setTyped}
+        onInput={(text) => {
+          setTyped(text);
+          setProblem(undefined);
+        }}
       />
-      {(["reader", "custodian"] as const).map((role) => (
+      {caseRoles.map((role) => (
         <button key={role} type="button" class="usa-button usa-button--outline" onClick={() => add(role)}>
           {words.addInCase[role]}
         </button>
