@@ -64,7 +64,7 @@ export function Awaits({
     <section aria-labelledby="awaits">
       <h2 id="awaits">{own.awaits}</h2>
       {problem && <Problem error={problem} />}
-      <p role="status">{awaiting?.length === 0 && own.nothing}</p>
+      <p role="status">{awaiting?.length === 0 && (currentPass() === undefined ? own.nothingPublic : own.nothing)}</p>
       <ul class="found">
         {awaiting?.map(({ register, application, record, name, about, lodgedAt, requests, officesTurn }) => (
           <li key={`${register} ${application}`} class="found__one">

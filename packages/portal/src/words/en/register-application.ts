@@ -347,6 +347,8 @@ export const words = {
     another: "Another passkey",
     awaits: "What awaits you",
     nothing: "Nothing awaits your approval.",
+    nothingPublic:
+      "Some applications appear here only after you choose “Show with your passkey” below. No other awaits you.",
   },
   errors: {
     NOT_FOUND: "This passkey does not belong to a required approver.",

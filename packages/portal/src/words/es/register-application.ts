@@ -354,6 +354,8 @@ export const words: typeof en = {
     another: "Otra llave de acceso",
     awaits: "Lo que le espera",
     nothing: "Nada espera su aprobación.",
+    nothingPublic:
+      "Algunas solicitudes solo aparecen aquí cuando elige «Ver con su llave de acceso», más abajo. No le espera ninguna otra.",
   },
   errors: {
     NOT_FOUND: "Esta llave de acceso no es de nadie que deba aprobar aquí.",

@@ -81,6 +81,8 @@ test("an administrator makes a register of dog licenses from a template, and lat
   await press(desk, "Save the changes");
   await heading(desk, "The changes are saved");
 
+  await goTo(desk, "/registers/passkey");
+  await sees(desk, "Some applications appear here only after");
   await goTo(desk, "/registers/mine");
   await press(desk, "Show with your passkey");
   await desk
