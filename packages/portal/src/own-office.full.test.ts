@@ -17,6 +17,7 @@ test("an office without registers offers none, and its own chain is not called i
   for (const path of ["/", "/help", "/privacy", "/registers"]) {
     await page.goto(server.url + path);
     await page
+      .locator("main")
       .getByText(path === "/registers" ? "keeps no registers" : path === "/" ? "For staff" : "Ask a person")
       .waitFor();
     assert.equal(await page.locator('a[href^="/registers"]').count(), 0, path);

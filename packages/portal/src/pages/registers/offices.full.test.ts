@@ -145,7 +145,7 @@ test("courts, lenders and owners complete their steps in the browser", async (t)
       await look(court, "unfreeze-phone");
       await send(court, en);
       await court.getByRole("link", { name: "Record KT2" }).click();
-      await court.getByText("Mill Lane 3").waitFor();
+      await court.getByText("Mill Lane 3", { exact: true }).waitFor();
       assert.deepEqual((await anybody.record("land", "KT2")).entries, []);
     },
   );
