@@ -97,6 +97,7 @@ export {
   type SealRefusal,
   sealPdf,
 } from "./document/seal.ts";
+export { beginsLikePdf } from "./document/search.ts";
 export * from "./errors.ts";
 export {
   type EvidenceBundle,

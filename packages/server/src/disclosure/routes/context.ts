@@ -14,7 +14,9 @@ export interface IdParams {
   readonly id: string;
 }
 
-export const idParams: TSchema = Type.Object({ id: Type.String({ pattern: "^[0-9a-f]{20}$" }) });
+export const idParams: TSchema = Type.Object({
+  id: Type.String({ pattern: "^[0-9a-f]{20}$", description: "An id of 20 hexadecimal digits" }),
+});
 
 /**
  * Sends an archive, or the range that is asked for (RFC 9110 §14).

@@ -20,7 +20,7 @@ import { type DisclosureRouteContext, type IdParams, idParams, sendArchive } fro
 const [tags, security] = [["disclosure"], [{ administrator: [] }]];
 const config = { permission: "object:export", inCase: true } as const;
 const strict = { additionalProperties: false } as const;
-const exhibitId = Type.String({ pattern: "^[a-z2-7]{26}$" });
+const exhibitId = Type.String({ pattern: "^[a-z2-7]{26}$", description: "An id of 26 letters and digits" });
 const time = Type.String({ description: "ISO 8601" });
 const repeat = "Repeat the request until the answer has no `progress`.";
 
