@@ -47,7 +47,7 @@ function Counter({ words, desk }: PartProps): VNode {
     setScan(undefined);
     const bytes = new Uint8Array(await file.slice(0, maxScanBytes + 1).arrayBuffer());
     const storing = desk.counter.storeScan(bytes);
-    await Promise.allSettled([storing]);
+    await Promise.allSettled([storing]); // harmless: awaited elsewhere
     // Neither the answer nor the refusal of an earlier file is about the one that the clerk has now.
     if (newest.current !== file) return;
     const stored = await storing;
