@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { encodeBase64Url, encodeCoseKey } from "@attestry/core";
@@ -39,4 +40,13 @@ test("repair derives tokens and issuers again and removes planted rows, so that 
   assert.deepEqual(evidence, ["actions", "credentials", "invitations", "issuers", "issuers"]);
   assert.deepEqual(await repairSettings(parts), { mended: [], needsBackup: [] });
   assert.deepEqual(await Array.fromAsync(auditData({ data })), []);
+
+  // A damaged mark proves nothing, and is reported. One that cannot be read may be whole, so nothing is decided.
+  writeFileSync(folder.mark, "damaged\n");
+  assert.deepEqual(await repairSettings(parts), { mended: [], needsBackup: [] });
+  const findings = await Array.fromAsync(auditData({ data }));
+  assert.ok(findings.some(({ record, problem }) => record === "mark" && problem === "changed"));
+  rmSync(folder.mark);
+  mkdirSync(folder.mark);
+  await assert.rejects(repairSettings(parts), { code: "UNAVAILABLE_STORAGE" });
 });

@@ -1,5 +1,6 @@
 /** Repairs the declared collections of a stopped notary. */
 
+import { fallbackIf, isRefusal } from "@attestry/core/internal/fallback";
 import { withHistory } from "../../access/collections/recorded.ts";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import { readNotaryMark } from "../../access/notary-mark.ts";
@@ -22,8 +23,8 @@ export async function repairSettings(parts: SettingsRepairParts): Promise<Repair
   await using opened = new AsyncDisposableStack();
   await copyAccess(storage, own);
   const location = { path: storage.folder.mark, keys: own.keys, earlier: earlierNotaryMark };
-  // harmless: reported; a mark that is not valid proves nothing, and the audit after the repair names it
-  const mark = await readNotaryMark(location).catch(() => undefined);
+  // A mark that is not valid proves nothing, and the audit after the repair names it.
+  const mark = await readNotaryMark(location).catch(fallbackIf(isRefusal, undefined));
   const sources = withHistory({ own, isSealed, seal, ...openCopies(opened, parts), storage, origin, mark });
   return await repairCollections(collections, sources, parts.saveEvidence);
 }
