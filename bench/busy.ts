@@ -1,12 +1,15 @@
 /**
- * Measures what long work costs everybody else: the wait for a record's page and for a verdict while an import, an audit
- * or a backup runs; the disk that an audit takes during an import; and how an audit's time and memory grow with the data.
+ * Measures what long work costs everybody else: the wait for a record's page and for a verdict while an import, an audit,
+ * a backup or a rendering runs; the disk that an audit takes during an import; and how an audit's time and memory grow
+ * with the data. The rendering needs ffmpeg.
  */
 import { cpSync, readdirSync, readFileSync, readlinkSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { createRegisterClient } from "@attestry/core/client";
+import { createRegisterClient, createVaultClient } from "@attestry/core/client";
 import { pause } from "@attestry/core/retry";
+import { ffmpeg } from "../packages/agent/test-kit/videos.ts";
 import { dataFolder } from "../packages/server/src/folder/data-folder.ts";
+import { storeExhibit } from "./exhibits.ts";
 import { type Bench, type Figure, percentile, seconds } from "./figure.ts";
 import { measure } from "./guard.ts";
 import { childrenOf, type RunningNotary, startNotary } from "./notary.ts";
@@ -37,6 +40,7 @@ function ratio(name: string, value: number, unit: string, limit: NonNullable<Fig
 interface Office {
   readonly notary: RunningNotary;
   readonly data: string;
+  readonly token: string;
   ask<Answer>(path: string, body?: object, token?: string): Promise<Answer>;
   /** Imports titles until there are that many, or until `isOver`. */
   fill(count: number, isOver?: () => boolean): Promise<void>;
@@ -50,6 +54,7 @@ async function withOffice<T>(data: string, use: (office: Office) => Promise<T>):
     return await use({
       notary,
       data,
+      token: admin,
       async ask<Answer>(path: string, body?: object, token = admin) {
         const headers = { authorization: `Bearer ${token}`, ...(body && { "content-type": "application/json" }) };
         const sent = body && { method: "POST", body: JSON.stringify(body) };
@@ -77,6 +82,7 @@ async function measureWaits(office: Office, count: number): Promise<Figure[]> {
     await office.ask(path, {});
     while ((await office.ask<{ running?: unknown }>(path)).running !== undefined) await pause(250);
   }
+  const render = await prepareRendering(office);
   let asked = 0;
   const questions = {
     "a record's page": () => office.ask(`/v1/registers/land/records/${titleOf((++asked * 104_729) % count).number}`),
@@ -95,6 +101,7 @@ async function measureWaits(office: Office, count: number): Promise<Figure[]> {
   const waits = {
     "an audit": await during(run("/v1/audit")),
     "a backup": await during(run("/v1/backups")),
+    "a rendering": await during(render()),
     "an import": await during(office.fill(count + 20_000)),
   };
   return [
@@ -105,6 +112,16 @@ async function measureWaits(office: Office, count: number): Promise<Figure[]> {
     ),
     await measureDisk(office, () => run("/v1/audit")),
   ];
+}
+
+/** Stores half a minute of 720p video. The result covers a moving box in it. */
+async function prepareRendering({ notary: { url }, data, token }: Office): Promise<() => Promise<unknown>> {
+  const path = `${data}.mp4`;
+  ffmpeg("-f", "lavfi", "-i", "testsrc2=s=1280x720:r=30:d=30", "-preset", "ultrafast", "-crf", "35", path);
+  const id = await storeExhibit({ url, token, data }, "unit-1/stop.mp4", readFileSync(path));
+  const moments = [0, 30].map((at) => ({ at, x: at / 60, y: 0.2, width: 0.2, height: 0.3 }));
+  const recipe = { boxes: [{ reason: "a face", moments }], mutes: [] };
+  return () => createVaultClient({ url, token }).redact(id, { purpose: "measuring", recipe });
 }
 
 /** The most that the write-ahead files grow beyond what an import alone needs, and the audit's temporary files. */

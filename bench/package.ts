@@ -2,14 +2,13 @@
  * The notary's memory while it makes and sends a package for a court. Ten recordings share one large sidecar, so that a
  * tenth of the package has to be stored; the notary reads and sends it ten times all the same.
  */
-import { createHash, randomBytes, randomUUID } from "node:crypto";
+import { randomBytes, randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { keyThumbprint, signStatement, thumbprintUri } from "@attestry/core";
-import { createVaultClient } from "@attestry/core/client";
 import { createSenderClient } from "@attestry/core/internal/disclosure";
+import { storeExhibit } from "./exhibits.ts";
 import { type Bench, seconds } from "./figure.ts";
-import { localSigner, startNotary } from "./notary.ts";
+import { startNotary } from "./notary.ts";
 
 const endings = ["mp4", "mov", "m4v", "mts", "m2ts", "ts", "avi", "mkv", "wav", "mp3"];
 const block = 10_000_000;
@@ -35,25 +34,13 @@ export const benchPackage: Bench = async ({ folder, quick }) => {
 async function start(data: string) {
   const notary = await startNotary(data, ["--no-ledger"]);
   const token = readFileSync(join(data, "admin.token"), "utf8").trim();
-  return { ...notary, token, [Symbol.asyncDispose]: notary.stop };
+  return { ...notary, token, data, [Symbol.asyncDispose]: notary.stop };
 }
 
 async function storeExhibits(data: string, size: number): Promise<string[]> {
   await using notary = await start(data);
-  const [vault, signer] = [createVaultClient(notary), localSigner(data)];
-  const { issuers } = await (await fetch(`${notary.url}/v1/issuers`)).json();
-  const issuer: string = issuers[0]?.issuer ?? thumbprintUri(keyThumbprint(signer.publicKey));
-  async function store(ending: string, content: Uint8Array, times: number): Promise<string> {
-    const [id, hash] = [await vault.beginUpload({ size: content.length * times }), createHash("sha256")];
-    for (let at = 0; at < times; at++) {
-      hash.update(content);
-      await vault.append(id, at * content.length, content);
-    }
-    const claims = { issuer, subject: `unit-1/stop.${ending}`, issuedAt: Math.floor(Date.now() / 1000) };
-    return (await vault.commit(id, await signStatement({ ...claims, digest: hash.digest() }, signer), "measuring")).id;
-  }
-  await store("lrv", randomBytes(block), size / block);
-  return await Array.fromAsync(endings, (ending) => store(ending, randomBytes(100), 1));
+  await storeExhibit(notary, "unit-1/stop.lrv", randomBytes(block), size / block);
+  return await Array.fromAsync(endings, (ending) => storeExhibit(notary, `unit-1/stop.${ending}`, randomBytes(100)));
 }
 
 /** With a notary that has done nothing else. `memory` is its highest resident size (proc(5): VmHWM). */
