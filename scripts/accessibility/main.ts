@@ -43,7 +43,7 @@ ${criteria.map(rowOf).join("\n")}
 
 | provision | conformance | remarks |
 |---|---|---|
-| E205.4, printed certificates | Supports | They are PDF/UA-1, [checked by veraPDF](interop.md). |
+| E205.4, printed certificates | Supports | They are PDF/UA-1, [checked by veraPDF](tested.md#independent-tools-that-accept-our-output). |
 | 302 Functional Performance Criteria | Not Evaluated | |
 | Chapter 4, Hardware | Not Applicable | |
 | Chapter 5, Software | Not Evaluated | The command line prints plain text, and obeys \`NO_COLOR\`. |

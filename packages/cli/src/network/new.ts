@@ -121,7 +121,7 @@ async function newNetwork({ output }: Context, given: Options, dir: string): Pro
   if (plan.kind === "quorum" || plan.kind === "fabric") {
     const maker = plan.kind === "quorum" ? "Besu" : "Fabric";
     output.note(
-      `This kind is a preview: it was checked against ${maker}'s source and mocks, and never run on ${maker} itself. To try that, see docs/test-real.md.`,
+      `This kind is a preview: it was checked against ${maker}'s source and mocks, and never run on ${maker} itself. To try that, see docs/tested.md.`,
     );
   }
   if (plan.members.length > 1) {

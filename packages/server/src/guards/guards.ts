@@ -1,5 +1,5 @@
 /**
- * The notary's side of guards (docs/guard-alarms.md): it receives their reports, notifies the people on duty of alarms,
+ * The notary's side of guards (docs/guard.md): it receives their reports, notifies the people on duty of alarms,
  * detects a guard that has fallen silent, and records acknowledgements.
  */
 

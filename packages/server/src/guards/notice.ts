@@ -30,6 +30,6 @@ function noticeOf({ name }: GuardName, { cause, scan, entry, findings }: NewAlar
   return {
     subject: "Attestry: a guard has stopped reporting",
     line,
-    advice: `Check that the guard runs, and reaches its database and this notary (docs/guard-alarms.md). ${acknowledge}`,
+    advice: `Check that the guard runs, and reaches its database and this notary (docs/guard.md). ${acknowledge}`,
   };
 }
