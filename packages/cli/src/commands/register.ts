@@ -189,6 +189,22 @@ function addApplications(command: Command): void {
     "after",
     `${examples(
       [
+        "attestry register apply land 4711 transfer --to buyer.pem --name 'B. Diaz' --add mortgage --for bank.pem --for-name 'Kent Bank' --amount '250,000.00 EUR' --instrument deed.pdf loan.pdf",
+        "a sale with the buyer's mortgage",
+      ],
+      [
+        "attestry register apply land 4711 assign --end 17.0 --add mortgage --for third.pem --instrument assignment.pdf --key bank.pem",
+        "a lender assigns its mortgage",
+      ],
+      [
+        "attestry register apply land 4711 file-lien --add lien --for-name 'Tax Office' --amount '900.00 EUR' --instrument bill.pdf",
+        "a lien",
+      ],
+      [
+        "attestry register apply land 4711 inherit --to ana.pem --share 1/2 --and '=1/2=Ben Moreau' --instrument will.pdf",
+        "two heirs, one of them without a key",
+      ],
+      [
         "attestry register apply land 4711 split --into 4711a=P1:400 4711b=P2:260 --holds 4711b=buyer.pem --instrument survey.pdf",
         "sells a part",
       ],
