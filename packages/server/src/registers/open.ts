@@ -169,6 +169,7 @@ export async function openRegisters({
   const context: RegisterContext = {
     ...reads,
     renewRules: (register) => renewals.renew(register),
+    awaitReaders: store.awaitReaders,
     transact: (change, about) =>
       state.transact((handle) => change({ ...reads, ...handle }), about).finally(() => alerts.wake()),
   };

@@ -65,6 +65,7 @@ export function sharedTables<DB>(database: Database, schema: Schema<DB>, timeout
     dialect,
     transaction,
     bulkTransaction: transaction,
+    awaitReaders: async () => {},
     durably: (act) => act(), // each write resolves once it is durable
     purge: async () => {}, // docs/databases.md says how the server handles overwritten data
     check: async () => [],

@@ -121,9 +121,14 @@ export interface Tables<DB> extends Sql<DB> {
   transaction<T>(change: (sql: Sql<DB>) => Promise<T>): Promise<T>;
   /**
    * Like `transaction`, for thousands of rows: SQLite writes them on another thread. `change` must do all its reading
-   * before its first write, and gets no results from its writes.
+   * before its first write, and gets no results from its writes. Others' reads do not wait for it.
    */
   bulkTransaction<T>(change: (sql: Sql<DB>) => Promise<T>): Promise<T>;
+  /**
+   * For bulk work that can wait. While a long reader, such as an audit, keeps SQLite from clearing a large write-ahead
+   * file, this waits for it, for at most `patience` milliseconds.
+   */
+  awaitReaders(patience: number): Promise<void>;
   /**
    * Resolves once `act` has resolved and all writes so far are synced.
    * @throws If some writes could not be synced and are lost.

@@ -7,11 +7,13 @@ import { serve } from "@attestry/files/internal/serve";
 import { unpack } from "../../system/packed.ts";
 import type { BulkFile, BulkOrder } from "./bulk.ts";
 
-let database: DatabaseSync | undefined;
+const busyTimeout = 5000;
+
+let connection: DatabaseSync | undefined;
 
 function open({ path, settings }: BulkFile): DatabaseSync {
   // `mode=rw`: a file that was removed meanwhile is not created again.
-  const opened = new DatabaseSync(new URL("?mode=rw", pathToFileURL(path)), { timeout: 5000 });
+  const opened = new DatabaseSync(new URL("?mode=rw", pathToFileURL(path)), { timeout: busyTimeout });
   try {
     opened.exec(settings);
     // Makes WAL checkpoints rare. Large transactions change the same index pages again and again, and a checkpoint
@@ -24,8 +26,7 @@ function open({ path, settings }: BulkFile): DatabaseSync {
   }
 }
 
-function write({ statements, values }: BulkOrder): void {
-  database ??= open(workerData);
+function write(database: DatabaseSync, { statements, values }: BulkOrder): void {
   const all = unpack(values);
   database.exec("BEGIN IMMEDIATE");
   try {
@@ -40,4 +41,17 @@ function write({ statements, values }: BulkOrder): void {
   }
 }
 
-serve(write);
+/** Empties the write-ahead file unless somebody uses it. The passive part, which takes long, stops no writer. */
+function clear(database: DatabaseSync): void {
+  database.exec("PRAGMA wal_checkpoint(PASSIVE); PRAGMA busy_timeout = 0");
+  try {
+    database.exec("PRAGMA wal_checkpoint(TRUNCATE)");
+  } finally {
+    database.exec(`PRAGMA busy_timeout = ${busyTimeout}`);
+  }
+}
+
+serve((order: BulkOrder | "clear") => {
+  connection ??= open(workerData);
+  return order === "clear" ? clear(connection) : write(connection, order);
+});

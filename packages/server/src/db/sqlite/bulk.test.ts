@@ -7,7 +7,9 @@ import { test } from "node:test";
 import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
 import { insertRows } from "../sql/rows.ts";
 import type { Schema, Sql } from "../sql/schema.ts";
+import { mostAhead } from "./bulk.ts";
 import { openSqliteTables } from "./tables.ts";
+import { sizeOf } from "./write-ahead.ts";
 
 type One = { one: { id: number; name: string | null; bytes: Uint8Array } };
 
@@ -59,4 +61,42 @@ test("bulk writes are committed atomically, and in order with other writes", asy
   assert.equal(existsSync(`${path}-wal`), false, "both connections are closed");
   assert.deepEqual(committed(), [1, 2, 3, 4, 5, 6, 7, 8, 9].map(rowOf));
   await assert.rejects(tables.bulkTransaction(append), { code: "UNAVAILABLE_STORAGE" });
+});
+
+test("a read does not wait for a bulk write", async (t) => {
+  const path = join(temporaryFolder(t), "one.db");
+  const tables = await openSqliteTables(path, schema);
+  t.after(() => tables.close());
+  using other = new DatabaseSync(path);
+  other.exec("BEGIN IMMEDIATE"); // the bulk write cannot end before this does
+  const collected = Promise.withResolvers<void>();
+  const written = [1, 2].map((id) =>
+    tables.bulkTransaction((on) => insertRows(on, "one", [rowOf(id)]).then(collected.resolve)),
+  );
+  await collected.promise;
+  const ids = () => tables.db.selectFrom("one").select("id").execute();
+  assert.equal((await ids()).length, 0);
+  other.exec("ROLLBACK");
+  await Promise.all(written);
+  assert.equal((await ids()).length, 2);
+});
+
+test("bulk writes can wait for a long reader, so that the write-ahead file does not grow without end", async (t) => {
+  const path = join(temporaryFolder(t), "one.db");
+  const tables = await openSqliteTables(path, schema);
+  t.after(() => tables.close());
+  const put = (id: number, size: number) =>
+    tables.bulkTransaction((on) => insertRows(on, "one", [{ id, name: null, bytes: new Uint8Array(size) }]));
+  await put(1, 1);
+  using reader = new DatabaseSync(path, { readOnly: true });
+  reader.exec("BEGIN; SELECT * FROM one");
+  await put(2, 1);
+  await tables.awaitReaders(60_000); // a small file is no reason to wait
+  await put(3, mostAhead);
+  await tables.awaitReaders(1); // nor does a reader that never ends stop the writes
+  assert.ok(sizeOf(`${path}-wal`) > mostAhead);
+  const waited = tables.awaitReaders(60_000);
+  reader.exec("COMMIT");
+  await waited;
+  assert.equal(sizeOf(`${path}-wal`), 0);
 });

@@ -4,6 +4,8 @@
  */
 
 import type { SQLInputValue } from "node:sqlite";
+import { createLock } from "@attestry/core/lock";
+import { pause } from "@attestry/core/retry";
 import { createPool } from "@attestry/files/internal/threads";
 import type { CompiledQuery, DatabaseConnection, Driver, QueryResult } from "kysely";
 import { type Packed, pack } from "../../system/packed.ts";
@@ -11,6 +13,10 @@ import { sqlite } from "../sql/dialect.ts";
 import { createKysely } from "../sql/kysely.ts";
 import { ManyRows } from "../sql/many-rows.ts";
 import type { Schema, Sql } from "../sql/schema.ts";
+import { sizeOf } from "./write-ahead.ts";
+
+/** Bytes of the write-ahead file that bulk writes do not reach unless a reader keeps it from being cleared. */
+export const mostAhead: number = 160 * 2 ** 20;
 
 export interface BulkFile {
   readonly path: string;
@@ -26,19 +32,32 @@ export interface BulkOrder {
 
 export interface BulkWriter<DB> {
   /**
-   * Runs `change` as in `Tables.bulkTransaction`. Nothing else may write to the file until it resolves.
+   * Runs `change` as in `Tables.bulkTransaction`, and begins to write. Nothing else may write to the file until `idle`.
    * @param reading the main thread's connection, outside of a transaction
-   * @throws SQLite's errors, FATAL_INTERNAL
+   * @returns `written` rejects with SQLite's errors, or FATAL_INTERNAL
    */
-  write<T>(reading: Sql<DB>["db"], change: (sql: Sql<DB>) => Promise<T>): Promise<T>;
+  begin<T>(reading: Sql<DB>["db"], change: (sql: Sql<DB>) => Promise<T>): Promise<{ readonly written: Promise<T> }>;
+  /** Resolves once the thread has written what was begun. Never rejects. */
+  idle(): Promise<void>;
+  /** As `Tables.awaitReaders`. */
+  awaitReaders(patience: number): Promise<void>;
   close(): Promise<void>;
 }
 
 export function createBulkWriter<DB>(schema: Schema<DB>, file: BulkFile): BulkWriter<DB> {
   const module = new URL("./bulk-thread.ts", import.meta.url);
-  const thread = createPool<BulkOrder, void>(module, { data: file, limits: { maxYoungGenerationSizeMb: 8 } });
+  const thread = createPool<BulkOrder | "clear", void>(module, { data: file, limits: { maxYoungGenerationSizeMb: 8 } });
+  const writing = createLock();
   return {
-    async write(reading, change) {
+    idle: writing.idle,
+    async awaitReaders(patience) {
+      const isLarge = (): boolean => sizeOf(`${file.path}-wal`) > mostAhead;
+      for (const end = performance.now() + patience; isLarge() && performance.now() < end; ) {
+        await thread.ask("clear");
+        if (isLarge()) await pause(200);
+      }
+    },
+    async begin(reading, change) {
       const statements: BulkOrder["statements"][number][] = [];
       const values: SQLInputValue[] = [];
       const driver = driverOf(async <R>(query: CompiledQuery): Promise<QueryResult<R>> => {
@@ -55,8 +74,8 @@ export function createBulkWriter<DB>(schema: Schema<DB>, file: BulkFile): BulkWr
       const collecting = createKysely<DB>(schema, sqlite, driver).transaction();
       const result = await collecting.execute((db) => change({ db, dialect: sqlite }));
       const packed = pack(values.splice(0));
-      await thread.ask({ statements, values: packed }, { moved: [packed.bytes.buffer] });
-      return result;
+      const written = writing.run(() => thread.ask({ statements, values: packed }, { moved: [packed.bytes.buffer] }));
+      return { written: written.then(() => result) };
     },
     close: thread.stop,
   };

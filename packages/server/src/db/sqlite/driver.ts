@@ -15,11 +15,15 @@ const empty = new Uint8Array(new ArrayBuffer(1), 0, 0);
 const toValues = (parameters: readonly unknown[]): SQLInputValue[] =>
   parameters.map((one) => (one instanceof Uint8Array && one.length === 0 ? empty : (one as SQLInputValue)));
 
-/** @param translate converts SQLite's errors to ours */
+/**
+ * @param translate converts SQLite's errors to ours
+ * @param mayWrite resolves once no other connection of this process is writing; SQLite would block the thread meanwhile
+ */
 export function createSqliteDriver(
   database: DatabaseSync,
   transactions: Transactions,
   translate: (error: unknown) => unknown,
+  mayWrite?: () => Promise<void>,
 ): Driver {
   const prepared = new Map<string, { statement: StatementSync; hasRows: boolean }>();
   let lastError: unknown;
@@ -52,7 +56,10 @@ export function createSqliteDriver(
   }
 
   const connection: DatabaseConnection = {
-    executeQuery: (query) => translated(() => execute(query)),
+    async executeQuery(query) {
+      if (query.query.kind !== "SelectQueryNode") await mayWrite?.();
+      return translated(() => execute(query));
+    },
     streamQuery() {
       throw new TypeError("read large results in pages");
     },
@@ -61,7 +68,10 @@ export function createSqliteDriver(
     init: async () => {},
     acquireConnection: async () => connection,
     releaseConnection: async () => {},
-    beginTransaction: () => translated(transactions.begin),
+    async beginTransaction() {
+      await mayWrite?.();
+      return translated(transactions.begin);
+    },
     commitTransaction: () => translated(transactions.commit),
     rollbackTransaction: () => translated(() => transactions.rollBack(lastError)),
     destroy: () => translated(() => database.isOpen && database.close()).then(() => {}),

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { createLock } from "@attestry/core/lock";
 import { syncFolderSync } from "@attestry/files";
 import { sqlite } from "../sql/dialect.ts";
 import { createKysely } from "../sql/kysely.ts";
@@ -74,14 +75,20 @@ export function sqliteTables<DB>(database: DatabaseSync, schema: Schema<DB>, bul
   const transactions = schema.file?.hasGroupCommit
     ? groupedTransactions(database, translated)
     : singleTransactions(database);
-  const db = createKysely<DB>(schema, sqlite, createSqliteDriver(database, transactions, translated));
   const bulk = bulkFile && createBulkWriter(schema, bulkFile);
+  const db = createKysely<DB>(schema, sqlite, createSqliteDriver(database, transactions, translated, bulk?.idle));
+  /** Bulk transactions wait for each other here, so that the connection is free for reading meanwhile. */
+  const bulkLock = createLock();
+  const fail = (error: unknown): never => {
+    throw translated(error);
+  };
   const transaction: Tables<DB>["transaction"] = (change) =>
     db.transaction().execute((within) => change({ db: within, dialect: sqlite }));
   /** Runs `act` between transactions. Other statements wait until it has resolved. */
   const alone = <T>(act: (connection: typeof db) => T | Promise<T>): Promise<T> =>
     db.connection().execute(async (connection) => {
       try {
+        await bulk?.idle();
         transactions.flush();
         return await act(connection);
       } catch (error) {
@@ -93,15 +100,22 @@ export function sqliteTables<DB>(database: DatabaseSync, schema: Schema<DB>, bul
     dialect: sqlite,
     transaction,
     bulkTransaction: (change) =>
-      bulk && database.isOpen ? alone((connection) => bulk.write(connection, change)) : transaction(change),
+      bulkLock.run(async () => {
+        if (bulk === undefined || !database.isOpen) return transaction(change);
+        const { written } = await alone((connection) => bulk.begin(connection, change));
+        return written.catch(fail);
+      }),
+    awaitReaders: async (patience) => bulk?.awaitReaders(patience).catch(fail),
     durably: transactions.durably,
     purge: () => alone(() => database.exec("PRAGMA wal_checkpoint(TRUNCATE)")),
     check: () => alone(() => checkPages(database).slice(0, 20)),
     close: () =>
-      alone(async () => {
-        await bulk?.close(); // closed first, since the connection that closes last removes the write-ahead file
-        if (database.isOpen) database.close();
-      }),
+      bulkLock.run(() =>
+        alone(async () => {
+          await bulk?.close(); // closed first, since the connection that closes last removes the write-ahead file
+          if (database.isOpen) database.close();
+        }),
+      ),
   };
 }
 

@@ -45,12 +45,19 @@ const atOnce = 50;
 const pieceLength = 500;
 /** Smaller imports encrypt on the main thread, since starting another thread would take longer than it saves. */
 const fewestSealedAhead = 1000;
+/** Milliseconds that an import gives way to an audit or a backup: a third of a client's time limit. */
+const patience = 10_000;
 
 /**
  * After an error, some of the records may be imported. Repeating the import adds the others.
  * @throws NOT_FOUND for a register that is unknown or allows no imports, and the errors of `RegisterContext.transact`
  */
-export function importRecords(context: RegisterContext, register: string, options: ImportOptions): Promise<Imported> {
+export async function importRecords(
+  context: RegisterContext,
+  register: string,
+  options: ImportOptions,
+): Promise<Imported> {
+  if (options.dryRun !== true) await context.awaitReaders(patience);
   return context.transact(async (tx) => {
     const { records, dryRun = false } = options;
     const { rules } = dryRun ? tx.rules.current(register) : await tx.beginRegister(register);

@@ -55,6 +55,8 @@ export interface RegisterContext extends ReadContext {
    * @throws the errors of `change`, and as `RegisterLogWriter.settle`
    */
   transact<T>(change: (tx: Transaction) => Promise<T>, about?: Step): Promise<T>;
+  /** As `Tables.awaitReaders`. Call it outside a transaction, so that other changes do not wait too. */
+  awaitReaders(patience: number): Promise<void>;
   /**
    * Puts fully approved rules in force on the register's ledger, and then in the register. Resolves when that is done,
    * or after a few seconds while it continues in the background.
