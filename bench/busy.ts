@@ -47,7 +47,15 @@ interface Office {
 }
 
 async function withOffice<T>(data: string, use: (office: Office) => Promise<T>): Promise<T> {
-  const notary = await startNotary(data, ["--no-ledger", "--backup-to", `${data}-backup`, "--backup-every", "off"]);
+  const notary = await startNotary(data, [
+    "--no-ledger",
+    "--backup-to",
+    `${data}-backup`,
+    "--backup-every",
+    "off",
+    "--audit-every",
+    "off",
+  ]);
   try {
     const admin = readFileSync(dataFolder(data).adminToken, "utf8").trim();
     const client = createRegisterClient({ url: notary.url, token: admin, timeout: 600_000 });

@@ -62,7 +62,7 @@ export const benchRegisterSearch: Bench = async ({ folder, quick }) => {
 };
 
 async function withNotary<T>(data: string, use: (client: RegisterClient) => Promise<T>): Promise<T> {
-  const notary = await startNotary(data, ["--no-ledger"]);
+  const notary = await startNotary(data, ["--no-ledger", "--audit-every", "off"]);
   try {
     const token = readFileSync(dataFolder(data).adminToken, "utf8").trim();
     return await use(createRegisterClient({ url: notary.url, token, timeout: 600_000 }));

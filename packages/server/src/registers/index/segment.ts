@@ -39,7 +39,8 @@ export interface Segment {
 interface Directory {
   readonly id: string;
   readonly span: Span;
-  /** For each page: its last key, and where it ends. */
+  /** For each page: its first and last key, and where it ends. */
+  readonly firstKeys: string[];
   readonly lastKeys: string[];
   readonly ends: number[];
 }
@@ -148,12 +149,13 @@ function* interleave(
 }
 
 async function* encode(key: KeyObject, span: Span, items: Iterable<Item>, unit: number): AsyncGenerator<Buffer> {
-  const directory: Directory = { id: randomUUID(), span, lastKeys: [], ends: [] };
+  const directory: Directory = { id: randomUUID(), span, firstKeys: [], lastKeys: [], ends: [] };
   let [page, length, sealed]: [Item[], number, Buffer[]] = [[], 0, []];
   function endPage(): void {
     const list = Buffer.from(JSON.stringify(page.map(([name, entries]) => [name, entries.length])));
     const plain = Buffer.concat([lengthOf(list), list, ...page.map(([, entries]) => entries)]);
     const bytes = seal(key, `${directory.id} ${directory.ends.length}`, plain);
+    directory.firstKeys.push(page[0]?.[0] ?? "");
     directory.lastKeys.push(page.at(-1)?.[0] ?? "");
     directory.ends.push((directory.ends.at(-1) ?? 0) + bytes.length);
     sealed.push(bytes);
@@ -172,14 +174,14 @@ async function* encode(key: KeyObject, span: Span, items: Iterable<Item>, unit: 
   if (page.length > 0) endPage();
   const listed = Buffer.from(JSON.stringify(directory));
   const size = (directory.ends.at(-1) ?? 0) + listed.length + sealLength + 4;
-  const last = seal(key, "directory", Buffer.concat([listed, Buffer.alloc(Math.ceil(size / unit) * unit - size, " ")]));
+  const last = seal(key, "pages", Buffer.concat([listed, Buffer.alloc(Math.ceil(size / unit) * unit - size, " ")]));
   yield Buffer.concat([...sealed, last, lengthOf(last)]);
 }
 
 function parseSegment(key: KeyObject, size: number, slice: (from: number, to: number) => Buffer): Segment {
   const start = size - 4 - slice(size - 4, size).readUInt32BE();
   if (start < 0) throw new RangeError("The segment is cut short.");
-  const { id, span, lastKeys, ends }: Directory = JSON.parse(unseal(key, "directory", slice(start, size - 4)).toString()); // biome-ignore format: one line
+  const { id, span, firstKeys, lastKeys, ends }: Directory = JSON.parse(unseal(key, "pages", slice(start, size - 4)).toString()); // biome-ignore format: one line
 
   function firstPageFor(from: string): number {
     let [low, high] = [0, lastKeys.length];
@@ -191,7 +193,7 @@ function parseSegment(key: KeyObject, size: number, slice: (from: number, to: nu
     return low;
   }
 
-  // A search asks for a word in each of many fields, and those that a register lacks all lead to one page.
+  // A search asks for a word in each of many fields, and those that a register lacks often lead to one page.
   let recent: Page | undefined;
   function readPage(number: number): Page {
     if (recent?.number === number) return recent;
@@ -202,6 +204,7 @@ function parseSegment(key: KeyObject, size: number, slice: (from: number, to: nu
 
   function* read(from = "", to?: string): Generator<Item, undefined> {
     for (let number = firstPageFor(from); number < ends.length; number++) {
+      if (to !== undefined && (firstKeys[number] as string) > to) return;
       const { bytes: page, list } = readPage(number);
       let at = 4 + page.readUInt32BE();
       for (const [name, length] of list) {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { beginningWith, exactly } from "./keys.ts";
-import { encodeEntries, openSegment } from "./segment.ts";
+import { encodeEntries, openSegment, writeSegment } from "./segment.ts";
 import { listFiles, openSegments, type Segments } from "./segments.ts";
 
 const key = createSecretKey(randomBytes(32));
@@ -123,4 +123,17 @@ test("a damaged file that cannot be written again does not keep a replaced key",
   await segments.replace(new Set([8]), []);
   await segments.close();
   assert.deepEqual([segments.isDamaged(), listFiles(folder)], [true, []]);
+});
+
+test("a search reads no page of a word that it does not ask for", async (t) => {
+  const path = join(temporaryFolder(t), "segment");
+  const items = [["ana", [1]], ["james", upTo(100_000)], ["zoe", [2]]] as const; // biome-ignore format: one line
+  const span = { after: -1, last: 99_999, steps: 100_000, lastHash: "", revision: 0 };
+  (await writeSegment(key, span, items.map(([word, entries]) => [word, encodeEntries(entries)]), path)).close(); // biome-ignore format: one line
+  writeFileSync(path, readFileSync(path).fill(0, 1000, 2000)); // in the common word's page
+  const segment = openSegment(key, path);
+  t.after(segment.close);
+  const found = (range: readonly [string, string]) => Array.from(segment.read(...range), ([word]) => word);
+  assert.throws(() => found(exactly("james")));
+  assert.deepEqual([found(exactly("bob")), found(beginningWith("an")), found(exactly("zoe"))], [[], ["ana"], ["zoe"]]);
 });
