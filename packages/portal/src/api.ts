@@ -1,19 +1,20 @@
 /** Requests from the pages to the notary that served the portal. */
-import { AttestryError } from "@attestry/core";
+
 import { createNotaryClient, type EntryPage, type NotaryClient } from "@attestry/core/client";
 import { serverUrl } from "./mirror.ts";
-import { serverFailure } from "./server-failure.ts";
+import { limited, request } from "./request.ts";
 
 export const notary: NotaryClient = createNotaryClient({ url: serverUrl });
 
 /** The newest checkpoint with its cosignatures: a C2SP signed note. @throws UNAVAILABLE_SERVER, MALFORMED_REQUEST */
 export async function fetchCheckpoint(): Promise<string> {
-  return (await get("/log/checkpoint")).text();
+  return (await request("/log/checkpoint", limited)).text();
 }
 
 /** An entry's certificate, a PDF. @throws UNAVAILABLE_SERVER, POLICY_RATE */
 export async function fetchCertificate(index: number, language: string): Promise<Blob> {
-  return (await get(`/v1/entries/${index}/certificate.pdf?lang=${language}`, 120_000)).blob(); // certificates wait in a queue
+  const signal = AbortSignal.timeout(120_000); // certificates wait in a queue
+  return (await request(`/v1/entries/${index}/certificate.pdf?lang=${language}`, limited, { signal })).blob();
 }
 
 /** The number of empty pages to skip before asking the user whether to continue. */
@@ -28,21 +29,8 @@ const maxEmptyPages = 30;
 export async function search(terms: Readonly<Record<string, string>>): Promise<EntryPage> {
   const query = new URLSearchParams(terms);
   for (let skipped = 0; ; skipped++) {
-    const page: EntryPage = await (await get(`/v1/search?${query}`)).json();
+    const page: EntryPage = await (await request(`/v1/search?${query}`, limited)).json();
     if (page.entries.length > 0 || page.next === undefined || skipped === maxEmptyPages) return page;
     query.set("cursor", page.next);
   }
-}
-
-async function get(path: string, timeout = 30_000): Promise<Response> {
-  let response: Response;
-  try {
-    response = await fetch(path, { signal: AbortSignal.timeout(timeout) });
-  } catch (cause) {
-    throw new AttestryError("UNAVAILABLE_SERVER", undefined, { cause });
-  }
-  if (response.status === 429) throw new AttestryError("POLICY_RATE");
-  if (response.status >= 500) throw await serverFailure(response);
-  if (!response.ok) throw new AttestryError("MALFORMED_REQUEST");
-  return response;
 }

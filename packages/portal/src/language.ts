@@ -1,4 +1,5 @@
 /** The page's language: from the address (`?lang=es`), otherwise the last choice, otherwise the browser's. */
+import { store, stored } from "./storage.ts";
 export type Language = "en" | "es";
 
 export const languages: readonly Language[] = ["en", "es"];
@@ -6,30 +7,18 @@ const key = "attestry.language";
 
 export function currentLanguage(): Language {
   const asked = new URLSearchParams(location.search).get("lang");
-  const wanted = [asked, stored(), ...navigator.languages.map((tag) => tag.slice(0, 2))];
+  const wanted = [asked, stored(key), ...navigator.languages.map((tag) => tag.slice(0, 2))];
   return wanted.find(isLanguage) ?? "en";
 }
 
 /** Saves the choice and adds it to the address, so that a shared link keeps it. */
 export function chooseLanguage(language: Language): void {
-  try {
-    localStorage.setItem(key, language);
-  } catch {
-    // harmless: optional; without storage, only the address keeps the choice.
-  }
+  store(key, language); // without storage, only the address keeps the choice
   const url = new URL(location.href);
   url.searchParams.set("lang", language);
   history.replaceState(history.state, "", url);
 }
 
-function stored(): string | null {
-  try {
-    return localStorage.getItem(key);
-  } catch {
-    return null; // harmless: optional
-  }
-}
-
-function isLanguage(text: string | null): text is Language {
+function isLanguage(text: string | null | undefined): text is Language {
   return languages.some((language) => language === text);
 }

@@ -12,6 +12,7 @@ import {
   passkeyApproval,
   passkeyKeys,
 } from "@attestry/core/register";
+import { store } from "./storage.ts";
 
 export interface OwnPasskey {
   readonly party: Party;
@@ -37,12 +38,8 @@ function isOwnPasskey(value: unknown): value is OwnPasskey {
 }
 
 export function rememberPasskey(passkey: OwnPasskey): void {
-  try {
-    const others = ownPasskeys().filter(({ party }) => party !== passkey.party);
-    localStorage.setItem(storageKey, JSON.stringify([passkey, ...others]));
-  } catch {
-    // harmless: optional; passkeys work without storage; the page then cannot say "you".
-  }
+  const others = ownPasskeys().filter(({ party }) => party !== passkey.party);
+  store(storageKey, JSON.stringify([passkey, ...others])); // without storage, the page cannot say "you"
 }
 
 /** Whether passkeys can sign here. @param page the origin that the rule file names */

@@ -2,7 +2,7 @@
 
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { every as schedule } from "@attestry/core/internal/every";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 
 export interface Remote<T> {
   /** The newest answer; kept when a later request fails. */
@@ -48,4 +48,26 @@ export function useRemote<T>(load: () => Promise<T>, key: string, every?: number
   }, [key, every]);
 
   return state.key === key ? state : nothing;
+}
+
+export interface Reading<T> extends Remote<T> {
+  /** How often `again` was called. */
+  readonly reloads: number;
+  /** Loads the data again; the old data stays visible until then. */
+  again(): void;
+}
+
+/** Data that the page itself changes. @param every milliseconds until the next repeat, given the last answer */
+export function useReading<T>(load: () => Promise<T>, every?: (value: T) => number | undefined): Reading<T> {
+  const [reloads, setReloads] = useState(0);
+  const [pace, setPace] = useState<number>();
+  const last = useRef<T>(undefined);
+  const ask = async (): Promise<T> => {
+    const value = await load();
+    setPace(every?.(value));
+    return value;
+  };
+  const { value, problem, at } = useRemote(ask, String(reloads), pace);
+  last.current = value ?? last.current;
+  return { value: last.current, problem, at, reloads, again: () => setReloads((count) => count + 1) };
 }

@@ -1,8 +1,8 @@
 /** The signed-in user, according to the notary. */
-import { AttestryError } from "@attestry/core";
+
 import type { NotaryStatus } from "@attestry/core/client";
 import { askOnce } from "./ask-once.ts";
-import { serverFailure } from "./server-failure.ts";
+import { forbidden, request } from "./request.ts";
 
 export interface Session {
   readonly signedIn: boolean;
@@ -60,16 +60,6 @@ export function fetchAs({ csrf = "" }: Session): typeof fetch {
   };
 }
 
-async function exchange(path: string, init: RequestInit = {}): Promise<unknown> {
-  let response: Response;
-  try {
-    response = await fetch(path, { ...init, signal: AbortSignal.timeout(30_000) });
-  } catch (cause) {
-    throw new AttestryError("UNAVAILABLE_SERVER", undefined, { cause });
-  }
-  if (response.ok) return response.json();
-  if (response.status >= 500) throw await serverFailure(response);
-  throw new AttestryError(
-    response.status === 401 || response.status === 403 ? "POLICY_FORBIDDEN" : "MALFORMED_REQUEST",
-  );
+async function exchange(path: string, init?: RequestInit): Promise<unknown> {
+  return (await request(path, forbidden, init)).json();
 }

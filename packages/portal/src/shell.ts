@@ -23,3 +23,9 @@ export function useShell(): Shell {
   if (shell === undefined) throw new Error("A component of the portal is used outside of it.");
   return shell;
 }
+
+/** Writes numbers as the page's language does. */
+export function useCount(): (value: number) => string {
+  const { language } = useShell();
+  return (value) => value.toLocaleString(language);
+}

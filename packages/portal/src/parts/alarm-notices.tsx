@@ -8,6 +8,7 @@ import type { VNode } from "preact";
 import { useRemote } from "../remote.ts";
 import { fetchStatus } from "../session.ts";
 import { useShell } from "../shell.ts";
+import { Alert } from "./alert.tsx";
 
 const alarmsShown = 20;
 
@@ -17,49 +18,37 @@ export function AlarmNotices({ showsGuards }: { readonly showsGuards: boolean })
   return (
     <>
       {status?.repairNeeded === true && <RepairNotice alarms={status.alarms} />}
-      {status?.guardAlarm === true && showsGuards && <LinkedAlarm href="/guards" text={words.guardAlarm} />}
-      {status?.backupAlarm === true && <LinkedAlarm href="/admin" text={words.backupAlarm} />}
+      {status?.guardAlarm === true && showsGuards && linked("/guards", words.guardAlarm)}
+      {status?.backupAlarm === true && linked("/admin", words.backupAlarm)}
     </>
   );
 }
 
-function LinkedAlarm({ href, text }: { readonly href: string; readonly text: string }): VNode {
-  return (
-    <div class="usa-alert usa-alert--error usa-alert--slim" role="alert">
-      <div class="usa-alert__body">
-        <p class="usa-alert__text">
-          <a href={href}>{text}</a>
-        </p>
-      </div>
-    </div>
-  );
-}
+const linked = (href: string, text: string): VNode => <Alert tone="error" isSlim text={<a href={href}>{text}</a>} />;
 
 function RepairNotice({ alarms }: { readonly alarms: readonly Alarm[] | undefined }): VNode {
   const { repair } = useShell().words;
   return (
-    <div class="usa-alert usa-alert--error usa-alert--slim" role="alert">
-      <div class="usa-alert__body">
-        <p class="usa-alert__text">
-          <strong>{repair.heading}</strong> {repair.text}
-        </p>
-        {alarms && (
-          <details open={alarms.length <= 3}>
-            <summary>{repair.concerns(alarms.length)}</summary>
-            <ul>
-              {alarms.slice(0, alarmsShown).map(({ kind, part, what, item }) => (
-                <li key={`${part} ${what}`}>
-                  {repair.kinds[kind]} {item ? repair.item(item, what) : <span lang="en">{what}</span>}
-                </li>
-              ))}
-              {alarms.length > alarmsShown && <li>…</li>}
-            </ul>
-            <p>
-              {repair.cure} <code>attestry repair</code>. <a href="/admin/audit">{repair.audit}</a>
-            </p>
-          </details>
-        )}
-      </div>
-    </div>
+    <Alert tone="error" isSlim>
+      <p class="usa-alert__text">
+        <strong>{repair.heading}</strong> {repair.text}
+      </p>
+      {alarms && (
+        <details open={alarms.length <= 3}>
+          <summary>{repair.concerns(alarms.length)}</summary>
+          <ul>
+            {alarms.slice(0, alarmsShown).map(({ kind, part, what, item }) => (
+              <li key={`${part} ${what}`}>
+                {repair.kinds[kind]} {item ? repair.item(item, what) : <span lang="en">{what}</span>}
+              </li>
+            ))}
+            {alarms.length > alarmsShown && <li>…</li>}
+          </ul>
+          <p>
+            {repair.cure} <code>attestry repair</code>. <a href="/admin/audit">{repair.audit}</a>
+          </p>
+        </details>
+      )}
+    </Alert>
   );
 }

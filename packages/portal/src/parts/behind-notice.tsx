@@ -3,18 +3,17 @@ import type { VNode } from "preact";
 import { useRemote } from "../remote.ts";
 import { fetchStatus } from "../session.ts";
 import { useShell } from "../shell.ts";
+import { Alert } from "./alert.tsx";
 
 export function BehindNotice(): VNode | null {
   const { words } = useShell();
   const { value: status } = useRemote(fetchStatus, location.href);
   if (status?.behind === undefined) return null;
   return (
-    <div class="usa-alert usa-alert--warning usa-alert--slim" role="alert">
-      <div class="usa-alert__body">
-        <p class="usa-alert__text">
-          <strong>{words.behind.heading}</strong> {words.behind.text}
-        </p>
-      </div>
-    </div>
+    <Alert tone="warning" isSlim>
+      <p class="usa-alert__text">
+        <strong>{words.behind.heading}</strong> {words.behind.text}
+      </p>
+    </Alert>
   );
 }

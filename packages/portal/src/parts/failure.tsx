@@ -1,6 +1,7 @@
 /** Says why a request failed, with the page's own text for the error's code if it has one, or else a general text. */
 import type { AttestryError } from "@attestry/core";
 import type { VNode } from "preact";
+import { Alert } from "./alert.tsx";
 import { Problem } from "./problem.tsx";
 
 export interface FailureProps {
@@ -12,11 +13,5 @@ export interface FailureProps {
 export function Failure({ words, error }: FailureProps): VNode {
   const text = words.errors[error.code];
   if (text === undefined) return <Problem error={error} />;
-  return (
-    <div class="usa-alert usa-alert--warning usa-alert--slim" role="alert">
-      <div class="usa-alert__body">
-        <p class="usa-alert__text">{text}</p>
-      </div>
-    </div>
-  );
+  return <Alert tone="warning" isSlim text={text} />;
 }

@@ -1,12 +1,15 @@
 /** A form field: label, input, hint and error. Its style is `style/_field.scss`. */
 import type { VNode } from "preact";
 
-export interface TextFieldProps {
-  /** Unique in the page; also the field's name. */
+export interface FieldProps {
+  /** Unique in the page. */
   readonly id: string;
   readonly label: string;
-  readonly hint?: string;
+  readonly hint?: string | undefined;
   readonly error?: string | undefined;
+}
+
+export interface TextFieldProps extends FieldProps {
   readonly value: string;
   /** Asks for a day, and gives it like 2026-11-02. */
   readonly isDay?: boolean;
@@ -17,79 +20,73 @@ export interface TextFieldProps {
   onInput(value: string): void;
 }
 
-export interface ChoiceFieldProps {
-  /** Unique in the page. */
-  readonly id: string;
-  readonly label: string;
+export interface ChoiceFieldProps extends FieldProps {
   readonly options: readonly (readonly [value: string, label: string])[];
-  readonly hint?: string | undefined;
-  readonly error?: string | undefined;
   readonly value: string;
   onChange(value: string): void;
 }
 
-/** A choice from a few values. */
-export function ChoiceField({ id, label, options, hint, error, value, onChange }: ChoiceFieldProps): VNode {
+/** The attributes that tie a control to its label, hint and error. */
+type Tie = Readonly<Record<"id" | "aria-describedby", string>> & { readonly "aria-invalid": "true" | undefined };
+
+/** A field around any control. */
+export function Field({ id, label, hint, error, children }: FieldProps & { children(tie: Tie): VNode }): VNode {
   return (
     <div class="field">
       <label class="field__label" for={id}>
         {label}
       </label>
-      <select
-        class="usa-select"
-        id={id}
-        value={value}
-        aria-describedby={`${id}-hint ${id}-error`}
-        aria-invalid={error !== undefined ? "true" : undefined}
-        onChange={(event) => onChange(event.currentTarget.value)}
-      >
-        {options.map(([option, text]) => (
-          <option key={option} value={option}>
-            {text}
-          </option>
-        ))}
-      </select>
-      <Notes id={id} hint={hint} error={error} />
-    </div>
-  );
-}
-
-/** One line of text of at most 512 characters, unless it is long. */
-export function TextField({ id, label, hint, error, value, isDay, isTime, isLong, onInput }: TextFieldProps): VNode {
-  const Input = (isLong ? "textarea" : "input") as "input";
-  return (
-    <div class="field">
-      <label class="field__label" for={id}>
-        {label}
-      </label>
-      <Input
-        class={isLong ? "usa-textarea" : "usa-input"}
-        {...(isDay && { type: "date" as "text" })}
-        {...(isTime && { type: "datetime-local" as "text" })}
-        id={id}
-        name={id}
-        value={value}
-        maxLength={isLong ? 4096 : 512}
-        autocomplete="off"
-        spellcheck={false}
-        aria-describedby={`${id}-hint ${id}-error`}
-        aria-invalid={error !== undefined ? "true" : undefined}
-        onInput={(event) => onInput(event.currentTarget.value)}
-      />
-      <Notes id={id} hint={hint} error={error} />
-    </div>
-  );
-}
-
-function Notes({ id, hint, error }: Pick<ChoiceFieldProps, "id" | "hint" | "error">): VNode {
-  return (
-    <>
+      {children({
+        id,
+        "aria-describedby": `${id}-hint ${id}-error`,
+        "aria-invalid": error === undefined ? undefined : "true",
+      })}
       <p class="field__hint" id={`${id}-hint`}>
         {hint}
       </p>
       <p class="field__error" id={`${id}-error`} role="alert">
         {error}
       </p>
-    </>
+    </div>
+  );
+}
+
+/** A choice from a few values. */
+export function ChoiceField({ options, value, onChange, ...field }: ChoiceFieldProps): VNode {
+  return (
+    <Field {...field}>
+      {(tie) => (
+        <select {...tie} class="usa-select" value={value} onChange={(event) => onChange(event.currentTarget.value)}>
+          {options.map(([option, text]) => (
+            <option key={option} value={option}>
+              {text}
+            </option>
+          ))}
+        </select>
+      )}
+    </Field>
+  );
+}
+
+/** One line of text of at most 512 characters, unless it is long. Its id is also its name. */
+export function TextField({ value, isDay, isTime, isLong, onInput, ...field }: TextFieldProps): VNode {
+  const Input = (isLong ? "textarea" : "input") as "input";
+  return (
+    <Field {...field}>
+      {(tie) => (
+        <Input
+          {...tie}
+          class={isLong ? "usa-textarea" : "usa-input"}
+          {...(isDay && { type: "date" as "text" })}
+          {...(isTime && { type: "datetime-local" as "text" })}
+          name={field.id}
+          value={value}
+          maxLength={isLong ? 4096 : 512}
+          autocomplete="off"
+          spellcheck={false}
+          onInput={(event) => onInput(event.currentTarget.value)}
+        />
+      )}
+    </Field>
   );
 }

@@ -1,5 +1,5 @@
 /** The portal's icons. They only repeat the text beside them, so screen readers skip them. */
-import type { VNode } from "preact";
+import type { ComponentChildren, VNode } from "preact";
 
 export type IconName =
   | "check"
@@ -38,5 +38,22 @@ export function Icon({ name, size = 24 }: { readonly name: IconName; readonly si
     <svg class="icon" viewBox="0 0 24 24" width={size} height={size} fill="currentColor" aria-hidden="true">
       {shapes[name]}
     </svg>
+  );
+}
+
+const marks = { good: "check", warn: "warning", bad: "warning", none: "dash" } as const;
+
+/** A paragraph that states a condition, with its symbol and colour. */
+export function Mark({
+  tone,
+  children,
+}: {
+  tone: "good" | "warn" | "bad" | "none";
+  children: ComponentChildren;
+}): VNode {
+  return (
+    <p class={tone === "none" ? "mark" : `mark mark--${tone}`}>
+      <Icon name={marks[tone]} size={20} /> {children}
+    </p>
   );
 }

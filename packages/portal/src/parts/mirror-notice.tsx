@@ -3,6 +3,7 @@ import type { VNode } from "preact";
 import { serverUrl } from "../mirror.ts";
 import { useRemote } from "../remote.ts";
 import { useShell } from "../shell.ts";
+import { Alert } from "./alert.tsx";
 import { Time } from "./time.tsx";
 
 async function fetchTime(): Promise<string> {
@@ -13,11 +14,9 @@ export function MirrorNotice(): VNode | null {
   const { value } = useRemote(fetchTime, "mirror", 60_000);
   if (value === undefined) return null;
   return (
-    <div class="usa-alert usa-alert--info usa-alert--slim">
-      <div class="usa-alert__body">
-        <MirrorAge at={value} />
-      </div>
-    </div>
+    <Alert tone="info" isSlim isQuiet>
+      <MirrorAge at={value} />
+    </Alert>
   );
 }
 

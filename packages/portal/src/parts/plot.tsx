@@ -5,6 +5,7 @@
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import "../style/plot.scss";
+import { Table } from "./table.tsx";
 
 export interface PlotSeries {
   readonly label: string;
@@ -47,7 +48,7 @@ export function Plot(props: PlotProps): VNode {
           <summary>{words.table}</summary>
           {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keyboard */}
           <section class="plot__table" tabIndex={0} aria-label={title}>
-            <Table {...props} />
+            <Numbers {...props} />
           </section>
         </details>
       )}
@@ -134,33 +135,21 @@ function scale(least: number, highest: number): number[] {
   return Array.from({ length: count + 1 }, (_, at) => (first + at) * step);
 }
 
-function Table({ series, times, format, formatTime, words }: PlotProps): VNode {
+function Numbers({ series, times, format, formatTime, words }: PlotProps): VNode {
   const rows = times
     .map((time, at) => ({ time, values: series.map(({ values }) => values[at] ?? null) }))
     .filter(({ values }) => values.some((value) => value !== null));
   return (
-    <table>
-      <thead>
-        <tr>
-          <th scope="col">{words.time}</th>
-          {series.map(({ label }) => (
-            <th key={label} scope="col">
-              {label}
-            </th>
+    <Table columns={[words.time, ...series.map(({ label }) => label)]}>
+      {rows.toReversed().map(({ time, values }) => (
+        <tr key={time}>
+          <th scope="row">{formatTime(time)}</th>
+          {values.map((value, at) => (
+            <td key={series[at]?.label}>{value === null ? "–" : format(value)}</td>
           ))}
         </tr>
-      </thead>
-      <tbody>
-        {rows.toReversed().map(({ time, values }) => (
-          <tr key={time}>
-            <th scope="row">{formatTime(time)}</th>
-            {values.map((value, at) => (
-              <td key={series[at]?.label}>{value === null ? "–" : format(value)}</td>
-            ))}
-          </tr>
-        ))}
-      </tbody>
-    </table>
+      ))}
+    </Table>
   );
 }
 

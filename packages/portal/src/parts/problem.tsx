@@ -2,6 +2,7 @@
 import type { AttestryError } from "@attestry/core";
 import type { VNode } from "preact";
 import { useShell } from "../shell.ts";
+import { Alert } from "./alert.tsx";
 import { Time } from "./time.tsx";
 
 /** @param since if older data is still displayed: when it was received, in milliseconds of Unix time */
@@ -21,17 +22,15 @@ export function Problem({
   };
   const text = byCode[error.code] ?? (error.code.startsWith("UNAVAILABLE") ? unreachable : refused);
   return (
-    <div class="usa-alert usa-alert--warning usa-alert--slim" role="alert">
-      <div class="usa-alert__body">
-        <p class="usa-alert__text">
-          {text}{" "}
-          {since !== undefined && (
-            <>
-              {shown} <Time at={Math.floor(since / 1000)} />.
-            </>
-          )}
-        </p>
-      </div>
-    </div>
+    <Alert tone="warning" isSlim>
+      <p class="usa-alert__text">
+        {text}{" "}
+        {since !== undefined && (
+          <>
+            {shown} <Time at={Math.floor(since / 1000)} />.
+          </>
+        )}
+      </p>
+    </Alert>
   );
 }

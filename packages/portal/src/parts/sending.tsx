@@ -2,6 +2,7 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { words as en } from "../words/en/share.ts";
+import { Button } from "./button.tsx";
 
 export type ShareWords = typeof en;
 
@@ -29,14 +30,8 @@ export function Sending({ words, copy, text }: SendingProps): VNode {
   return (
     <>
       <div class="buttons">
-        <button type="button" class="usa-button usa-button--outline" onClick={copyText}>
-          {copy}
-        </button>
-        {"share" in navigator && (
-          <button type="button" class="usa-button usa-button--outline" onClick={send}>
-            {words.send}
-          </button>
-        )}
+        <Button label={copy} onClick={copyText} />
+        {"share" in navigator && <Button label={words.send} onClick={send} />}
       </div>
       <p role="status">{told}</p>
     </>

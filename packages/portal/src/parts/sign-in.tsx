@@ -3,6 +3,7 @@ import type { VNode } from "preact";
 import type { Session } from "../session.ts";
 import { useShell } from "../shell.ts";
 import { useAction } from "../use-action.ts";
+import { Button } from "./button.tsx";
 import { Failure } from "./failure.tsx";
 
 /** @param text who the page is for, and who needs no account */
@@ -55,9 +56,7 @@ function WithPasskey({ session }: { readonly session: Session }): VNode | null {
     <>
       {error && <Failure words={words} error={error} />}
       <p>
-        <button type="button" class="usa-button" disabled={busy} onClick={() => run(signIn)}>
-          {words.passkey}
-        </button>
+        <Button look="primary" label={words.passkey} disabled={busy} onClick={() => run(signIn)} />
       </p>
     </>
   );

@@ -5,6 +5,7 @@
 import type { VNode } from "preact";
 import { useRemote } from "../remote.ts";
 import { fetchSession, may, type Session } from "../session.ts";
+import { Alert } from "./alert.tsx";
 import { Problem } from "./problem.tsx";
 import { SignIn } from "./sign-in.tsx";
 
@@ -42,12 +43,5 @@ export function Staff({ words, needs, name, children }: StaffProps): VNode {
 }
 
 export function Forbidden({ words }: { readonly words: StaffWords["forbidden"] }): VNode {
-  return (
-    <div class="usa-alert usa-alert--info">
-      <div class="usa-alert__body">
-        <h2 class="usa-alert__heading">{words.heading}</h2>
-        <p class="usa-alert__text">{words.text}</p>
-      </div>
-    </div>
-  );
+  return <Alert tone="info" isQuiet heading={words.heading} text={words.text} />;
 }

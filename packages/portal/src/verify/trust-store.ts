@@ -3,6 +3,7 @@
  * A pin is updated only by key changes that the pinned keys signed, and is removed only by the user.
  */
 import { followPin } from "@attestry/core/pins";
+import { store, stored } from "../storage.ts";
 import type { LogKeys, Pin, TrustInput } from "./question.ts";
 
 const pinsKey = "attestry.known-logs";
@@ -41,7 +42,8 @@ export function forgetPin(origin: string): void {
 /** A damaged one is returned without text, which the verifier refuses: the user did not want to rely on pins. */
 export function loadTrustFile(): TrustFile | undefined {
   return (
-    load<TrustFile>(fileKey, isTrustFile) ?? (stored(fileKey) === null ? undefined : { name: "?", text: "", logs: [] })
+    load<TrustFile>(fileKey, isTrustFile) ??
+    (stored(fileKey) === undefined ? undefined : { name: "?", text: "", logs: [] })
   );
 }
 
@@ -51,24 +53,12 @@ export function installTrustFile(file: TrustFile): boolean {
 }
 
 export function removeTrustFile(): void {
-  try {
-    localStorage.removeItem(fileKey);
-  } catch {
-    // harmless: clean-up; without storage there is no trust file
-  }
+  store(fileKey, undefined);
 }
 
 export function trustInput(): TrustInput {
   const file = loadTrustFile();
   return { pins: loadPins(), ...(file && { file: file.text }) };
-}
-
-function stored(key: string): string | null {
-  try {
-    return localStorage.getItem(key);
-  } catch {
-    return null; // harmless: probe; a browser may have no storage
-  }
 }
 
 function load<Value>(key: string, isValid: (value: unknown) => boolean): Value | undefined {
@@ -81,12 +71,7 @@ function load<Value>(key: string, isValid: (value: unknown) => boolean): Value |
 }
 
 function save(key: string, value: unknown): boolean {
-  try {
-    localStorage.setItem(key, JSON.stringify(value));
-    return true;
-  } catch {
-    return false; // harmless: reported
-  }
+  return store(key, JSON.stringify(value));
 }
 
 function isPin(value: unknown): value is Pin {

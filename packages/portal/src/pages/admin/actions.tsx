@@ -2,11 +2,13 @@
 import type { AdministrativeAction } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Button } from "../../parts/button.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import { Time } from "../../parts/time.tsx";
+import { useReading } from "../../remote.ts";
 import { useAction } from "../../use-action.ts";
 import type { AdminContext } from "./context.ts";
-import { Name, useReading } from "./parts.tsx";
+import { Name } from "./parts.tsx";
 
 const pageSize = 50;
 
@@ -34,11 +36,7 @@ export function Actions({ context }: { readonly context: AdminContext }): VNode 
         ))}
       </ol>
       {error && <Failure words={context.words} error={error} />}
-      {!isAll && newest?.length === pageSize && (
-        <button type="button" class="usa-button usa-button--outline" disabled={busy} onClick={more}>
-          {words.older}
-        </button>
-      )}
+      {!isAll && newest?.length === pageSize && <Button label={words.older} disabled={busy} onClick={more} />}
     </>
   );
 }

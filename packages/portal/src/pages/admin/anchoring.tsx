@@ -1,18 +1,14 @@
 /** Witnesses, ledgers and time stamp authorities, with their state. */
 import type { AnchorSummary, NotaryStatus } from "@attestry/core/client";
-import type { ComponentChildren, VNode } from "preact";
+import type { VNode } from "preact";
 import { Failure } from "../../parts/failure.tsx";
-import { Icon } from "../../parts/icons.tsx";
+import { Mark } from "../../parts/icons.tsx";
 import { ledgerName } from "../../parts/ledger-name.ts";
 import { Time } from "../../parts/time.tsx";
-import { useShell } from "../../shell.ts";
+import { useReading } from "../../remote.ts";
+import { useCount } from "../../shell.ts";
 import type { AdminContext, AdminWords } from "./context.ts";
-import { Name, useReading } from "./parts.tsx";
-
-interface Health {
-  readonly status: NotaryStatus;
-  readonly anchors: readonly AnchorSummary[];
-}
+import { Name } from "./parts.tsx";
 
 const every = 5000;
 
@@ -20,7 +16,7 @@ export function Anchoring({ context }: { readonly context: AdminContext }): VNod
   const words = context.words.anchoring;
   const { notary } = context;
   const { value, problem } = useReading(
-    async (): Promise<Health> => {
+    async () => {
       const [status, anchors] = await Promise.all([notary.status(), notary.anchors(10)]);
       return { status, anchors };
     },
@@ -63,7 +59,7 @@ function Witnesses({ words, status }: { readonly words: Words; readonly status: 
                 <Last label={words.last} at={lastTime} />
               </p>
             </div>
-            <Mark good={healthy}>{healthy ? words.working : words.trouble}</Mark>
+            <Mark tone={healthy ? "good" : "warn"}>{healthy ? words.working : words.trouble}</Mark>
           </li>
         ))}
       </ul>
@@ -105,7 +101,9 @@ function Ledgers({ words, status }: { readonly words: Words; readonly status: No
                 </p>
               )}
             </div>
-            <Mark good={problem === undefined}>{problem === undefined ? words.working : words.trouble}</Mark>
+            <Mark tone={problem === undefined ? "good" : "warn"}>
+              {problem === undefined ? words.working : words.trouble}
+            </Mark>
           </li>
         ))}
       </ul>
@@ -144,17 +142,4 @@ function Last({ label, at }: { readonly label: string; readonly at: string | und
       , {label} <Time at={at} />
     </>
   );
-}
-
-function Mark({ good, children }: { readonly good: boolean; readonly children: ComponentChildren }): VNode {
-  return (
-    <p class={good ? "mark mark--good" : "mark mark--warn"}>
-      <Icon name={good ? "check" : "warning"} size={20} /> {children}
-    </p>
-  );
-}
-
-export function useCount(): (value: number) => string {
-  const { language } = useShell();
-  return (value) => value.toLocaleString(language);
 }

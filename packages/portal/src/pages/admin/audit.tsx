@@ -1,6 +1,7 @@
 /** The audit of everything that the notary stores: starts it, and shows the last result, grouped by record. */
 import type { AuditFinding, AuditReport, AuditState } from "@attestry/core/client";
 import type { VNode } from "preact";
+import { Button } from "../../parts/button.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import { Hash } from "../../parts/hash.tsx";
 import { Icon } from "../../parts/icons.tsx";
@@ -8,10 +9,11 @@ import { Progress } from "../../parts/progress.tsx";
 import { Rows } from "../../parts/rows.tsx";
 import { formatBytes } from "../../parts/size.ts";
 import { Time } from "../../parts/time.tsx";
+import { useReading } from "../../remote.ts";
+import { useCount } from "../../shell.ts";
 import { useAction } from "../../use-action.ts";
-import { useCount } from "./anchoring.tsx";
 import type { AdminContext, AdminWords } from "./context.ts";
-import { Name, useReading } from "./parts.tsx";
+import { Name } from "./parts.tsx";
 
 type Words = AdminWords["audit"];
 
@@ -32,14 +34,12 @@ export function AuditSection({ context }: { readonly context: AdminContext }): V
       {problem && <Failure words={context.words} error={problem} />}
       {error && <Failure words={context.words} error={error} />}
       {value && (
-        <button
-          type="button"
-          class="usa-button"
+        <Button
+          look="primary"
+          label={words.run}
           aria-disabled={busy || isRunning}
           onClick={isRunning ? undefined : begin}
-        >
-          {words.run}
-        </button>
+        />
       )}
       {value && value.running === undefined && <Next words={words} next={value.next} />}
       {value?.running && <Running words={words} running={value.running} />}

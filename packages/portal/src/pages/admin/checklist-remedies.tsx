@@ -4,6 +4,8 @@ import type { BackupState, ChecklistItem } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { typedZone } from "../../office.ts";
+import { ActionForm } from "../../parts/action-form.tsx";
+import { Button } from "../../parts/button.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { Hash } from "../../parts/hash.tsx";
@@ -67,10 +69,10 @@ export function Remedy(props: ItemProps): VNode {
           {check === "officers" ? words.appoint : words.invite}
         </a>
       )}
-      {check === "notices" && code !== "notices-missing" && <Button {...props} label={words.test} act={test} />}
-      {check === "backup" && <Button {...props} label={words.backUp} act={start(context.access.startBackup)} />}
+      {check === "notices" && code !== "notices-missing" && <Starter {...props} label={words.test} act={test} />}
+      {check === "backup" && <Starter {...props} label={words.backUp} act={start(context.access.startBackup)} />}
       {check === "restore" && (
-        <Button {...props} label={words.tryRestore} act={start(context.access.startRestoreTrial)} />
+        <Starter {...props} label={words.tryRestore} act={start(context.access.startRestoreTrial)} />
       )}
       {running !== undefined && check === (running === "backup" ? "backup" : "restore") && (
         <p role="status">{words.started}</p>
@@ -94,13 +96,13 @@ function Lines({ intro, text }: { readonly intro: string; readonly text: string 
   );
 }
 
-interface ButtonProps extends ItemProps {
+interface StarterProps extends ItemProps {
   readonly label: string;
   /** Resolves to what the page then says. */
   act(): Promise<string>;
 }
 
-function Button({ context, label, act, onChange }: ButtonProps): VNode {
+function Starter({ context, label, act, onChange }: StarterProps): VNode {
   const { busy, error, run } = useAction();
   const [said, setSaid] = useState("");
   const press = async (): Promise<void> => {
@@ -109,9 +111,7 @@ function Button({ context, label, act, onChange }: ButtonProps): VNode {
   };
   return (
     <>
-      <button type="button" class="usa-button usa-button--outline" disabled={busy} onClick={press}>
-        {label}
-      </button>
+      <Button label={label} disabled={busy} onClick={press} />
       {error && <Failure words={{ errors: context.words.checklist.errors }} error={error} />}
       <p role="status">{said}</p>
     </>
@@ -120,7 +120,6 @@ function Button({ context, label, act, onChange }: ButtonProps): VNode {
 
 function Publish({ context, item, trustFile, onChange }: ItemProps): VNode {
   const { trust: words } = context.words.checklist;
-  const { busy, error, run } = useAction();
   const [typed, setTyped] = useState(item.about ?? "");
   const [isWrong, setWrong] = useState(false);
   /** What was downloaded here, which may be older than what the page has since read. */
@@ -130,25 +129,22 @@ function Publish({ context, item, trustFile, onChange }: ItemProps): VNode {
     setSaved(trustFile);
     saveFile(new Blob([trustFile], { type: "application/json" }), "trust.json");
   };
-  const submit = async (event: Event): Promise<void> => {
-    event.preventDefault();
-    const url = URL.parse(typed.trim());
+  const url = URL.parse(typed.trim());
+  const check = (): string | undefined => {
     setWrong(url?.protocol !== "https:");
-    if (url?.protocol !== "https:") return document.getElementById("trust-address")?.focus();
-    if (await run(() => context.access.markTrustPublished(fingerprint, url.href))) onChange();
+    return url?.protocol === "https:" ? undefined : "trust-address";
   };
+  const act = () => context.access.markTrustPublished(fingerprint, String(url));
   return (
     <>
-      <button type="button" class="usa-button usa-button--outline" onClick={download}>
-        {words.download}
-      </button>
+      <Button label={words.download} onClick={download} />
       {saved !== undefined && (
         <p>
           {words.fingerprint} <Hash hex={fingerprint} />
         </p>
       )}
       {item.result !== "pass" && (
-        <form onSubmit={submit}>
+        <ActionForm words={words} label={words.mark} look="outline" check={check} act={act} onDone={onChange}>
           <TextField
             id="trust-address"
             label={words.address}
@@ -157,11 +153,7 @@ function Publish({ context, item, trustFile, onChange }: ItemProps): VNode {
             value={typed}
             onInput={setTyped}
           />
-          {error && <Failure words={words} error={error} />}
-          <button type="submit" class="usa-button usa-button--outline" disabled={busy}>
-            {words.mark}
-          </button>
-        </form>
+        </ActionForm>
       )}
     </>
   );

@@ -3,11 +3,11 @@ import type { VNode } from "preact";
 import { Failure } from "../../parts/failure.tsx";
 import { Icon } from "../../parts/icons.tsx";
 import { formatTime } from "../../parts/time.tsx";
+import { useReading } from "../../remote.ts";
 import { useShell } from "../../shell.ts";
 import { useTitles } from "../../use-profiles.ts";
 import { type ItemProps, Remedy } from "./checklist-remedies.tsx";
 import type { AdminContext } from "./context.ts";
-import { useReading } from "./parts.tsx";
 
 /** Milliseconds between looks while a backup or a trial runs. At other times they would keep an idle session alive. */
 const lookEvery = 2000;

@@ -1,10 +1,9 @@
 /** Adds a record class, or changes its retention for what is stored from now on. */
 import { isOfForm, type RecordClass, recordClassName } from "@attestry/core/client";
 import type { VNode } from "preact";
-import { useRef, useState } from "preact/hooks";
-import { Failure } from "../../parts/failure.tsx";
+import { useState } from "preact/hooks";
+import { ActionForm } from "../../parts/action-form.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
-import { useAction } from "../../use-action.ts";
 import type { AdminContext, AdminWords } from "./context.ts";
 
 export interface ClassFormProps {
@@ -27,20 +26,16 @@ export function ClassForm({ context, classes, onDone }: ClassFormProps): VNode {
   const [keep, setKeep] = useState<Keep>("days");
   const [amount, setAmount] = useState("");
   const [isChecked, setChecked] = useState(false);
-  const { busy, error, run } = useAction();
-  const form = useRef<HTMLFormElement>(null);
   const name = which === isNewClass ? parseName(typedName, classes) : which;
   const retention = parseRetention(keep, amount);
-  const submit = async (event: Event): Promise<void> => {
-    event.preventDefault();
+  const check = (): string | undefined => {
     setChecked(true);
-    if (name === undefined) return form.current?.querySelector<HTMLElement>("#class-name")?.focus();
-    if (retention === undefined) return form.current?.querySelector<HTMLElement>("#class-amount")?.focus();
-    if (await run(() => context.vault.setRecordClass({ name, retention }))) onDone();
+    return name === undefined ? "class-name" : retention === undefined ? "class-amount" : undefined;
   };
+  const act = () => context.vault.setRecordClass({ name, retention } as RecordClass);
   const keeps = Object.entries(words.keeps) as [Keep, string][];
   return (
-    <form onSubmit={submit} ref={form}>
+    <ActionForm words={context.words} label={words.saveClass} check={check} act={act} onDone={onDone}>
       <ChoiceField
         id="class-which"
         label={words.which}
@@ -75,11 +70,7 @@ export function ClassForm({ context, classes, onDone }: ClassFormProps): VNode {
           onInput={setAmount}
         />
       )}
-      {error && <Failure words={context.words} error={error} />}
-      <button type="submit" class="usa-button" disabled={busy}>
-        {words.saveClass}
-      </button>
-    </form>
+    </ActionForm>
   );
 }
 

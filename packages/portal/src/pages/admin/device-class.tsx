@@ -1,10 +1,10 @@
 /** The record class that a recorder stores in. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { ActionForm } from "../../parts/action-form.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import { ChoiceField } from "../../parts/field.tsx";
 import { useRemote } from "../../remote.ts";
-import { useAction } from "../../use-action.ts";
 import type { AdminContext } from "./context.ts";
 
 interface ClassChoiceProps {
@@ -33,22 +33,14 @@ export function DeviceClass({ context, devices, onDone }: DeviceClassProps): VNo
   const words = context.words.devices;
   const [name, setName] = useState(devices[0]?.name ?? "");
   const [chosen, setChosen] = useState<string>();
-  const { busy, error, run } = useAction();
   const recordClass = chosen ?? devices.find((one) => one.name === name)?.recordClass ?? "general";
-  const submit = async (event: Event): Promise<void> => {
-    event.preventDefault();
-    if (await run(() => context.devices.setClass(name, recordClass))) onDone();
-  };
+  const act = () => context.devices.setClass(name, recordClass);
   const options = devices.map((one) => [one.name, one.name] as const);
   return (
-    <form onSubmit={submit}>
+    <ActionForm words={context.words} label={words.setClassNow} act={act} onDone={onDone}>
       <p>{words.setClassText}</p>
       <ChoiceField id="class-device" label={words.classOf} options={options} value={name} onChange={setName} />
       <ClassChoice context={context} id="class-class" value={recordClass} onChange={setChosen} />
-      {error && <Failure words={context.words} error={error} />}
-      <button type="submit" class="usa-button" disabled={busy}>
-        {words.setClassNow}
-      </button>
-    </form>
+    </ActionForm>
   );
 }

@@ -1,18 +1,18 @@
 /** The recorders and their status, those with a problem first; enrolling one, and revoking a lost one. */
 import type { DeviceState } from "@attestry/core/client";
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
 import { Failure } from "../../parts/failure.tsx";
-import { Icon, type IconName } from "../../parts/icons.tsx";
+import { Mark } from "../../parts/icons.tsx";
 import { formatBytes } from "../../parts/size.ts";
+import { Table } from "../../parts/table.tsx";
 import { Time } from "../../parts/time.tsx";
-import { useShell } from "../../shell.ts";
-import { useCount } from "./anchoring.tsx";
+import { useReading } from "../../remote.ts";
+import { useCount, useShell } from "../../shell.ts";
 import type { AdminContext, AdminWords } from "./context.ts";
 import { DeviceClass } from "./device-class.tsx";
 import { type Judged, judgeDevice } from "./device-state.ts";
 import { NewDevice } from "./new-device.tsx";
-import { Done, Maker, Name, useReading } from "./parts.tsx";
+import { Done, Maker, Name } from "./parts.tsx";
 import { RevokeDevice } from "./revoke-device.tsx";
 
 type Words = AdminWords["devices"];
@@ -21,19 +21,7 @@ const every = 10_000;
 
 export function Devices({ context }: { readonly context: AdminContext }): VNode {
   const words = context.words.devices;
-  const {
-    value: devices,
-    problem,
-    again,
-  } = useReading(
-    () => context.devices.list(),
-    () => every,
-  );
-  const [reloads, setReloads] = useState(0);
-  const changed = (): void => {
-    setReloads(reloads + 1);
-    again();
-  };
+  const { value: devices, problem, reloads, again: changed } = useReading(context.devices.list, () => every);
   const active = devices?.filter(({ revokedAt }) => revokedAt === undefined) ?? [];
   const revoked = devices?.filter(({ revokedAt }) => revokedAt !== undefined) ?? [];
   const mayRevoke = context.may("access:manage") && context.may("issuer:manage");
@@ -71,6 +59,8 @@ export function Devices({ context }: { readonly context: AdminContext }): VNode 
   );
 }
 
+const tones = { trouble: "warn", recording: "good", connected: "good", away: "none", new: "none" } as const;
+
 function Fleet({ words, devices }: { readonly words: Words; readonly devices: readonly DeviceState[] }): VNode {
   const count = useCount();
   const now = Date.now();
@@ -79,59 +69,31 @@ function Fleet({ words, devices }: { readonly words: Words; readonly devices: re
   return (
     <>
       <p>{words.summary(count(devices.length), count(troubled?.length ?? 0))}</p>
-      <table class="fleet">
-        <thead>
-          <tr>
-            {[words.name, words.seen, words.left, words.problem].map((label) => (
-              <th key={label} scope="col">
-                {label}
-              </th>
-            ))}
+      <Table class="fleet" columns={[words.name, words.seen, words.left, words.problem]}>
+        {[...(troubled ?? []), ...(others ?? [])].map(({ device, state, problems }) => (
+          <tr key={device.name}>
+            <th scope="row">
+              <Name text={device.name} />
+              <Mark tone={tones[state]}>{words.states[state]}</Mark>
+              {device.recordClass && (
+                <p>
+                  {words.recordClass}: {device.recordClass}
+                </p>
+              )}
+            </th>
+            <td data-label={words.seen}>
+              {device.lastSeen === undefined ? words.never : <Ago at={device.lastSeen} now={now} />}
+            </td>
+            <td data-label={words.left}>
+              <Left words={words} report={device.report} />
+            </td>
+            <td data-label={words.problem}>
+              <Problems words={words} problems={problems} said={device.report?.problems ?? []} />
+            </td>
           </tr>
-        </thead>
-        <tbody>
-          {[...(troubled ?? []), ...(others ?? [])].map(({ device, state, problems }) => (
-            <tr key={device.name}>
-              <th scope="row">
-                <Name text={device.name} />
-                <State words={words} state={state} />
-                {device.recordClass && (
-                  <p>
-                    {words.recordClass}: {device.recordClass}
-                  </p>
-                )}
-              </th>
-              <td data-label={words.seen}>
-                {device.lastSeen === undefined ? words.never : <Ago at={device.lastSeen} now={now} />}
-              </td>
-              <td data-label={words.left}>
-                <Left words={words} report={device.report} />
-              </td>
-              <td data-label={words.problem}>
-                <Problems words={words} problems={problems} said={device.report?.problems ?? []} />
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </Table>
     </>
-  );
-}
-
-const marks: Readonly<Record<Judged["state"], readonly [kind: string, icon: IconName]>> = {
-  trouble: ["mark mark--warn", "warning"],
-  recording: ["mark mark--good", "check"],
-  connected: ["mark mark--good", "check"],
-  away: ["mark", "dash"],
-  new: ["mark", "dash"],
-};
-
-function State({ words, state }: { readonly words: Words; readonly state: Judged["state"] }): VNode {
-  const [kind, icon] = marks[state];
-  return (
-    <p class={kind}>
-      <Icon name={icon} size={20} /> {words.states[state]}
-    </p>
   );
 }
 

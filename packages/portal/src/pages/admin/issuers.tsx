@@ -12,23 +12,19 @@ import { ifValid } from "@attestry/core/internal/fallback";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { comparedCode, type EnrollmentRequest, enrollmentHref, parseEnrollmentHref } from "../../enrollment-link.ts";
+import { ActionForm } from "../../parts/action-form.tsx";
 import { Failure } from "../../parts/failure.tsx";
-import { TextField } from "../../parts/field.tsx";
+import { Field, TextField } from "../../parts/field.tsx";
 import { FileDrop } from "../../parts/file-drop.tsx";
 import { Key } from "../../parts/rows.tsx";
 import { Time } from "../../parts/time.tsx";
-import { useAction } from "../../use-action.ts";
+import { useReading } from "../../remote.ts";
 import type { AdminContext } from "./context.ts";
-import { Act, Done, Maker, Name, useReading } from "./parts.tsx";
+import { Act, Done, Maker, Name } from "./parts.tsx";
 
 export function Issuers({ context }: { readonly context: AdminContext }): VNode {
   const words = context.words.issuers;
-  const { value: issuers, problem, again } = useReading(() => context.notary.listIssuers());
-  const [reloads, setReloads] = useState(0);
-  const changed = (): void => {
-    setReloads(reloads + 1);
-    again();
-  };
+  const { value: issuers, problem, reloads, again: changed } = useReading(() => context.notary.listIssuers());
   const request = context.may("issuer:manage") ? parseEnrollmentHref(location.hash) : undefined;
   const active = issuers?.filter(({ revokedAt }) => revokedAt === undefined) ?? [];
   const ended = issuers?.filter(({ revokedAt }) => revokedAt !== undefined) ?? [];
@@ -109,6 +105,8 @@ function List({ context, issuers, onChange }: ListProps): VNode {
   );
 }
 
+const namedAs = (typed: string) => (typed.trim() === "" ? {} : { issuer: typed.trim() });
+
 interface RequestedProps {
   readonly context: AdminContext;
   readonly request: EnrollmentRequest;
@@ -119,28 +117,20 @@ interface RequestedProps {
 function Requested({ context, request, onDone }: RequestedProps): VNode {
   const words = context.words.issuers;
   const [name, setName] = useState(request.from);
-  const { busy, error, run } = useAction();
   const enrolled = parseEnrolled(enrollmentHref(request));
   if (enrolled === undefined || !("key" in enrolled)) return <p role="alert">{words.request.broken}</p>;
-  const submit = async (event: Event): Promise<void> => {
-    event.preventDefault();
-    const named = name.trim() === "" ? {} : { issuer: name.trim() };
-    if (!(await run(() => context.notary.addIssuer({ ...enrolled, ...named })))) return;
+  const act = async (): Promise<void> => {
+    await context.notary.addIssuer({ ...enrolled, ...namedAs(name) });
     history.replaceState(null, "", location.pathname + location.search);
-    onDone();
   };
   return (
-    <form class="ask" onSubmit={submit}>
+    <ActionForm class="ask" words={context.words} label={words.submit} act={act} onDone={onDone}>
       <p class="ask__title">
         {words.request.heading} <Name text={request.from} />
       </p>
       <p>{words.request.compare(comparedCode(keyThumbprint(enrolled.key)))}</p>
       <TextField id="issuer-name" label={words.name} hint={words.request.nameHint} value={name} onInput={setName} />
-      {error && <Failure words={context.words} error={error} />}
-      <button type="submit" class="usa-button" disabled={busy}>
-        {words.submit}
-      </button>
-    </form>
+    </ActionForm>
   );
 }
 
@@ -149,51 +139,35 @@ function Enrol({ context, onDone }: { readonly context: AdminContext; onDone(): 
   const [what, setWhat] = useState("");
   const [name, setName] = useState("");
   const [wrong, setWrong] = useState(false);
-  const { busy, error, run } = useAction();
-  const submit = async (event: Event): Promise<void> => {
-    event.preventDefault();
-    const enrolled = parseEnrolled(what);
+  const enrolled = parseEnrolled(what);
+  const check = (): string | undefined => {
     setWrong(enrolled === undefined);
-    if (enrolled === undefined) return document.querySelector<HTMLElement>("#issuer-what")?.focus();
-    const named = name.trim() === "" ? {} : { issuer: name.trim() };
-    if (await run(() => context.notary.addIssuer({ ...enrolled, ...named }))) onDone();
+    return enrolled === undefined ? "issuer-what" : undefined;
   };
+  const act = async () => enrolled && context.notary.addIssuer({ ...enrolled, ...namedAs(name) });
   const take = async ([file]: readonly File[]): Promise<void> => {
     const pem = file && (await readRoot(file));
     setWrong(pem === undefined);
     setWhat(pem ?? "");
   };
   return (
-    <form onSubmit={submit}>
-      <div class="field">
-        <label class="field__label" for="issuer-what">
-          {words.what}
-        </label>
-        <textarea
-          class="usa-textarea"
-          id="issuer-what"
-          rows={4}
-          value={what}
-          spellcheck={false}
-          autocomplete="off"
-          aria-describedby="issuer-what-hint issuer-what-error"
-          aria-invalid={wrong ? "true" : undefined}
-          onInput={(event) => setWhat(event.currentTarget.value)}
-        />
-        <p class="field__hint" id="issuer-what-hint">
-          {words.whatHint}
-        </p>
-        <p class="field__error" id="issuer-what-error" role="alert">
-          {wrong && words.whatWrong}
-        </p>
-      </div>
+    <ActionForm words={context.words} label={words.submit} check={check} act={act} onDone={onDone}>
+      <Field id="issuer-what" label={words.what} hint={words.whatHint} error={wrong ? words.whatWrong : undefined}>
+        {(tie) => (
+          <textarea
+            {...tie}
+            class="usa-textarea"
+            rows={4}
+            value={what}
+            spellcheck={false}
+            autocomplete="off"
+            onInput={(event) => setWhat(event.currentTarget.value)}
+          />
+        )}
+      </Field>
       <FileDrop label={words.drop} action={words.choose} compact onFiles={take} />
       <TextField id="issuer-name" label={words.name} hint={words.nameHint} value={name} onInput={setName} />
-      {error && <Failure words={context.words} error={error} />}
-      <button type="submit" class="usa-button" disabled={busy}>
-        {words.submit}
-      </button>
-    </form>
+    </ActionForm>
   );
 }
 

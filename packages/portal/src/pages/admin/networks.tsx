@@ -1,16 +1,18 @@
 /** The ledger network that the notary anchors on, and a form that makes a new one. */
-import { AttestryError } from "@attestry/core";
+
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Button, Submit } from "../../parts/button.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
-import { Icon } from "../../parts/icons.tsx";
-import { serverFailure } from "../../server-failure.ts";
-import { fetchAs, type Session } from "../../session.ts";
+import { Mark } from "../../parts/icons.tsx";
+import { saveFile } from "../../parts/save-file.ts";
+import { useReading } from "../../remote.ts";
+import { forbidden, request } from "../../request.ts";
+import type { Session } from "../../session.ts";
+import { useCount } from "../../shell.ts";
 import { useAction } from "../../use-action.ts";
-import { useCount } from "./anchoring.tsx";
 import type { AdminContext, AdminWords } from "./context.ts";
-import { useReading } from "./parts.tsx";
 
 interface Node {
   readonly name: string;
@@ -73,9 +75,7 @@ function Nodes({ words, nodes }: { readonly words: Words; readonly nodes: readon
                 </p>
               )}
             </div>
-            <p class={healthy ? "mark mark--good" : "mark mark--warn"}>
-              <Icon name={healthy ? "check" : "warning"} size={20} /> {healthy ? words.working : words.trouble}
-            </p>
+            <Mark tone={healthy ? "good" : "warn"}>{healthy ? words.working : words.trouble}</Mark>
           </li>
         ))}
       </ul>
@@ -121,7 +121,7 @@ function Plan({ context, kinds }: { readonly context: AdminContext; readonly kin
     await run(async () => setAdvice((await (await ask(context.session, "/plan", wish)).json()) as Advice));
   };
   const download = (): Promise<boolean> =>
-    run(async () => save(await (await ask(context.session, "/files", wish)).blob(), "network.tar.gz"));
+    run(async () => saveFile(await (await ask(context.session, "/files", wish)).blob(), "network.tar.gz"));
   const known = (texts: Readonly<Record<string, string>>) => (name: string) => [name, texts[name] ?? name] as const;
   return (
     <form onSubmit={submit}>
@@ -168,16 +168,12 @@ function Plan({ context, kinds }: { readonly context: AdminContext; readonly kin
         </p>
       )}
       {error && error.code !== "MALFORMED_REQUEST" && <Failure words={context.words} error={error} />}
-      <button type="submit" class="usa-button" disabled={busy}>
-        {words.advise}
-      </button>
+      <Submit label={words.advise} disabled={busy} />
       {advice && (
         <div role="status">
           <Said words={words} advice={advice} />
           <p>{words.keys}</p>
-          <button type="button" class="usa-button usa-button--outline" disabled={busy} onClick={download}>
-            {words.download}
-          </button>
+          <Button label={words.download} disabled={busy} onClick={download} />
         </div>
       )}
     </form>
@@ -201,9 +197,9 @@ function Said({ words, advice }: { readonly words: Words; readonly advice: Advic
         {words.spare(spareNodes)} {survivesRegion !== undefined && words.region[survivesRegion ? "yes" : "no"]}
       </p>
       {warning !== undefined && (
-        <p class="mark mark--warn">
-          <Icon name="warning" size={20} /> <span lang="en">{warning}</span>
-        </p>
+        <Mark tone="warn">
+          <span lang="en">{warning}</span>
+        </Mark>
       )}
     </>
   );
@@ -211,26 +207,8 @@ function Said({ words, advice }: { readonly words: Words; readonly advice: Advic
 
 const split = (text: string): string[] => text.split(",").map((part) => part.trim()).filter((part) => part !== ""); // biome-ignore format: one line
 
-async function ask(session: Session, path: string, body?: object): Promise<Response> {
-  const init = { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(body) };
-  let response: Response;
-  try {
-    response = await fetchAs(session)(`/v1/network${path}`, body === undefined ? {} : init);
-  } catch (cause) {
-    throw new AttestryError("UNAVAILABLE_SERVER", undefined, { cause });
-  }
-  if (response.ok) return response;
-  if (response.status === 404) throw new AttestryError("NOT_FOUND");
-  if (response.status === 401 || response.status === 403) throw new AttestryError("POLICY_FORBIDDEN");
-  if (response.status >= 500) throw await serverFailure(response);
-  const { detail } = (await response.json()) as { detail?: string };
-  throw new AttestryError("MALFORMED_REQUEST", detail);
-}
-
-function save(content: Blob, name: string): void {
-  const link = document.createElement("a");
-  link.href = URL.createObjectURL(content);
-  link.download = name;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+function ask({ csrf = "" }: Session, path: string, body?: object): Promise<Response> {
+  const headers = { "content-type": "application/json", "x-attestry-csrf": csrf };
+  const init = body && { method: "POST", headers, body: JSON.stringify(body) };
+  return request(`/v1/network${path}`, { ...forbidden, 404: "NOT_FOUND" }, { ...init, signal: null }); // keys take long to make
 }

@@ -1,12 +1,11 @@
 /** Creates an enrollment code for one recorder, and shows the command that uses it. */
 import { type DeviceCode, isOfForm, tokenName } from "@attestry/core/client";
 import type { VNode } from "preact";
-import { useRef, useState } from "preact/hooks";
-import { Failure } from "../../parts/failure.tsx";
+import { useState } from "preact/hooks";
+import { ActionForm } from "../../parts/action-form.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { formatTime } from "../../parts/time.tsx";
 import { useShell } from "../../shell.ts";
-import { useAction } from "../../use-action.ts";
 import type { AdminContext } from "./context.ts";
 import { ClassChoice } from "./device-class.tsx";
 import { Maker } from "./parts.tsx";
@@ -45,20 +44,15 @@ function CodeForm({ context, onDone }: { readonly context: AdminContext; onDone(
   const [typed, setTyped] = useState("");
   const [recordClass, setClass] = useState("general");
   const [isChecked, setChecked] = useState(false);
-  const { busy, error, run } = useAction();
-  const form = useRef<HTMLFormElement>(null);
   const name = typed.trim();
   const isWrong = !isOfForm(name, tokenName);
-  const submit = async (event: Event): Promise<void> => {
-    event.preventDefault();
+  const check = (): string | undefined => {
     setChecked(true);
-    if (isWrong) return form.current?.querySelector<HTMLElement>("#device-name")?.focus();
-    await run(async () =>
-      onDone(await context.devices.invite(name, recordClass === "general" ? undefined : recordClass)),
-    );
+    return isWrong ? "device-name" : undefined;
   };
+  const act = () => context.devices.invite(name, recordClass === "general" ? undefined : recordClass).then(onDone);
   return (
-    <form onSubmit={submit} ref={form}>
+    <ActionForm words={context.words} label={words.make} check={check} act={act}>
       <TextField
         id="device-name"
         label={words.newName}
@@ -68,10 +62,6 @@ function CodeForm({ context, onDone }: { readonly context: AdminContext; onDone(
         onInput={setTyped}
       />
       <ClassChoice context={context} id="device-class" value={recordClass} onChange={setClass} />
-      {error && <Failure words={context.words} error={error} />}
-      <button type="submit" class="usa-button" disabled={busy}>
-        {words.make}
-      </button>
-    </form>
+    </ActionForm>
   );
 }

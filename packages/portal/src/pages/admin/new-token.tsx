@@ -1,13 +1,13 @@
 /** The form that creates a token or enrolls a client certificate. */
 
 import type { AccessToken } from "@attestry/core/client";
+import { isOfForm, tokenName } from "@attestry/core/client";
 import { endOfDay } from "@attestry/core/internal/time-zone";
 import type { VNode } from "preact";
-import { useRef, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { timeZone } from "../../office.ts";
-import { Failure } from "../../parts/failure.tsx";
+import { ActionForm } from "../../parts/action-form.tsx";
 import { TextField } from "../../parts/field.tsx";
-import { useAction } from "../../use-action.ts";
 import type { AdminContext, AdminWords } from "./context.ts";
 
 type Role = keyof AdminWords["roles"];
@@ -29,40 +29,30 @@ interface Typed {
 /** Error messages by the field's name. */
 type Wrong = { readonly [Field in "name" | "certificate" | "roles" | "day"]?: string };
 
-/** The notary's rules for names and certificates. The notary checks them again. */
-const nameForm = /^[A-Za-z0-9](?:[A-Za-z0-9._ -]{0,62}[A-Za-z0-9._-])?$/;
+/** The notary's rule for certificates. The notary checks it again. */
 const certificateForm = /^(?:DNS:|URI:|email:|[A-Za-z0-9.]+=)./;
 
 export function NewToken({ context, onDone }: NewTokenProps): VNode {
   const words = context.words.tokens;
   const [typed, setTyped] = useState<Typed>({ kind: "token", name: "", certificate: "", roles: [], day: inAYear() });
   const [wrong, setWrong] = useState<Wrong>({});
-  const { busy, error, run } = useAction();
-  const form = useRef<HTMLFormElement>(null);
   const set = (change: Partial<Typed>): void => {
     setTyped((last) => ({ ...last, ...change }));
     setWrong(Object.fromEntries(Object.entries(wrong).filter(([field]) => !(field in change))));
   };
-  const submit = async (event: Event): Promise<void> => {
-    event.preventDefault();
+  const check = (): string | undefined => {
     const faults = wrongIn(typed, words);
     setWrong(faults);
-    const [first] = Object.keys(faults);
-    if (first !== undefined) return form.current?.querySelector<HTMLElement>(`[name="token-${first}"]`)?.focus();
-    const { kind, certificate, day } = typed;
-    await run(async () =>
-      onDone(
-        await context.access.addToken({
-          name: typed.name.trim(),
-          roles: typed.roles,
-          ...(kind === "certificate" && { certificate: certificate.trim() }),
-          ...(day !== "" && { expiresAt: endOf(day) }),
-        }),
-      ),
-    );
+    return Object.keys(faults).map((name) => `token-${name}`)[0];
+  };
+  const act = async (): Promise<void> => {
+    const { kind, name, roles, certificate, day } = typed;
+    const bound = kind === "certificate" && { certificate: certificate.trim() };
+    const ending = day !== "" && { expiresAt: endOf(day) };
+    onDone(await context.access.addToken({ name: name.trim(), roles, ...bound, ...ending }));
   };
   return (
-    <form onSubmit={submit} ref={form}>
+    <ActionForm words={context.words} label={typed.kind === "token" ? words.make : words.enrol} check={check} act={act}>
       <fieldset class="choices">
         <legend>{words.kind}</legend>
         {(["token", "certificate"] as const).map((kind) => (
@@ -91,12 +81,16 @@ export function NewToken({ context, onDone }: NewTokenProps): VNode {
         />
       )}
       <RoleChoices context={context} roles={typed.roles} error={wrong.roles} onChange={(roles) => set({ roles })} />
-      <LastDay words={words} day={typed.day} error={wrong.day} onChange={(day) => set({ day })} />
-      {error && <Failure words={context.words} error={error} />}
-      <button type="submit" class="usa-button" disabled={busy}>
-        {typed.kind === "token" ? words.make : words.enrol}
-      </button>
-    </form>
+      <TextField
+        id="token-day"
+        label={words.expires}
+        hint={words.expiresHint}
+        error={wrong.day}
+        value={typed.day}
+        isDay
+        onInput={(day) => set({ day })}
+      />
+    </ActionForm>
   );
 }
 
@@ -134,43 +128,10 @@ function RoleChoices({ context, roles, error, onChange }: RoleChoicesProps): VNo
   );
 }
 
-interface LastDayProps {
-  readonly words: AdminWords["tokens"];
-  readonly day: string;
-  readonly error: string | undefined;
-  onChange(day: string): void;
-}
-
-function LastDay({ words, day, error, onChange }: LastDayProps): VNode {
-  return (
-    <div class="field">
-      <label class="field__label" for="token-day">
-        {words.expires}
-      </label>
-      <input
-        class="usa-input day"
-        type="date"
-        id="token-day"
-        name="token-day"
-        value={day}
-        aria-describedby="token-day-hint token-day-error"
-        aria-invalid={error !== undefined ? "true" : undefined}
-        onInput={(event) => onChange(event.currentTarget.value)}
-      />
-      <p class="field__hint" id="token-day-hint">
-        {words.expiresHint}
-      </p>
-      <p class="field__error" id="token-day-error" role="alert">
-        {error}
-      </p>
-    </div>
-  );
-}
-
 /** The error messages for invalid fields, in the order of the form. */
 function wrongIn({ kind, name, certificate, roles, day }: Typed, words: AdminWords["tokens"]): Wrong {
   return {
-    ...(!nameForm.test(name.trim()) && { name: words.nameWrong }),
+    ...(!isOfForm(name.trim(), tokenName) && { name: words.nameWrong }),
     ...(kind === "certificate" && !certificateForm.test(certificate.trim()) && { certificate: words.certificateWrong }),
     ...(roles.length === 0 && { roles: words.rolesWrong }),
     ...(day !== "" && !(endOf(day).getTime() > Date.now()) && { day: words.expiresWrong }),

@@ -1,32 +1,12 @@
-/** Shared by the sections: reloading after a change, actions with a confirmation, and their results. */
+/** Shared by the sections: actions with a confirmation, and their results. */
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { Button } from "../../parts/button.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { Icon } from "../../parts/icons.tsx";
-import { type Remote, useRemote } from "../../remote.ts";
 import { useAction } from "../../use-action.ts";
 import type { AdminContext, AdminWords } from "./context.ts";
-
-export interface Reading<T> extends Remote<T> {
-  /** Loads the data again; the old data stays visible until then. */
-  again(): void;
-}
-
-/** @param every milliseconds until the next automatic reload, depending on the last answer */
-export function useReading<T>(load: () => Promise<T>, every?: (value: T) => number | undefined): Reading<T> {
-  const [reloads, setReloads] = useState(0);
-  const [pace, setPace] = useState<number>();
-  const last = useRef<T>(undefined);
-  const ask = async (): Promise<T> => {
-    const value = await load();
-    setPace(every?.(value));
-    return value;
-  };
-  const { value, problem, at } = useRemote(ask, String(reloads), pace);
-  last.current = value ?? last.current;
-  return { value: last.current, problem, at, again: () => setReloads((count) => count + 1) };
-}
 
 /**
  * Shows a success message, and moves the focus to it, since the form has closed.
@@ -119,9 +99,7 @@ export function Act({ words, id, label, of, title, text, ask, children, danger =
         >
           {label}
         </button>
-        <button type="button" class="usa-button usa-button--outline" onClick={() => setAsking(false)}>
-          {words.cancel}
-        </button>
+        <Button label={words.cancel} onClick={() => setAsking(false)} />
       </div>
     </form>
   );

@@ -3,11 +3,10 @@
 import type { EnrolledIssuer } from "@attestry/core/client";
 import { timeOfClock } from "@attestry/core/internal/time-zone";
 import type { VNode } from "preact";
-import { useRef, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { typedZone } from "../../office.ts";
-import { Failure } from "../../parts/failure.tsx";
+import { ActionForm } from "../../parts/action-form.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
-import { useAction } from "../../use-action.ts";
 import type { AdminContext } from "./context.ts";
 
 export interface RevokeDeviceProps {
@@ -22,27 +21,17 @@ export function RevokeDevice({ context, names, onDone }: RevokeDeviceProps): VNo
   const [lost, setLost] = useState("");
   const [reason, setReason] = useState("");
   const [wrong, setWrong] = useState<string>();
-  const { busy, error, run } = useAction();
-  const form = useRef<HTMLFormElement>(null);
   const name = names.includes(which) ? which : ""; // somebody else may have revoked it meanwhile
-  const submit = async (event: Event): Promise<void> => {
-    event.preventDefault();
+  const act = async (): Promise<void> => {
     const since = lost === "" ? undefined : new Date(timeOfClock(lost, typedZone) * 1000);
     const isPast = since === undefined || (since.getTime() >= 0 && since.getTime() <= Date.now());
-    const refuse = (why: string): void => {
-      setWrong(why);
-      form.current?.querySelector<HTMLElement>("#device-lost")?.focus();
-    };
-    if (!isPast) return refuse(words.lostWrong);
-    let isRevoked = false;
-    const isAnswered = await run(async () => {
-      isRevoked = await revoke(context, name, reason.trim(), since);
-    });
-    if (isRevoked) onDone();
-    else if (isAnswered) refuse(words.lostFixed);
+    if (isPast && (await revoke(context, name, reason.trim(), since))) return onDone();
+    setWrong(isPast ? words.lostFixed : words.lostWrong);
+    document.getElementById("device-lost")?.focus();
   };
+  const isIncomplete = name === "" || reason.trim() === "";
   return (
-    <form onSubmit={submit} ref={form}>
+    <ActionForm words={context.words} label={words.revokeNow} look="secondary" isIncomplete={isIncomplete} act={act}>
       <p>{words.revokeText}</p>
       <ChoiceField
         id="device-which"
@@ -64,15 +53,7 @@ export function RevokeDevice({ context, names, onDone }: RevokeDeviceProps): VNo
         }}
       />
       <TextField id="device-reason" label={words.reason} hint={words.reasonHint} value={reason} onInput={setReason} />
-      {error && <Failure words={context.words} error={error} />}
-      <button
-        type="submit"
-        class="usa-button usa-button--secondary"
-        disabled={busy || name === "" || reason.trim() === ""}
-      >
-        {words.revokeNow}
-      </button>
-    </form>
+    </ActionForm>
   );
 }
 

@@ -1,6 +1,7 @@
 /** Shows a new token's secret until the user dismisses it. The secret is not stored anywhere. */
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { Button } from "../../parts/button.tsx";
 import { Key } from "../../parts/rows.tsx";
 import type { AdminWords } from "./context.ts";
 import { Name } from "./parts.tsx";
@@ -34,12 +35,8 @@ export function Secret({ words, name, token, onClose }: SecretProps): VNode {
         <Key text={token} />
       </p>
       <div class="ask__buttons">
-        <button type="button" class="usa-button" onClick={copy}>
-          {words.copy}
-        </button>
-        <button type="button" class="usa-button usa-button--outline" onClick={onClose}>
-          {words.secretDone}
-        </button>
+        <Button look="primary" label={words.copy} onClick={copy} />
+        <Button label={words.secretDone} onClick={onClose} />
         <p role="status">{copied === undefined ? "" : copied ? words.copied : words.copyByHand}</p>
       </div>
     </section>

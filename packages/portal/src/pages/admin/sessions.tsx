@@ -1,20 +1,15 @@
 /** The users who are signed in to the portal, and signing them out. */
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
 import { Failure } from "../../parts/failure.tsx";
 import { Time } from "../../parts/time.tsx";
+import { useReading } from "../../remote.ts";
 import type { AdminContext } from "./context.ts";
-import { Act, Done, Name, useReading } from "./parts.tsx";
+import { Act, Done, Name } from "./parts.tsx";
 import { Roles } from "./tokens.tsx";
 
 export function Sessions({ context }: { readonly context: AdminContext }): VNode {
   const words = context.words.sessions;
-  const { value: sessions, problem, again } = useReading(() => context.access.listSessions());
-  const [reloads, setReloads] = useState(0);
-  const changed = (): void => {
-    setReloads(reloads + 1);
-    again();
-  };
+  const { value: sessions, problem, reloads, again: changed } = useReading(() => context.access.listSessions());
   return (
     <>
       <p>{words.intro}</p>

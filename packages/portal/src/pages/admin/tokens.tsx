@@ -7,20 +7,16 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Failure } from "../../parts/failure.tsx";
 import { Time } from "../../parts/time.tsx";
+import { useReading } from "../../remote.ts";
 import type { AdminContext, AdminWords } from "./context.ts";
 import { NewToken } from "./new-token.tsx";
-import { Act, Done, Maker, Name, useReading } from "./parts.tsx";
+import { Act, Done, Maker, Name } from "./parts.tsx";
 import { Secret } from "./secret.tsx";
 
 export function Tokens({ context }: { readonly context: AdminContext }): VNode {
   const words = context.words.tokens;
-  const { value: tokens, problem, again } = useReading(() => context.access.listTokens());
-  const [reloads, setReloads] = useState(0);
+  const { value: tokens, problem, reloads, again: changed } = useReading(() => context.access.listTokens());
   const [secret, setSecret] = useState<{ readonly name: string; readonly token: string }>();
-  const changed = (): void => {
-    setReloads(reloads + 1);
-    again();
-  };
   const made = ({ name, token }: AccessToken & { readonly token?: string }): void => {
     if (token !== undefined) setSecret({ name, token });
     changed();

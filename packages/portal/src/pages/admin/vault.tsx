@@ -5,11 +5,12 @@ import { useState } from "preact/hooks";
 import { Failure } from "../../parts/failure.tsx";
 import { Progress } from "../../parts/progress.tsx";
 import { Key, Rows } from "../../parts/rows.tsx";
-import { useShell } from "../../shell.ts";
-import { useCount } from "./anchoring.tsx";
+import { Table } from "../../parts/table.tsx";
+import { useReading } from "../../remote.ts";
+import { useCount, useShell } from "../../shell.ts";
 import { ClassForm } from "./class-form.tsx";
 import type { AdminContext, AdminWords } from "./context.ts";
-import { Act, Done, Maker, Name, useReading } from "./parts.tsx";
+import { Act, Done, Maker, Name } from "./parts.tsx";
 
 export function VaultSection({ context }: { readonly context: AdminContext }): VNode {
   const [reloads, setReloads] = useState(0);
@@ -26,8 +27,7 @@ export function VaultSection({ context }: { readonly context: AdminContext }): V
 
 function Classes({ context, onChange }: PartProps): VNode {
   const words = context.words.vault;
-  const { value: classes, problem, again } = useReading(() => context.vault.recordClasses());
-  const [reloads, setReloads] = useState(0);
+  const { value: classes, problem, reloads, again } = useReading(() => context.vault.recordClasses());
   const retention = useRetention(words);
   return (
     <>
@@ -35,24 +35,16 @@ function Classes({ context, onChange }: PartProps): VNode {
       <p>{words.classesIntro}</p>
       {problem && <Failure words={context.words} error={problem} />}
       {classes && (
-        <table class="classes">
-          <thead>
-            <tr>
-              <th scope="col">{words.name}</th>
-              <th scope="col">{words.kept}</th>
+        <Table class="classes" columns={[words.name, words.kept]}>
+          {classes.map(({ name, retention: kept }) => (
+            <tr key={name}>
+              <th scope="row">
+                <Name text={name} />
+              </th>
+              <td>{retention(kept)}</td>
             </tr>
-          </thead>
-          <tbody>
-            {classes.map(({ name, retention: kept }) => (
-              <tr key={name}>
-                <th scope="row">
-                  <Name text={name} />
-                </th>
-                <td>{retention(kept)}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+          ))}
+        </Table>
       )}
       {classes && context.may("vault:manage") && (
         <Maker key={reloads} title={words.change}>
@@ -60,7 +52,6 @@ function Classes({ context, onChange }: PartProps): VNode {
             context={context}
             classes={classes}
             onDone={() => {
-              setReloads(reloads + 1);
               again();
               onChange();
             }}

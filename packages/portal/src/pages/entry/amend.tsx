@@ -3,6 +3,7 @@ import { decodeHex, encodeBase64Url, encodeHex, type Signer, type Statement, tid
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { notary } from "../../api.ts";
+import { Submit } from "../../parts/button.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
 import { FileDrop } from "../../parts/file-drop.tsx";
@@ -103,9 +104,7 @@ function Form({ words, statement, signer, onDone }: AmendProps & { readonly sign
       ))}
       {error && <Failure words={words} error={error} />}
       <p class="buttons">
-        <button type="submit" class="usa-button usa-button--secondary" disabled={busy}>
-          {words[kind].submit}
-        </button>
+        <Submit look="secondary" label={words[kind].submit} disabled={busy} />
       </p>
     </form>
   );

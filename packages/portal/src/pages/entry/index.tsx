@@ -18,6 +18,7 @@ import { Chain } from "./chain.tsx";
 import type { EntryWords } from "./context.ts";
 import { type EntryState, useEntry } from "./use-entry.ts";
 import "../../style/entry.scss";
+import { Alert } from "../../parts/alert.tsx";
 
 /** Core's `scanContentType`, copied because importing it would add the code for row proofs to the page. */
 const guardScan = "application/vnd.attestry.guard-scan+json";
@@ -58,22 +59,11 @@ function isProven({ report, outcome }: Answer): boolean {
 function Course({ words, state }: { readonly words: EntryWords; readonly state: EntryState }): VNode | null {
   const { answer, reading, problem } = state;
   if (reading !== undefined) return <Progress label={words.hashing(reading.name)} share={reading.share} />;
-  if (problem !== undefined) return <Alert title={words[problem]} />;
+  if (problem !== undefined) return <Alert tone="warning" heading={words[problem]} />;
   if (answer === undefined) return <Progress label={words.checking} share={undefined} />;
   if (answer.report === undefined && answer.outcome === "not_found")
-    return <Alert title={words.missing.title} text={words.missing.text} />;
+    return <Alert tone="warning" heading={words.missing.title} text={words.missing.text} />;
   return null;
-}
-
-function Alert({ title, text }: { readonly title: string; readonly text?: string }): VNode {
-  return (
-    <div class="usa-alert usa-alert--warning" role="alert">
-      <div class="usa-alert__body">
-        <h2 class="usa-alert__heading">{title}</h2>
-        {text !== undefined && <p class="usa-alert__text">{text}</p>}
-      </div>
-    </div>
-  );
 }
 
 interface FoundProps {

@@ -3,11 +3,13 @@ import type { GuardAlarm, GuardClient, GuardFinding, GuardState } from "@attestr
 import { tierOf } from "@attestry/core/row";
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
+import { Submit } from "../../parts/button.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
 import { Time } from "../../parts/time.tsx";
+import { useCount } from "../../shell.ts";
 import { useAction } from "../../use-action.ts";
-import { type GuardWords, useNumber } from "./context.ts";
+import type { GuardWords } from "./context.ts";
 
 export interface AlarmsProps {
   readonly words: GuardWords;
@@ -72,7 +74,7 @@ function Alarm({ words, name, alarm }: { words: GuardWords; name: string; alarm:
   const { time, entry, scan, findings, acknowledged } = alarm;
   return (
     <div class="alarm" data-open={acknowledged === undefined}>
-      <h3>{titleOf(words, alarm, useNumber())}</h3>
+      <h3>{titleOf(words, alarm, useCount())}</h3>
       <p>
         <a href={`/entry/${entry}`}>{scan === undefined ? words.alarm.logged : words.scan(String(scan))}</a>,{" "}
         <Time at={time} />
@@ -100,7 +102,7 @@ function Alarm({ words, name, alarm }: { words: GuardWords; name: string; alarm:
 }
 
 export function Findings({ words, findings }: { words: GuardWords; findings: readonly GuardFinding[] }): VNode {
-  const number = useNumber();
+  const number = useCount();
   const reasons = new Map(Object.entries(words.reasons));
   return (
     <>
@@ -136,7 +138,7 @@ interface FormProps {
 }
 
 function Form({ words, alarms, acknowledge, onDone }: FormProps): VNode {
-  const number = useNumber();
+  const number = useCount();
   const ids = alarms.map(({ id }) => id);
   const said = words.acknowledge;
   // A hasty click must not acknowledge what stands out, so the form begins with a batch if there is one.
@@ -170,9 +172,7 @@ function Form({ words, alarms, acknowledge, onDone }: FormProps): VNode {
         onInput={setReason}
       />
       {error && <Failure words={words} error={error} />}
-      <button type="submit" class="usa-button">
-        {said.button}
-      </button>
+      <Submit label={said.button} />
     </form>
   );
 }

@@ -2,8 +2,8 @@
 import type { GuardDay, GuardState } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { Plot, type PlotProps } from "../../parts/plot.tsx";
-import { useShell } from "../../shell.ts";
-import { type GuardWords, useNumber } from "./context.ts";
+import { useCount, useShell } from "../../shell.ts";
+import type { GuardWords } from "./context.ts";
 
 type Counts = Omit<GuardDay, "day">;
 
@@ -13,7 +13,7 @@ const mostDays = 90;
 
 export function Changes({ words, guard: { scans, days } }: { words: GuardWords; guard: GuardState }): VNode {
   const { language } = useShell();
-  const number = useNumber();
+  const number = useCount();
   const said = words.changes;
 
   /** @param steps the counts for each point of the plot; undefined for a point without a scan */

@@ -1,20 +1,20 @@
 /** The page `guards`: each guard's last scan, its alarms, and its changes over time. Those with an alarm come first. */
 import { createGuardClient, type GuardClient, type GuardState } from "@attestry/core/client";
 import type { VNode } from "preact";
-import { useMemo, useRef, useState } from "preact/hooks";
+import { useMemo } from "preact/hooks";
 import type { PageProps } from "../../page.ts";
 import { Failure } from "../../parts/failure.tsx";
-import { Icon } from "../../parts/icons.tsx";
 import { Staff } from "../../parts/staff.tsx";
 import { Time } from "../../parts/time.tsx";
-import { useRemote } from "../../remote.ts";
 import { fetchAs, may, type Session } from "../../session.ts";
-import { useShell } from "../../shell.ts";
+import { useCount, useShell } from "../../shell.ts";
 import { Alarms, Findings } from "./alarms.tsx";
 import { Changes } from "./changes.tsx";
-import { type GuardWords, useNumber } from "./context.ts";
+import type { GuardWords } from "./context.ts";
 import "../../style/marks.scss";
 import "../../style/guards.scss";
+import { Mark } from "../../parts/icons.tsx";
+import { useReading } from "../../remote.ts";
 
 export function Page({ words }: PageProps<GuardWords>): VNode {
   return (
@@ -26,15 +26,12 @@ export function Page({ words }: PageProps<GuardWords>): VNode {
 
 function Guards({ words, session }: { readonly words: GuardWords; readonly session: Session }): VNode {
   const client = useMemo(() => createGuardClient({ url: location.origin, fetch: fetchAs(session) }), [session]);
-  const [reloads, setReloads] = useState(0);
   // The list is not reloaded on a timer, since that would keep an idle session alive.
-  const { value, problem } = useRemote(client.list, String(reloads));
-  const last = useRef(value);
-  last.current = value ?? last.current;
-  const guards = last.current?.toSorted((one, other) => Math.sign(other.openAlarms) - Math.sign(one.openAlarms));
+  const { value, problem, again } = useReading(client.list);
+  const guards = value?.toSorted((one, other) => Math.sign(other.openAlarms) - Math.sign(one.openAlarms));
   const acknowledge: GuardClient["acknowledge"] = async (alarms, reason) => {
     const done = await client.acknowledge(alarms, reason);
-    setReloads((count) => count + 1);
+    again();
     return done;
   };
   return (
@@ -75,12 +72,7 @@ interface GuardProps {
 function State({ words: { states }, guard: { openAlarms, isOverdue, unreported } }: GuardProps): VNode {
   const doubt = unreported > 0 ? states.unreported : isOverdue ? states.overdue : undefined;
   const tone = openAlarms > 0 ? "bad" : doubt === undefined ? "good" : "warn";
-  return (
-    <p class={`mark mark--${tone}`}>
-      <Icon name={tone === "good" ? "check" : "warning"} size={20} />{" "}
-      {openAlarms > 0 ? states.alarms(openAlarms) : (doubt ?? states.calm)}
-    </p>
-  );
+  return <Mark tone={tone}>{openAlarms > 0 ? states.alarms(openAlarms) : (doubt ?? states.calm)}</Mark>;
 }
 
 const units = [
@@ -99,7 +91,7 @@ const mostTables = 5;
 
 function Facts({ words, guard: { scans, every, tables, issuer } }: GuardProps): VNode {
   const { language } = useShell();
-  const number = useNumber();
+  const number = useCount();
   const last = scans.at(-1);
   const lineOf = ({ name, rows }: GuardState["tables"][number]): VNode => (
     <>

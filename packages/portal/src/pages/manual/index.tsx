@@ -12,6 +12,7 @@ import type { words as en } from "../../words/en/manual.ts";
 import { type Content, filesPath, type ManualPage, pageHref, sectionsOf } from "./content.ts";
 import { searchManual } from "./search.ts";
 import "../../style/manual.scss";
+import { Submit } from "../../parts/button.tsx";
 
 type Words = typeof en;
 
@@ -91,9 +92,7 @@ function SearchForm({ words, query }: { readonly words: Words; readonly query: s
     // biome-ignore lint/a11y/useSemanticElements: no browser reads out <search> yet
     <form class="manual__search" role="search" onSubmit={submit}>
       <TextField id="manual-query" label={words.search} value={typed} onInput={setTyped} />
-      <button type="submit" class="usa-button">
-        {words.go}
-      </button>
+      <Submit label={words.go} />
     </form>
   );
 }

@@ -5,12 +5,13 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { comparedCode, enrollmentHref } from "../../enrollment-link.ts";
 import { serverUrl } from "../../mirror.ts";
-import { Failure } from "../../parts/failure.tsx";
+import { ActionForm } from "../../parts/action-form.tsx";
+import { Button } from "../../parts/button.tsx";
+import { TextField } from "../../parts/field.tsx";
 import { Panel } from "../../parts/panel.tsx";
 import { Key, Rows } from "../../parts/rows.tsx";
 import { ShareLink } from "../../parts/share-link.tsx";
 import { fetchAs, type Session } from "../../session.ts";
-import { useAction } from "../../use-action.ts";
 import type { NotarizeWords } from "./context.ts";
 import type { OwnKey } from "./own-key.ts";
 
@@ -59,9 +60,7 @@ function Request({ words, session, ownKey, text, onChange }: EnrolmentProps & { 
         copy={words.copy}
         isLong
       />
-      <button type="button" class="usa-button" onClick={onChange}>
-        {words.again}
-      </button>
+      <Button look="primary" label={words.again} onClick={onChange} />
     </>
   );
 }
@@ -76,36 +75,14 @@ interface EnrolFormProps {
 function EnrolForm({ words, session, ownKey, onDone }: EnrolFormProps): VNode {
   const holder = session.party === undefined ? undefined : session.name; // only staff with a passkey can leave
   const [name, setName] = useState(holder ?? "");
-  const { error, run } = useAction();
-  const submit = async (event: Event): Promise<void> => {
-    event.preventDefault();
+  const act = (): Promise<unknown> => {
     const notary = createNotaryClient({ url: serverUrl, fetch: fetchAs(session) });
     const names = { ...(name.trim() !== "" && { issuer: name.trim() }), ...(holder && { holder }) };
-    if (await run(() => notary.addIssuer({ key: ownKey.publicKey, ...names }))) onDone();
+    return notary.addIssuer({ key: ownKey.publicKey, ...names });
   };
   return (
-    <form class="enrol" onSubmit={submit}>
-      <div class="field">
-        <label class="field__label" for="issuer-name">
-          {words.name}
-        </label>
-        <input
-          class="usa-input"
-          id="issuer-name"
-          value={name}
-          maxLength={512}
-          autocomplete="off"
-          aria-describedby="issuer-name-hint"
-          onInput={(event) => setName(event.currentTarget.value)}
-        />
-        <p id="issuer-name-hint" class="field__hint">
-          {words.nameHint}
-        </p>
-      </div>
-      {error && <Failure words={words} error={error} />}
-      <button type="submit" class="usa-button">
-        {words.enrol}
-      </button>
-    </form>
+    <ActionForm class="enrol" words={words} label={words.enrol} act={act} onDone={onDone}>
+      <TextField id="issuer-name" label={words.name} hint={words.nameHint} value={name} onInput={setName} />
+    </ActionForm>
   );
 }

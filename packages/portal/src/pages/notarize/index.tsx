@@ -21,6 +21,7 @@ import { Files } from "./files.tsx";
 import { type Journal, openJournal } from "./journal.ts";
 import { type OwnKey, openOwnKey } from "./own-key.ts";
 import "../../style/notarize.scss";
+import { Alert } from "../../parts/alert.tsx";
 
 export function Page({ words }: PageProps<NotarizeWords>): VNode {
   const { value: session, problem } = useRemote(fetchSession, "session");
@@ -49,13 +50,7 @@ function WithKey({ words, session }: { readonly words: NotarizeWords; readonly s
   const stored = useDeviceData();
   if (stored === undefined) return null;
   if (stored !== "none") return <Notarizing words={words} session={session} stored={stored} />;
-  return (
-    <div class="usa-alert usa-alert--error" role="alert">
-      <div class="usa-alert__body">
-        <p class="usa-alert__text">{words.storage}</p>
-      </div>
-    </div>
-  );
+  return <Alert tone="error" text={words.storage} />;
 }
 
 interface NotarizingProps {
@@ -97,13 +92,11 @@ function Ended({
   readonly issuer: EnrolledIssuer;
 }): VNode {
   return (
-    <div class="usa-alert usa-alert--warning">
-      <div class="usa-alert__body">
-        <p class="usa-alert__text">
-          {words.revoked} <Time at={issuer.revokedAt ?? ""} />. {words.reason}: {issuer.reason}
-        </p>
-      </div>
-    </div>
+    <Alert tone="warning" isQuiet>
+      <p class="usa-alert__text">
+        {words.revoked} <Time at={issuer.revokedAt ?? ""} />. {words.reason}: {issuer.reason}
+      </p>
+    </Alert>
   );
 }
 

@@ -1,6 +1,8 @@
 /** The list of files, with the state of each, what it still needs, and its result. */
 
 import type { VNode } from "preact";
+import { Alert } from "../../parts/alert.tsx";
+import { Button } from "../../parts/button.tsx";
 import { Icon, type IconName } from "../../parts/icons.tsx";
 import { saveFile } from "../../parts/save-file.ts";
 import { Time } from "../../parts/time.tsx";
@@ -30,6 +32,7 @@ export function Items({ words, view, session }: ItemsProps): VNode {
   const unfinished = items.filter((item) => itemStatus(item) === "unfinished");
   const signedOut = unfinished.filter(isSignedOut);
   const undecided = items.filter((item) => itemStatus(item) === "undecided");
+  const undecidedIds = undecided.map(({ id }) => id);
   const refused = items.filter((item) => lookOf(item) === "refused");
   // Items that need the user come first: among hundreds of files they would not be found.
   const ordered = new Set([...refused, ...unfinished, ...undecided, ...items.toReversed()]);
@@ -44,11 +47,7 @@ export function Items({ words, view, session }: ItemsProps): VNode {
           <strong>{words.progress(registered.length, items.length)}</strong>
           {toStore.length > 0 && <> · {words.keep.progress(stored.length, toStore.length)}</>}
         </p>
-        {registered.length > 0 && (
-          <button type="button" class="usa-button" onClick={saveAll}>
-            {words.zip}
-          </button>
-        )}
+        {registered.length > 0 && <Button look="primary" label={words.zip} onClick={saveAll} />}
         <SaveAllSealed words={words.sealed} items={registered} />
         <progress
           aria-label={words.heading}
@@ -56,43 +55,25 @@ export function Items({ words, view, session }: ItemsProps): VNode {
           value={registered.length + stored.length}
         />
       </div>
-      {trouble && (
-        <Alert>
-          <p class="usa-alert__text">{words.troubles[trouble]}</p>
-        </Alert>
-      )}
-      {refused.length > 0 && (
-        <Alert>
-          <p class="usa-alert__text">{words.problems(refused.length)}</p>
-        </Alert>
-      )}
+      {trouble && <Alert tone="warning" isSlim text={words.troubles[trouble]} />}
+      {refused.length > 0 && <Alert tone="warning" isSlim text={words.problems(refused.length)} />}
       {undecided.length > 0 && (
-        <Alert>
-          <p class="usa-alert__text">{words.twice.question(undecided.length)}</p>
+        <Alert tone="warning" isSlim text={words.twice.question(undecided.length)}>
           <p class="buttons">
             {decisions.map((decision) => (
-              <button
+              <Button
                 key={decision}
-                type="button"
-                class={decision === "again" ? "usa-button usa-button--outline" : "usa-button"}
-                onClick={() =>
-                  decide(
-                    undecided.map(({ id }) => id),
-                    decision,
-                  )
-                }
-              >
-                {words.twice.all[decision]}
-              </button>
+                look={decision === "again" ? "outline" : "primary"}
+                label={words.twice.all[decision]}
+                onClick={() => decide(undecidedIds, decision)}
+              />
             ))}
           </p>
         </Alert>
       )}
       {signedOut.length > 0 && <SignedOut words={words} session={session} />}
       {unfinished.length > signedOut.length && (
-        <Alert>
-          <p class="usa-alert__text">{words.unfinished.text(unfinished.length - signedOut.length)}</p>
-        </Alert>
+        <Alert tone="warning" isSlim text={words.unfinished.text(unfinished.length - signedOut.length)} />
       )}
       <ul class="items">
         {[...ordered].map((item) => (
@@ -106,19 +87,12 @@ export function Items({ words, view, session }: ItemsProps): VNode {
         ))}
       </ul>
       <div class="items__buttons">
-        {items.length > unfinished.length && (
-          <button type="button" class="usa-button usa-button--outline" onClick={clear}>
-            {words.clear}
-          </button>
-        )}
+        {items.length > unfinished.length && <Button label={words.clear} onClick={clear} />}
         {unfinished.length > 0 && (
-          <button
-            type="button"
-            class="usa-button usa-button--outline"
+          <Button
+            label={words.unfinished.abandon}
             onClick={() => confirm(words.unfinished.question(unfinished.length)) && abandon()}
-          >
-            {words.unfinished.abandon}
-          </button>
+          />
         )}
         <p>{words.clearNote}</p>
       </div>
@@ -132,20 +106,11 @@ const lookOf = (item: Item): ItemStatus => (item.state === "registered" && !item
 
 const isSignedOut = (item: Item): boolean => item.state === "registered" && item.course === "signed out";
 
-function Alert({ children }: { readonly children: VNode | readonly VNode[] }): VNode {
-  return (
-    <div class="usa-alert usa-alert--warning usa-alert--slim" role="alert">
-      <div class="usa-alert__body">{children}</div>
-    </div>
-  );
-}
-
 /** Asks the user to sign in again. The link opens a new tab, because leaving this one would lose the files. */
 function SignedOut({ words, session }: Pick<ItemsProps, "words" | "session">): VNode {
   const { words: common } = useShell();
   return (
-    <Alert>
-      <p class="usa-alert__text">{words.keep.signedOut}</p>
+    <Alert tone="warning" isSlim text={words.keep.signedOut}>
       <p class="usa-alert__text">
         {session.providers.length === 0
           ? common.signIn.local
@@ -204,27 +169,21 @@ function Line({ words, item, decide, mayRead }: LineProps): VNode {
       {earlier !== undefined && (
         <p class="items__links">
           {decisions.map((decision) => (
-            <button
-              key={decision}
-              type="button"
-              class="usa-button usa-button--unstyled"
-              onClick={() => decide([item.id], decision)}
-            >
+            <Button key={decision} look="unstyled" onClick={() => decide([item.id], decision)}>
               {words.twice.one[decision]} <span class="usa-sr-only">({name})</span>
-            </button>
+            </Button>
           ))}
         </p>
       )}
       {item.state === "registered" && (
         <p class="items__links">
           <a href={`/entry/${item.index}`}>{words.entry(item.index)}</a>
-          <button
-            type="button"
-            class="usa-button usa-button--unstyled"
+          <Button
+            look="unstyled"
             onClick={() => saveFile(new Blob([item.proof as BlobPart], { type: "application/cose" }), `${name}.proof`)}
           >
             {words.proof} <span class="usa-sr-only">{words.of(name)}</span>
-          </button>
+          </Button>
           <SaveSealed words={words.sealed} item={item} />
           {/* Opens in a new tab: the browser displays the PDF, and this tab may still be processing files. */}
           <a href={`/v1/entries/${item.index}/certificate.pdf?lang=${language}`} target="_blank" rel="noopener">

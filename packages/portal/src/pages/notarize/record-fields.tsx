@@ -1,6 +1,8 @@
 /** Where the record numbers of dropped files come from. */
 import { tidyText } from "@attestry/core";
 import type { VNode } from "preact";
+import { Alert } from "../../parts/alert.tsx";
+import { Button } from "../../parts/button.tsx";
 import type { NotarizeWords } from "./context.ts";
 
 export interface RecordChoice {
@@ -59,19 +61,12 @@ export function RecordFields({ words, record, waiting, onChange, onContinue, onC
       ))}
       <p id="record-hint">{words.recordHint}</p>
       {waiting > 0 && (
-        <div class="usa-alert usa-alert--warning usa-alert--slim" role="alert">
-          <div class="usa-alert__body">
-            <p class="usa-alert__text">{words.noNumber.text}</p>
-            <p class="buttons">
-              <button type="button" class="usa-button" onClick={onContinue}>
-                {words.noNumber.proceed(waiting)}
-              </button>
-              <button type="button" class="usa-button usa-button--outline" onClick={onCancel}>
-                {words.noNumber.cancel}
-              </button>
-            </p>
-          </div>
-        </div>
+        <Alert tone="warning" isSlim text={words.noNumber.text}>
+          <p class="buttons">
+            <Button look="primary" label={words.noNumber.proceed(waiting)} onClick={onContinue} />
+            <Button label={words.noNumber.cancel} onClick={onCancel} />
+          </p>
+        </Alert>
       )}
     </fieldset>
   );

@@ -1,6 +1,7 @@
 /** The buttons that save registered PDFs with their proofs inside. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Button } from "../../parts/button.tsx";
 import { saveFile } from "../../parts/save-file.ts";
 import { createZip, type ZipFile } from "../../zip.ts";
 import type { NotarizeWords } from "./context.ts";
@@ -21,9 +22,9 @@ export function SaveSealed({ words, item }: { readonly words: Words; readonly it
     else saveFile(copy, sealedName(item.name));
   };
   return (
-    <button type="button" class="usa-button usa-button--unstyled" onClick={save}>
+    <Button look="unstyled" onClick={save}>
       {words.one} <span class="usa-sr-only">({item.name})</span>
-    </button>
+    </Button>
   );
 }
 
@@ -50,9 +51,7 @@ export function SaveAllSealed({
   };
   return (
     <>
-      <button type="button" class="usa-button" onClick={save}>
-        {words.all}
-      </button>
+      <Button look="primary" label={words.all} onClick={save} />
       {problems.length > 0 && <p role="alert">{problems.join(" ")}</p>}
     </>
   );

@@ -3,6 +3,8 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { timeZone } from "../../office.ts";
+import { Submit } from "../../parts/button.tsx";
+import { TextField } from "../../parts/field.tsx";
 import { FileDrop } from "../../parts/file-drop.tsx";
 import { hashDropped } from "../../parts/hash-dropped.ts";
 import { useShell } from "../../shell.ts";
@@ -28,34 +30,21 @@ export function SearchForm({ words, fields }: { readonly words: Words; readonly 
     const hash = await hashDropped(files, words, setWrong);
     if (hash !== undefined) change({ hash });
   };
+  const field = (name: keyof SearchFields) => ({
+    id: name,
+    value: typed[name],
+    onInput: (text: string) => change({ [name]: text }),
+  });
   const text = (name: "subject" | "issuer" | "hash", hint: string): VNode => (
-    <Field name={name} label={words[name]} hint={hint} error={name === "hash" ? wrong : undefined}>
-      <input
-        class="usa-input"
-        id={name}
-        name={name}
-        value={typed[name]}
-        maxLength={512}
-        autocomplete="off"
-        spellcheck={false}
-        aria-describedby={`${name}-hint`}
-        aria-invalid={name === "hash" && wrong !== undefined ? "true" : undefined}
-        onInput={(event) => change({ [name]: event.currentTarget.value })}
-      />
-    </Field>
+    <TextField {...field(name)} label={words[name]} hint={hint} error={name === "hash" ? wrong : undefined} />
   );
   const date = (name: "from" | "to"): VNode => (
-    <Field name={name} label={words[name]} hint={words.dateHint(timeZone?.replaceAll("_", " ") ?? "UTC")}>
-      <input
-        class="usa-input"
-        type="date"
-        id={name}
-        name={name}
-        value={typed[name]}
-        aria-describedby={`${name}-hint`}
-        onInput={(event) => change({ [name]: event.currentTarget.value })}
-      />
-    </Field>
+    <TextField
+      {...field(name)}
+      label={words[name]}
+      hint={words.dateHint(timeZone?.replaceAll("_", " ") ?? "UTC")}
+      isDay
+    />
   );
   const also = (name: "custody" | "housekeeping"): VNode => (
     <label class="search__also">
@@ -81,38 +70,11 @@ export function SearchForm({ words, fields }: { readonly words: Words; readonly 
       {also("custody")}
       {also("housekeeping")}
       <div class="search__buttons">
-        <button type="submit" class="usa-button">
-          {words.search}
-        </button>
+        <Submit label={words.search} />
         <a class="usa-button usa-button--outline" href="/search">
           {words.clear}
         </a>
       </div>
     </form>
-  );
-}
-
-interface FieldProps {
-  readonly name: string;
-  readonly label: string;
-  readonly hint: string;
-  readonly error?: string | undefined;
-  readonly children: VNode;
-}
-
-function Field({ name, label, hint, error, children }: FieldProps): VNode {
-  return (
-    <div class="field">
-      <label class="field__label" for={name}>
-        {label}
-      </label>
-      {children}
-      <p class="field__hint" id={`${name}-hint`}>
-        {hint}
-      </p>
-      <p class="field__error" role="alert">
-        {error}
-      </p>
-    </div>
   );
 }

@@ -13,6 +13,7 @@ import { useAction } from "../../use-action.ts";
 import type { words as en } from "../../words/en/staff.ts";
 import { Elsewhere } from "../registers/elsewhere.tsx";
 import "../../style/registers.scss";
+import { Button, Submit } from "../../parts/button.tsx";
 
 type Words = typeof en;
 
@@ -71,12 +72,8 @@ function Form({ words, secret, given }: FormProps): VNode {
       )}
       {error && <Failure words={words} error={error} />}
       <div class="buttons">
-        <button type="submit" class="usa-button" disabled={busy}>
-          {made === undefined ? words.make : words.again}
-        </button>
-        <button type="button" class="usa-button usa-button--outline" disabled={busy} onClick={join(findPasskey)}>
-          {words.find}
-        </button>
+        <Submit label={made === undefined ? words.make : words.again} disabled={busy} />
+        <Button label={words.find} disabled={busy} onClick={join(findPasskey)} />
       </div>
     </form>
   );

@@ -14,6 +14,7 @@ import { History } from "./history.tsx";
 import { isOwnChain, Ledgers } from "./ledgers.tsx";
 import "../../style/marks.scss";
 import "../../style/status.scss";
+import { Button } from "../../parts/button.tsx";
 
 const statusEvery = 3000;
 const historyEvery = 15_000;
@@ -28,9 +29,7 @@ export function Page({ words, route }: PageProps<StatusWords>): VNode {
       <p class="intro">{words.intro}</p>
       <p class="live">
         {isLive ? live.on : live.off}{" "}
-        <button type="button" class="usa-button usa-button--unstyled" onClick={() => setLive(!isLive)}>
-          {isLive ? live.pause : live.resume}
-        </button>
+        <Button look="unstyled" label={isLive ? live.pause : live.resume} onClick={() => setLive(!isLive)} />
       </p>
       {problem && <Problem error={problem} since={at} />}
       {value ? <Figures status={value} words={words} /> : !problem && <p>{words.loading}</p>}

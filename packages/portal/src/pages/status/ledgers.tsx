@@ -1,7 +1,7 @@
 /** The ledgers and time stamp authorities of the log, with their state. */
 import type { AnchorTargetSummary, NotaryStatus } from "@attestry/core/client";
 import type { VNode } from "preact";
-import { Icon } from "../../parts/icons.tsx";
+import { Mark } from "../../parts/icons.tsx";
 import { ledgerName } from "../../parts/ledger-name.ts";
 import { Time } from "../../parts/time.tsx";
 import type { StatusWords } from "./context.ts";
@@ -50,9 +50,7 @@ function Ledger({ ledger, treeSize, words: { ledgers: said } }: LedgerProps): VN
       <p class="card__kind">{said.kinds[ledger.kind]}</p>
       <h3>{isOwnChain(ledger) ? said.own : ledgerName(ledger.name)}</h3>
       {isOwnChain(ledger) && <p>{said.ownNote}</p>}
-      <p class={ok ? "mark mark--good" : "mark mark--warn"}>
-        <Icon name={ok ? "check" : "warning"} size={20} /> {ok ? said.ok : said.trouble}
-      </p>
+      <Mark tone={ok ? "good" : "warn"}>{ok ? said.ok : said.trouble}</Mark>
       <p>{ledger.finalSize === 0 ? said.nothing : said.covered(ledger.finalSize)}</p>
       <p>{behind > 0 ? said.behind(behind) : said.upToDate}</p>
       {ledger.finalTime !== undefined && (

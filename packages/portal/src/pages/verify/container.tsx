@@ -1,6 +1,7 @@
 /** Shows a verdict for each document in a folder, or in a mail or ZIP archive that has no proof of its own. */
 import type { ManifestReport } from "@attestry/core/manifest";
 import type { Ref, VNode } from "preact";
+import { Button } from "../../parts/button.tsx";
 import { Icon } from "../../parts/icons.tsx";
 import { useShell } from "../../shell.ts";
 import type { JudgedDocument } from "./contents.ts";
@@ -70,10 +71,10 @@ export function Container({ words, name, documents, heading, onOpen }: Container
               ))}
             </p>
             {document.answer !== undefined && (
-              <button type="button" class="usa-button usa-button--unstyled" onClick={() => onOpen(document.files)}>
+              <Button look="unstyled" onClick={() => onOpen(document.files)}>
                 {document.answer.folder === undefined ? said.open : said.signer}{" "}
                 <span class="usa-sr-only">({document.name})</span>
-              </button>
+              </Button>
             )}
           </li>
         ))}

@@ -26,6 +26,8 @@ import { Tasks } from "./tasks.tsx";
 import { TrustPanel } from "./trust-panel.tsx";
 import { type Stage, useVerification } from "./use-verification.ts";
 import "../../style/verify.scss";
+import { Alert } from "../../parts/alert.tsx";
+import { Button } from "../../parts/button.tsx";
 
 export function Page({ words, route }: PageProps<VerifyWords>): VNode {
   const query = route.query.toString();
@@ -47,8 +49,10 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
       <h1>{words.title}</h1>
       {isMirror && answer === undefined && <MirrorNotice />}
       {stage.kind === "idle" && <p class="intro">{words.intro}</p>}
-      {link === "bad" && <Alert tone="error" text={words.problems.link} />}
-      {typeof link === "object" && stage.kind !== "done" && <LinkNotice words={words} />}
+      {link === "bad" && <Alert isSlim tone="error" text={words.problems.link} />}
+      {typeof link === "object" && stage.kind !== "done" && (
+        <Alert tone="info" isQuiet heading={words.link.title} text={words.link.text} />
+      )}
       <Live words={words} stage={stage} />
       {stage.kind === "idle" && <Idle words={words} stage={stage} onFiles={drop} />}
       {(stage.kind === "hashing" || stage.kind === "comparing") && (
@@ -68,7 +72,7 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
         />
       )}
       {answer?.contents !== undefined && "refusal" in answer.contents && (
-        <Alert tone="info" text={words.container.refusals[answer.contents.refusal]} />
+        <Alert isSlim tone="info" text={words.container.refusals[answer.contents.refusal]} />
       )}
       {stage.kind === "idle" ? (
         <>
@@ -90,11 +94,7 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
       {stage.kind === "done" && (
         <Next words={words} subject={stage.subject} answer={stage.answer} onFiles={drop} onAnother={reset} />
       )}
-      {stage.kind === "folder" && (
-        <button type="button" class="usa-button usa-button--outline" onClick={reset}>
-          {words.another}
-        </button>
-      )}
+      {stage.kind === "folder" && <Button label={words.another} onClick={reset} />}
     </div>
   );
 }
@@ -133,8 +133,8 @@ interface IdleProps {
 function Idle({ words, stage, onFiles }: IdleProps): VNode {
   return (
     <>
-      {stage.problem !== undefined && <Alert tone="error" text={words.problems[stage.problem]} />}
-      {stage.cancelled === true && <Alert tone="info" text={words.cancelled} />}
+      {stage.problem !== undefined && <Alert isSlim tone="error" text={words.problems[stage.problem]} />}
+      {stage.cancelled === true && <Alert isSlim tone="info" text={words.cancelled} />}
       <FileDrop label={words.drop} action={words.choose} hint={words.dropHint} multiple onFiles={onFiles} />
     </>
   );
@@ -150,17 +150,6 @@ function Points({ words }: { readonly words: VerifyWords }): VNode {
         </li>
       ))}
     </ul>
-  );
-}
-
-function LinkNotice({ words }: { readonly words: VerifyWords }): VNode {
-  return (
-    <div class="usa-alert usa-alert--info">
-      <div class="usa-alert__body">
-        <h2 class="usa-alert__heading">{words.link.title}</h2>
-        <p class="usa-alert__text">{words.link.text}</p>
-      </div>
-    </div>
   );
 }
 
@@ -180,9 +169,7 @@ function Reading({ words, stage, onCancel }: ReadingProps): VNode {
         share={size === 0 ? 1 : done / size}
         detail={words.amount(formatBytes(done), formatBytes(size))}
       />
-      <button type="button" class="usa-button usa-button--outline" onClick={onCancel}>
-        {words.cancel}
-      </button>
+      <Button label={words.cancel} onClick={onCancel} />
     </div>
   );
 }
@@ -199,15 +186,5 @@ function Live({ words, stage }: { readonly words: VerifyWords; readonly stage: S
           ? headlineOf(words, stage.answer, language).title
           : ""}
     </p>
-  );
-}
-
-function Alert({ tone, text }: { readonly tone: "error" | "info"; readonly text: string }): VNode {
-  return (
-    <div class={`usa-alert usa-alert--${tone} usa-alert--slim`} role="alert">
-      <div class="usa-alert__body">
-        <p class="usa-alert__text">{text}</p>
-      </div>
-    </div>
   );
 }

@@ -4,6 +4,8 @@ import { encodeHex } from "@attestry/core";
 import type { PaperStep } from "@attestry/core/client";
 import { Fragment, type Ref, type VNode } from "preact";
 import { isMirror } from "../../mirror.ts";
+import { Alert } from "../../parts/alert.tsx";
+import { Button } from "../../parts/button.tsx";
 import { Checks } from "../../parts/checks.tsx";
 import { Facts } from "../../parts/facts.tsx";
 import { FileDrop } from "../../parts/file-drop.tsx";
@@ -100,9 +102,7 @@ function Revision({ words, file, length }: { words: VerifyWords; file: File; len
     saveFile(file.slice(0, length, "application/pdf"), `${file.name.replace(/\.pdf$/i, "")}.registered.pdf`);
   return (
     <p>
-      <button type="button" class="usa-button" onClick={onClick}>
-        {words.added.save}
-      </button>
+      <Button look="primary" label={words.added.save} onClick={onClick} />
     </p>
   );
 }
@@ -208,11 +208,7 @@ function Warnings({ words, answer: { warnings } }: Pick<ResultProps, "words" | "
   return (
     <>
       {warnings.map((warning) => (
-        <div key={warning} class="usa-alert usa-alert--error" role="alert">
-          <div class="usa-alert__body">
-            <p class="usa-alert__text">{words.cautions[warning]}</p>
-          </div>
-        </div>
+        <Alert key={warning} tone="error" text={words.cautions[warning]} />
       ))}
     </>
   );
@@ -285,9 +281,7 @@ export function Next({ words, subject, answer, onFiles, onAnother }: NextProps):
         onFiles={onFiles}
       />
       <div class="buttons">
-        <button type="button" class="usa-button usa-button--outline" onClick={onAnother}>
-          {words.another}
-        </button>
+        <Button label={words.another} onClick={onAnother} />
       </div>
     </div>
   );

@@ -1,6 +1,7 @@
 /** Shows what the verify page trusts (pinned keys or a trust file), and lets the user change that. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Button } from "../../parts/button.tsx";
 import { FileDrop } from "../../parts/file-drop.tsx";
 import { Panel } from "../../parts/panel.tsx";
 import { Time } from "../../parts/time.tsx";
@@ -46,16 +47,13 @@ export function TrustPanel({ words, answer, onChange }: TrustPanelProps): VNode 
             {words.file(file.name)}
             <strong>{file.logs.join(", ")}</strong>
           </p>
-          <button
-            type="button"
-            class="usa-button usa-button--outline"
+          <Button
+            label={words.remove}
             onClick={() => {
               removeTrustFile();
               changed("removed");
             }}
-          >
-            {words.remove}
-          </button>
+          />
         </>
       )}
       <p role="status" class="trust__notice">
@@ -87,16 +85,14 @@ function Noted({ words, answer, onForget }: NotedProps): VNode {
         </p>
       ))}
       <p>{words.notedMeaning}</p>
-      <button
-        type="button"
-        class="usa-button usa-button--unstyled"
+      <Button
+        look="unstyled"
+        label={words.forget}
         onClick={() => {
           for (const pin of pins) forgetPin(pin.origin);
           onForget();
         }}
-      >
-        {words.forget}
-      </button>
+      />
     </>
   );
 }

@@ -16,6 +16,7 @@ import {
 } from "./positions.ts";
 import { Strip, type StripPlayer } from "./strip.tsx";
 import "../../style/recording.scss";
+import { Button } from "../button.tsx";
 
 export interface RecordingPiecesProps {
   readonly words: RecordingWords;
@@ -156,11 +157,7 @@ interface PositionProps {
 
 function Position({ text, at, player }: PositionProps): VNode {
   if (player === undefined) return <span>{text}</span>;
-  return (
-    <button type="button" class="usa-button usa-button--unstyled" onClick={() => player.onSeek(at)}>
-      {text}
-    </button>
-  );
+  return <Button look="unstyled" label={text} onClick={() => player.onSeek(at)} />;
 }
 
 function capital(text: string): string {

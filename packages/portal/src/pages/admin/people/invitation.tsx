@@ -2,11 +2,11 @@
 import type { StaffInvitation } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { Failure } from "../../../parts/failure.tsx";
+import { ActionForm } from "../../../parts/action-form.tsx";
+import { Button } from "../../../parts/button.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { ShareLink } from "../../../parts/share-link.tsx";
 import { Time } from "../../../parts/time.tsx";
-import { useAction } from "../../../use-action.ts";
 import { Name } from "../parts.tsx";
 import type { PeopleContext } from "./context.ts";
 import { RoleChoices } from "./roles.tsx";
@@ -20,20 +20,12 @@ export function Invite({ context, onInvited }: InviteProps): VNode {
   const { words, admin, staff } = context;
   const [name, setName] = useState("");
   const [roles, setRoles] = useState<readonly string[]>([]);
-  const { busy, error, run } = useAction();
-  const submit = async (event: Event): Promise<void> => {
-    event.preventDefault();
-    if (await run(async () => onInvited(await staff.invite(name, roles)))) context.onChange();
-  };
+  const act = () => staff.invite(name, roles).then(onInvited);
   return (
-    <form onSubmit={submit}>
+    <ActionForm words={admin} label={words.submit} act={act} onDone={context.onChange}>
       <TextField id="person-name" label={words.name} hint={words.nameHint} value={name} onInput={setName} />
       <RoleChoices context={context} chosen={roles} onChange={setRoles} />
-      {error && <Failure words={admin} error={error} />}
-      <button type="submit" class="usa-button" disabled={busy}>
-        {words.submit}
-      </button>
-    </form>
+    </ActionForm>
   );
 }
 
@@ -56,9 +48,7 @@ export function Link({ context: { words }, invitation: { link, expiresAt, person
       </p>
       <ShareLink words={{ ...words.work.terms.handOver, label: words.link.label }} href={link} />
       <div class="ask__buttons">
-        <button type="button" class="usa-button usa-button--outline" onClick={onClose}>
-          {words.link.done}
-        </button>
+        <Button label={words.link.done} onClick={onClose} />
       </div>
     </section>
   );

@@ -3,9 +3,8 @@ import type { OfficeChange } from "@attestry/core/client";
 import type { Party, Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { Failure } from "../../../parts/failure.tsx";
+import { ActionForm } from "../../../parts/action-form.tsx";
 import { ChoiceField } from "../../../parts/field.tsx";
-import { useAction } from "../../../use-action.ts";
 import { say } from "../../registers/terms.ts";
 import { ProposalList } from "../../registers/work/proposals.tsx";
 import type { RegisterOffices } from "../../staff/registers.ts";
@@ -74,17 +73,18 @@ function Form(props: OfficesProps): VNode {
   const { rules } = props.register;
   const { offices: words } = context.words;
   const [changes, setChanges] = useState<readonly OfficeChange[]>([]);
-  const { busy, error, run } = useAction();
   const toggle = (change: OfficeChange): void => {
     const others = changes.filter(({ office, party }) => office !== change.office || party !== change.party);
     setChanges(others.length < changes.length ? others : [...changes, change]);
   };
-  const submit = async (event: Event): Promise<void> => {
-    event.preventDefault();
-    if (await run(() => context.staff.appoint(rules.register, changes))) context.onChange();
-  };
   return (
-    <form onSubmit={submit}>
+    <ActionForm
+      words={words}
+      label={needsApproval(rules) ? words.propose : words.appoint}
+      isIncomplete={changes.length === 0}
+      act={() => context.staff.appoint(rules.register, changes)}
+      onDone={context.onChange}
+    >
       {officesOf(rules).map(([office, holders]) => {
         const own = changes.filter((one) => one.office === office);
         const shown = [...new Set([...holders, ...own.map(({ party }) => party)])];
@@ -115,10 +115,6 @@ function Form(props: OfficesProps): VNode {
         );
       })}
       <p>{words.public}</p>
-      {error && <Failure words={words} error={error} />}
-      <button type="submit" class="usa-button" disabled={busy || changes.length === 0}>
-        {needsApproval(rules) ? words.propose : words.appoint}
-      </button>
-    </form>
+    </ActionForm>
   );
 }

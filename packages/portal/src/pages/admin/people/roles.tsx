@@ -1,6 +1,7 @@
 /** A person's roles, of which some can be limited to a register or a case. */
 import type { VNode } from "preact";
 import { useId, useLayoutEffect, useState } from "preact/hooks";
+import { Button } from "../../../parts/button.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { type PeopleContext, registerTitle } from "./context.ts";
 
@@ -104,9 +105,7 @@ function InCase({ context: { words }, chosen, onChange }: RoleChoicesProps): VNo
         }}
       />
       {caseRoles.map((role) => (
-        <button key={role} type="button" class="usa-button usa-button--outline" onClick={() => add(role)}>
-          {words.addInCase[role]}
-        </button>
+        <Button key={role} label={words.addInCase[role]} onClick={() => add(role)} />
       ))}
     </div>
   );

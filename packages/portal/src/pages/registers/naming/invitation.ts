@@ -2,6 +2,7 @@
  * An invitation to be named in a form. Its link has a secret after the "#". The invited person sends their card to the
  * notary, encrypted with that secret (AES-GCM), under the secret's hash; the form fetches it from there.
  */
+
 import {
   AttestryError,
   concatBytes,
@@ -11,7 +12,7 @@ import {
   encodeUtf8,
   sha256,
 } from "@attestry/core";
-import { serverFailure } from "../../../server-failure.ts";
+import { limited, request } from "../../../request.ts";
 import { type Card, encodeCard, parseCard } from "./card.ts";
 
 export const invitationPath = "/registers/invitation";
@@ -58,13 +59,5 @@ function keyOf(secret: string): Promise<CryptoKey> {
 async function exchange(secret: string, init: RequestInit = {}): Promise<{ readonly sealed?: string }> {
   const path = `/v1/introductions/${encodeHex(sha256(decodeBase64Url(secret)))}`;
   // Without cookies: the notary need not learn who of its staff invites or answers.
-  const response = await fetch(path, { ...init, credentials: "omit", signal: AbortSignal.timeout(30_000) }).catch(
-    (cause: unknown) => {
-      throw new AttestryError("UNAVAILABLE_SERVER", undefined, { cause });
-    },
-  );
-  if (response.ok) return response.json();
-  if (response.status >= 500) throw await serverFailure(response);
-  if (response.status === 409) throw new AttestryError("CONFLICT_EXISTS");
-  throw new AttestryError(response.status === 429 ? "POLICY_RATE" : "MALFORMED_REQUEST");
+  return (await request(path, { ...limited, 409: "CONFLICT_EXISTS" }, { ...init, credentials: "omit" })).json();
 }

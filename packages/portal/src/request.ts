@@ -1,0 +1,25 @@
+/** A page's own request to the notary that served it, for what core's clients do not offer. */
+import { AttestryError, type ErrorCode } from "@attestry/core";
+
+/** The codes that a caller tells apart, by the answer's status. */
+export type Refusals = Readonly<Record<number, ErrorCode>>;
+
+export const forbidden: Refusals = { 401: "POLICY_FORBIDDEN", 403: "POLICY_FORBIDDEN" };
+export const limited: Refusals = { 429: "POLICY_RATE" };
+
+/**
+ * Returns an answer with a status of success. It waits 30 seconds, unless `init` has a signal.
+ * @throws UNAVAILABLE_MISMATCH and UNAVAILABLE_STORAGE, since then the operator must act; UNAVAILABLE_SERVER for any other
+ *   failure; for a refusal, its code in `refusals`, or else MALFORMED_REQUEST with the notary's reason
+ */
+export async function request(path: string, refusals: Refusals, init: RequestInit = {}): Promise<Response> {
+  const response = await fetch(path, { signal: AbortSignal.timeout(30_000), ...init }).catch((cause: unknown) => {
+    throw new AttestryError("UNAVAILABLE_SERVER", undefined, { cause });
+  });
+  if (response.ok) return response;
+  const problem: { readonly code?: unknown; readonly detail?: string } | null = await response.json().catch(() => null); // harmless: reported
+  const known = (["UNAVAILABLE_MISMATCH", "UNAVAILABLE_STORAGE"] as const).find((code) => code === problem?.code);
+  if (response.status >= 500) throw new AttestryError(known ?? "UNAVAILABLE_SERVER");
+  const code = refusals[response.status];
+  throw code === undefined ? new AttestryError("MALFORMED_REQUEST", problem?.detail) : new AttestryError(code);
+}

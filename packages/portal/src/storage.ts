@@ -1,0 +1,21 @@
+/** The browser's storage, which its settings may forbid. */
+
+/** Undefined if nothing is stored under the key, or there is no storage. */
+export function stored(key: string, area: "localStorage" | "sessionStorage" = "localStorage"): string | undefined {
+  try {
+    return globalThis[area].getItem(key) ?? undefined;
+  } catch {
+    return undefined; // harmless: probe; a browser may have no storage
+  }
+}
+
+/** Stores the text, or removes the key. Returns false if the storage refuses. */
+export function store(key: string, text: string | undefined): boolean {
+  try {
+    if (text === undefined) localStorage.removeItem(key);
+    else localStorage.setItem(key, text);
+    return true;
+  } catch {
+    return false; // harmless: reported
+  }
+}
