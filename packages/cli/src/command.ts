@@ -21,6 +21,8 @@ export interface CommandModule {
   configure(command: Command): void;
 }
 
+type Positional = string | readonly string[] | undefined;
+
 const inner = new WeakMap<Command, { readonly context: Context; onExit(code: ExitCode): void }>();
 
 /** Gives a command and its subcommands their own context and exit code handler, instead of the process's. */
@@ -33,17 +35,13 @@ export function runsWith(command: Command, context: Context, onExit: (code: Exit
  * Sets the command's action: `body` receives the positional arguments and options, and returns the exit code.
  * @param takesSettings false for a command that must not take the settings of the folder in `--data`, or reads them itself
  */
-export function action<Options extends object>(
+export function action<Options extends object, Given extends Positional[] = Positional[]>(
   command: Command,
-  body: (
-    context: Context,
-    options: Options,
-    ...positional: readonly (string | readonly string[] | undefined)[]
-  ) => Promise<ExitCode>,
+  body: (context: Context, options: Options, ...positional: Given) => Promise<ExitCode>,
   takesSettings = true,
 ): void {
   command.action(async (...received: unknown[]) => {
-    const positional = received.slice(0, -2) as (string | readonly string[] | undefined)[];
+    const positional = received.slice(0, -2) as Given;
     const { context = { output: program.output, untilInterrupted }, onExit } = inner.get(command) ?? {};
     if (takesSettings) await applyNotaryOfFolder(command);
     const code = await body(context, command.opts<Options>(), ...positional);

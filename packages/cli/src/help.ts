@@ -1,4 +1,5 @@
 /** The help of `attestry` and `attestry --help`: first steps, then every command. */
+import type { Command } from "commander";
 
 /** The commands by task. One that is not named here is listed under the last. */
 const tasks: Readonly<Record<string, string>> = {
@@ -57,4 +58,14 @@ export function examples(...pairs: readonly (readonly [command: string, meaning:
   const portable = (command: string): string => command.replace(/(?<= )'([^']*)'(?= |$)/g, '"$1"');
   const lines = pairs.map(([command, meaning]) => `  ${portable(command)}\n      ${meaning}`);
   return `\nExamples:\n${lines.join("\n")}\n`;
+}
+
+/** Adds examples to a command's help: what each command line does. */
+export function showExamples(command: Command, meanings: Readonly<Record<string, string>>): void {
+  command.addHelpText("after", examples(...Object.entries(meanings)));
+}
+
+/** Adds what the exit codes mean, below the examples. */
+export function showExitCodes(command: Command, meanings: string): void {
+  command.addHelpText("after", `Exit codes: ${meanings}\n`);
 }

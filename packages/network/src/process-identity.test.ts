@@ -3,8 +3,8 @@ import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
+import { waitFor } from "@attestry/core/internal/every";
 import { identify, isRunning } from "./process-identity.ts";
-import { waitFor } from "./wait.ts";
 
 const lacks = {
   linux: process.platform !== "linux" && "only Linux has /proc",

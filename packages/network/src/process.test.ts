@@ -3,8 +3,8 @@ import { cpSync, existsSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { waitFor } from "@attestry/core/internal/every";
 import { runningProcess, startProcess, stopProcess } from "./process.ts";
-import { waitFor } from "./wait.ts";
 
 test("a process is found from its folder, even after a move, but not from a copy of the folder", async (t) => {
   const home = mkdtempSync(join(tmpdir(), "attestry-process-"));

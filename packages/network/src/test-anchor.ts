@@ -1,8 +1,8 @@
 /** The anchor that `status` sends: a checkpoint of a log that exists for this one purpose. */
 import { createECDH, createPrivateKey, hkdfSync, sign } from "node:crypto";
 import { AttestryError, encodeBase64Url, encodeUtf8, publicKey, type Signer, sha256 } from "@attestry/core";
+import { waitFor } from "@attestry/core/internal/every";
 import type { AnchorTarget } from "@attestry/ledger";
-import { waitFor } from "./wait.ts";
 
 /** The domain `invalid` is reserved (RFC 2606), so no real log has this name. */
 export const testOrigin = "status.invalid/test";

@@ -1,13 +1,13 @@
 /** Rolling upgrade: the next node is upgraded only while all others are healthy. */
 import { existsSync } from "node:fs";
 import { AttestryError } from "@attestry/core";
+import { waitFor } from "@attestry/core/internal/every";
 import { listNodeFolders, nodeOfFolder, pathsOf, writePlan } from "./folder.ts";
 import { kindFor } from "./kinds.ts";
 import { openFolder, startNetwork } from "./network.ts";
 import { checkVersion, nodesOf, withNodes } from "./plan.ts";
 import { runningProcess, stopProcess } from "./process.ts";
 import { type NodeStatus, readNodes } from "./status.ts";
-import { waitFor } from "./wait.ts";
 
 /** @throws CONFLICT_INCOMPLETE */
 async function checkWell(path: string): Promise<NodeStatus[]> {

@@ -1,5 +1,6 @@
 /** Checks signatures on a checkpoint with given keys. */
 import { checkNote, equalBytes, isAttestryError, type Note, type VerifierKey } from "@attestry/core";
+import { fallbackIf } from "@attestry/core/internal/fallback";
 
 /** A valid signature by one of the keys. `time` is in whole seconds of Unix time, or 0 if the signature has no time. */
 export interface GoodSignature {
@@ -12,11 +13,8 @@ export async function goodSignatures(note: Note, keys: readonly VerifierKey[]): 
     note.signatures.some((line) => line.name === name && equalBytes(line.keyId, keyId)),
   );
   if (known.length === 0) return [];
-  try {
-    const { verified, cosignatures } = await checkNote(note, known);
-    return verified.map((key) => ({ time: cosignatures.find((one) => one.key === key)?.timestamp ?? 0 }));
-  } catch (error) {
-    if (isAttestryError(error)) return [];
-    throw error;
-  }
+  const checked = await checkNote(note, known).catch(fallbackIf(isAttestryError, undefined));
+  return (checked?.verified ?? []).map((key) => ({
+    time: checked?.cosignatures.find((one) => one.key === key)?.timestamp ?? 0,
+  }));
 }

@@ -1,22 +1,20 @@
 /** Reports the recorder's status to the notary every minute, for its list of devices. */
 
 import { createDeviceClient, type DeviceReport } from "@attestry/core/client";
-import { pause } from "@attestry/core/retry";
+import { every } from "@attestry/core/internal/every";
 import type { RecorderHealth } from "./health.ts";
 
-const every = 60_000;
+const period = 60_000;
 
-/** Ends when `stop` aborts. Delivery is best effort. */
-export async function reportHealth(
+/** Reports now, and goes on until `stop` aborts. Delivery is best effort. */
+export function reportHealth(
   connection: { readonly url: string; readonly token: string },
   look: () => RecorderHealth,
   stop: AbortSignal,
 ): Promise<void> {
   const devices = createDeviceClient(connection);
-  while (!stop.aborted) {
-    await devices.report(summaryOf(look())).catch(() => {}); // harmless: tried again
-    await pause(every, { signal: stop });
-  }
+  const report = (): Promise<void> => devices.report(summaryOf(look())).catch(() => {}); // harmless: tried again
+  return every("reporting the status", period, report, { signal: stop }).run();
 }
 
 function summaryOf({ problems, sources, uploads, disk }: RecorderHealth): DeviceReport {

@@ -2,7 +2,7 @@
 import { type AnchorSummary, createNotaryClient } from "@attestry/core/client";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { serverUrl, wholeNumber } from "../settings/settings.ts";
 import { plain } from "../terminal/output.ts";
 import { count } from "../terminal/progress.ts";
@@ -21,8 +21,10 @@ export function configure(command: Command): void {
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--data <dir>", "taken as by other commands; anchors are public, so nothing is read there")
     .option("--limit <n>", "show at most this many", "20")
-    .option("--json", "print one JSON object")
-    .addHelpText("after", examples(["attestry anchors", "the newest anchors, with the state of each"]));
+    .option("--json", "print one JSON object");
+  showExamples(command, {
+    "attestry anchors": "the newest anchors, with the state of each",
+  });
   action<Options>(command, anchors);
 }
 

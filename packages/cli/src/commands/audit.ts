@@ -4,7 +4,7 @@ import { iso } from "@attestry/core/internal/report";
 import type { DataAuditSummary, Finding } from "@attestry/server";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples, showExitCodes } from "../help.ts";
 import { passphraseOfFolder } from "../serve/serving.ts";
 import { databaseUrl, dataFolder } from "../settings/settings.ts";
 import { type Output, plain, writeOut } from "../terminal/output.ts";
@@ -30,14 +30,12 @@ export function configure(command: Command): void {
     .option("--database <url>", "the database with the log (or set ATTESTRY_DATABASE)")
     .option("--witness <vkey...>", "check the cosignatures of this witness key; repeat it for each key")
     .option("--passphrase-file <file>", "the passphrase of the vault's keyring (or set ATTESTRY_PASSPHRASE)")
-    .option("--json", "print one JSON object with ok, treeSize, vault, registers, findings, and what was not checked")
-    .addHelpText(
-      "after",
-      `${examples(
-        ["attestry audit --data /srv/notary", "checks everything that is stored there"],
-        ["attestry audit --data /srv/notary --json", "the same for a script"],
-      )}\nExit codes: 0 no inconsistencies · 1 at least one\n`,
-    );
+    .option("--json", "print one JSON object with ok, treeSize, vault, registers, findings, and what was not checked");
+  showExamples(command, {
+    "attestry audit --data /srv/notary": "checks everything that is stored there",
+    "attestry audit --data /srv/notary --json": "the same for a script",
+  });
+  showExitCodes(command, "0 no inconsistencies · 1 at least one");
   action<Options>(command, audit);
 }
 

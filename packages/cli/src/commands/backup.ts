@@ -2,7 +2,7 @@
 import type { Command } from "commander";
 import { backupLocation, describeSnapshot, plannedBackup, snapshotJson } from "../backup/location.ts";
 import { action, type Context, type ExitCode } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples, showExitCodes } from "../help.ts";
 import { ownFilesOnly, passphraseOfFolder, withPassphrase } from "../serve/serving.ts";
 import { databaseUrl, dataFolder, wholeNumber } from "../settings/settings.ts";
 import { plain } from "../terminal/output.ts";
@@ -41,14 +41,12 @@ export function configure(command: Command): void {
     .option("--reread", "also read what earlier backups wrote, and replace what is damaged")
     .option("--final", "before a move: the notary must be stopped, and this folder never registers again")
     .option("--scratch <dir>", "folder for a temporary copy of the databases (default: the data folder)")
-    .option("--json", "print one JSON object")
-    .addHelpText(
-      "after",
-      `${examples(
-        ["attestry backup --data /srv/notary --to /mnt/backup", "a full backup first, then incremental ones"],
-        ["attestry backup --to /mnt/backup --keys /mnt/safe --keep 48", "separate keys; two days of hourly snapshots"],
-      )}\nExit codes: 0 done · 1 the notary has damaged data, or less than the backup · 3 try again later\n`,
-    );
+    .option("--json", "print one JSON object");
+  showExamples(command, {
+    "attestry backup --data /srv/notary --to /mnt/backup": "a full backup first, then incremental ones",
+    "attestry backup --to /mnt/backup --keys /mnt/safe --keep 48": "separate keys; two days of hourly snapshots",
+  });
+  showExitCodes(command, "0 done · 1 the notary has damaged data, or less than the backup · 3 try again later");
   action<Options>(command, backup);
 }
 

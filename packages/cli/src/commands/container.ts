@@ -11,7 +11,7 @@ import { usualProof } from "../files/proof-location.ts";
 import { type FoundFile, walkFiles } from "../files/walk.ts";
 import { checkWritable } from "../files/writable.ts";
 import { writeFileWhole } from "../files/write-file.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { proofStatus } from "../notarize/proof-status.ts";
 import { addSettings } from "../settings/folder.ts";
 import { openPdfCertificate, type PdfCertificateOptions } from "../settings/pdf-certificate.ts";
@@ -34,14 +34,12 @@ export function configure(command: Command): void {
     .option("--server <url>", "the notary, for the time stamp (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--data <dir>", "data folder whose settings name the certificate (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--json", "print one JSON object");
-  addSettings(command, [settingGroups.pdf]).addHelpText(
-    "after",
-    examples([
-      "attestry container plat.tiff --out plat.asice --pdf-certificate agency.pem --pdf-key agency.key",
+  addSettings(command, [settingGroups.pdf]);
+  showExamples(command, {
+    "attestry container plat.tiff --out plat.asice --pdf-certificate agency.pem --pdf-key agency.key":
       "one file to send",
-    ]),
-  );
-  action<Options>(command, (context, options, paths) => pack(context, options, paths as readonly string[]));
+  });
+  action(command, pack);
 }
 
 async function pack({ output }: Context, options: Options, paths: readonly string[]): Promise<ExitCode> {

@@ -6,7 +6,7 @@ import { ownActOf } from "@attestry/core/internal/orders";
 import { iso } from "@attestry/core/internal/report";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples, showExitCodes } from "../help.ts";
 import { addAdministratorOptions, bearerToken } from "../settings/administrator.ts";
 import { notaryAt } from "../settings/behind.ts";
 import { contactNotary } from "../settings/contact.ts";
@@ -29,16 +29,13 @@ export function configure(command: Command): void {
     )
     .argument("<what>", "a file, its proof, its SHA-256 hash, or an object's id")
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)");
-  addAdministratorOptions(command)
-    .option("--json", "print one JSON object with the events")
-    .addHelpText(
-      "after",
-      `${examples(
-        ["attestry custody deed.pdf", "of every stored object with this file's content"],
-        ["attestry custody deed.pdf.proof --json", "by its proof, when the file is gone; for a script"],
-      )}\nExit codes: 0 all events are valid · 1 one is not, or there is no such record · 3 unknown\n`,
-    );
-  action<Options>(command, (context, options, what) => custody(context, options, what as string));
+  addAdministratorOptions(command).option("--json", "print one JSON object with the events");
+  showExamples(command, {
+    "attestry custody deed.pdf": "of every stored object with this file's content",
+    "attestry custody deed.pdf.proof --json": "by its proof, when the file is gone; for a script",
+  });
+  showExitCodes(command, "0 all events are valid · 1 one is not, or there is no such record · 3 unknown");
+  action(command, custody);
 }
 
 async function custody({ output }: Context, options: Options, what: string): Promise<ExitCode> {

@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { AttestryError } from "@attestry/core";
 import type { Command } from "commander";
 import { action, type CommandModule, type Context, type ExitCode } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { type CommandList, runCaptured } from "../run-captured.ts";
 import { ownFilesOnly } from "../serve/serving.ts";
 import { homeFolder } from "../settings/home.ts";
@@ -30,14 +30,11 @@ export function demoWith(commands: CommandList): CommandModule {
         )
         .option("--data <dir>", "a new or empty folder, or an earlier demo's (default: ~/.attestry-demo)")
         .option("--port <n>", "port; 0 picks a free one (default: 8090, or a free one if that is taken)")
-        .option("--json", "print one JSON object once the tour is ready")
-        .addHelpText(
-          "after",
-          examples(
-            ["attestry demo", "the tour is at http://localhost:8090/tour"],
-            ["attestry demo --data county --port 9000", "another county, on another port"],
-          ),
-        );
+        .option("--json", "print one JSON object once the tour is ready");
+      showExamples(command, {
+        "attestry demo": "the tour is at http://localhost:8090/tour",
+        "attestry demo --data county --port 9000": "another county, on another port",
+      });
       action<Options>(command, (context, options) => demo(context, options, commands));
     },
   };

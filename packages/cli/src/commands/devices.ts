@@ -11,7 +11,7 @@ import {
 } from "@attestry/core/client";
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { type EnrolOptions, enrolDevice } from "../recording/enrol.ts";
 import { type AdministratorOptions, addAdministratorOptions, administratorToken } from "../settings/administrator.ts";
 import { notaryAt } from "../settings/behind.ts";
@@ -34,22 +34,14 @@ export function configure(command: Command): void {
     "Enrolls recorders and shows their status. An administrator creates a code. The device uses it to enroll a key that is generated there " +
       "and never leaves it. The device's name is public.",
   );
-  command.addHelpText(
-    "after",
-    examples(
-      ["attestry devices add cam-7", "creates a code for one device, valid for a day"],
-      [
-        "attestry devices enroll CODE --server https://notary.example.gov",
-        "on the device: creates and enrolls its key",
-      ],
-      ["attestry devices", "shows last contact, backlog, disk and clock of each device"],
-      ["attestry devices revoke cam-7", "blocks further registrations and uploads; earlier entries stay valid"],
-      [
-        "attestry devices revoke cam-7 --since 2026-12-18T16:00Z --reason stolen",
-        "also invalidates what it registered since then",
-      ],
-    ),
-  );
+  showExamples(command, {
+    "attestry devices add cam-7": "creates a code for one device, valid for a day",
+    "attestry devices enroll CODE --server https://notary.example.gov": "on the device: creates and enrolls its key",
+    "attestry devices": "shows last contact, backlog, disk and clock of each device",
+    "attestry devices revoke cam-7": "blocks further registrations and uploads; earlier entries stay valid",
+    "attestry devices revoke cam-7 --since 2026-12-18T16:00Z --reason stolen":
+      "also invalidates what it registered since then",
+  });
   const list = common(command.command("list", { isDefault: true }).description("Lists the devices and their status."));
   action<Options>(list, ({ output }, options) => listDevices(options, output));
   const add = common(command.command("add").description("Creates a code that enrolls one device."));
@@ -60,10 +52,9 @@ export function configure(command: Command): void {
     command.command("set-class").description("Sets the record class of what a device stores from now on."),
   );
   setClass.argument("<name>", "the device's name, as listed").argument("<class>", "see attestry vault classes");
-  setClass.addHelpText(
-    "after",
-    examples(["attestry devices set-class cam-7 body-camera", "its recordings get that class's retention"]),
-  );
+  showExamples(setClass, {
+    "attestry devices set-class cam-7 body-camera": "its recordings get that class's retention",
+  });
   action<Options>(setClass, async ({ output }, options, name, recordClass) => {
     checkForm("<name>", name as string, tokenName);
     checkForm("<class>", recordClass as string, recordClassName);

@@ -3,7 +3,7 @@ import { arch, platform, release } from "node:os";
 import { tryAttester } from "@attestry/agent";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples, showExitCodes } from "../help.ts";
 import { type AttestOptions, addAttestOptions, attesterKind } from "../recording/attest.ts";
 import { databaseUrl, dataFolder, serverUrl } from "../settings/settings.ts";
 import { openWindowsKey } from "../settings/vbs-key.ts";
@@ -32,15 +32,13 @@ export function configure(command: Command): void {
     .option("--database <url>", "the notary's database, if it has one (or set ATTESTRY_DATABASE)")
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--strict", "count warnings as failures")
-    .option("--json", "print one JSON object with ok and checks")
-    .addHelpText(
-      "after",
-      `${examples(
-        ["attestry doctor --data /var/lib/attestry", "on the notary's machine, as its user"],
-        ["attestry doctor --server https://notary.example.gov", "from outside, through its proxy"],
-        ["attestry doctor --attest sev-snp --json", "on a recorder: a report on its hardware, without secrets"],
-      )}\nExit codes: 0 no check failed · 1 at least one\n`,
-    );
+    .option("--json", "print one JSON object with ok and checks");
+  showExamples(command, {
+    "attestry doctor --data /var/lib/attestry": "on the notary's machine, as its user",
+    "attestry doctor --server https://notary.example.gov": "from outside, through its proxy",
+    "attestry doctor --attest sev-snp --json": "on a recorder: a report on its hardware, without secrets",
+  });
+  showExitCodes(command, "0 no check failed · 1 at least one");
   action<Options>(command, doctor);
 }
 

@@ -16,7 +16,7 @@ import { fault, notAFile } from "../file-fault.ts";
 import { hashFile } from "../files/hash-file.ts";
 import { readSealedPdf } from "../files/pdf.ts";
 import { saveCopy, writeFileWhole } from "../files/write-file.ts";
-import { examples } from "../help.ts";
+import { showExamples, showExitCodes } from "../help.ts";
 import { notaryAt } from "../settings/behind.ts";
 import { checkText, serverUrl, wholeNumber } from "../settings/settings.ts";
 import { parseTime } from "../settings/time.ts";
@@ -53,19 +53,15 @@ export function configure(command: Command): void {
     )
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--data <dir>", "taken as by other commands; nothing is read there")
-    .option("--json", "print one JSON object with the entries")
-    .addHelpText(
-      "after",
-      `${examples(
-        ["attestry find deed.pdf", "has this content been notarized, by whom, and when?"],
-        ["attestry find deed.pdf --save deed.pdf.proof", "get a lost proof again"],
-        [
-          "attestry find --issuer https://clerk.example.gov --from 2026-11-01 --to 2026-11-30",
-          "an issuer's entries of one month",
-        ],
-      )}\nExit codes: 0 found · 1 nothing found · 3 the notary cannot be reached\n`,
-    );
-  action<Options>(command, (context, options, what) => find(context, options, what as string | undefined));
+    .option("--json", "print one JSON object with the entries");
+  showExamples(command, {
+    "attestry find deed.pdf": "has this content been notarized, by whom, and when?",
+    "attestry find deed.pdf --save deed.pdf.proof": "get a lost proof again",
+    "attestry find --issuer https://clerk.example.gov --from 2026-11-01 --to 2026-11-30":
+      "an issuer's entries of one month",
+  });
+  showExitCodes(command, "0 found · 1 nothing found · 3 the notary cannot be reached");
+  action(command, find);
 }
 
 async function find({ output }: Context, options: Options, what: string | undefined): Promise<ExitCode> {

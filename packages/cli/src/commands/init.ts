@@ -7,7 +7,7 @@ import { settingGroups, settings, settingsName } from "@attestry/server/internal
 import type { SettingsFile } from "@attestry/server/internal/settings-file";
 import { type Command, Option } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { type ElsewhereOptions, initElsewhere } from "../init/elsewhere.ts";
 import { finish, hasRunBefore, isUnfinished, startOnce, writeCaddyfile, writeFolder } from "../init/folder.ts";
 import { complete, consequencesOf, type Given, memberOptions, parseAnswer } from "../init/questions.ts";
@@ -51,19 +51,16 @@ export function configure(command: Command): void {
     .option("--mail-from <address>", "their sender (default: the same address)")
     .option("--mail-user <name>", "the user name at that server")
     .option("--mail-password-file <file>", "file with that user's password");
-  addSettings(command, [office, backups, serving, clients, { ...storage, rows: stored }, anchoring, pdf])
-    .option("--json", "print one JSON object")
-    .addHelpText(
-      "after",
-      examples(
-        ["attestry init --data /var/lib/attestry", "asks its questions"],
-        [
-          'attestry init --name "Kent County" --public-url records.example.gov --registers land --backup-to /mnt/backup --yes',
-          "HTTPS through Caddy, whose configuration it writes",
-        ],
-        ["attestry init --for azure", "a template for Azure Government, and the portal's link"],
-      ),
-    );
+  addSettings(command, [office, backups, serving, clients, { ...storage, rows: stored }, anchoring, pdf]).option(
+    "--json",
+    "print one JSON object",
+  );
+  showExamples(command, {
+    "attestry init --data /var/lib/attestry": "asks its questions",
+    'attestry init --name "Kent County" --public-url records.example.gov --registers land --backup-to /mnt/backup --yes':
+      "HTTPS through Caddy, whose configuration it writes",
+    "attestry init --for azure": "a template for Azure Government, and the portal's link",
+  });
   const given = (): Given =>
     Object.fromEntries(
       [...settings.keys(), ...Object.keys(memberOptions)]

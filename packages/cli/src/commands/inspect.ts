@@ -20,7 +20,7 @@ import { iso } from "@attestry/core/internal/report";
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { readProof } from "../files/proof.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { when } from "../verify/report-text.ts";
 
@@ -28,14 +28,11 @@ export function configure(command: Command): void {
   command
     .description("Shows the content of a proof file. Nothing is checked; to verify it, use attestry verify.")
     .argument("<proof>", "the proof file, or the file beside it")
-    .option("--json", "print one JSON object")
-    .addHelpText(
-      "after",
-      examples(
-        ["attestry inspect deed.pdf.proof", "who, what, when, and in which log"],
-        ["attestry inspect deed.pdf --json", "the same for a script"],
-      ),
-    );
+    .option("--json", "print one JSON object");
+  showExamples(command, {
+    "attestry inspect deed.pdf.proof": "who, what, when, and in which log",
+    "attestry inspect deed.pdf --json": "the same for a script",
+  });
   action(command, async ({ output }, _options, path) => inspect(path as string, output));
 }
 

@@ -3,7 +3,7 @@ import { AttestryError, isAttestryError } from "@attestry/core";
 import { type AddOnName, addOns } from "@attestry/server/add-ons";
 import { Argument, type Command } from "commander";
 import { action, type Context } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { install, isProgram, programs } from "../network/programs.ts";
 import { installLibraries } from "../settings/add-ons.ts";
 
@@ -21,14 +21,11 @@ export function configure(command: Command): void {
     .addArgument(new Argument("<name>", "what to install").choices([...Object.keys(addOns), ...Object.keys(programs)]))
     .option("--from <place>", "for a ledger's programs: a folder or a mirror's address that has the makers' files")
     .option("--libraries-only", "for fabric: leave out the programs, which only a trial network needs")
-    .option("--json", "print one JSON object")
-    .addHelpText(
-      "after",
-      examples(
-        ["attestry install postgres", "before attestry up --database postgres://…"],
-        ["attestry install geth", "before attestry network up"],
-      ),
-    );
+    .option("--json", "print one JSON object");
+  showExamples(command, {
+    "attestry install postgres": "before attestry up --database postgres://…",
+    "attestry install geth": "before attestry network up",
+  });
   action<Options>(command, async (context, { from, librariesOnly = false }, given) => {
     const name = given === "fabric" && from !== undefined && !librariesOnly ? "fabric-nodes" : given;
     if (from !== undefined && !isProgram(name))

@@ -12,7 +12,7 @@ import {
 import { createNotaryClient, type EnrolledIssuer, issuerId, type NotaryClient } from "@attestry/core/client";
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { type AdministratorOptions, addAdministratorOptions, administratorToken } from "../settings/administrator.ts";
 import { notaryAt } from "../settings/behind.ts";
 import { publicKeyFrom } from "../settings/public-key.ts";
@@ -34,18 +34,13 @@ export function configure(command: Command): void {
     "Manages the issuers whose statements a notary registers. Adding and revoking requires the administrator's token, which is in " +
       "admin.token in the notary's data folder.",
   );
-  command.addHelpText(
-    "after",
-    examples(
-      [
-        "attestry issuer add --key clerk.pem --name https://clerk.example.gov",
-        "enrolls a key (its file, or its text from key list)",
-      ],
-      ["attestry issuer add --root agency-ca.pem", "enrolls everybody with a certificate under that root"],
-      ["attestry issuer list", "shows all issuers, including revoked ones"],
-      ["attestry issuer revoke ID --reason 'left the agency'", "ends an enrollment; registered statements remain"],
-    ),
-  );
+  showExamples(command, {
+    "attestry issuer add --key clerk.pem --name https://clerk.example.gov":
+      "enrolls a key (its file, or its text from key list)",
+    "attestry issuer add --root agency-ca.pem": "enrolls everybody with a certificate under that root",
+    "attestry issuer list": "shows all issuers, including revoked ones",
+    "attestry issuer revoke ID --reason 'left the agency'": "ends an enrollment; registered statements remain",
+  });
   const add = common(
     command.command("add").description("Enrolls a key, or everybody with a certificate under a root."),
     true,

@@ -2,7 +2,7 @@
 import { AttestryError } from "@attestry/core";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { ownFilesOnly, passphraseOfFolder, withPassphrase } from "../serve/serving.ts";
 import { dataFolder } from "../settings/settings.ts";
 import { plain, quoted } from "../terminal/output.ts";
@@ -23,15 +23,12 @@ export function configure(command: Command): void {
     .option("--export", "write the file, from the folder of a notary that has started at least once")
     .option("--data <dir>", "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--passphrase-file <file>", "file with the passphrase of the keys (or set ATTESTRY_PASSPHRASE)")
-    .option("--json", "print one JSON object")
-    .addHelpText(
-      "after",
-      examples(
-        ["attestry join --export notary.join --data /srv/notary", "on a notary that runs"],
-        ["attestry join notary.join --data /srv/notary", "on the new machine; then attestry up"],
-        ["attestry up --join notary.join --data /srv/notary", "joins and starts, in one command"],
-      ),
-    );
+    .option("--json", "print one JSON object");
+  showExamples(command, {
+    "attestry join --export notary.join --data /srv/notary": "on a notary that runs",
+    "attestry join notary.join --data /srv/notary": "on the new machine; then attestry up",
+    "attestry up --join notary.join --data /srv/notary": "joins and starts, in one command",
+  });
   action<Options>(command, (context, options, file) => joinNotary(context, options, String(file)));
 }
 

@@ -14,7 +14,7 @@ import {
 } from "@attestry/core";
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { configureAccept } from "../keys/accept.ts";
 import { configureReplace } from "../keys/replace.ts";
 import { issuerKeyPath } from "../settings/identity.ts";
@@ -38,16 +38,13 @@ export function configure(command: Command): void {
     "Creates, imports, lists and replaces signing keys. They are PKCS#8 files that only you can read (mode 0600), encrypted with a " +
       "passphrase unless --no-passphrase is given.",
   );
-  command.addHelpText(
-    "after",
-    examples(
-      ["attestry key new", "creates your key for notarize; asks for a passphrase"],
-      ["attestry key new --no-passphrase --out device.pem", "a key for a machine that starts without a user"],
-      ["attestry key import old-key.pem", "imports a key, e.g. from openssl"],
-      ["attestry key list", "the keys in the data folder, each with the command to enroll it"],
-      ["attestry key replace log --data /srv/notary", "replaces the log keys of a stopped notary"],
-    ),
-  );
+  showExamples(command, {
+    "attestry key new": "creates your key for notarize; asks for a passphrase",
+    "attestry key new --no-passphrase --out device.pem": "a key for a machine that starts without a user",
+    "attestry key import old-key.pem": "imports a key, e.g. from openssl",
+    "attestry key list": "the keys in the data folder, each with the command to enroll it",
+    "attestry key replace log --data /srv/notary": "replaces the log keys of a stopped notary",
+  });
   const make = newKeyOptions(command.command("new").description("Creates a key."));
   make.option("--algorithm <name>", "ES256, ES384 or EdDSA", "ES256");
   action<Options>(make, ({ output }, options) => newKey(options, output));

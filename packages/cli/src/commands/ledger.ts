@@ -1,7 +1,7 @@
 /** `attestry ledger`: deploys the AttestryAnchors contract and manages who may anchor. */
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { addChaincode } from "../ledger/chaincode.ts";
 import { parseProposalId } from "../ledger/changes.ts";
 import {
@@ -54,14 +54,11 @@ export function configure(command: Command): void {
     .option("--notary <url>", "register this notary's log and its key in the contract")
     .option("--member <address...>", "the first members (default: those of the replaced contract, or the sender)")
     .option("--writer <member=account...>", "accounts that anchor, each with its member (default: the sender)")
-    .option("--replaces <address>", "copy this contract's logs, members and writers")
-    .addHelpText(
-      "after",
-      examples([
-        "attestry ledger deploy --ledger http://127.0.0.1:8545 --notary http://127.0.0.1:8080",
-        "prints the contract's address for attestry up --contract",
-      ]),
-    );
+    .option("--replaces <address>", "copy this contract's logs, members and writers");
+  showExamples(deploy, {
+    "attestry ledger deploy --ledger http://127.0.0.1:8545 --notary http://127.0.0.1:8080":
+      "prints the contract's address for attestry up --contract",
+  });
   action<Options>(deploy, deployContract);
 
   const governing = (name: string, summary: string): Command =>
@@ -74,21 +71,14 @@ export function configure(command: Command): void {
     .argument("[address...]", "the account; for add-writer the member and the account; nothing for set-log-key")
     .option("--notary <url>", "set-log-key: register this notary's log, or change its key to the notary's current one")
     .option("--origin <name>", "set-log-key without --notary: the log's name")
-    .option("--log-key <key>", "and its ES256 key: a PEM file, or its text from `attestry key list`")
-    .addHelpText(
-      "after",
-      examples(
-        ["attestry ledger propose add-member 0xMEMBER --ledger URL --contract 0x5FbD…", "adds an agency"],
-        ["attestry ledger propose add-writer 0xMEMBER 0xACCOUNT --ledger URL --contract 0x5FbD…", "and its notary"],
-        [
-          "attestry ledger propose set-log-key --notary http://127.0.0.1:8080 --ledger URL --contract 0x5FbD…",
-          "registers a log, or replaces its key when that is lost",
-        ],
-      ),
-    );
-  action<Options>(propose, (context, options, change, addresses) =>
-    proposeChange(context, options, change as string, addresses as readonly string[]),
-  );
+    .option("--log-key <key>", "and its ES256 key: a PEM file, or its text from `attestry key list`");
+  showExamples(propose, {
+    "attestry ledger propose add-member 0xMEMBER --ledger URL --contract 0x5FbD…": "adds an agency",
+    "attestry ledger propose add-writer 0xMEMBER 0xACCOUNT --ledger URL --contract 0x5FbD…": "and its notary",
+    "attestry ledger propose set-log-key --notary http://127.0.0.1:8080 --ledger URL --contract 0x5FbD…":
+      "registers a log, or replaces its key when that is lost",
+  });
+  action(propose, proposeChange);
 
   const approve = governing("approve", "Approves another member's proposal.").argument(
     "<proposal>",
@@ -123,14 +113,14 @@ export function configure(command: Command): void {
   )
     .argument("<register>", "its name: land")
     .requiredOption("--notary <url>", "the notary that keeps it");
-  action<Options>(rules, (context, options, register) => approveRules(context, options, register as string));
+  action(rules, approveRules);
 
   const resign = governing(
     "resign",
     "Gives up a role of the sender's own account; a member's writers are removed too.",
   );
   resign.argument("<role>", "member or writer");
-  action<Options>(resign, (context, options, role) => resignRole(context, options, role as string));
+  action(resign, resignRole);
 
   for (const one of [deploy, propose, rules])
     one

@@ -7,7 +7,7 @@ import { pause } from "@attestry/core/retry";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
-import { examples } from "../help.ts";
+import { showExamples, showExitCodes } from "../help.ts";
 import { copyPage } from "../mirror/page.ts";
 import { openMirrorStore } from "../mirror/store.ts";
 import { serverUrl, wholeNumber } from "../settings/settings.ts";
@@ -41,15 +41,13 @@ export function configure(command: Command): void {
     .option("--every <seconds>", "run as a service, with this pause between passes")
     .option("--keep <seconds>", "how long replaced files stay, for readers and caches", "3600")
     .option("--trust <file>", "trust file with the log's keys (default: follow those of the first pass)")
-    .option("--json", "print each pass as one JSON object on its own line")
-    .addHelpText(
-      "after",
-      `${examples(
-        ["attestry mirror https://notary.example.gov --to /var/www/mirror", "one pass"],
-        ["attestry mirror https://notary.example.gov --to s3://county-mirror --every 60", "as a service"],
-        ["attestry verify deed.pdf --server https://mirror.example.org", "asks the mirror, and says how old it is"],
-      )}\nExit codes: 0 copied · 1 the log failed a check · 2 wrong usage · 3 try again later\n`,
-    );
+    .option("--json", "print each pass as one JSON object on its own line");
+  showExamples(command, {
+    "attestry mirror https://notary.example.gov --to /var/www/mirror": "one pass",
+    "attestry mirror https://notary.example.gov --to s3://county-mirror --every 60": "as a service",
+    "attestry verify deed.pdf --server https://mirror.example.org": "asks the mirror, and says how old it is",
+  });
+  showExitCodes(command, "0 copied · 1 the log failed a check · 2 wrong usage · 3 try again later");
   action<Options>(command, (context, options, url) =>
     mirror(context, options, (url as string | undefined) ?? options.server ?? process.env["ATTESTRY_SERVER"]),
   );

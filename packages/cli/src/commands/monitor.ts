@@ -6,7 +6,7 @@ import { type Command, Option } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { readProofBytes } from "../files/proof.ts";
 import { checkWritable } from "../files/writable.ts";
-import { examples } from "../help.ts";
+import { showExamples, showExitCodes } from "../help.ts";
 import { openSavedMap } from "../monitor/map.ts";
 import { webhookUrl } from "../monitor/notify.ts";
 import { openReportSigner, readNote, readSignedReport, reportIn, type SignerOptions } from "../monitor/report.ts";
@@ -58,18 +58,14 @@ export function configure(command: Command): void {
     .option("--passphrase-file <file>", "file with the key's passphrase (or set ATTESTRY_PASSPHRASE)")
     .addOption(new Option("--check <report>", "check the signature of a report, and show it").conflicts("state"))
     .addOption(new Option("--signer <vkey>", "for --check: the key of the monitor that wrote it").conflicts("state"))
-    .option("--json", "print each report as one JSON object on its own line")
-    .addHelpText(
-      "after",
-      `${examples(
-        ["attestry monitor https://notary.example.gov --state county.json", "one pass; run it again for what is new"],
-        [
-          "attestry monitor https://notary.example.gov --state mine.json --issuer https://clerk.example.gov --every 300",
-          "shows each entry under your name, so that a stolen key is noticed",
-        ],
-        ["attestry monitor --check report.txt --signer 'monitor+1a2b…'", "for those who receive a report"],
-      )}\nExit codes: 0 consistent · 1 alarm · 2 wrong usage · 3 something could not be checked\n`,
-    );
+    .option("--json", "print each report as one JSON object on its own line");
+  showExamples(command, {
+    "attestry monitor https://notary.example.gov --state county.json": "one pass; run it again for what is new",
+    "attestry monitor https://notary.example.gov --state mine.json --issuer https://clerk.example.gov --every 300":
+      "shows each entry under your name, so that a stolen key is noticed",
+    "attestry monitor --check report.txt --signer 'monitor+1a2b…'": "for those who receive a report",
+  });
+  showExitCodes(command, "0 consistent · 1 alarm · 2 wrong usage · 3 something could not be checked");
   action<Options>(command, (context, options, url) =>
     options.check === undefined
       ? monitor(context, options, (url as string | undefined) ?? options.server ?? process.env["ATTESTRY_SERVER"])

@@ -51,7 +51,7 @@ export function configure(command: Command): void {
     )
     .requiredOption("--out <folder>", "output folder; after a change to the plan, only changed files are written")
     .option("--dry-run", "show what would change, without writing");
-  action<FilesOptions>(files, (context, options, dir) => writeFiles(context, options, dir as string));
+  action(files, writeFiles);
 }
 
 /** Prints the plan's warning, if any, since the plan may have changed after the network was created. */
@@ -61,24 +61,22 @@ async function warnOfPlan(output: Context["output"], dir: string): Promise<void>
   if (warning !== undefined) output.note(warning);
 }
 
-async function up(context: Context, _options: object, dir: unknown): Promise<ExitCode> {
+async function up(context: Context, _options: object, dir: string): Promise<ExitCode> {
   const { output } = context;
   const { startNetwork } = await load();
-  await warnOfPlan(output, dir as string);
-  const { contract, nodes, next, warning } = await withProgram(context, () => startNetwork(resolve(dir as string)));
+  await warnOfPlan(output, dir);
+  const { contract, nodes, next, warning } = await withProgram(context, () => startNetwork(resolve(dir)));
   output.value({ contract, nodes, next, warning });
   for (const { name, url } of nodes) output.line(`${name}  ${url}`);
   if (warning !== undefined) output.note(warning);
-  output.note(
-    next ?? `The network runs. Stop this machine's nodes with attestry network down ${quoted(dir as string)}.`,
-  );
-  output.note(`Anchor on it: attestry up --network ${quoted(dir as string)}`);
+  output.note(next ?? `The network runs. Stop this machine's nodes with attestry network down ${quoted(dir)}.`);
+  output.note(`Anchor on it: attestry up --network ${quoted(dir)}`);
   return 0;
 }
 
-async function status({ output }: Context, { anchor }: { readonly anchor?: boolean }, dir: unknown): Promise<ExitCode> {
+async function status({ output }: Context, { anchor }: { readonly anchor?: boolean }, dir: string): Promise<ExitCode> {
   const { readStatus } = await load();
-  const nodes = await readStatus(resolve(dir as string), { sendsAnchors: anchor !== false });
+  const nodes = await readStatus(resolve(dir), { sendsAnchors: anchor !== false });
   output.value({ nodes });
   for (const node of nodes) output.line(describe(node));
   return nodes.every(({ healthy }) => healthy) ? 0 : 1;
@@ -93,17 +91,17 @@ function describe({ name, height, behind, peers, disk, problem }: NodeStatus): s
   return plain(`${name}  ${figures.length === 0 ? "" : `${figures.join(", ")}: `}${problem ?? "well"}`);
 }
 
-async function down({ output }: Context, _options: object, dir: unknown): Promise<ExitCode> {
+async function down({ output }: Context, _options: object, dir: string): Promise<ExitCode> {
   const { stopNetwork } = await load();
-  const stopped = await stopNetwork(resolve(dir as string));
+  const stopped = await stopNetwork(resolve(dir));
   output.value({ stopped });
   output.line(stopped.length === 0 ? "No node was running." : `Stopped: ${stopped.join(", ")}.`);
   return 0;
 }
 
-async function upgrade({ output }: Context, { to }: { readonly to?: string }, dir: unknown): Promise<ExitCode> {
+async function upgrade({ output }: Context, { to }: { readonly to?: string }, dir: string): Promise<ExitCode> {
   const { restartNodes, upgradeNext } = await load();
-  const path = resolve(dir as string);
+  const path = resolve(dir);
   await warnOfPlan(output, path);
   if (to === undefined) {
     output.value({ restarted: await restartNodes(path, (node) => output.line(`${node} is restarted and healthy.`)) });

@@ -11,7 +11,8 @@ import { reportUnmatched } from "../files/unmatched.ts";
 import { type FoundFile, standardInput, type WalkEvents, walkFiles } from "../files/walk.ts";
 import { checkWritable } from "../files/writable.ts";
 import { writeFileWhole } from "../files/write-file.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
+import { defined } from "../library/arguments.ts";
 import { checkValues, connectIssuer } from "../notarize/connect.ts";
 import { type Connection, type NotarizeOptions, notarizeFiles } from "../notarize/notarize.ts";
 import { createRunSummary } from "../notarize/output.ts";
@@ -91,28 +92,19 @@ export function configure(command: Command): void {
       "file with your token, role creator (default: $ATTESTRY_TOKEN, or admin.token in the data folder)",
     )
     .option("--json", "print one JSON object per file, each on its own line");
-  addIdentityOptions(command).addHelpText(
-    "after",
-    examples(
-      ["attestry notarize deed.pdf", "writes deed.pdf.proof"],
-      ["attestry notarize case-1187/ --manifest", "with a signed list of its files"],
-      ["attestry notarize --list scans/index.csv", "each file with its own record number"],
-      [
-        "attestry notarize scans/ 'video/*.mp4' --out proofs",
-        "a whole folder and some videos; the proofs go to proofs/",
-      ],
-      [
-        "attestry notarize deed-2.pdf --supersedes deed.pdf.proof --reason 'boundary corrected'",
-        "replaces an earlier record",
-      ],
-      [
-        "attestry notarize --store video/ --record-class bodycam --purpose 'case 2026-1187'",
-        "also stores the files in the vault; run it again after an interruption",
-      ],
-      ["attestry notarize - < deed.pdf > deed.pdf.proof", "from standard input; the proof goes to standard output"],
-    ),
-  );
-  action<Options>(command, (context, options, paths) => notarize(context, options, paths as readonly string[]));
+  addIdentityOptions(command);
+  showExamples(command, {
+    "attestry notarize deed.pdf": "writes deed.pdf.proof",
+    "attestry notarize case-1187/ --manifest": "with a signed list of its files",
+    "attestry notarize --list scans/index.csv": "each file with its own record number",
+    "attestry notarize scans/ 'video/*.mp4' --out proofs": "a whole folder and some videos; the proofs go to proofs/",
+    "attestry notarize deed-2.pdf --supersedes deed.pdf.proof --reason 'boundary corrected'":
+      "replaces an earlier record",
+    "attestry notarize --store video/ --record-class bodycam --purpose 'case 2026-1187'":
+      "also stores the files in the vault; run it again after an interruption",
+    "attestry notarize - < deed.pdf > deed.pdf.proof": "from standard input; the proof goes to standard output",
+  });
+  action(command, notarize);
 }
 
 async function notarize(context: Context, options: Options, paths: readonly string[]): Promise<ExitCode> {
@@ -207,11 +199,13 @@ function whatToState(
 ): NotarizeOptions {
   return {
     connection,
-    ...(options.out === undefined ? {} : { out: options.out }),
-    ...(options.subject === undefined ? {} : { subject: options.subject }),
-    ...(options.type === undefined ? {} : { contentType: options.type }),
-    ...(relation === undefined ? {} : { relation }),
-    ...(options.force ? { force: true } : {}),
+    ...defined({
+      out: options.out,
+      subject: options.subject,
+      contentType: options.type,
+      relation,
+      force: options.force,
+    }),
     ...((options.key ?? options.issuer ?? options.chain) === undefined ? {} : { isIssuerNamed: true }),
   };
 }

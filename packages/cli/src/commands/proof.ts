@@ -33,10 +33,11 @@ import { readSealedPdf, replaceSealedProof } from "../files/pdf.ts";
 import { parseProofAt, proofPath, readProofBytes } from "../files/proof.ts";
 import { walkFiles } from "../files/walk.ts";
 import { writeFileWhole } from "../files/write-file.ts";
-import { examples } from "../help.ts";
+import { showExamples, showExitCodes } from "../help.ts";
 import { openPins } from "../settings/pins.ts";
 import { dataFolder, serverUrl, wholeNumber } from "../settings/settings.ts";
 import { plain, printError } from "../terminal/output.ts";
+import { counted } from "../terminal/progress.ts";
 import { type AbsenceOptions, proveAbsence } from "../verify/absence.ts";
 import { addStatus, type WithStatus } from "../verify/add-status.ts";
 import { when } from "../verify/report-text.ts";
@@ -66,16 +67,13 @@ export function configure(command: Command): void {
     .option("--max-age <seconds>", "the greatest age of the status proof; the notary reuses one that young", "10")
     .option("--no-status", "fetch no status proof")
     .option("--force", "also change a sealed PDF that a manifest, a bag or a proof elsewhere covers as a whole")
-    .option("--json", "print one JSON object per proof, each on its own line")
-    .addHelpText(
-      "after",
-      examples(
-        ["attestry proof refresh deed.pdf.proof", "with the first anchor that covers it"],
-        ["attestry proof refresh deed.sealed.pdf", "the proof inside a sealed PDF, in place"],
-        ["attestry proof refresh scans/", "every proof in the folder and below it"],
-      ),
-    );
-  action<Options>(refresh, (context, options, paths) => refreshAll(context, options, paths as readonly string[]));
+    .option("--json", "print one JSON object per proof, each on its own line");
+  showExamples(refresh, {
+    "attestry proof refresh deed.pdf.proof": "with the first anchor that covers it",
+    "attestry proof refresh deed.sealed.pdf": "the proof inside a sealed PDF, in place",
+    "attestry proof refresh scans/": "every proof in the folder and below it",
+  });
+  action(refresh, refreshAll);
 
   const absence = command
     .command("absence")
@@ -87,14 +85,12 @@ export function configure(command: Command): void {
     .option("--trust <file>", "trust file (default: the pinned keys of known logs)")
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--data <dir>", "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)")
-    .option("--json", "print the result as JSON")
-    .addHelpText(
-      "after",
-      `${examples(
-        ["attestry proof absence land 9999 --out none.status", "asks the notary, and saves its proof"],
-        ["attestry proof absence land 9999 --proof none.status --trust court.json", "without a network"],
-      )}\nExit codes: 0 there is no such record · 1 there is one, or the proof is not valid · 3 cannot tell\n`,
-    );
+    .option("--json", "print the result as JSON");
+  showExamples(absence, {
+    "attestry proof absence land 9999 --out none.status": "asks the notary, and saves its proof",
+    "attestry proof absence land 9999 --proof none.status --trust court.json": "without a network",
+  });
+  showExitCodes(absence, "0 there is no such record · 1 there is one, or the proof is not valid · 3 cannot tell");
   action<AbsenceOptions>(absence, ({ output }, options, register, record) =>
     proveAbsence({ register: register as string, record: record as string }, options, output),
   );
@@ -106,8 +102,10 @@ export function configure(command: Command): void {
     .option("--out <file>", "where to write it (default: FILE.tlog-proof)")
     .option("--entry <file>", "also write the log's entry, which other tools hash as the leaf")
     .option("--force", "replace existing files")
-    .option("--json", "print the result as JSON")
-    .addHelpText("after", examples(["attestry proof export deed.pdf", "writes deed.pdf.tlog-proof"]));
+    .option("--json", "print the result as JSON");
+  showExamples(convert, {
+    "attestry proof export deed.pdf": "writes deed.pdf.tlog-proof",
+  });
   action<ExportOptions>(convert, async ({ output }, options, path) => exportProof(path as string, options, output));
 
   const check = command
@@ -116,14 +114,10 @@ export function configure(command: Command): void {
     .argument("<proof>", "a .tlog-proof file")
     .requiredOption("--policy <file>", "C2SP policy file with the logs and witnesses that you trust")
     .option("--entry <file>", "the log's entry, byte for byte (default: the statement in an exported proof)")
-    .option("--json", "print the result as JSON")
-    .addHelpText(
-      "after",
-      examples([
-        "attestry proof check release.tlog-proof --entry release.txt --policy vendor.policy",
-        "without a network",
-      ]),
-    );
+    .option("--json", "print the result as JSON");
+  showExamples(check, {
+    "attestry proof check release.tlog-proof --entry release.txt --policy vendor.policy": "without a network",
+  });
   action<CheckOptions>(check, ({ output }, options, path) => checkProof(path as string, options, output));
 }
 
@@ -170,7 +164,7 @@ async function refreshAll({ output }: Context, options: Options, paths: readonly
       const mirrorAsOf = mirror && iso(mirror.asOf);
       output.value({ proof: path, changed, anchors, timeStamps, currentAsOf, mirrorAsOf, noStatus: why, ended });
       const status = asOf === undefined ? "" : `, current as of ${when(asOf)}`;
-      const holds = `${plural(anchors, "ledger anchor")}, ${plural(timeStamps, "time stamp")}`;
+      const holds = `${counted(anchors, "ledger anchor")}, ${counted(timeStamps, "time stamp")}`;
       output.line(
         plain(`${changed ? "✓" : "="} ${path}: ${changed ? "refreshed" : "nothing new"} (${holds})${status}`),
       );
@@ -182,10 +176,6 @@ async function refreshAll({ output }: Context, options: Options, paths: readonly
   }
   if (mirror !== undefined) output.line(describeMirror(mirror.asOf));
   return exits.reduce((worst, exit) => (exit > worst ? exit : worst));
-}
-
-function plural(number: number, what: string): string {
-  return `${number} ${what}${number === 1 ? "" : "s"}`;
 }
 
 interface Refreshed extends Omit<WithStatus, "proof"> {

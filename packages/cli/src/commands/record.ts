@@ -7,7 +7,7 @@ import { makeFolder } from "@attestry/files";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { fileError } from "../errors.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { type AttestOptions, addAttestOptions, openEvidence } from "../recording/attest.ts";
 import { connectRecorder } from "../recording/connect.ts";
 import { runRecorder } from "../recording/run.ts";
@@ -74,19 +74,15 @@ export function configure(command: Command, permit: (settings: RecorderSettings)
       "file that holds your token, role creator (default: the enrolled device's, $ATTESTRY_TOKEN, or admin.token in the data folder)",
     )
     .option("--json", "print one JSON line per recording");
-  addIdentityOptions(addAttestOptions(command)).addHelpText(
-    "after",
-    examples(
-      ["camera | attestry record - --name cam-7 --out recordings", "from standard input, until it ends"],
-      ["attestry record rtsp://10.0.0.7/main --name cam-7 --out recordings --store", "a camera's stream, until Ctrl-C"],
-      [
-        "attestry record /media/bodycam --name unit-12 --out proofs",
-        "records each file that the camera writes into the folder",
-      ],
-      ["attestry record --config recorder.json", "all sources in the file (docs/recordings.md)"],
-      ["attestry record --name cam-7 --out recordings", "only registers pending recordings of earlier runs"],
-    ),
-  );
+  addIdentityOptions(addAttestOptions(command));
+  showExamples(command, {
+    "camera | attestry record - --name cam-7 --out recordings": "from standard input, until it ends",
+    "attestry record rtsp://10.0.0.7/main --name cam-7 --out recordings --store": "a camera's stream, until Ctrl-C",
+    "attestry record /media/bodycam --name unit-12 --out proofs":
+      "records each file that the camera writes into the folder",
+    "attestry record --config recorder.json": "all sources in the file (docs/recordings.md)",
+    "attestry record --name cam-7 --out recordings": "only registers pending recordings of earlier runs",
+  });
   action<Options>(command, (context, options, typed) => {
     const source = typed as string | undefined;
     const settings = options.config === undefined ? typedSettings(options, source) : fileSettings(options, source);

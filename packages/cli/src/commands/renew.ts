@@ -7,7 +7,7 @@ import type { Sealer } from "@attestry/server/renewal";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { walkFiles } from "../files/walk.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { vaultHasher } from "../renew/vault.ts";
 import { type AdministratorOptions, bearerToken } from "../settings/administrator.ts";
 import { newPassphraseFrom, openWithPassphrase } from "../settings/passphrase.ts";
@@ -31,19 +31,15 @@ interface Options extends AdministratorOptions {
 const load = (): Promise<typeof import("@attestry/server/renewal")> => import("@attestry/server/renewal");
 
 export function configure(command: Command): void {
-  command
-    .description(
-      "Covers proofs with a newer hash and a few new signatures, so that they still count when SHA-256, P-256 or an " +
-        "authority's key has become weak. It must be done before that (docs/renew.md).",
-    )
-    .addHelpText(
-      "after",
-      examples(
-        ["attestry renew key renewal.pem", "creates a key for renewals"],
-        ["attestry renew log --key renewal.pem --vault", "all entries of your notary, and its stored records"],
-        ["attestry renew files archive --key renewal.pem", "your files and their proofs; needs no notary"],
-      ),
-    );
+  command.description(
+    "Covers proofs with a newer hash and a few new signatures, so that they still count when SHA-256, P-256 or an " +
+      "authority's key has become weak. It must be done before that (docs/renew.md).",
+  );
+  showExamples(command, {
+    "attestry renew key renewal.pem": "creates a key for renewals",
+    "attestry renew log --key renewal.pem --vault": "all entries of your notary, and its stored records",
+    "attestry renew files archive --key renewal.pem": "your files and their proofs; needs no notary",
+  });
   const add = (name: string, description: string): Command =>
     command
       .command(name)
@@ -58,7 +54,7 @@ export function configure(command: Command): void {
   const key = add("key", "Creates an ML-DSA-87 key that signs renewals.")
     .argument("<file>", "where to write it; keep it separate from the notary")
     .option("--no-passphrase", "do not encrypt the key");
-  action<Options>(key, (context, options, path) => newKey(context, options, path as string));
+  action(key, newKey);
   const log = sealing("log", "Renews all proofs of a running notary, which serves the renewal from then on.")
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--data <dir>", "its data folder (default: $ATTESTRY_DATA or ~/.attestry)")
@@ -68,7 +64,7 @@ export function configure(command: Command): void {
   const files = sealing("files", "Renews files with their proofs, and adds the renewal to each proof.")
     .argument("<path...>", "files or folders")
     .option("--proof <dir>", "the folder of their proofs, if those are not beside them");
-  action<Options>(files, (context, options, paths) => renewPaths(context, options, paths as readonly string[]));
+  action(files, renewPaths);
 }
 
 async function newKey({ output }: Context, options: Options, path: string): Promise<ExitCode> {

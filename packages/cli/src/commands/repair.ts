@@ -4,7 +4,7 @@ import type { RepairResult } from "@attestry/server/repair";
 import type { Command } from "commander";
 import { backupLocation } from "../backup/location.ts";
 import { action, type Context, type ExitCode } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples, showExitCodes } from "../help.ts";
 import { ownFilesOnly, passphraseOfFolder, withPassphrase } from "../serve/serving.ts";
 import { databaseUrl, dataFolder, wholeNumber } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
@@ -37,14 +37,12 @@ export function configure(command: Command): void {
     .option("--reason <text>", "why they are written off; the record of actions keeps it")
     .option("--witness <vkey...>", "check the cosignatures of this witness key; repeat it for each key")
     .option("--passphrase-file <file>", "the passphrase of the keys and the backup (or set ATTESTRY_PASSPHRASE)")
-    .option("--json", "print one JSON object with ok, mended, needsBackup, canWriteOff, findings, alarms and evidence")
-    .addHelpText(
-      "after",
-      `${examples(
-        ["attestry repair --data /srv/notary", "rebuilds what the log allows"],
-        ["attestry repair --data /srv/notary --from /mnt/backup", "also brings back what is lost"],
-      )}\nExit codes: 0 nothing is left to mend · 1 something is\n`,
-    );
+    .option("--json", "print one JSON object with ok, mended, needsBackup, canWriteOff, findings, alarms and evidence");
+  showExamples(command, {
+    "attestry repair --data /srv/notary": "rebuilds what the log allows",
+    "attestry repair --data /srv/notary --from /mnt/backup": "also brings back what is lost",
+  });
+  showExitCodes(command, "0 nothing is left to mend · 1 something is");
   action<Options>(command, repair);
 }
 

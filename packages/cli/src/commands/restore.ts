@@ -10,7 +10,7 @@ import { backupLocation, describeSnapshot, plannedBackup, snapshotJson } from ".
 import { findProofs, readProofs } from "../backup/proofs.ts";
 import { printRestored, restoredJson } from "../backup/report.ts";
 import { action, type Context, type ExitCode } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples, showExitCodes } from "../help.ts";
 import { type AnchoringOptions, configureLedgers } from "../serve/anchoring.ts";
 import { ownFilesOnly, withPassphrase } from "../serve/serving.ts";
 import { addSettings, applyNotaryOfFolder, openFolderSettings } from "../settings/folder.ts";
@@ -68,21 +68,13 @@ export function configure(command: Command): void {
   command
     .option("--keep-object-store", "keep using the object store in vault.json; the old notary must be gone")
     .addOption(new Option("--prepare", "before a move: only copy the stored records in advance").conflicts("successor"))
-    .option("--json", "print one JSON object; with --list, one for each snapshot")
-    .addHelpText(
-      "after",
-      `${examples(
-        ["attestry restore --trial --data /srv/notary", "shows that the backup can be restored, and changes nothing"],
-        [
-          "attestry restore --from /mnt/backup --data /srv/new --witness https://w.example",
-          "also reports what is missing",
-        ],
-        [
-          "attestry restore --from /mnt/backup --data /srv/new --successor log.example.gov/2",
-          "after a loss of entries",
-        ],
-      )}\nExit codes: 0 restored, and no inconsistencies · 1 damaged data · 3 a witness or ledger gave no answer\n`,
-    );
+    .option("--json", "print one JSON object; with --list, one for each snapshot");
+  showExamples(command, {
+    "attestry restore --trial --data /srv/notary": "shows that the backup can be restored, and changes nothing",
+    "attestry restore --from /mnt/backup --data /srv/new --witness https://w.example": "also reports what is missing",
+    "attestry restore --from /mnt/backup --data /srv/new --successor log.example.gov/2": "after a loss of entries",
+  });
+  showExitCodes(command, "0 restored, and no inconsistencies · 1 damaged data · 3 a witness or ledger gave no answer");
   async function start({ output }: Context): Promise<ExitCode> {
     if (command.opts<Options>().trial) await applyNotaryOfFolder(command);
     const options = command.opts<Options>();

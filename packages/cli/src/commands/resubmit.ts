@@ -4,7 +4,7 @@ import { createNotaryClient } from "@attestry/core/client";
 import type { Command } from "commander";
 import { findProofs, type HeldProof, readProofs } from "../backup/proofs.ts";
 import { action, type Context, type ExitCode } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { serverUrl } from "../settings/settings.ts";
 import { plain } from "../terminal/output.ts";
 import { count } from "../terminal/progress.ts";
@@ -22,9 +22,11 @@ export function configure(command: Command): void {
     .argument("<path...>", "proof files, the files beside them, or folders")
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--data <dir>", "taken as by other commands; nothing is read there")
-    .option("--json", "print one JSON object per statement, each on its own line")
-    .addHelpText("after", examples(["attestry resubmit scans/", "every proof below that folder"]));
-  action<Options>(command, (context, options, paths) => resubmit(context, options, paths as readonly string[]));
+    .option("--json", "print one JSON object per statement, each on its own line");
+  showExamples(command, {
+    "attestry resubmit scans/": "every proof below that folder",
+  });
+  action(command, resubmit);
 }
 
 const batchLength = 100;

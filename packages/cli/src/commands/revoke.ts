@@ -6,7 +6,7 @@ import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { readSealedPdf } from "../files/pdf.ts";
 import { readProof } from "../files/proof.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { findOtherEntries, type OtherEntry } from "../notarize/other-entries.ts";
 import { registerAs } from "../notarize/registration.ts";
 import { checkMayEnd, revokerHelp } from "../notarize/relation.ts";
@@ -40,17 +40,13 @@ export function configure(command: Command): void {
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--data <dir>", "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--json", "print one JSON object");
-  addIdentityOptions(command).addHelpText(
-    "after",
-    examples(
-      ["attestry revoke deed.pdf --reason 'issued in error'", "revokes what deed.pdf.proof proves"],
-      [
-        "attestry revoke deed.pdf.proof.1 --only --reason 'wrong record number'",
-        "only an earlier proof; the later one remains valid",
-      ],
-    ),
-  );
-  action<Options>(command, (context, options, path) => revoke(context, options, path as string));
+  addIdentityOptions(command);
+  showExamples(command, {
+    "attestry revoke deed.pdf --reason 'issued in error'": "revokes what deed.pdf.proof proves",
+    "attestry revoke deed.pdf.proof.1 --only --reason 'wrong record number'":
+      "only an earlier proof; the later one remains valid",
+  });
+  action(command, revoke);
 }
 
 async function revoke({ output }: Context, options: Options, path: string): Promise<ExitCode> {

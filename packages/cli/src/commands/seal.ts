@@ -13,7 +13,7 @@ import { readSealedPdf } from "../files/pdf.ts";
 import { reportUnmatched } from "../files/unmatched.ts";
 import { type FoundFile, walkFiles } from "../files/walk.ts";
 import { fileIdentity } from "../files/write-file.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { openAdditions } from "../notarize/additions.ts";
 import type { Connection } from "../notarize/notarize.ts";
 import { endsTheRun } from "../notarize/registration.ts";
@@ -55,15 +55,13 @@ export function configure(command: Command): void {
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--data <dir>", "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--json", "print one JSON object per file, each on its own line");
-  addSettings(addIdentityOptions(command), [settingGroups.pdf]).addHelpText(
-    "after",
-    examples(
-      ["attestry seal deed.pdf --subject 2026-4711", "writes deed.sealed.pdf"],
-      ["attestry seal scans/ --out sealed/", "every PDF in the folder and below it"],
-      ["attestry seal deed.pdf --pdf-certificate agency.pem --pdf-key agency.key", "also signed for PDF readers"],
-    ),
-  );
-  action<Options>(command, (context, options, paths) => seal(context, options, paths as readonly string[]));
+  addSettings(addIdentityOptions(command), [settingGroups.pdf]);
+  showExamples(command, {
+    "attestry seal deed.pdf --subject 2026-4711": "writes deed.sealed.pdf",
+    "attestry seal scans/ --out sealed/": "every PDF in the folder and below it",
+    "attestry seal deed.pdf --pdf-certificate agency.pem --pdf-key agency.key": "also signed for PDF readers",
+  });
+  action(command, seal);
 }
 
 async function seal({ output }: Context, options: Options, paths: readonly string[]): Promise<ExitCode> {

@@ -3,7 +3,7 @@ import { AttestryError } from "@attestry/core";
 import type { Command } from "commander";
 import packageJson from "../../package.json" with { type: "json" };
 import { action, type Context, type ExitCode } from "../command.ts";
-import { examples } from "../help.ts";
+import { examples, showExamples } from "../help.ts";
 import { describeService, type InstallOptions, serviceName } from "../service/describe.ts";
 import type { Manager, Step } from "../service/manager.ts";
 import { systemd } from "../service/systemd.ts";
@@ -44,22 +44,15 @@ export function configure(command: Command): void {
       "write the configuration for Caddy, which gets the certificate (default: the settings' address)",
     )
     .option("--user <name>", "under systemd, run as this user (default: the folder's owner; for root's, a new user)")
-    .option(...dryRun)
-    .addHelpText(
-      "after",
-      examples(
-        ["attestry service install --data /var/lib/attestry", "with the settings that attestry init wrote"],
-        [
-          "attestry service install --data C:\\Attestry --tls-pfx notary.pfx --tls-password-file pfx.secret",
-          "with its own certificate",
-        ],
-        [
-          "attestry service install --witness --data /var/lib/witness --caddy https://witness.example.org -- --name witness.example.org",
-          "a witness behind Caddy",
-        ],
-      ),
-    );
-  action<Options>(installing, (context, options, further) => install(context, options, further as string[]), false);
+    .option(...dryRun);
+  showExamples(installing, {
+    "attestry service install --data /var/lib/attestry": "with the settings that attestry init wrote",
+    "attestry service install --data C:\\Attestry --tls-pfx notary.pfx --tls-password-file pfx.secret":
+      "with its own certificate",
+    "attestry service install --witness --data /var/lib/witness --caddy https://witness.example.org -- --name witness.example.org":
+      "a witness behind Caddy",
+  });
+  action(installing, install, false);
   const others = [
     [
       "status",

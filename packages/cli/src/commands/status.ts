@@ -14,7 +14,7 @@ import { describeMirror } from "@attestry/core/internal/report";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { guardLines } from "../guard/state-lines.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { type AdministratorOptions, addAdministratorOptions } from "../settings/administrator.ts";
 import { optionalToken } from "../settings/optional-token.ts";
 import { isLoopback, serverUrl } from "../settings/settings.ts";
@@ -35,8 +35,10 @@ export function configure(command: Command): void {
       "--check",
       "exit with 1 when stored data needs repair, a guard has an open alarm, the backups fail, or registration is unavailable",
     )
-    .option("--json", "print the notary's status as one JSON object")
-    .addHelpText("after", examples(["attestry status", "of the notary on this machine"]));
+    .option("--json", "print the notary's status as one JSON object");
+  showExamples(command, {
+    "attestry status": "of the notary on this machine",
+  });
   action<Options>(command, showStatus);
 }
 

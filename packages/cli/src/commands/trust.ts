@@ -16,7 +16,7 @@ import { parseCertificate } from "@attestry/core/x509";
 import { type Command, Option } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { writeFileWhole } from "../files/write-file.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { contactNotary } from "../settings/contact.ts";
 import { dataFolder, optionValue, readBytes, serverUrl, wholeNumber } from "../settings/settings.ts";
 import { type Output, plain, quoted, writeOut } from "../terminal/output.ts";
@@ -57,25 +57,21 @@ export function configure(command: Command): void {
     .option("--time-stamp-root <file...>", "trust time stamps under this root")
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--data <dir>", "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)")
-    .option("--json", "print the result as JSON")
-    .addHelpText(
-      "after",
-      examples(
-        ["attestry trust new --out county.trust.json", "the log and its witnesses"],
-        ["attestry trust new --issuers --issuer-root county-ca.cer", "names the signers too"],
-      ),
-    );
+    .option("--json", "print the result as JSON");
+  showExamples(create, {
+    "attestry trust new --out county.trust.json": "the log and its witnesses",
+    "attestry trust new --issuers --issuer-root county-ca.cer": "names the signers too",
+  });
   action<NewOptions>(create, makeTrustFile);
 
   const show = command
     .command("show")
     .description("Shows whom a trust file trusts, and its fingerprint.")
     .argument("<file>", "the trust file")
-    .option("--json", "print the result as JSON")
-    .addHelpText(
-      "after",
-      examples(["attestry trust show county.trust.json", "compare the fingerprint with the published one"]),
-    );
+    .option("--json", "print the result as JSON");
+  showExamples(show, {
+    "attestry trust show county.trust.json": "compare the fingerprint with the published one",
+  });
   action(show, async ({ output }, _options, file) => showTrustFile(file as string, output));
 
   const convert = command
@@ -88,14 +84,11 @@ export function configure(command: Command): void {
         .default("policy"),
     )
     .option("--contact <text>", "for a list of logs: how witnesses reach the log's operator")
-    .option("--per-day <n>", "for a list of logs: the most checkpoints a day that the log sends", "86400")
-    .addHelpText(
-      "after",
-      examples(
-        ["attestry trust export county.trust.json > county.policy", "for tools that check .tlog-proof files"],
-        ["attestry trust export county.trust.json --format log-list --contact it@example.gov", "for witnesses"],
-      ),
-    );
+    .option("--per-day <n>", "for a list of logs: the most checkpoints a day that the log sends", "86400");
+  showExamples(convert, {
+    "attestry trust export county.trust.json > county.policy": "for tools that check .tlog-proof files",
+    "attestry trust export county.trust.json --format log-list --contact it@example.gov": "for witnesses",
+  });
   action<ExportOptions>(convert, async (_context, options, file) => {
     writeOut(exported(readTrust(file as string, file as string), options));
     return 0;

@@ -11,7 +11,7 @@ import type { SettingsFile } from "@attestry/server/internal/settings-file";
 import type { Command } from "commander";
 import { type BackupSettings, backupPlan } from "../backup/location.ts";
 import { action, type Context, type ExitCode } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { type AnchoringOptions, configureLedgers, describeLedger } from "../serve/anchoring.ts";
 import { follow } from "../serve/follow.ts";
 import { planNetworks } from "../serve/planning.ts";
@@ -69,24 +69,18 @@ export function configure(command: Command): void {
       "continues. On a loopback address your own key is enrolled automatically; elsewhere enroll issuers with attestry issuer add. " +
       "Each option can be set in settings.yaml in the data folder instead (docs/settings.md); options take precedence.",
   );
-  addServingOptions(command, Object.values(settingGroups)).addHelpText(
-    "after",
-    examples(
-      ["attestry up", "a notary for this machine, at http://127.0.0.1:8080"],
-      ["attestry up --data /srv/notary --port 9000", "another folder, another port"],
-      [
-        "attestry up --host 0.0.0.0 --tls-cert cert.pem --tls-key key.pem --passphrase-file pass",
-        "accessible to others: HTTPS, keys encrypted",
-      ],
-      [
-        "attestry up --ledger https://node.example --contract 0x5FbD…",
-        "anchored on a consortium's ledger (docs/ledgers.md)",
-      ],
-      ["attestry up --no-ledger", "without anchors"],
-      ["attestry up --database postgres://attestry@db.example/attestry", "the log in PostgreSQL (docs/databases.md)"],
-      ["attestry up --backup-to /mnt/backup --backup-keep 48", "backs itself up every hour, and keeps two days"],
-    ),
-  );
+  addServingOptions(command, Object.values(settingGroups));
+  showExamples(command, {
+    "attestry up": "a notary for this machine, at http://127.0.0.1:8080",
+    "attestry up --data /srv/notary --port 9000": "another folder, another port",
+    "attestry up --host 0.0.0.0 --tls-cert cert.pem --tls-key key.pem --passphrase-file pass":
+      "accessible to others: HTTPS, keys encrypted",
+    "attestry up --ledger https://node.example --contract 0x5FbD…":
+      "anchored on a consortium's ledger (docs/ledgers.md)",
+    "attestry up --no-ledger": "without anchors",
+    "attestry up --database postgres://attestry@db.example/attestry": "the log in PostgreSQL (docs/databases.md)",
+    "attestry up --backup-to /mnt/backup --backup-keep 48": "backs itself up every hour, and keeps two days",
+  });
   action<Options>(
     command,
     async (context, given) => {

@@ -2,7 +2,7 @@
 import { AttestryError } from "@attestry/core";
 import type { Command } from "commander";
 import { action } from "../command.ts";
-import { examples } from "../help.ts";
+import { examples, showExamples } from "../help.ts";
 import { addAdministratorOptions } from "../settings/administrator.ts";
 import { refusedValue } from "../settings/settings.ts";
 import { changeCase, listCases, notesOf } from "../vault/cases.ts";
@@ -17,23 +17,15 @@ export function configure(command: Command): void {
     "Manages the notary's encrypted records, which attestry notarize --store puts there. Every action requires a purpose, and is in " +
       "the log before it is carried out: attestry custody shows it. Name a record by a file, a proof, a hash or an id.",
   );
-  command.addHelpText(
-    "after",
-    examples(
-      ["attestry vault list --subject 2026-004711", "the objects of one record"],
-      [
-        "attestry vault get deed.pdf.proof --out deed.pdf --purpose 'request 88'",
-        "exports a copy, and checks its hash",
-      ],
-      ["attestry vault hold video.mp4 --order 'case 2026-1187' --purpose 'litigation'", "prevents erasure"],
-      [
-        "attestry vault erase ID --order 'court order 12' --purpose 'sealed' --yes",
-        "permanently; the hash remains in the log",
-      ],
-      ["attestry vault set-class body-camera --keep 730", "what is stored there from now on is kept for two years"],
-      ["attestry vault rotate", "creates a new key-encryption key, and re-wraps every data key"],
-    ),
-  );
+  showExamples(command, {
+    "attestry vault list --subject 2026-004711": "the objects of one record",
+    "attestry vault get deed.pdf.proof --out deed.pdf --purpose 'request 88'": "exports a copy, and checks its hash",
+    "attestry vault hold video.mp4 --order 'case 2026-1187' --purpose 'litigation'": "prevents erasure",
+    "attestry vault erase ID --order 'court order 12' --purpose 'sealed' --yes":
+      "permanently; the hash remains in the log",
+    "attestry vault set-class body-camera --keep 730": "what is stored there from now on is kept for two years",
+    "attestry vault rotate": "creates a new key-encryption key, and re-wraps every data key",
+  });
   configureReading(command);
   configureChanges(command);
   configureCases(command);

@@ -12,7 +12,7 @@ import { excludeOption } from "../files/exclude.ts";
 import { orExported, proofAmong } from "../files/proof.ts";
 import { reportUnmatched } from "../files/unmatched.ts";
 import { type FoundFile, standardInput, walkFiles } from "../files/walk.ts";
-import { examples } from "../help.ts";
+import { showExamples, showExitCodes } from "../help.ts";
 import { type HashedExhibit, judgeFile, type ProofLocation } from "../library/judge-file.ts";
 import { type HashOutcome, hashFiles } from "../notarize/hash-pool.ts";
 import { proofPathFor } from "../notarize/thumbprint.ts";
@@ -81,18 +81,16 @@ export function configure(command: Command): void {
     .option("--token-file <file>", "for a paper of a closed record: ask with this registrar's or auditor's token")
     .option("--data <dir>", "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--json", "print one JSON object per file, each on its own line");
-  command.addHelpText(
-    "after",
-    `${examples(
-      ["attestry verify deed.pdf", "with deed.pdf.proof; asks the notary for later statements"],
-      ["attestry verify deed.pdf --offline --trust court.json", "for a court's expert: no network, and agreed trust"],
-      ["attestry verify declaration.pdf --key mother.pem", "a paper behind a step of a record that is not public"],
-      ["attestry verify scans/ --proof proofs --json", "a whole folder; JSON for a script"],
-      ["attestry verify release.mp4 --original cam-7.mp4", "makes the redaction again, and compares"],
-      ["attestry verify - --proof deed.pdf.proof < deed.pdf", "from standard input"],
-    )}\nExit codes: 0 all verified · 1 a negative verdict · 2 wrong usage or an unreadable file · 3 unknown\n`,
-  );
-  action<Options>(command, (context, options, paths) => verifyPaths(context, options, paths as readonly string[]));
+  showExamples(command, {
+    "attestry verify deed.pdf": "with deed.pdf.proof; asks the notary for later statements",
+    "attestry verify deed.pdf --offline --trust court.json": "for a court's expert: no network, and agreed trust",
+    "attestry verify declaration.pdf --key mother.pem": "a paper behind a step of a record that is not public",
+    "attestry verify scans/ --proof proofs --json": "a whole folder; JSON for a script",
+    "attestry verify release.mp4 --original cam-7.mp4": "makes the redaction again, and compares",
+    "attestry verify - --proof deed.pdf.proof < deed.pdf": "from standard input",
+  });
+  showExitCodes(command, "0 all verified · 1 a negative verdict · 2 wrong usage or an unreadable file · 3 unknown");
+  action(command, verifyPaths);
 }
 
 async function verifyPaths({ output }: Context, options: Options, paths: readonly string[]): Promise<ExitCode> {

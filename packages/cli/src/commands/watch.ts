@@ -8,7 +8,7 @@ import { action, type Context, type ExitCode } from "../command.ts";
 import { fileError } from "../errors.ts";
 import { excludeOption } from "../files/exclude.ts";
 import { reportUnmatched } from "../files/unmatched.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import type { Connection } from "../notarize/notarize.ts";
 import { createRunSummary } from "../notarize/output.ts";
 import { watchAndNotarize } from "../notarize/watch.ts";
@@ -43,14 +43,12 @@ export function configure(command: Command): void {
     .option("--settle <seconds>", "how long a file must be unchanged before it is notarized", "2")
     .option("--once", "stop when every present file has its proof")
     .option("--json", "print one JSON object per file, each on its own line");
-  addIdentityOptions(command).addHelpText(
-    "after",
-    examples(
-      ["attestry watch /srv/scans", "every new scan gets its proof within seconds"],
-      ["attestry watch footage --out proofs --once", "for scheduled runs: the files that are new since the last one"],
-    ),
-  );
-  action<Options>(command, (context, options, folder) => watch(context, options, folder as string));
+  addIdentityOptions(command);
+  showExamples(command, {
+    "attestry watch /srv/scans": "every new scan gets its proof within seconds",
+    "attestry watch footage --out proofs --once": "for scheduled runs: the files that are new since the last one",
+  });
+  action(command, watch);
 }
 
 async function watch(context: Context, options: Options, folder: string): Promise<ExitCode> {

@@ -5,7 +5,7 @@ import type { RunningWitness, WitnessServerOptions } from "@attestry/server";
 import { settingGroups } from "@attestry/server/internal/settings";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { follow } from "../serve/follow.ts";
 import { announceListening } from "../serve/ready.ts";
 import { keepTlsCurrent } from "../serve/reload.ts";
@@ -36,15 +36,12 @@ export function configure(command: Command): void {
   addServingOptions(command, [settingGroups.serving], { port: "8081" })
     .option("--log <vkey...>", "cosign for the log with this verifier key, which /v1/status shows")
     .option("--log-list <file...>", "cosign for the logs in this list of the witness network (logs/v0)")
-    .option("--name <name>", "name of its keys, like a URL without scheme (default: derived from its key)")
-    .addHelpText(
-      "after",
-      examples(
-        ["attestry witness --data /srv/witness --name witness.example.org", "starts it, and prints its fingerprint"],
-        ["attestry witness accept https://notary.example.gov --data /srv/witness", "it cosigns for that notary's log"],
-        ["attestry witness add https://witness.example.org --data /srv/notary", "on the notary: it asks that witness"],
-      ),
-    );
+    .option("--name <name>", "name of its keys, like a URL without scheme (default: derived from its key)");
+  showExamples(command, {
+    "attestry witness --data /srv/witness --name witness.example.org": "starts it, and prints its fingerprint",
+    "attestry witness accept https://notary.example.gov --data /srv/witness": "it cosigns for that notary's log",
+    "attestry witness add https://witness.example.org --data /srv/notary": "on the notary: it asks that witness",
+  });
   action<Options>(command, witness, false);
   addPairingCommands(command);
 }

@@ -3,7 +3,7 @@ import { AttestryError } from "@attestry/core";
 import { addGuard, type PlannedTable, releaseGuard } from "@attestry/guard";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
 import { dataFolder, wholeNumber } from "../settings/settings.ts";
 import { plain } from "../terminal/output.ts";
@@ -75,18 +75,13 @@ export function configureAdd(guard: Command): void {
   addGuardOptions(
     addIdentityOptions(addTokenOption(add, "creator", "with --vault: ")),
     "print one JSON object with guard, tables and token",
-  ).addHelpText(
-    "after",
-    examples(
-      [
-        'attestry guard add county --source postgres://reader@db/county --all --ignore "*.updated_at"',
-        "a whole database",
-      ],
-      ["attestry guard add county --source sqlite:county.db --table deeds --rule deeds:append-only", "a SQLite file"],
-      ["attestry guard add land --source postgres://reader@db/land --table parcels --stream guard", "with the stream"],
-      ["attestry guard add taxes --source csv:taxes.csv --table taxes --row-key taxes:account", "a nightly export"],
-    ),
   );
+  showExamples(add, {
+    'attestry guard add county --source postgres://reader@db/county --all --ignore "*.updated_at"': "a whole database",
+    "attestry guard add county --source sqlite:county.db --table deeds --rule deeds:append-only": "a SQLite file",
+    "attestry guard add land --source postgres://reader@db/land --table parcels --stream guard": "with the stream",
+    "attestry guard add taxes --source csv:taxes.csv --table taxes --row-key taxes:account": "a nightly export",
+  });
   action<Options>(add, (context, options, name) => addOne(context, options, String(name)));
 
   const release = guard
@@ -94,10 +89,10 @@ export function configureAdd(guard: Command): void {
     .summary("drop a guard's replication slot")
     .description("Drops the guard's slot in PostgreSQL. Rows can still be proved; another scan registers a gap.")
     .argument("<name>", "the guard's name");
-  addGuardOptions(release, "print one JSON object with guard and released").addHelpText(
-    "after",
-    examples(["attestry guard release land", "when the guard is to run no more"]),
-  );
+  addGuardOptions(release, "print one JSON object with guard and released");
+  showExamples(release, {
+    "attestry guard release land": "when the guard is to run no more",
+  });
   action<GuardOptions>(release, async ({ output }, options, name) => {
     const released = await withGuard(options, name, releaseGuard);
     output.value({ guard: name, released });

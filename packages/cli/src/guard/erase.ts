@@ -3,7 +3,7 @@ import { AttestryError } from "@attestry/core";
 import { eraseRow } from "@attestry/guard";
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { checkText, wholeNumber } from "../settings/settings.ts";
 import { plain } from "../terminal/output.ts";
 import { addGuardOptions, addTokenOption, type GuardOptions, vaultOf, withGuard } from "./open.ts";
@@ -28,10 +28,10 @@ export function configureErase(guard: Command): void {
     .requiredOption("--order <text>", "the order's file number")
     .requiredOption("--purpose <text>", "why; it is in the vault's custody record")
     .option("--yes", "do it; without this it only says what would be erased");
-  addGuardOptions(addTokenOption(erase, "custodian"), "print one JSON object with versions and objects").addHelpText(
-    "after",
-    examples(["attestry guard erase county deeds 42 --order 'court order 12' --purpose sealed --yes", "for good"]),
-  );
+  addGuardOptions(addTokenOption(erase, "custodian"), "print one JSON object with versions and objects");
+  showExamples(erase, {
+    "attestry guard erase county deeds 42 --order 'court order 12' --purpose sealed --yes": "for good",
+  });
   action<Options>(erase, ({ output }, options, name, table, key) =>
     withGuard<ExitCode>(options, name, async (opened) => {
       const { order, purpose, yes = false } = options;

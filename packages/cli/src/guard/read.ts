@@ -14,7 +14,7 @@ import {
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { writeFileWhole } from "../files/write-file.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { checkText, dataFolder, wholeNumber } from "../settings/settings.ts";
 import { plain, quoted } from "../terminal/output.ts";
 import { addGuardOptions, addTokenOption, type GuardOptions, notaryOf, vaultOf, withGuard } from "./open.ts";
@@ -43,10 +43,10 @@ export function configureProve(guard: Command): void {
   addGuardOptions(
     addTokenOption(prove, "reader", "for values in the vault: "),
     "print one JSON object with the row and the file",
-  ).addHelpText(
-    "after",
-    examples(["attestry guard prove county deeds 42 --columns owner --out row.json", "the owner, without the price"]),
   );
+  showExamples(prove, {
+    "attestry guard prove county deeds 42 --columns owner --out row.json": "the owner, without the price",
+  });
   type Options = GuardOptions & {
     readonly columns?: readonly string[];
     readonly scan?: string;
@@ -82,13 +82,11 @@ export function configureLists(guard: Command): void {
     .option("--to <number>", "the last scan (default: the newest)")
     .option("--alarms", "only alarms")
     .option("--groups", "many like changes in one line, and the unusual ones first");
-  addGuardOptions(changes, "print one JSON object for each change, group or alarm, each on its own line").addHelpText(
-    "after",
-    examples(
-      ["attestry guard changes county --groups", "what stands out in the last scan"],
-      ["attestry guard changes county --from 1 --alarms", "every alarm so far"],
-    ),
-  );
+  addGuardOptions(changes, "print one JSON object for each change, group or alarm, each on its own line");
+  showExamples(changes, {
+    "attestry guard changes county --groups": "what stands out in the last scan",
+    "attestry guard changes county --from 1 --alarms": "every alarm so far",
+  });
   type Options = GuardOptions & {
     readonly from?: string;
     readonly to?: string;
@@ -129,10 +127,10 @@ export function configureLists(guard: Command): void {
     .command("list")
     .summary("show this machine's guards")
     .description("Shows each guard of the data folder, with its source and its last scan. It asks no notary.");
-  addGuardOptions(list, "print one JSON object for each guard").addHelpText(
-    "after",
-    examples(["attestry guard list", "all of them"]),
-  );
+  addGuardOptions(list, "print one JSON object for each guard");
+  showExamples(list, {
+    "attestry guard list": "all of them",
+  });
   action<GuardOptions>(list, async ({ output }, options) => {
     const names = listGuards(dataFolder(options.data));
     if (names.length === 0) output.note("There is no guard here. Add one: attestry guard add");

@@ -12,7 +12,7 @@ import {
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
-import { examples } from "../help.ts";
+import { examples, showExamples } from "../help.ts";
 import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
 import { isLoopback, readPem, wholeNumber } from "../settings/settings.ts";
 import { type Output, printError } from "../terminal/output.ts";
@@ -64,7 +64,10 @@ Exit codes: 0 no alarm · 1 alarms, or the guard's state differs from the log ·
   addGuardOptions(
     addIdentityOptions(addTokenOption(run, "creator", "with --vault: ")),
     "print one JSON object for the start, and for each scan or failure",
-  ).addHelpText("after", examples(["attestry guard run land --every 900", "scans four times an hour"]));
+  );
+  showExamples(run, {
+    "attestry guard run land --every 900": "scans four times an hour",
+  });
   action<RunOptions>(run, (context, options, name) =>
     withGuard(options, name, (opened) => serve(context, options, opened)),
   );

@@ -3,7 +3,7 @@ import { userInfo } from "node:os";
 import { acceptProposals, loggedScan, type Proposal, type ScanResult, suggest } from "@attestry/guard";
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
 import { checkText, wholeNumber } from "../settings/settings.ts";
 import { plain, quoted } from "../terminal/output.ts";
@@ -36,13 +36,11 @@ export function configureSuggest(guard: Command): void {
   addGuardOptions(
     addIdentityOptions(addTokenOption(command, "creator", "with --accept and --vault: ")),
     "print one JSON object with proposals, or one with accepted and then the scan's",
-  ).addHelpText(
-    "after",
-    examples(
-      ["attestry guard suggest county", "after some days of ordinary work"],
-      ["attestry guard suggest county --accept deeds:append-only --accept deeds.updated_at", "accepts two"],
-    ),
   );
+  showExamples(command, {
+    "attestry guard suggest county": "after some days of ordinary work",
+    "attestry guard suggest county --accept deeds:append-only --accept deeds.updated_at": "accepts two",
+  });
   action<Options>(command, ({ output }, options, name) =>
     withGuard<ExitCode>(options, name, async (opened) => {
       const from = options.from === undefined ? undefined : wholeNumber(options.from, "--from", 1, 2 ** 40);

@@ -3,7 +3,7 @@ import { AttestryError } from "@attestry/core";
 import { createGuardClient, type GuardClient, type GuardState } from "@attestry/core/client";
 import type { Command } from "commander";
 import { action } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { bearerToken } from "../settings/administrator.ts";
 import { notaryAt } from "../settings/behind.ts";
 import { checkText, wholeNumber } from "../settings/settings.ts";
@@ -35,10 +35,10 @@ export function configureWatch(guard: Command): void {
     .summary("show the notary's guards and their alarms")
     .description("Shows each guard that reports to the notary. Exits with 1 while an alarm is not acknowledged.")
     .argument("[name]", "only this guard");
-  addGuardOptions(addTokenOption(status, readers), "print one JSON object for each guard").addHelpText(
-    "after",
-    examples(["attestry guard status", "last scans and alarms"]),
-  );
+  addGuardOptions(addTokenOption(status, readers), "print one JSON object for each guard");
+  showExamples(status, {
+    "attestry guard status": "last scans and alarms",
+  });
   action<GuardOptions>(status, async ({ output }, options, name) => {
     const all = await clientOf(options, readers).list();
     const guards = typeof name === "string" ? named(all, name) : all;
@@ -58,13 +58,10 @@ export function configureWatch(guard: Command): void {
     .argument("[alarms...]", "their numbers, from attestry guard status")
     .option("--all", "every open alarm of the guard, up to 1,000")
     .requiredOption("--reason <text>", "staff can read it; the public log has only a hash");
-  addGuardOptions(addTokenOption(acknowledge, "registrar"), "print one JSON object for each alarm").addHelpText(
-    "after",
-    examples([
-      'attestry guard acknowledge county 12 --reason "corrected under order 2026-88"',
-      "one alarm, or one group",
-    ]),
-  );
+  addGuardOptions(addTokenOption(acknowledge, "registrar"), "print one JSON object for each alarm");
+  showExamples(acknowledge, {
+    'attestry guard acknowledge county 12 --reason "corrected under order 2026-88"': "one alarm, or one group",
+  });
   type Options = GuardOptions & { readonly all?: boolean; readonly reason: string };
   action<Options>(acknowledge, async ({ output }, options, name, numbers) => {
     const given = (numbers as string[]).map((text) => wholeNumber(text, "An alarm", 0, Number.MAX_SAFE_INTEGER));

@@ -16,7 +16,7 @@ import {
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { writeFileWhole } from "../files/write-file.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { openPins } from "../settings/pins.ts";
 import { dataFolder, readText, serverUrl } from "../settings/settings.ts";
 import { plain } from "../terminal/output.ts";
@@ -38,9 +38,11 @@ export function configureAccept(command: Command): void {
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--trust <file>", "update this trust file instead of the pinned keys")
     .option("--data <dir>", "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)")
-    .option("--json", "print one JSON object")
-    .addHelpText("after", examples(["attestry key accept 3f9a… --trust trust.json", "updates a trust file"]));
-  action<Options>(command, (context, options, fingerprint) => accept(context, options, fingerprint as string));
+    .option("--json", "print one JSON object");
+  showExamples(command, {
+    "attestry key accept 3f9a… --trust trust.json": "updates a trust file",
+  });
+  action(command, accept);
 }
 
 async function accept({ output }: Context, options: Options, typed: string): Promise<ExitCode> {

@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import { AttestryError, keysFingerprint, keyThumbprint, thumbprintUri } from "@attestry/core";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { openFolderSettings } from "../settings/folder.ts";
 import { newPassphraseFrom, openWithPassphrase } from "../settings/passphrase.ts";
 import { openPins } from "../settings/pins.ts";
@@ -25,15 +25,12 @@ const load = (): Promise<typeof import("@attestry/server/replace-keys")> => impo
 export function configureReplace(command: Command): void {
   command
     .summary("Replaces a key of a stopped notary.")
-    .description("Replaces a key of a notary. Stop the notary first, and back up its keys afterwards (docs/keys.md).")
-    .addHelpText(
-      "after",
-      examples(
-        ["attestry key replace log", "planned: pins, trust files and witnesses update automatically"],
-        ["attestry key replace log --stolen-since 2026-12-18", "after a theft: each of them confirms the new keys"],
-        ["attestry key replace passphrase --passphrase-file old", "asks for the new one"],
-      ),
-    );
+    .description("Replaces a key of a notary. Stop the notary first, and back up its keys afterwards (docs/keys.md).");
+  showExamples(command, {
+    "attestry key replace log": "planned: pins, trust files and witnesses update automatically",
+    "attestry key replace log --stolen-since 2026-12-18": "after a theft: each of them confirms the new keys",
+    "attestry key replace passphrase --passphrase-file old": "asks for the new one",
+  });
   const add = (name: string, description: string): Command =>
     command
       .command(name)

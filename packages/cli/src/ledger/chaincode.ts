@@ -2,7 +2,7 @@
 import { AttestryError } from "@attestry/core";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { plain, quoted } from "../terminal/output.ts";
 
 interface Options {
@@ -19,9 +19,11 @@ export function addChaincode(ledger: Command): void {
     )
     .argument("<dir>", "folder for both")
     .option("--address <host:port>", "where your peers will reach the program", "127.0.0.1:7052")
-    .option("--json", "print one JSON object")
-    .addHelpText("after", examples(["attestry ledger chaincode anchors", "prints the next steps"]));
-  action<Options>(command, (context, options, dir) => write(context, options, dir as string));
+    .option("--json", "print one JSON object");
+  showExamples(command, {
+    "attestry ledger chaincode anchors": "prints the next steps",
+  });
+  action(command, write);
 }
 
 async function write({ output }: Context, { address }: Options, dir: string): Promise<ExitCode> {

@@ -6,7 +6,7 @@ import { AttestryError } from "@attestry/core";
 import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { plain, quoted } from "../terminal/output.ts";
 
 export function addCordapp(ledger: Command): void {
@@ -15,8 +15,10 @@ export function addCordapp(ledger: Command): void {
     .summary("Writes the CorDapp that stores anchors on a Corda network.")
     .description("Writes the source of the CorDapp and of its bridge, as a Maven project. More in docs/corda.md.")
     .argument("<dir>", "a new folder")
-    .option("--json", "print one JSON object")
-    .addHelpText("after", examples(["attestry ledger cordapp anchors", "prints the next steps"]));
+    .option("--json", "print one JSON object");
+  showExamples(command, {
+    "attestry ledger cordapp anchors": "prints the next steps",
+  });
   action(command, (context, _options, dir) => write(context, dir as string));
 }
 

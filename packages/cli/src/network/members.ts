@@ -24,7 +24,7 @@ export function addMembership(command: Command): void {
     "--out <file>",
     "where to write it (default: invitation.json in the network's folder)",
   );
-  action<FileOptions>(invite, (context, options, dir) => writeInvitation(context, options, dir as string));
+  action(invite, writeInvitation);
   const join = command
     .command("join")
     .summary("Joins a network: creates your keys on this machine, and a request for its members.")
@@ -41,9 +41,7 @@ export function addMembership(command: Command): void {
     .option("--outbound <addresses>", "in a cluster or behind NAT: the IPv4 addresses that their connections come from")
     .option("--out <file>", "where to write the request (default: request.json in the new folder)")
     .option("--json", "print one JSON object");
-  action<JoinOptions>(join, (context, options, file, dir) =>
-    joinNetwork(context, options, file as string, dir as string),
-  );
+  action(join, joinNetwork);
   const replace = onFolder(
     command,
     "replace",
@@ -51,15 +49,11 @@ export function addMembership(command: Command): void {
   )
     .argument("<node>", "its name")
     .option("--out <file>", "where to write the request (default: request.json in the network's folder)");
-  action<FileOptions>(replace, (context, options, dir, node) =>
-    replaceNode(context, options, dir as string, node as string),
-  );
+  action(replace, replaceNode);
   const renew = onFolder(command, "renew", "Reissues your certificates, and creates a request for the members.")
     .argument("<member>", "your organization")
     .option("--out <file>", "where to write the request (default: request.json in the network's folder)");
-  action<FileOptions>(renew, (context, options, dir, member) =>
-    renewMember(context, options, dir as string, member as string),
-  );
+  action(renew, renewMember);
   const accept = onFolder(command, "accept", "Votes for a request: a new member, a new node key, or new certificates.")
     .argument("<request>", "its file, or the ballot of the member who voted before you")
     .option("--fingerprint <digits>", "accept only the request with this fingerprint, as told by its author");

@@ -4,7 +4,7 @@ import { AttestryError } from "@attestry/core";
 import type { PlanOptions } from "@attestry/network";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
-import { examples } from "../help.ts";
+import { showExamples } from "../help.ts";
 import { wholeNumber } from "../settings/settings.ts";
 import { plain, quoted } from "../terminal/output.ts";
 import { canAsk, withQuestions } from "../terminal/questions.ts";
@@ -36,19 +36,14 @@ export function addNew(network: Command): void {
       "in a cluster or behind NAT: the IPv4 addresses that the nodes' connections come from",
     )
     .option("--may-join <names>", "who may be voted in later: anyone (default), nobody, or comma-separated names")
-    .option("--json", "print one JSON object")
-    .addHelpText(
-      "after",
-      examples(
-        ["attestry network new consortium", "asks a few questions"],
-        [
-          "attestry network new consortium --kind ethereum --members county,court,police,state",
-          "a trial, with all keys here",
-        ],
-        ["attestry network new consortium --kind quorum --members county", "for real use: then invite the others"],
-      ),
-    );
-  action<Options>(command, (context, options, dir) => newNetwork(context, options, dir as string));
+    .option("--json", "print one JSON object");
+  showExamples(command, {
+    "attestry network new consortium": "asks a few questions",
+    "attestry network new consortium --kind ethereum --members county,court,police,state":
+      "a trial, with all keys here",
+    "attestry network new consortium --kind quorum --members county": "for real use: then invite the others",
+  });
+  action(command, newNetwork);
 }
 
 const namesIn = (text: string): string[] => text.split(",").filter((name) => name.trim() !== "");

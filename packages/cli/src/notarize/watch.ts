@@ -6,7 +6,7 @@
 import { readFileSync, watch as watchFolder } from "node:fs";
 import { basename } from "node:path";
 import { type AttestryError, decodeSavedProof, isAttestryError, parseProofFile } from "@attestry/core";
-import { backOff } from "@attestry/core/retry";
+import { backOff, pause } from "@attestry/core/retry";
 import { createSettling, type FileStamp, lookKey } from "../files/settle.ts";
 import { type FoundFile, statFound, type WalkEvents, walkFiles } from "../files/walk.ts";
 import { type Connection, type NotarizeEvents, notarizeFiles } from "./notarize.ts";
@@ -175,40 +175,21 @@ interface Bell {
 
 /** Watches the folder for changes. All waits of the result end at once when `stop` aborts. */
 function createBell(folder: string, stop: AbortSignal): Bell {
-  let rung = false;
-  let wake = (): void => {};
-  const ring = (): void => {
-    rung = true;
-    wake();
-  };
+  let rung = new AbortController();
   try {
-    const watcher = watchFolder(folder, ring);
+    const watcher = watchFolder(folder, () => rung.abort());
     watcher.on("error", () => watcher.close()); // without file events, the periodic search has to be enough
     stop.addEventListener("abort", () => watcher.close());
   } catch {
     // harmless: tried again; as above: the periodic search remains
   }
-  let end = (): void => {};
-  stop.addEventListener("abort", () => end());
-  const pause = (wait: number): Promise<void> =>
-    new Promise((resolve) => {
-      const timer = setTimeout(resolve, stop.aborted ? 0 : wait);
-      end = () => {
-        clearTimeout(timer);
-        resolve();
-      };
-    });
+  const silence = (wait: number): Promise<void> => pause(wait, { signal: stop });
   return {
     async ring(wait) {
-      if (!rung) {
-        const woken = pause(wait);
-        wake = end;
-        await woken;
-        wake = () => {};
-      }
-      if (rung) await pause(gatherFor); // copying a file causes many events: one search for all of them
-      rung = false;
+      await pause(wait, { signal: AbortSignal.any([stop, rung.signal]) });
+      if (rung.signal.aborted) await silence(gatherFor); // copying a file causes many events: one search for all of them
+      rung = new AbortController();
     },
-    silence: pause,
+    silence,
   };
 }

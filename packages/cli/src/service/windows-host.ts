@@ -2,8 +2,11 @@
  * The program that Windows starts as a service: `windows-host SETTINGS_FILE`. It runs the server as its child, keeps
  * its log, and answers the service control manager (winsvc.h, through the add-on `koffi`).
  */
+
 import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
+import { every } from "@attestry/core/internal/every";
+import { pause } from "@attestry/core/retry";
 import { loadAddOn } from "@attestry/server/add-ons";
 import { appendToLog } from "./log.ts";
 import type { HostSettings } from "./windows-copy.ts";
@@ -75,12 +78,12 @@ function serve(): void {
   });
   for (const stream of [child.stdout, child.stderr]) stream?.on("data", (piece: Buffer) => appendToLog(log, piece));
   // Windows gives up on a start or a stop that shows no progress.
-  setInterval(() => isPending() && report(state), 2000);
+  every("reporting progress", 2000, () => isPending() && report(state), { ref: true });
   child.once("message", () => state === startPending && report(running));
   // "close" never comes after `disconnect`, so the end of the output is awaited by itself.
   const printed = new Promise((resolve) => child.stderr?.once("close", resolve));
   child.once("exit", async (code) => {
-    await Promise.race([printed, new Promise((resolve) => setTimeout(resolve, 2000))]); // its own children may hold the pipe
+    await Promise.race([printed, pause(2000)]); // its own children may hold the pipe
     say(`The server ended with exit code ${code}.`);
     if (state === running) crash();
     else report(stopped, code ?? 1);

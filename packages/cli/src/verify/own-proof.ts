@@ -3,7 +3,8 @@
  * kept as FILE.proof.1; or, in a folder of proofs, files of the same name overwrote each other's proof.
  */
 import { existsSync } from "node:fs";
-import { equalBytes, isAttestryError } from "@attestry/core";
+import { equalBytes } from "@attestry/core";
+import { ifValid } from "@attestry/core/internal/fallback";
 import { readProof } from "../files/proof.ts";
 import { quoted } from "../terminal/output.ts";
 import type { FileReport } from "./verification.ts";
@@ -33,10 +34,5 @@ function findOwnProof(proof: string, digest: Uint8Array): string | undefined {
 }
 
 function isOf(path: string, digest: Uint8Array): boolean {
-  try {
-    return equalBytes(readProof(path).statement.digest, digest);
-  } catch (error) {
-    if (!isAttestryError(error)) throw error;
-    return false; // damaged: it proves nothing
-  }
+  return ifValid(() => equalBytes(readProof(path).statement.digest, digest)) ?? false; // a damaged one proves nothing
 }

@@ -1,12 +1,6 @@
 /** Finds the segments of a recording that a file contains. */
-import {
-  compareContent,
-  isAttestryError,
-  type ProofFile,
-  parseProofFile,
-  type SegmentsReport,
-  type VerifyCache,
-} from "@attestry/core";
+import { compareContent, type ProofFile, parseProofFile, type SegmentsReport, type VerifyCache } from "@attestry/core";
+import { ifValid } from "@attestry/core/internal/fallback";
 import { withContent } from "../files/content.ts";
 
 /**
@@ -30,10 +24,5 @@ export async function findSegments(
 }
 
 function tryParse(proof: Uint8Array, cache: VerifyCache | undefined): ProofFile | undefined {
-  try {
-    return cache?.parseProofFile(proof) ?? parseProofFile(proof);
-  } catch (error) {
-    if (isAttestryError(error)) return undefined; // the verdict reports what is wrong with the proof
-    throw error;
-  }
+  return ifValid(() => cache?.parseProofFile(proof) ?? parseProofFile(proof)); // the verdict reports what is wrong
 }

@@ -2,7 +2,9 @@
  * The scheduler of all recurring work. It uses only `setTimeout` and `performance.now`, so a test that replaces these
  * controls every schedule. All times are in milliseconds.
  */
+
 import { createLock } from "./lock.ts";
+import { pause } from "./retry.ts";
 
 export interface Schedule {
   /** Runs the duty now, or after the run that is under way. Resolves when the new run has ended; never rejects. */
@@ -84,4 +86,12 @@ export function every(
   if (signal?.aborted) void stop();
   wake();
   return { run, wake, stop };
+}
+
+/** Asks until a condition holds, at least once. @returns whether it held in time */
+export async function waitFor(isSo: () => Promise<boolean>, patience: number, period = 200): Promise<boolean> {
+  for (const deadline = performance.now() + patience; ; await pause(period)) {
+    if (await isSo()) return true;
+    if (performance.now() >= deadline) return false;
+  }
 }

@@ -9,7 +9,7 @@ import type {
   PortalSession,
 } from "./api-types.ts";
 import { createSend, type HttpOptions } from "./http.ts";
-import { getJson, postJson } from "./notary-client.ts";
+import { getJson, getList, postJson } from "./notary-client.ts";
 
 export interface NewAccessToken {
   readonly name: string;
@@ -63,12 +63,11 @@ export interface AccessClient {
 export function createAccessClient(options: HttpOptions): AccessClient {
   const send = createSend(options);
   return {
-    listTokens: async () => (await getJson<{ tokens: AccessToken[] }>(send, "/v1/tokens", ["tokens"])).tokens,
+    listTokens: () => getList(send, "/v1/tokens", "tokens"),
     addToken: ({ expiresAt, ...token }) =>
       postJson(send, "/v1/tokens", { ...token, ...(expiresAt && { expiresAt: expiresAt.toISOString() }) }),
     revokeToken: (id) => postJson<AccessToken>(send, `/v1/tokens/${encodeURIComponent(id)}/revoke`, {}),
-    listSessions: async () =>
-      (await getJson<{ sessions: PortalSession[] }>(send, "/v1/sessions", ["sessions"])).sessions,
+    listSessions: () => getList(send, "/v1/sessions", "sessions"),
     async endSession(id): Promise<void> {
       await send({ path: `/v1/sessions/${encodeURIComponent(id)}/end`, method: "POST" });
     },

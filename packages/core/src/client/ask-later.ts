@@ -2,6 +2,7 @@
 
 import { equalBytes } from "../bytes.ts";
 import { AttestryError, isAttestryError } from "../errors.ts";
+import { fallbackIf, ifValid } from "../fallback.ts";
 import { followKeys, namesKeys } from "../log-keys/follow.ts";
 import type { KeyHistory } from "../log-keys/history.ts";
 import { isInUse } from "../log-keys/pins.ts";
@@ -11,7 +12,7 @@ import { entryHashes } from "../statement/twin.ts";
 import type { Trust } from "../trust.ts";
 import type { Check, Report } from "../verify/report.ts";
 import { verify } from "../verify/verify.ts";
-import { collectEntries } from "./find.ts";
+import { collectEntries, proofAmong } from "./find.ts";
 import type { NotaryClient } from "./notary-client.ts";
 import type { NotaryStatus } from "./resources.ts";
 
@@ -64,15 +65,10 @@ export async function showNewer(notary: NotaryClient, status: NotaryStatus, proo
   if (newest?.evidence.checkpoint !== undefined) await showCheckpoint(notary, newest.evidence.checkpoint);
 }
 
-async function statusReceipts({ evidence }: ProofFile): Promise<ProofFile["receipts"]> {
-  if (evidence.status === undefined) return [];
+async function statusReceipts({ evidence: { status } }: ProofFile): Promise<ProofFile["receipts"]> {
+  if (status === undefined) return [];
   const { parseStatusProof } = await import("../map/status-proof.ts");
-  try {
-    return parseProofFile(parseStatusProof(evidence.status).root).receipts;
-  } catch (error) {
-    if (isAttestryError(error)) return []; // `verify` reports the defect
-    throw error;
-  }
+  return ifValid(() => parseProofFile(parseStatusProof(status).root).receipts) ?? []; // `verify` reports a defect
 }
 
 /**
@@ -127,14 +123,8 @@ export async function findProof(
   { statement, receipts }: ProofFile,
   indexes: readonly number[],
 ): Promise<Uint8Array | undefined> {
-  for (const index of indexes) {
-    try {
-      const bytes = await notary.proofFile(index);
-      if (equalBytes(parseProofFile(bytes).statement.entry, statement.entry)) return bytes;
-    } catch (error) {
-      if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
-    }
-  }
+  const found = await proofAmong(notary, statement.entry, indexes);
+  if (found !== undefined) return found;
   const [newest] = receipts.toSorted((a, b) => b.size - a.size);
   if (newest?.evidence.checkpoint !== undefined) await showCheckpoint(notary, newest.evidence.checkpoint);
   return undefined;
@@ -145,11 +135,7 @@ export async function findProof(
  * version has no such route.
  */
 async function showCheckpoint(notary: NotaryClient, note: Uint8Array): Promise<void> {
-  try {
-    await notary.compareCheckpoint(note);
-  } catch (error) {
-    if (!isAttestryError(error)) throw error;
-  }
+  await notary.compareCheckpoint(note).catch(fallbackIf(isAttestryError, false));
 }
 
 /** The most entries that are fetched for one search, such as a revoker's newest later statements. */

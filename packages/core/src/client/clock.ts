@@ -1,5 +1,6 @@
 /** Compares this machine's clock with the notary's, since the time that a statement claims stays in the log forever. */
 import { AttestryError, isAttestryError } from "../errors.ts";
+import { fallbackIf } from "../fallback.ts";
 import { clocksDiffer } from "../verify/not-before.ts";
 import { createStreamingSend, type HttpOptions } from "./http.ts";
 import { createNotaryClient, type NotaryClient, type NotaryClientOptions } from "./notary-client.ts";
@@ -11,7 +12,9 @@ import { createNotaryClient, type NotaryClient, type NotaryClientOptions } from 
  * @throws POLICY_CLAIMS when this clock is so slow that every verdict would contradict the statement's time
  */
 export async function checkClock(options: HttpOptions): Promise<void> {
-  const theirs = await readClock(options);
+  const ask = async (): Promise<Response> => createStreamingSend(options)({ path: "/healthz", method: "HEAD" });
+  const answer = await ask().catch(fallbackIf(isAttestryError, undefined));
+  const theirs = Date.parse(answer?.headers.get("date") ?? "");
   const ours = Date.now();
   if (!(theirs - ours > clocksDiffer * 1000)) return;
   const [here, there] = [ours, theirs].map(
@@ -19,16 +22,6 @@ export async function checkClock(options: HttpOptions): Promise<void> {
   );
   const message = `This computer's clock says ${here}, and the notary's says ${there}. Nothing was registered. Set the date, time and time zone, and try again. If they are right, tell the notary's operator.`;
   throw new AttestryError("POLICY_CLAIMS", message, { data: { behind: Math.round((theirs - ours) / 1000) } });
-}
-
-async function readClock(options: HttpOptions): Promise<number> {
-  try {
-    const { headers } = await createStreamingSend(options)({ path: "/healthz", method: "HEAD" });
-    return Date.parse(headers.get("date") ?? "");
-  } catch (error) {
-    if (isAttestryError(error)) return Number.NaN;
-    throw error;
-  }
 }
 
 /**

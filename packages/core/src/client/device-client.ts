@@ -4,7 +4,7 @@ import { encodeCoseKey } from "../cose/key.ts";
 import type { PublicKey } from "../crypto/index.ts";
 import type { DeviceCode, DeviceReport, DeviceState, EnrolledDevice } from "./api-types.ts";
 import { createSend, type HttpOptions } from "./http.ts";
-import { getJson, postJson } from "./notary-client.ts";
+import { getList, postJson } from "./notary-client.ts";
 
 export interface DeviceClient {
   /** Makes a code for a new device (role administrator). @throws CONFLICT_EXISTS when the name is in use */
@@ -30,6 +30,6 @@ export function createDeviceClient(options: HttpOptions): DeviceClient {
     async report(report) {
       await postJson(send, "/v1/devices/report", report);
     },
-    list: async () => (await getJson<{ devices: DeviceState[] }>(send, "/v1/devices", ["devices"])).devices,
+    list: () => getList(send, "/v1/devices", "devices"),
   };
 }

@@ -1,9 +1,7 @@
 /** Finds a proof's statement in a log that may be the successor of the proof's log (docs/restore.md). */
-import { equalBytes } from "../bytes.ts";
-import { isAttestryError } from "../errors.ts";
 import { generationsOf, type KeyHistory } from "../log-keys/history.ts";
-import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
-import { collectEntries } from "./find.ts";
+import type { ProofFile } from "../statement/proof-file.ts";
+import { collectEntries, proofAmong } from "./find.ts";
 import { keysBeside } from "./known-logs.ts";
 import type { NotaryClient } from "./notary-client.ts";
 
@@ -23,13 +21,5 @@ export async function findInherited(
   const entries = generationsOf(shown).some(({ receiptKey }) => keys.includes(receiptKey))
     ? (await collectEntries(notary, { digest, issuer, subject }, mostSearched)).entries
     : [];
-  for (const index of new Set([...receipts, ...entries].map((one) => one.index))) {
-    try {
-      const bytes = await notary.proofFile(index);
-      if (equalBytes(parseProofFile(bytes).statement.entry, entry)) return bytes;
-    } catch (error) {
-      if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
-    }
-  }
-  return undefined;
+  return proofAmong(notary, entry, new Set([...receipts, ...entries].map((one) => one.index)));
 }

@@ -1,5 +1,8 @@
-/** Reads the pages of a search. */
+/** Reads the pages of a search, and finds an entry's proof. */
 
+import { equalBytes } from "../bytes.ts";
+import { fallbackIf, hasCode } from "../fallback.ts";
+import { parseProofFile } from "../statement/proof-file.ts";
 import type { EntrySummary } from "./api-types.ts";
 import type { EntryQuery, NotaryClient } from "./notary-client.ts";
 
@@ -24,4 +27,17 @@ export async function collectEntries(
     cursor = page.next;
   } while (cursor !== undefined && entries.length < limit);
   return { entries: entries.slice(0, limit), more: cursor !== undefined || entries.length > limit };
+}
+
+/** The notary's proof of that entry, at the first of these indexes that has it. @throws UNAVAILABLE_*, MALFORMED_* */
+export async function proofAmong(
+  notary: NotaryClient,
+  entry: Uint8Array,
+  indexes: Iterable<number>,
+): Promise<Uint8Array | undefined> {
+  for (const index of indexes) {
+    const bytes = await notary.proofFile(index).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
+    if (bytes !== undefined && equalBytes(parseProofFile(bytes).statement.entry, entry)) return bytes;
+  }
+  return undefined;
 }

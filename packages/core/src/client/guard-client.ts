@@ -6,7 +6,7 @@ import { encodeHex } from "../bytes.ts";
 import { AttestryError, isAttestryError } from "../errors.ts";
 import type { GuardAlarm, GuardState } from "./api-types.ts";
 import { createSend, type HttpOptions } from "./http.ts";
-import { getJson, postJson } from "./notary-client.ts";
+import { getList, postJson } from "./notary-client.ts";
 
 export interface GuardClient {
   /** The guards that report to the notary (role registrar, auditor or administrator). */
@@ -22,7 +22,7 @@ export interface GuardClient {
 export function createGuardClient(options: HttpOptions): GuardClient {
   const send = createSend(options);
   return {
-    list: async () => (await getJson<{ guards: GuardState[] }>(send, "/v1/guards", ["guards"])).guards,
+    list: () => getList(send, "/v1/guards", "guards"),
     acknowledge: async (alarms, reason) =>
       (await postJson<{ alarms: GuardAlarm[] }>(send, "/v1/guards/acknowledgements", { alarms, reason })).alarms,
   };

@@ -4,7 +4,7 @@
  * change; otherwise only a user can replace it.
  */
 import { keyThumbprint, thumbprintUri } from "../cose/key.ts";
-import { isAttestryError } from "../errors.ts";
+import { ifValid } from "../fallback.ts";
 import { trustedLog } from "../log-keys/follow.ts";
 import { generationsOf, type KeyHistory } from "../log-keys/history.ts";
 import type { Receipt } from "../statement/receipt.ts";
@@ -49,13 +49,8 @@ export function newLog(keys: LogKeys, source: string): readonly TrustedLog[] {
 }
 
 function readableLog(keys: LogKeys, basis: string, source: string | undefined): readonly TrustedLog[] {
-  try {
-    const logs = generationsOf(keys).map((one) => trustedLog({ ...one, origin: keys.origin }, basis));
-    return logs.map((log) => ({ ...log, isNamedByProof: source === proofItself }));
-  } catch (error) {
-    if (isAttestryError(error)) return [];
-    throw error;
-  }
+  const logs = ifValid(() => generationsOf(keys).map((one) => trustedLog({ ...one, origin: keys.origin }, basis)));
+  return (logs ?? []).map((log) => ({ ...log, isNamedByProof: source === proofItself }));
 }
 
 /** The log's keys that are attached to a receipt; undefined if there are none. They are not trusted. */

@@ -7,9 +7,10 @@ import { createKeyedLock, createLock } from "../async/lock.ts";
 import { pause, retry } from "../async/retry.ts";
 import { encodeHex } from "../bytes.ts";
 import { isAttestryError } from "../errors.ts";
+import { fallbackIf } from "../fallback.ts";
 import { type Reached, reachWatched } from "./check-notary.ts";
 import { createSend, type Send } from "./http.ts";
-import { getJson, type NotaryClientOptions } from "./notary-client.ts";
+import { getList, type NotaryClientOptions } from "./notary-client.ts";
 import { watchAnswers } from "./signed-answers.ts";
 
 /** An item of `GET /v1/entry-states`. */
@@ -74,14 +75,11 @@ function gatherStates(send: Send): (index: number) => Promise<EntryState | undef
 
 /** Returns an empty list if the request fails, as it does with an older notary that lacks this route. */
 async function fetchStates(send: Send, indexes: readonly number[]): Promise<readonly EntryState[]> {
-  try {
-    const path = `/v1/entry-states?indexes=${indexes.join(",")}`;
-    const { entries } = await withinRate(() => getJson<{ entries: EntryState[] }>(send, path, ["entries"]));
-    return Array.isArray(entries) ? entries : [];
-  } catch (error) {
-    if (isAttestryError(error)) return [];
-    throw error;
-  }
+  const path = `/v1/entry-states?indexes=${indexes.join(",")}`;
+  const entries = await withinRate(() => getList<EntryState>(send, path, "entries")).catch(
+    fallbackIf(isAttestryError, []),
+  );
+  return Array.isArray(entries) ? entries : [];
 }
 
 function createQueue(): <T>(request: () => Promise<T>) => Promise<T> {

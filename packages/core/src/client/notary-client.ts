@@ -8,6 +8,7 @@ import { encodeCbor } from "../cose/cbor.ts";
 import { encodeCoseKey, keyThumbprint, parseKeySet, thumbprintUri } from "../cose/key.ts";
 import type { PublicKey } from "../crypto/index.ts";
 import { AttestryError, isAttestryError } from "../errors.ts";
+import { fallbackIf, hasCode } from "../fallback.ts";
 import type { RecordName } from "../map/status-proof.ts";
 import type { QuotedCheckpoint } from "../note/quoted.ts";
 import { maxNoteLength } from "../statement/evidence.ts";
@@ -132,14 +133,9 @@ export function createNotaryClient(options: NotaryClientOptions): NotaryClient {
   const keyring = createKeyring(() => fetchLogKeys(send), options.checkKeys);
   let shown: ShownCheckpoint | undefined;
 
-  async function compare(note: Uint8Array): Promise<boolean> {
-    try {
-      await send({ path: "/log/checkpoint", method: "POST", body: note, contentType: "text/plain" });
-      return true;
-    } catch (error) {
-      if (isAttestryError(error) && error.code === "UNAVAILABLE_LOG") return false;
-      throw error;
-    }
+  function compare(note: Uint8Array): Promise<boolean> {
+    const sent = send({ path: "/log/checkpoint", method: "POST", body: note, contentType: "text/plain" });
+    return sent.then(() => true, fallbackIf(hasCode("UNAVAILABLE_LOG"), false));
   }
 
   return {
@@ -177,8 +173,7 @@ export function createNotaryClient(options: NotaryClientOptions): NotaryClient {
         path: `/v1/record-status?${new URLSearchParams({ register, record, maxAge: String(maxAge) })}`,
         limit: maxProofFileLength,
       }),
-    anchors: async (limit = 100) =>
-      (await getJson<{ anchors: AnchorSummary[] }>(send, `/v1/anchors?limit=${limit}`, ["anchors"])).anchors,
+    anchors: (limit = 100) => getList(send, `/v1/anchors?limit=${limit}`, "anchors"),
     history: (span) => getJson<StatusHistory>(send, `/v1/history?span=${span}`, ["sizes", "latency", "anchors"]),
     reportScans: async (reports) => (await postJson<{ entry?: number }>(send, "/v1/guards/reports", { reports })).entry,
     listIssuers: () => fetchIssuers(send),
@@ -221,8 +216,7 @@ async function findEntries(send: Send, query: EntryQuery): Promise<EntryPage> {
 
 /** Fetches the issuers. A notary that is behind refuses, and is then asked again with `behind=accepted`. */
 async function fetchIssuers(send: Send): Promise<readonly EnrolledIssuer[]> {
-  const get = async (path: string): Promise<readonly EnrolledIssuer[]> =>
-    (await getJson<{ issuers: EnrolledIssuer[] }>(send, path, ["issuers"])).issuers;
+  const get = (path: string): Promise<EnrolledIssuer[]> => getList(send, path, "issuers");
   return get("/v1/issuers").catch((error: unknown) => {
     if (isAttestryError(error) && error.code === "UNAVAILABLE_LOG") return get("/v1/issuers?behind=accepted");
     throw error;
@@ -271,6 +265,17 @@ const notOfANotary = "The server's answer is not a notary's. Check the address."
  */
 export async function getJson<T>(send: Send, path: string, members: readonly string[]): Promise<T> {
   return readJson<T>(await send({ path }), members);
+}
+
+/** Requests the list that is this member of a JSON object. @throws as `getJson` */
+export async function getList<Item>(send: Send, path: string, member: string): Promise<Item[]> {
+  return (await getJson<Record<string, Item[]>>(send, path, [member]))[member] as Item[];
+}
+
+/** Leaves out what is undefined. */
+export function queryOf(query: object): URLSearchParams {
+  const given = Object.entries(query).filter(([, value]) => value !== undefined);
+  return new URLSearchParams(given.map(([name, value]) => [name, String(value)]));
 }
 
 /** @throws as `getJson` */

@@ -19,7 +19,7 @@ import type {
   UnidentifiedParties,
 } from "./api-types.ts";
 import type { Send } from "./http.ts";
-import { getJson, postJson } from "./notary-client.ts";
+import { getJson, getList, postJson, queryOf } from "./notary-client.ts";
 
 /** The size limit of one document, in bytes. */
 export const maxDocumentBytes: number = 20 * 1024 * 1024;
@@ -86,14 +86,10 @@ export function createCaseworkClient(send: Send): CaseworkClient {
       getJson(send, at(register, `parties?${new URLSearchParams({ name, ...(isLost && { key: "lost" }) })}`), [
         "parties",
       ]),
-    async holdersNamed(register, number, name) {
-      const path = at(register, `records/${encodeURIComponent(number)}/holders?${new URLSearchParams({ name })}`);
-      return (await getJson<{ parties: Party[] }>(send, path, ["parties"])).parties;
-    },
+    holdersNamed: (register, number, name) =>
+      getList(send, at(register, `records/${encodeURIComponent(number)}/holders?${queryOf({ name })}`), "parties"),
     declared: (register) => getJson(send, at(register, "declared"), ["records"]),
-    documents: async (register, application) =>
-      (await getJson<{ documents: ApplicationDocument[] }>(send, documentsAt(register, application), ["documents"]))
-        .documents,
+    documents: (register, application) => getList(send, documentsAt(register, application), "documents"),
     async addDocument(register, application, body, name) {
       if (body.length > maxDocumentBytes)
         throw new AttestryError("POLICY_TOO_LARGE", "A document has at most 20 MiB. Scan it smaller, or in parts.");
@@ -108,9 +104,4 @@ export function createCaseworkClient(send: Send): CaseworkClient {
     ask: (register, application, text) =>
       postJson(send, at(register, `applications/${application}/requests`), { text }),
   };
-}
-
-export function queryOf(query: object): URLSearchParams {
-  const given = Object.entries(query).filter(([, value]) => value !== undefined);
-  return new URLSearchParams(given.map(([name, value]) => [name, String(value)]));
 }

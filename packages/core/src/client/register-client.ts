@@ -31,8 +31,8 @@ import type {
   VersionStatus,
 } from "./api-types.ts";
 import { createSend, type HttpOptions, type Send } from "./http.ts";
-import { getJson, postJson } from "./notary-client.ts";
-import { type CaseworkClient, createCaseworkClient, queryOf } from "./register-casework-client.ts";
+import { getJson, getList, postJson, queryOf } from "./notary-client.ts";
+import { type CaseworkClient, createCaseworkClient } from "./register-casework-client.ts";
 import type { CertificateDraft, NewCourtOrder, SignedAnswer } from "./register-resources.ts";
 
 export interface RegisterClient extends CaseworkClient {
@@ -201,19 +201,12 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
     ownExtract: document("own-extract"),
     certificate: document("certificate"),
     walletOffer: (register, number) => postJson(send, `${recordAt(register, number)}/wallet-offer`, {}),
-    registers: async () =>
-      (await getJson<{ registers: RegisterSummary[] }>(send, "/v1/registers", ["registers"])).registers,
+    registers: () => getList(send, "/v1/registers", "registers"),
     record: (register, number) => getJson(send, recordAt(register, number), ["number", "holders", "steps"]),
-    find: async (register, by) => {
-      const query = new URLSearchParams({ ...by });
-      return (await getJson<{ records: string[] }>(send, at(register, `/records?${query}`), ["records"])).records;
-    },
+    find: (register, by) => getList(send, at(register, `/records?${queryOf(by)}`), "records"),
     rules: (register) => getJson(send, at(register, "/rules"), ["hash", "text"]),
     search: async (register, text) => (await casework.lookUp(register, text)).records,
-    neighbours: async (register, number) => {
-      const path = at(register, `/records/${encodeURIComponent(number)}/map`);
-      return (await getJson<{ records: MappedRecord[] }>(send, path, ["records"])).records;
-    },
+    neighbours: (register, number) => getList(send, `${recordAt(register, number)}/map`, "records"),
     importRecords: (register, given) => postJson(send, at(register, "/import"), given),
     apply: (register, step, values, { assign } = {}) =>
       postJson(send, at(register, "/applications"), { step: encodeBase64Url(step), values, ...(assign && { assign }) }),
@@ -245,13 +238,11 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
     readOrder: (register, number) => getJson(send, orderAt(register, number), ["number", "state"]),
     endOrder: (register, number, withdrawal) =>
       postJson(send, `${orderAt(register, number)}/withdrawal`, answered(withdrawal)),
-    proposals: async (register) =>
-      (await getJson<{ proposals: RulesProposal[] }>(send, at(register, "/rules/proposals"), ["proposals"])).proposals,
+    proposals: (register) => getList(send, at(register, "/rules/proposals"), "proposals"),
     proposeRules: (register, text, profile) => postJson(send, at(register, "/rules/proposals"), { text, profile }),
     profile: (register) => getJson(send, at(register, "/profile"), ["hash", "text"]),
     proposeProfile: (register, text) => postJson(send, at(register, "/profile"), { text }),
-    templates: async () =>
-      (await getJson<{ templates: RegisterTemplate[] }>(send, "/v1/register-templates", ["templates"])).templates,
+    templates: () => getList(send, "/v1/register-templates", "templates"),
     previewCertificate: async (draft) =>
       decodeBase64((await postJson<{ pdf: string }>(send, "/v1/register-previews", draft)).pdf),
     proposeOfficials: (register, officials, names) => postJson(send, at(register, "/offices"), { officials, names }),
@@ -268,8 +259,7 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
       const message = `The appointment waits for the approval of ${offices}. Each approves it with: ${how}`;
       throw new AttestryError("POLICY_FORBIDDEN", message, { data: { proposal: answer.proposal.id } });
     },
-    news: async (register, query = {}) =>
-      (await getJson<{ news: RegisterNews[] }>(send, at(register, `/news?${queryOf(query)}`), ["news"])).news,
+    news: (register, query = {}) => getList(send, at(register, `/news?${queryOf(query)}`), "news"),
     follow: (register, url, record) => postJson(send, at(register, "/follows"), { url, record }),
     async unfollow(register, { id, secret }) {
       await postJson(send, at(register, `/follows/${encodeURIComponent(id)}/end`), { secret });
@@ -285,11 +275,7 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
     stopMail: async (token) => void (await postJson(send, "/v1/mail-alerts/end", { token })),
     extractStatus: (file) => getJson(send, `/v1/extracts/${file}`, ["register", "standing"]),
     versionStatus: (register, number, version, paper) =>
-      getJson(
-        send,
-        `${recordAt(register, number)}/extracts/${version}${paper === undefined ? "" : `?paper=${paper}`}`,
-        ["standing"],
-      ),
+      getJson(send, `${recordAt(register, number)}/extracts/${version}${paper ? `?paper=${paper}` : ""}`, ["standing"]),
     async extract(register, number, language = "en") {
       const answer = await postJson<{ pdf: string; proof: string }>(send, `${recordAt(register, number)}/extracts`, {
         language,

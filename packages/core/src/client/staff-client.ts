@@ -4,7 +4,7 @@ import { sha256 } from "../crypto/index.ts";
 import type { WrittenApproval } from "../register/written-approval.ts";
 import type { RulesChange, StaffInvitation, StaffMember } from "./api-types.ts";
 import { createSend, type HttpOptions } from "./http.ts";
-import { getJson, postJson } from "./notary-client.ts";
+import { getList, postJson } from "./notary-client.ts";
 
 /** One key that comes into an office of a register, or leaves it. */
 export interface OfficeChange {
@@ -64,7 +64,7 @@ export function createStaffClient(options: HttpOptions): StaffClient {
     return { challenge, signatures: await sign(signInHash(challenge)) };
   }
   return {
-    list: async () => (await getJson<{ people: StaffMember[] }>(send, "/v1/staff", ["people"])).people,
+    list: () => getList(send, "/v1/staff", "people"),
     invite: (name, roles, days) => postJson(send, "/v1/staff", { name, roles, days }),
     setRoles: (id, roles) => postJson(send, pathOf(id, "roles"), { roles }),
     reset: (id, days) => postJson(send, pathOf(id, "reset"), { days }),

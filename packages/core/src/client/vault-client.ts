@@ -4,10 +4,11 @@
  */
 import { decodeHex, encodeBase64, encodeHex, encodeUtf8 } from "../bytes.ts";
 import { AttestryError, isAttestryError } from "../errors.ts";
+import { fallbackIf } from "../fallback.ts";
 import type { Case, Custody, Notes, ObjectLabel, RecordClass, VaultKeys, VaultObject } from "./api-types.ts";
 import { followRedaction, type RedactionOrder } from "./follow-redaction.ts";
 import { createSend, createStreamingSend, type HttpOptions } from "./http.ts";
-import { getJson, postJson } from "./notary-client.ts";
+import { getJson, getList, postJson, queryOf, readJson } from "./notary-client.ts";
 
 export interface UploadState {
   /** Offset of the next byte; all bytes before it are stored durably. */
@@ -126,6 +127,8 @@ export interface VaultClient {
   sweep(): Promise<{ readonly uploads: number; readonly orphans: number }>;
 }
 
+const isDeclined = (error: unknown): boolean => isAttestryError(error) && error.code !== "UNAVAILABLE_SERVER";
+
 const tus = { "tus-resumable": "1.0.0" };
 
 /**
@@ -140,6 +143,8 @@ export function createVaultClient(options: HttpOptions): VaultClient {
   const at = (ref: string, rest = ""): string => `/v1/objects/${encodeURIComponent(ref)}${rest}`;
   const act = (ref: string, what: string, body: Record<string, string>): Promise<VaultObject> =>
     postJson<VaultObject>(send, at(ref, `/${what}`), body);
+  const stream = async (path: string, body: object): Promise<AsyncIterable<Uint8Array>> =>
+    bodyOf(await open({ path, method: "POST", body: JSON.stringify(body), contentType: "application/json" }));
   return {
     async beginUpload({ size, contentType, recordClass }): Promise<string> {
       const metadata = encodeMetadata({ contentType, recordClass });
@@ -158,65 +163,41 @@ export function createVaultClient(options: HttpOptions): VaultClient {
     async cancelUpload(id): Promise<void> {
       await send({ path: `/v1/uploads/${id}`, method: "DELETE", headers: tus });
     },
-    async labelUpload(id, label): Promise<boolean> {
-      try {
-        await postJson(send, `/v1/uploads/${id}/label`, label);
-        return true;
-      } catch (error) {
-        if (isAttestryError(error) && error.code !== "UNAVAILABLE_SERVER") return false;
-        throw error;
-      }
-    },
+    labelUpload: (id, label) =>
+      postJson(send, `/v1/uploads/${id}/label`, label).then(() => true, fallbackIf(isDeclined, false)),
     label: (ref) => getJson(send, at(ref, "/label"), []),
     addPreview: (ref, preview) => postJson(send, at(ref, "/preview"), preview),
     addCase: (ref, number) => postJson(send, at(ref, "/cases"), { number }),
     removeCase: (ref, number) => postJson(send, at(ref, "/cases"), { number, remove: true }),
     setNotes: (ref, notes) => postJson(send, at(ref, "/notes"), notes),
-    cases: (query = {}) => getJson(send, `/v1/cases?${encodeQuery(query)}`, ["cases"]),
+    cases: (query = {}) => getJson(send, `/v1/cases?${queryOf(query)}`, ["cases"]),
     setCase: (number, change) => postJson(send, "/v1/cases", { number, ...change }),
     approveDisposal: (ref, purpose) => act(ref, "disposal", { purpose }),
     stopDisposal: (ref, purpose) => postJson(send, at(ref, "/disposal"), { purpose, takeBack: true }),
     async commit(id, statement, purpose): Promise<VaultObject> {
       const path = `/v1/uploads/${id}/commit?${new URLSearchParams({ purpose })}`;
       const answer = await send({ path, method: "POST", body: statement, contentType: "application/cose" });
-      return JSON.parse(new TextDecoder().decode(answer)) as VaultObject;
+      return readJson(answer, []);
     },
     find: ({ hash, limit = 50, ...terms }) =>
-      getJson(send, `/v1/objects?${encodeQuery({ limit, hash: hash && encodeHex(hash), ...terms })}`, ["objects"]),
+      getJson(send, `/v1/objects?${queryOf({ limit, hash: hash && encodeHex(hash), ...terms })}`, ["objects"]),
     object: (ref) => getJson(send, at(ref), ["id", "hash"]),
     read: async (ref, purpose) => bodyOf(await open({ path: at(ref, `/content?${new URLSearchParams({ purpose })}`) })),
-    async export(ref, purpose): Promise<AsyncIterable<Uint8Array>> {
-      const body = JSON.stringify({ purpose });
-      return bodyOf(await open({ path: at(ref, "/export"), method: "POST", body, contentType: "application/json" }));
-    },
-    async redact(ref, order): Promise<string> {
-      const body = JSON.stringify({ purpose: order.purpose, recipe: order.recipe });
-      const answer = await open({
-        path: at(ref, "/redactions"),
-        method: "POST",
-        body,
-        contentType: "application/json",
-      });
-      return followRedaction(bodyOf(answer), order);
-    },
+    export: (ref, purpose) => stream(at(ref, "/export"), { purpose }),
+    redact: async (ref, order) =>
+      followRedaction(await stream(at(ref, "/redactions"), { purpose: order.purpose, recipe: order.recipe }), order),
     custody: (ref) => getJson(send, at(ref, "/custody"), ["issuer", "events"]),
     hold: (ref, order, purpose) => act(ref, "hold", { order, purpose }),
     release: (ref, order, purpose) => act(ref, "release", { order, purpose }),
     erase: (ref, order, purpose) => act(ref, "erase", { order, purpose }),
     reclassify: (ref, recordClass, purpose) => act(ref, "reclassify", { recordClass, purpose }),
-    recordClasses: async () =>
-      (await getJson<{ recordClasses: RecordClass[] }>(send, "/v1/record-classes", ["recordClasses"])).recordClasses,
+    recordClasses: () => getList(send, "/v1/record-classes", "recordClasses"),
     setRecordClass: async ({ name, retention }) =>
       (await postJson<{ recordClasses: RecordClass[] }>(send, "/v1/record-classes", { name, retention })).recordClasses,
     keys: () => getJson(send, "/v1/vault/keys", ["key", "rotation"]),
     rotate: (options = {}) => postJson(send, "/v1/vault/keys/rotate", options),
     sweep: () => postJson(send, "/v1/vault/sweep", {}),
   };
-}
-
-function encodeQuery(terms: object): URLSearchParams {
-  const given = Object.entries(terms).filter(([, value]) => value !== undefined);
-  return new URLSearchParams(given.map(([name, value]) => [name, String(value)]));
 }
 
 function toState({ headers }: Response): UploadState {

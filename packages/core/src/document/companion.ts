@@ -2,7 +2,8 @@
  * Recognises companions: the files that a manifest leaves out, such as proofs and system files. The content is checked
  * as well as the name, since otherwise any file could be hidden under a companion's name.
  */
-import { isAttestryError } from "../errors.ts";
+
+import { ifValid } from "../fallback.ts";
 import { decodeSavedProof } from "../saved-proof.ts";
 import { decodeSavedText } from "../saved-text.ts";
 import { maxProofFileLength, parseProofFile } from "../statement/proof-file.ts";
@@ -40,11 +41,5 @@ export function isCompanion(path: string, bytes: Uint8Array): boolean {
 }
 
 function isProof(bytes: Uint8Array): boolean {
-  try {
-    parseProofFile(decodeSavedProof(bytes));
-    return true;
-  } catch (error) {
-    if (isAttestryError(error)) return false;
-    throw error;
-  }
+  return ifValid(() => parseProofFile(decodeSavedProof(bytes))) !== undefined;
 }

@@ -12,7 +12,7 @@ import {
   equalBytes,
 } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
-import { isAttestryError } from "../errors.ts";
+import { ifValid } from "../fallback.ts";
 import { checkMapPath, encodeMapPath, type MapPath, parseMapPath } from "../map/tree.ts";
 import { object, table, v } from "../schema.ts";
 import { parseProofFile } from "../statement/proof-file.ts";
@@ -152,11 +152,6 @@ function isOfTable({ table: name, values }: ShownRow, { table, cells, salts, pat
     if (cell.length !== (text === undefined ? 32 : saltLength)) return false;
     hashes.push(text === undefined ? cell : hashCell(cell, text));
   }
-  try {
-    const valueHash = checkMapPath(decodeHex(root), path.leaf.key, path);
-    return valueHash !== undefined && equalBytes(valueHash, sha256(concatBytes(...hashes, salts)));
-  } catch (error) {
-    if (isAttestryError(error)) return false;
-    throw error;
-  }
+  const valueHash = ifValid(() => checkMapPath(decodeHex(root), path.leaf.key, path));
+  return valueHash !== undefined && equalBytes(valueHash, sha256(concatBytes(...hashes, salts)));
 }

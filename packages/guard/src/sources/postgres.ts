@@ -1,5 +1,6 @@
 /** PostgreSQL 13 and later as a source. The guard's login needs only the SELECT privilege, on tables or on columns. */
-import { setTimeout as sleep } from "node:timers/promises";
+
+import { waitFor } from "@attestry/core/internal/every";
 import { fallbackIf } from "@attestry/core/internal/fallback";
 import { describe } from "./postgres-catalogue.ts";
 import { beginSnapshot, type Listed, quotedPath } from "./postgres-locks.ts";
@@ -70,10 +71,7 @@ async function replicaAge(session: Session): Promise<number> {
   const [[isStandby, received] = []] = await session.query("SELECT pg_is_in_recovery(), pg_last_wal_receive_lsn()");
   if (isStandby !== "t") return 0;
   const isCurrent = "SELECT pg_last_wal_replay_lsn() >= $1::pg_lsn FROM pg_stat_wal_receiver";
-  for (let waited = 0; waited < 1000; waited += 50) {
-    if ((await session.query(isCurrent, [received]))[0]?.[0] === "t") return 0;
-    await sleep(50);
-  }
+  if (await waitFor(async () => (await session.query(isCurrent, [received]))[0]?.[0] === "t", 1000, 50)) return 0;
   const ageOf = async (time: string): Promise<string | null | undefined> =>
     (await session.query(`SELECT extract(epoch FROM now() - ${time})`))[0]?.[0];
   const age =

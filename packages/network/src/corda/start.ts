@@ -9,7 +9,7 @@ import { type NetworkFolder, pathsOf } from "../folder.ts";
 import type { StartedNetwork } from "../kind.ts";
 import { nodesOf } from "../plan.ts";
 import { isFree } from "../ports.ts";
-import { type ProcessRecord, runningProcess, startProcess, stopProcess } from "../process.ts";
+import { type ProcessRecord, runningProcess, startAll, startProcess, stopProcess } from "../process.ts";
 import { bridgeFolder, startBridge, writeBridgeSettings } from "./bridge.ts";
 import { hasCards } from "./cards.ts";
 import { makeFounders } from "./keys.ts";
@@ -42,10 +42,7 @@ export async function startCorda(network: NetworkFolder): Promise<StartedNetwork
   for (const node of nodes) if ((await runningProcess(node.folder)) === undefined) stopped.push(node);
   await checkPorts(stopped);
   await prepareNodes(programs, network, stopped);
-  // Waits for all starts before it throws, so that every node that does start is recorded and can be stopped.
-  const starts = stopped.map((node) => startNode(programs, network, node));
-  await Promise.allSettled(starts); // harmless: awaited elsewhere
-  await Promise.all(starts);
+  await startAll(stopped.map((node) => startNode(programs, network, node)));
   for (const node of nodes) await update(programs, network, node);
   await stopFormerNodes(network, nodes);
   const members = nodes.filter(({ name }) => name !== notaryName);

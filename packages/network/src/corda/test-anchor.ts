@@ -1,6 +1,7 @@
 /** Sends a test anchor through a member's bridge. */
 import { readFile } from "node:fs/promises";
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { fallbackIf } from "@attestry/core/internal/fallback";
 import { type BridgeOptions, connectCorda } from "@attestry/ledger/corda";
 import { type NetworkFolder, pathsOf } from "../folder.ts";
 import { type MemberNode, nodesOf } from "../plan.ts";
@@ -34,9 +35,9 @@ export async function sendTestAnchor(network: NetworkFolder, node: MemberNode, p
     if (performance.now() - sentAt < resendMs) return false;
     sentAt = performance.now();
     // The bridge reports the previous attempt's failure here, and begins a new attempt anyway.
-    await ledger.submitAnchor(target, { signForLedger: signer, save: async () => {} }).catch((error: unknown) => {
-      if (!isAttestryError(error)) throw error;
-    });
+    await ledger
+      .submitAnchor(target, { signForLedger: signer, save: async () => {} })
+      .catch(fallbackIf(isAttestryError, undefined));
     return false;
   };
   await awaitFinal(isFinal, patienceMs, "Check that Corda's notary and more than half of the nodes run.");

@@ -4,10 +4,10 @@ import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
-import { AttestryError, isAttestryError } from "@attestry/core";
-import { fallbackIf } from "@attestry/core/internal/fallback";
+import { AttestryError } from "@attestry/core";
+import { waitFor } from "@attestry/core/internal/every";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { type EvmNetwork, evmPathsOf, type NodeCard, ownNodes, settingsOf } from "../evm/cards.ts";
 import { type NetworkFolder, pathsOf, writeWhole } from "../folder.ts";
 import { curedBy, installedGeth } from "../install/install.ts";
@@ -62,8 +62,7 @@ export function warningOf({ version, signs }: Geth): string | undefined {
 }
 
 export function hasGeth(): Promise<boolean> {
-  const isUnusable = (error: unknown): boolean => isAttestryError(error) && error.code === "UNAVAILABLE_LEDGER";
-  return findGeth().then(Boolean).catch(fallbackIf(isUnusable, false));
+  return findGeth().then(Boolean, fallbackIf(hasCode("UNAVAILABLE_LEDGER"), false));
 }
 
 /** Starts this machine's stopped nodes, and connects them to one another and to `others`. */
@@ -203,12 +202,9 @@ async function connectNodes(running: readonly ProcessRecord[], others: readonly 
   await areConnected(running, 60_000);
 }
 
-async function areConnected(running: readonly ProcessRecord[], patienceMs: number): Promise<boolean> {
-  for (const deadline = Date.now() + patienceMs; Date.now() < deadline; await sleep(50)) {
-    const peers = await Promise.all(running.map(async ({ ipc }) => (await readPeers(ipc)).others.length));
-    if (peers.every((count) => count >= running.length - 1)) return true;
-  }
-  return false;
+function areConnected(running: readonly ProcessRecord[], patienceMs: number): Promise<boolean> {
+  const hasAll = async ({ ipc }: ProcessRecord) => (await readPeers(ipc)).others.length >= running.length - 1;
+  return waitFor(async () => (await Promise.all(running.map(hasAll))).every(Boolean), patienceMs, 50);
 }
 
 /** The node's own address, and the ids of the nodes that it is connected to. */

@@ -1,6 +1,6 @@
 /** Trial nodes do not use peer discovery. Members learn the addresses from invitations and requests. */
 import { existsSync } from "node:fs";
-import { setTimeout as sleep } from "node:timers/promises";
+import { waitFor } from "@attestry/core/internal/every";
 import { evmPathsOf, type MemberCard } from "../evm/cards.ts";
 import { asList, match } from "../fields.ts";
 import { type NetworkFolder, readJson, writeJson } from "../folder.ts";
@@ -37,10 +37,7 @@ export async function meetPeers(network: NetworkFolder, own: readonly ProcessRec
 
 async function dial(ipc: string, address: string): Promise<boolean> {
   await callIpc(ipc, "admin_addPeer", [address]);
-  for (const deadline = Date.now() + 3_000; ; await sleep(100)) {
-    if ((await readPeers(ipc)).others.includes(idOf(address))) return true;
-    if (Date.now() > deadline) break;
-  }
+  if (await waitFor(async () => (await readPeers(ipc)).others.includes(idOf(address)), 3000, 100)) return true;
   // Removing the peer stops geth's retries: otherwise both nodes may later dial at once, and refuse each other.
   await callIpc(ipc, "admin_removePeer", [address]);
   return false;

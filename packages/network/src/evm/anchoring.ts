@@ -1,12 +1,12 @@
 /** Checks that a member's anchors get into blocks. A chain may produce only empty blocks, or lack the contract. */
 import { isAttestryError } from "@attestry/core";
+import { waitFor } from "@attestry/core/internal/every";
 import { connect, createTrialCall, type Finality, isWriter, openAccountFile } from "@attestry/ledger/evm";
 import type { Rpc } from "@attestry/ledger/rpc";
 import { type NetworkFolder, pathsOf, readJson } from "../folder.ts";
 import type { NetworkKind } from "../kind.ts";
 import type { MemberNode, Plan } from "../plan.ts";
 import { awaitFinal } from "../test-anchor.ts";
-import { waitFor } from "../wait.ts";
 import { evmPathsOf, type MemberCard, readContract, settingsOf } from "./cards.ts";
 
 /**

@@ -1,6 +1,6 @@
 /** A node's status, read over JSON-RPC. */
-import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { waitFor } from "@attestry/core/internal/every";
 import { openRpc } from "@attestry/ledger/rpc";
 import { type NetworkFolder, pathsOf } from "../folder.ts";
 import type { Observation } from "../kind.ts";
@@ -92,17 +92,14 @@ async function readBlock(url: string, which = "latest"): Promise<Block> {
  * @throws UNAVAILABLE_LEDGER after a minute
  */
 export async function awaitBlocks(plan: Plan, urls: readonly string[]): Promise<void> {
-  const deadline = Date.now() + 60_000;
-  for (;;) {
+  let silence: string | undefined;
+  const haveBlocks = async (): Promise<boolean> => {
     const blocks = await Promise.all(urls.map((url) => readBlock(url)));
-    const silence = blocks.map((block) => silenceOf(plan, block)).find((one) => one !== undefined);
-    if (silence === undefined && blocks.every(({ number }) => number > 0)) return;
-    if (Date.now() > deadline) {
-      const why =
-        silence ??
-        "They produce no blocks. If they started minutes apart, restart them together. Otherwise see their logs: in a trial, node.log in each node's folder.";
-      throw new AttestryError("UNAVAILABLE_LEDGER", `The nodes run. ${why}`);
-    }
-    await sleep(100);
-  }
+    silence = blocks.map((block) => silenceOf(plan, block)).find((one) => one !== undefined);
+    return silence === undefined && blocks.every(({ number }) => number > 0);
+  };
+  if (await waitFor(haveBlocks, 60_000, 100)) return;
+  const none =
+    "They produce no blocks. If they started minutes apart, restart them together. Otherwise see their logs: in a trial, node.log in each node's folder.";
+  throw new AttestryError("UNAVAILABLE_LEDGER", `The nodes run. ${silence ?? none}`);
 }

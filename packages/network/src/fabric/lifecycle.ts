@@ -1,7 +1,8 @@
 /**
  * Deploys the anchor chaincode to a channel (`peer/lifecycle/lifecycle.proto`). Each step is skipped if already done.
  */
-import { isAttestryError } from "@attestry/core";
+
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { build, decode, encode, type Fields, lifecycle } from "@attestry/ledger/fabric-messages";
 import type { Call } from "./administrator.ts";
 import { type Chaincode, chaincodeName } from "./chaincode.ts";
@@ -82,11 +83,6 @@ async function readDefinition(client: Client): Promise<Definition | undefined> {
 
 async function hasApproved(client: Client, { name, sequence }: Definition): Promise<boolean> {
   const question = encode(lifecycle.QueryApprovedChaincodeDefinitionArgs, { name, sequence });
-  try {
-    await ask(client, client.channel, call("QueryApprovedChaincodeDefinition", question));
-    return true;
-  } catch (error) {
-    if (isAttestryError(error) && error.code === "POLICY_LEDGER") return false;
-    throw error;
-  }
+  const asked = ask(client, client.channel, call("QueryApprovedChaincodeDefinition", question));
+  return asked.then(() => true, fallbackIf(hasCode("POLICY_LEDGER"), false));
 }

@@ -4,9 +4,9 @@
  */
 import { AttestryError, decodeBase64, encodeBase64, encodeHex, equalBytes, sha256 } from "@attestry/core";
 import { type ChannelConfiguration, parseConfiguration, parseFabricBlock } from "@attestry/core/fabric";
+import { waitFor } from "@attestry/core/internal/every";
 import { asList, asObject, match } from "../fields.ts";
 import type { Ballot, Fields } from "../kind.ts";
-import { waitFor } from "../wait.ts";
 import { type Administrator, openAdministrator, signerOf, signUpdate, updateEnvelope } from "./administrator.ts";
 import { hasSameKey } from "./certificates.ts";
 import { type Change, consentersOf } from "./changes.ts";

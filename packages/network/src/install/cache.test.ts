@@ -19,7 +19,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, beforeEach, test } from "node:test";
-import { waitFor } from "../wait.ts";
+import { waitFor } from "@attestry/core/internal/every";
 import { installRelease, untar } from "./cache.ts";
 import type { Release } from "./releases.ts";
 

@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pipeline } from "node:stream";
 import { type TestContext, test } from "node:test";
+import { waitFor } from "@attestry/core/internal/every";
 import { fundOnAnvil } from "@attestry/ledger";
 import { runJson } from "../../../cli/test-kit/program.ts";
 import { standIn } from "../../test-kit/programs.ts";
@@ -21,7 +22,6 @@ import { runningProcess, stopProcess } from "../process.ts";
 import { makePlan } from "../read-plan.ts";
 import { readStatus } from "../status.ts";
 import { restartNodes, upgradeNext } from "../upgrade.ts";
-import { waitFor } from "../wait.ts";
 import { operatorKeys } from "./operator.ts";
 
 const variable = "ATTESTRY_BESU_HOME";

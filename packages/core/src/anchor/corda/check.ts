@@ -6,6 +6,7 @@ import { isSignedWith, type SignatureScheme } from "../../x509/signature.ts";
 import { parseSubjectKey } from "../../x509/subject-key.ts";
 import type { Finding } from "../finding.ts";
 import type { AnchoredCheckpoint } from "../kind.ts";
+import { checkSameCheckpoint } from "../shared.ts";
 import { asObject, type CordaAnchor } from "./anchor.ts";
 import type { CordaLedger, CordaParty } from "./ledger.ts";
 import { readSerialized, splitSerialized } from "./serialized.ts";
@@ -32,15 +33,6 @@ export async function checkCordaAnchor(
   const id = transactionId(anchor.transaction);
   const signers = await checkSignatures(anchor, id);
   return { ...findQuorum(trusted, signers), time: anchor.time, blockNumber: 0, blockHash: id };
-}
-
-function checkSameCheckpoint({ origin, size, rootHash }: CordaAnchor, checkpoint: AnchoredCheckpoint): void {
-  if (origin === checkpoint.origin && size === checkpoint.size && equalBytes(rootHash, checkpoint.rootHash)) return;
-  const data = {
-    anchor: { origin, size, rootHash: encodeHex(rootHash) },
-    checkpoint: { ...checkpoint, rootHash: encodeHex(checkpoint.rootHash) },
-  };
-  throw new AttestryError("VERIFY_ANCHOR_CHECKPOINT", undefined, { data });
 }
 
 /** Returns the keys of all signers in base64, including the notary's. One bad signature invalidates the anchor. */

@@ -2,9 +2,11 @@
 import { keccak_256 } from "@noble/hashes/sha3.js";
 import { concatBytes, decodeHex, encodeHex, encodeUtf8, equalBytes } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
-import { AttestryError, isAttestryError } from "../../errors.ts";
+import { AttestryError } from "../../errors.ts";
+import { ifValid } from "../../fallback.ts";
 import type { Checkpoint } from "../../note/checkpoint.ts";
 import type { Finding } from "../finding.ts";
+import { checkSameCheckpoint } from "../shared.ts";
 import type { EvmAnchor } from "./anchor.ts";
 import { bftKind, blockHash, checkSeals } from "./bft.ts";
 import { type EvmHeader, parseHeader } from "./header.ts";
@@ -33,18 +35,6 @@ export function checkEvmAnchor(
   checkStorage(anchor, checkAccount(anchor, header));
   if (finality === "unproven") checkNotElsewhere(anchor, header, hash, ledgers);
   return { time: header.time, blockNumber: header.number, blockHash: hash, finality, ledger };
-}
-
-function checkSameCheckpoint(
-  { origin, size, rootHash }: EvmAnchor,
-  checkpoint: Pick<Checkpoint, "origin" | "size" | "rootHash">,
-): void {
-  if (origin === checkpoint.origin && size === checkpoint.size && equalBytes(rootHash, checkpoint.rootHash)) return;
-  const data = {
-    anchor: { origin, size, rootHash: encodeHex(rootHash) },
-    checkpoint: { ...checkpoint, rootHash: encodeHex(checkpoint.rootHash) },
-  };
-  throw new AttestryError("VERIFY_ANCHOR_CHECKPOINT", undefined, { data });
 }
 
 function trustedLedgers(anchor: EvmAnchor, ledgers: readonly EvmLedger[]): readonly EvmLedger[] {
@@ -100,12 +90,7 @@ function checkNotElsewhere(
 }
 
 function isBlockOf(header: EvmHeader, hash: Uint8Array, ledger: EvmLedger): boolean {
-  try {
-    return proveBlock(header, hash, ledger) !== "unproven";
-  } catch (error) {
-    if (isAttestryError(error)) return false;
-    throw error;
-  }
+  return ifValid(() => proveBlock(header, hash, ledger) !== "unproven") ?? false;
 }
 
 function proveBlock(header: EvmHeader, hash: Uint8Array, ledger: EvmLedger): Finding<EvmLedger>["finality"] {

@@ -3,6 +3,7 @@ import { encodeHex, equalBytes } from "../../bytes.ts";
 import { AttestryError } from "../../errors.ts";
 import type { Finding } from "../finding.ts";
 import type { AnchoredCheckpoint } from "../kind.ts";
+import { checkSameCheckpoint } from "../shared.ts";
 import type { FabricAnchor } from "./anchor.ts";
 import { configurationOf, type FabricBlock, fabricBlockHash } from "./block.ts";
 import { type ChannelConfiguration, parseConfiguration } from "./configuration.ts";
@@ -40,15 +41,6 @@ export async function checkFabricAnchor(
   const { number: blockNumber } = anchor.block;
   const signers = { [configuration.consensus === "BFT" ? "orderers" : "orderer"]: orderers, endorsers };
   return { time, blockNumber, blockHash: fabricBlockHash(anchor.block), ...findTrust(anchor, trusted), signers };
-}
-
-function checkSameCheckpoint({ origin, size, rootHash }: FabricAnchor, checkpoint: AnchoredCheckpoint): void {
-  if (origin === checkpoint.origin && size === checkpoint.size && equalBytes(rootHash, checkpoint.rootHash)) return;
-  const data = {
-    anchor: { origin, size, rootHash: encodeHex(rootHash) },
-    checkpoint: { ...checkpoint, rootHash: encodeHex(checkpoint.rootHash) },
-  };
-  throw new AttestryError("VERIFY_ANCHOR_CHECKPOINT", undefined, { data });
 }
 
 /**

@@ -4,6 +4,7 @@
  */
 import { encodeHex } from "../../bytes.ts";
 import { AttestryError, isAttestryError } from "../../errors.ts";
+import { fallbackIf } from "../../fallback.ts";
 import { leafHash } from "../../merkle/hash.ts";
 import { fullWidth } from "../../merkle/tile.ts";
 import { parseNote } from "../../note/note.ts";
@@ -96,13 +97,9 @@ function vouchersOf({ origin, witnesses = [], anchoring }: NotaryStatus): Vouche
 
 /** The newest entry that was registered in that second; 0 if the notary's search finds none. */
 async function lastEntryAt({ notary }: ServedLog, time: number): Promise<number> {
-  try {
-    const [entry] = (await withinRate(() => notary.find({ to: new Date((time + 1) * 1000), limit: 1 }))).entries;
-    return entry !== undefined && Date.parse(entry.registeredAt) === time * 1000 ? entry.index : 0;
-  } catch (error) {
-    if (isAttestryError(error)) return 0;
-    throw error;
-  }
+  const page = withinRate(() => notary.find({ to: new Date((time + 1) * 1000), limit: 1 }));
+  const entry = (await page.catch(fallbackIf(isAttestryError, undefined)))?.entries[0];
+  return entry !== undefined && Date.parse(entry.registeredAt) === time * 1000 ? entry.index : 0;
 }
 
 async function checkHead({ status, notary, tree }: ServedLog, receipt: Receipt, hash: Uint8Array): Promise<void> {

@@ -1,5 +1,6 @@
 /** Finds the address that was printed on a sealed PDF, also in a copy that another program has written anew. */
-import { isAttestryError } from "../../errors.ts";
+
+import { ifValid } from "../../fallback.ts";
 import { findBackwards } from "../search.ts";
 import { decodeText, readToken } from "./syntax.ts";
 
@@ -16,10 +17,5 @@ export function* findAddresses(pdf: Uint8Array): Generator<{ readonly address: s
 }
 
 function textOf(bytes: Uint8Array): string {
-  try {
-    return decodeText(readToken({ bytes, at: 0 }));
-  } catch (error) {
-    if (isAttestryError(error)) return ""; // the word is not a key there
-    throw error;
-  }
+  return ifValid(() => decodeText(readToken({ bytes, at: 0 }))) ?? ""; // otherwise the word is not a key there
 }

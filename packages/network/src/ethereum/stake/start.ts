@@ -5,6 +5,7 @@
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
+import { waitFor } from "@attestry/core/internal/every";
 import { openRpc } from "@attestry/ledger/rpc";
 import { type EvmNetwork, ownNodes, settingsOf } from "../../evm/cards.ts";
 import { findContract } from "../../evm/contract.ts";
@@ -12,7 +13,6 @@ import { pathsOf, readJson, writeJson } from "../../folder.ts";
 import type { StartedNetwork } from "../../kind.ts";
 import { findPorts } from "../../ports.ts";
 import { failedStart, runningProcess, startAll, stopProcess } from "../../process.ts";
-import { waitFor } from "../../wait.ts";
 import { findGeth, startNodes, warningOf } from "../geth.ts";
 import { connectBeacons, isFollowing, readIdentity } from "./beacon.ts";
 import { type BeaconChain, type BeaconNode, findLodestar, loadBeacon, runBeacon } from "./lodestar.ts";

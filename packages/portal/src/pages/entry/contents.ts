@@ -16,7 +16,7 @@ import {
   type Statement,
 } from "@attestry/core";
 import type { NotaryStatus } from "@attestry/core/client";
-import { ifValid } from "@attestry/core/internal/fallback";
+import { fallbackIf, ifValid } from "@attestry/core/internal/fallback";
 import { goodSignatures } from "../../cosignatures.ts";
 
 /** All times are whole seconds of Unix time. */
@@ -120,13 +120,8 @@ async function timeOf(note: Note, name: string, status: NotaryStatus | undefined
 }
 
 async function readAnchorContents(bytes: Uint8Array): Promise<AnchorContents | undefined> {
-  try {
-    const found = await readAnchor(bytes);
-    return { facts: { ...ledgerFacts(found.ledger), ...positionFacts(found) }, time: found.time };
-  } catch (error) {
-    if (isAttestryError(error)) return undefined;
-    throw error;
-  }
+  const found = await readAnchor(bytes).catch(fallbackIf(isAttestryError, undefined));
+  return found && { facts: { ...ledgerFacts(found.ledger), ...positionFacts(found) }, time: found.time };
 }
 
 async function readTimeStamp(token: Uint8Array): Promise<{ readonly time: number | undefined }> {

@@ -1,6 +1,7 @@
 /** Asks for alerts by mail, if the notary sends them. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Submit } from "../../parts/button.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import { useRemote } from "../../remote.ts";
 import { useShell } from "../../shell.ts";
@@ -53,9 +54,7 @@ export function MailForm({ words, register, record, onSent }: ByMailProps): VNod
       </div>
       {error && <Failure words={words} error={error} />}
       <div class="buttons">
-        <button type="submit" class="usa-button usa-button--outline" disabled={busy}>
-          {words.go}
-        </button>
+        <Submit look="outline" label={words.go} disabled={busy} />
       </div>
       <p role="status">{isSent && words.sent}</p>
     </form>

@@ -4,6 +4,7 @@ import { certifiedBy } from "@attestry/core/internal/register";
 import { forceOf, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { Button } from "../../parts/button.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import { useRemote } from "../../remote.ts";
 import { fetchSession, mayIn } from "../../session.ts";
@@ -88,9 +89,14 @@ export function OwnDocument({ terms, record, kind, isOpen = false, hasWallet = t
       {error && <Failure words={words} error={error} />}
       <div class="buttons">
         {address === undefined ? (
-          <button type="button" class="usa-button" disabled={busy} onClick={issue}>
-            {kind === undefined ? words.extract : words.certificate(sayText(terms.profile?.certificates[kind]?.title))}
-          </button>
+          <Button
+            look="primary"
+            label={
+              kind === undefined ? words.extract : words.certificate(sayText(terms.profile?.certificates[kind]?.title))
+            }
+            disabled={busy}
+            onClick={issue}
+          />
         ) : (
           <a class="usa-button usa-button--outline" ref={link} href={address} download={`${name}.pdf`}>
             {words.again}

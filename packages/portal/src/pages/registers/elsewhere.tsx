@@ -1,5 +1,6 @@
 /** Passkeys work on one origin only. Users on another origin get a link to the right one. */
 import type { VNode } from "preact";
+import { Alert } from "../../parts/alert.tsx";
 import type { Terms } from "./terms.ts";
 
 export interface ElsewhereProps {
@@ -12,13 +13,11 @@ export function Elsewhere({ words, page }: ElsewhereProps): VNode {
   const { pathname, search, hash, origin } = location;
   const isHere = page === origin;
   return (
-    <div class="usa-alert usa-alert--info">
-      <div class="usa-alert__body">
-        <p class="usa-alert__text">
-          {isHere ? words.noPasskeys : page === undefined ? words.nowhere : words.there}{" "}
-          {!isHere && page !== undefined && <a href={`${page}${pathname}${search}${hash}`}>{page}</a>}
-        </p>
-      </div>
-    </div>
+    <Alert tone="info" isQuiet>
+      <p class="usa-alert__text">
+        {isHere ? words.noPasskeys : page === undefined ? words.nowhere : words.there}{" "}
+        {!isHere && page !== undefined && <a href={`${page}${pathname}${search}${hash}`}>{page}</a>}
+      </p>
+    </Alert>
   );
 }

@@ -1,6 +1,7 @@
 /** Lets a party show their passkey, to see what is not public. */
 import { isPublicRegister } from "@attestry/core/register";
 import type { VNode } from "preact";
+import { Button } from "../../parts/button.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import { canSignAt } from "../../passkeys.ts";
 import { useRemote } from "../../remote.ts";
@@ -39,9 +40,7 @@ export function Identify({ terms, register, always = false, quietly = false }: I
       <h2 id="identify">{hasPass ? words.shown : words.heading}</h2>
       <p>{hasPass ? words.shownText : words.text}</p>
       {error && <Failure words={terms.passkey} error={error} />}
-      <button type="button" class="usa-button usa-button--outline" disabled={busy} onClick={toggle}>
-        {hasPass ? words.forget : words.go}
-      </button>
+      <Button label={hasPass ? words.forget : words.go} disabled={busy} onClick={toggle} />
     </section>
   );
 }

@@ -1,6 +1,7 @@
 /** Creates a passkey, or finds one that was created on another device. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Button } from "../../parts/button.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { canSignAt, findPasskey, makePasskey, type OwnPasskey } from "../../passkeys.ts";
@@ -28,12 +29,8 @@ export function NewPasskey({ terms, page, onPasskey }: NewPasskeyProps): VNode {
       {error && <Failure words={words} error={error} />}
       <TextField id="passkey-name" label={words.name} hint={words.nameHint} value={name} onInput={setName} />
       <div class="buttons">
-        <button type="button" class="usa-button" disabled={busy} onClick={get(makePasskey)}>
-          {words.make}
-        </button>
-        <button type="button" class="usa-button usa-button--outline" disabled={busy} onClick={get(findPasskey)}>
-          {words.find}
-        </button>
+        <Button look="primary" label={words.make} disabled={busy} onClick={get(makePasskey)} />
+        <Button label={words.find} disabled={busy} onClick={get(findPasskey)} />
       </div>
       <p class="registers__small">{words.findText}</p>
     </div>

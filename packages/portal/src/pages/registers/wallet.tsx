@@ -1,6 +1,7 @@
 /** "Add to wallet": a QR code with which a person's wallet fetches a credential of their own record. */
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { Button } from "../../parts/button.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import { Qr } from "../../parts/share-link.tsx";
 import { fetchSession } from "../../session.ts";
@@ -33,9 +34,7 @@ export function AddToWallet({ terms: { documents: words }, record: { register, n
     <div class="own-document">
       {error && <Failure words={words} error={error} />}
       <div class="buttons">
-        <button type="button" class="usa-button usa-button--outline" disabled={busy} onClick={ask}>
-          {offer === undefined ? words.wallet.add : words.wallet.again}
-        </button>
+        <Button label={offer === undefined ? words.wallet.add : words.wallet.again} disabled={busy} onClick={ask} />
       </div>
       <p role="status">{offer !== undefined && words.wallet.scan}</p>
       {offer !== undefined && (

@@ -12,6 +12,7 @@ import type { RegisterWords } from "../context.ts";
 import { ownHref } from "../hrefs.ts";
 import { Notice } from "../notice.tsx";
 import "../../../style/registers.scss";
+import { Button } from "../../../parts/button.tsx";
 
 function readLink(): { readonly kind: "confirm" | "stop"; readonly token: string } | undefined {
   const [, kind, token = ""] = /^#(confirm|stop)=(.+)$/.exec(location.hash) ?? [];
@@ -60,9 +61,7 @@ function Action({
       <p>{said.text}</p>
       {error && <Failure words={said} error={error} />}
       <div class="buttons">
-        <button type="button" class="usa-button usa-button--big" disabled={busy} onClick={act}>
-          {said.go}
-        </button>
+        <Button look="big" label={said.go} disabled={busy} onClick={act} />
       </div>
     </>
   );

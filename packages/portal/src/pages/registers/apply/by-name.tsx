@@ -2,6 +2,7 @@
 import type { Party } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Button } from "../../../parts/button.tsx";
 import { Failure } from "../../../parts/failure.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { useAction } from "../../../use-action.ts";
@@ -32,9 +33,7 @@ export function ByName({ words, register, record, onFound }: ByNameProps): VNode
     <div>
       <TextField id="from-name" label={byName.label} hint={byName.hint} value={name} onInput={setName} />
       {error && <Failure words={words.terms.passkey} error={error} />}
-      <button type="button" class="usa-button usa-button--outline" disabled={busy || name.trim() === ""} onClick={find}>
-        {byName.go}
-      </button>
+      <Button label={byName.go} disabled={busy || name.trim() === ""} onClick={find} />
       <p role="status">{outcome && byName[outcome]}</p>
     </div>
   );

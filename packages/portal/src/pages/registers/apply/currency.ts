@@ -1,21 +1,14 @@
 /** The most likely currency: the record's, or the one that the user entered last. */
 import type { RegisterRecord } from "@attestry/core/client";
+import { store, stored } from "../../../storage.ts";
 
 const storageKey = "attestry.currency";
 
 export function likelyCurrency(record: RegisterRecord | undefined): string {
   const used = record?.entries.find(({ currency }) => currency !== undefined)?.currency;
-  try {
-    return used ?? localStorage.getItem(storageKey) ?? "";
-  } catch {
-    return used ?? ""; // harmless: optional
-  }
+  return used ?? stored(storageKey) ?? "";
 }
 
 export function rememberCurrency(currency: string): void {
-  try {
-    if (currency !== "") localStorage.setItem(storageKey, currency);
-  } catch {
-    // harmless: optional; without storage the user chooses the currency again next time.
-  }
+  if (currency !== "") store(storageKey, currency); // without storage the user chooses it again next time
 }

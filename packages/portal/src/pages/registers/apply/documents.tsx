@@ -2,6 +2,7 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { hashFile } from "../../../hash/hash-file.ts";
+import { Button } from "../../../parts/button.tsx";
 import { FileDrop } from "../../../parts/file-drop.tsx";
 import { say } from "../terms.ts";
 import type { Draft } from "./draft.ts";
@@ -37,13 +38,12 @@ export function DocumentsPart({ words, form, draft, change, changeAfter }: PartP
         {draft.documents.map(({ file: { name }, hash }) => (
           <li key={hash}>
             <bdi>{name}</bdi>{" "}
-            <button
-              type="button"
-              class="usa-button usa-button--unstyled"
+            <Button
+              look="unstyled"
               onClick={() => change({ documents: draft.documents.filter((one) => one.hash !== hash) })}
             >
               {apply.remove} <span class="usa-sr-only">{name}</span>
-            </button>
+            </Button>
           </li>
         ))}
       </ul>

@@ -15,6 +15,8 @@ import {
 } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Alert } from "../../../parts/alert.tsx";
+import { Submit } from "../../../parts/button.tsx";
 import { Failure } from "../../../parts/failure.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { ownPasskeys } from "../../../passkeys.ts";
@@ -207,17 +209,9 @@ export function ApplyForm(given: ApplyFormProps): VNode {
         ) : (
           <>
             {error && <Failure words={{ errors: apply.errors }} error={error} />}
-            {refused !== undefined && (
-              <div class="usa-alert usa-alert--error usa-alert--slim" role="alert">
-                <div class="usa-alert__body">
-                  <p class="usa-alert__text">{refused}</p>
-                </div>
-              </div>
-            )}
+            {refused !== undefined && <Alert tone="error" isSlim text={refused} />}
             <div class="buttons">
-              <button type="submit" class="usa-button usa-button--big" disabled={busy || reads > 0}>
-                {apply.send}
-              </button>
+              <Submit look="big" label={apply.send} disabled={busy || reads > 0} />
             </div>
             <p class="registers__small">{apply.next}</p>
           </>

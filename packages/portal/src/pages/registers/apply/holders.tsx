@@ -1,6 +1,7 @@
 /** Form parts for shares: who gives one to whom, and who holds a new record. */
 import { mayNameTaker, representingOffices } from "@attestry/core/register";
 import type { VNode } from "preact";
+import { Button } from "../../../parts/button.tsx";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import type { ApplicationWords } from "../context.ts";
 import { say } from "../terms.ts";
@@ -179,13 +180,7 @@ export function HolderFields({ words, id, holders, isWrong, onChange }: HolderFi
         </div>
       ))}
       <div class="buttons">
-        <button
-          type="button"
-          class="usa-button usa-button--outline"
-          onClick={() => onChange([...holders, { person: nobody, share: "" }])}
-        >
-          {words.another}
-        </button>
+        <Button label={words.another} onClick={() => onChange([...holders, { person: nobody, share: "" }])} />
       </div>
     </>
   );

@@ -4,6 +4,7 @@ import { recordStateOf } from "@attestry/core/client";
 import { charges, findFieldProblem } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { timeZone } from "../../../office.ts";
+import { Button } from "../../../parts/button.tsx";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import { Icon } from "../../../parts/icons.tsx";
 import { EntryLine } from "../state.tsx";
@@ -118,9 +119,9 @@ export function RanksPart({ words, record, draft, change, people }: PartWithPeop
             <li key={id}>
               {entry && <EntryLine terms={terms} people={people} entry={{ ...entry, rank: undefined }} />}
               {at > 0 && (
-                <button type="button" class="usa-button usa-button--unstyled" onClick={() => raise(at)}>
+                <Button look="unstyled" onClick={() => raise(at)}>
                   {apply.raise} <span class="usa-sr-only">{id}</span>
-                </button>
+                </Button>
               )}
             </li>
           );

@@ -1,5 +1,6 @@
 /** One successor record: its number, its land, its holders, and the entries that pass on to it. */
 import type { VNode } from "preact";
+import { Button } from "../../../parts/button.tsx";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import { EntryLine } from "../state.tsx";
 import { say } from "../terms.ts";
@@ -82,9 +83,9 @@ export function SuccessorFields(props: SuccessorFieldsProps): VNode {
       )}
       {onRemove !== undefined && (
         <p>
-          <button type="button" class="usa-button usa-button--unstyled" onClick={onRemove}>
+          <Button look="unstyled" onClick={onRemove}>
             {apply.remove} <span class="usa-sr-only">{succeed.one(at + 1)}</span>
-          </button>
+          </Button>
         </p>
       )}
     </fieldset>
@@ -118,13 +119,9 @@ function Parcels({ words, at, part, onChange, isTried }: SuccessorFieldsProps & 
         </div>
       ))}
       <p>
-        <button
-          type="button"
-          class="usa-button usa-button--unstyled"
-          onClick={() => onChange({ parcels: [...part.parcels, { number: "", area: "" }] })}
-        >
+        <Button look="unstyled" onClick={() => onChange({ parcels: [...part.parcels, { number: "", area: "" }] })}>
           {succeed.anotherParcel} <span class="usa-sr-only">{succeed.one(at + 1)}</span>
-        </button>
+        </Button>
       </p>
     </>
   );

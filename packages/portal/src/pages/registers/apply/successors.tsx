@@ -3,6 +3,7 @@ import { decodeSavedText, isAttestryError } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Button } from "../../../parts/button.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { FileDrop } from "../../../parts/file-drop.tsx";
 import { useShell } from "../../../shell.ts";
@@ -37,13 +38,7 @@ export function SuccessionPart(props: PartWithPeopleProps): VNode {
         ))}
         {form.succession === "split" && (
           <div class="buttons">
-            <button
-              type="button"
-              class="usa-button usa-button--outline"
-              onClick={() => change({ parts: [...draft.parts, blankPart(place)] })}
-            >
-              {succeed.another}
-            </button>
+            <Button label={succeed.another} onClick={() => change({ parts: [...draft.parts, blankPart(place)] })} />
           </div>
         )}
         <Areas {...props} />
@@ -93,13 +88,9 @@ function Joined({ words, rules, record, draft, wrong, change }: PartWithPeoplePr
         {draft.joined.map((one) => (
           <li key={one.number}>
             {words.record(one.number)}{" "}
-            <button
-              type="button"
-              class="usa-button usa-button--unstyled"
-              onClick={() => put(draft.joined.filter(({ number }) => number !== one.number))}
-            >
+            <Button look="unstyled" onClick={() => put(draft.joined.filter(({ number }) => number !== one.number))}>
               {words.apply.remove} <span class="usa-sr-only">{one.number}</span>
-            </button>
+            </Button>
           </li>
         ))}
       </ul>
@@ -112,9 +103,7 @@ function Joined({ words, rules, record, draft, wrong, change }: PartWithPeoplePr
         onInput={setNumber}
       />
       <div class="buttons">
-        <button type="button" class="usa-button usa-button--outline" onClick={add}>
-          {succeed.add}
-        </button>
+        <Button label={succeed.add} onClick={add} />
       </div>
     </section>
   );

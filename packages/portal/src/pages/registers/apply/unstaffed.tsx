@@ -1,6 +1,7 @@
 /** Says, before anybody fills in a form, that the office has appointed nobody who could approve it. */
 import type { Need } from "@attestry/core/register";
 import type { VNode } from "preact";
+import { Alert } from "../../../parts/alert.tsx";
 import { Contact } from "../../../parts/contact.tsx";
 import { useShell } from "../../../shell.ts";
 import type { ApplicationWords } from "../context.ts";
@@ -15,12 +16,9 @@ export function Unstaffed({ words: { apply, terms }, vacancies }: UnstaffedProps
   const { language } = useShell();
   if (vacancies.length === 0) return null;
   return (
-    <div class="usa-alert usa-alert--warning">
-      <div class="usa-alert__body">
-        <h2 class="usa-alert__heading">{apply.unstaffed.heading}</h2>
-        <p>{apply.unstaffed.text(vacancies.map((need) => officesText(terms, need, language)).join("; "))}</p>
-        <Contact />
-      </div>
-    </div>
+    <Alert tone="warning" isQuiet heading={apply.unstaffed.heading}>
+      <p>{apply.unstaffed.text(vacancies.map((need) => officesText(terms, need, language)).join("; "))}</p>
+      <Contact />
+    </Alert>
   );
 }

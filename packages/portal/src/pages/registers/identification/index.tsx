@@ -23,6 +23,7 @@ import { applicationHref, identificationHref, readRoute, workHref } from "../hre
 import { PartyPicker } from "../naming/party-picker.tsx";
 import { say, whyRefused } from "../terms.ts";
 import "../../../style/registers.scss";
+import { Submit } from "../../../parts/button.tsx";
 
 type Words = typeof en;
 
@@ -90,9 +91,7 @@ function Find(props: FindProps): VNode {
           </label>
         </div>
         <div class="buttons">
-          <button type="submit" class="usa-button usa-button--outline">
-            {words.search}
-          </button>
+          <Submit look="outline" label={words.search} />
         </div>
       </form>
       {problem && <Problem error={problem} />}
@@ -219,9 +218,7 @@ function Choose({ words, register, session, rules, parties }: ChooseProps): VNod
       {error && <Failure words={words} error={error} />}
       {canSignAt(rules.page) ? (
         <div class="buttons">
-          <button type="submit" class="usa-button usa-button--big" disabled={busy}>
-            {words.go}
-          </button>
+          <Submit look="big" label={words.go} disabled={busy} />
         </div>
       ) : (
         <Elsewhere words={words.terms.elsewhere} page={rules.page} />

@@ -1,6 +1,7 @@
 /** Whether the person gets alerts by mail already, and the form that asks for them. */
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { Button } from "../../../parts/button.tsx";
 import { Problem } from "../../../parts/problem.tsx";
 import { useRemote } from "../../../remote.ts";
 import { registers } from "../api.ts";
@@ -30,9 +31,7 @@ export function OwnAlerts({ words, register }: Pick<ByMailProps, "words" | "regi
       {status && <p>{status}</p>}
       {status && !wantsForm ? (
         <div class="buttons">
-          <button type="button" class="usa-button usa-button--outline" onClick={() => setWantsForm(true)}>
-            {words.another}
-          </button>
+          <Button label={words.another} onClick={() => setWantsForm(true)} />
         </div>
       ) : (
         <MailForm words={words} register={register} onSent={() => setAwaitsConfirmation(true)} />

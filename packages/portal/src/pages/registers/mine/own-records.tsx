@@ -4,6 +4,7 @@ import { certifiedBy } from "@attestry/core/internal/register";
 import { isPublicRegister, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Button } from "../../../parts/button.tsx";
 import { Problem } from "../../../parts/problem.tsx";
 import { ownPasskeys } from "../../../passkeys.ts";
 import { useRemote } from "../../../remote.ts";
@@ -43,9 +44,7 @@ export function OwnRecords({ words: usual, register, records }: OwnRecordsProps)
           records.slice(0, shown).map((one) => <OwnRecord key={one.number} words={words} rules={rules} found={one} />)}
       </ul>
       {records.length > shown && (
-        <button type="button" class="usa-button usa-button--outline" onClick={() => setShown(shown + pageLength)}>
-          {words.mine.more(records.length - shown)}
-        </button>
+        <Button label={words.mine.more(records.length - shown)} onClick={() => setShown(shown + pageLength)} />
       )}
     </section>
   );

@@ -10,6 +10,7 @@ import { type Card, parseCard } from "./card.ts";
 import { useContacts } from "./contacts.ts";
 import type { NamingWords } from "./party-picker.tsx";
 import "../../../style/registers.scss";
+import { Submit } from "../../../parts/button.tsx";
 
 export function Page({ words }: PageProps<ApplicationWords>): VNode {
   const { card: said } = words.apply.naming;
@@ -36,9 +37,7 @@ function Keep({ words, card }: { readonly words: NamingWords["card"]; readonly c
       <p>{words.check(shortCode(card.party))}</p>
       <TextField id="name" label={words.name} error={error && words.notKept} value={name} onInput={setName} />
       <div class="buttons">
-        <button type="submit" class="usa-button">
-          {words.keep}
-        </button>
+        <Submit label={words.keep} />
       </div>
       <p role="status">{isKept && words.kept}</p>
       {isKept && <a href="/registers">{words.next}</a>}

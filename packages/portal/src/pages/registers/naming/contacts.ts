@@ -1,16 +1,13 @@
 /** The cards that the user has chosen to keep in this browser. They are sent nowhere. */
 import type { Party } from "@attestry/core/register";
 import { useEffect, useState } from "preact/hooks";
+import { stored } from "../../../storage.ts";
 import { type Card, encodeCard, parseCard } from "./card.ts";
 
 const storageKey = "attestry.cards";
 
 function readContacts(): Card[] {
-  try {
-    return (localStorage.getItem(storageKey) ?? "").split("\n").flatMap((line) => parseCard(line) ?? []);
-  } catch {
-    return []; // harmless: optional; the browser allows no storage
-  }
+  return (stored(storageKey) ?? "").split("\n").flatMap((line) => parseCard(line) ?? []);
 }
 
 export interface Contacts {

@@ -16,6 +16,7 @@ import { NewPasskey } from "../own-passkey.tsx";
 import { shortCode } from "../who.tsx";
 import { answerInvitation, isSecret } from "./invitation.ts";
 import "../../../style/registers.scss";
+import { Submit } from "../../../parts/button.tsx";
 
 export function Page({ words }: PageProps<ApplicationWords>): VNode {
   const { invited } = words.apply.naming;
@@ -77,9 +78,7 @@ function Answer({ words: { apply, terms }, secret, first, passkeys }: AnswerProp
           <TextField id="name" label={invited.name} hint={invited.nameHint} value={name} onInput={setName} />
           {error && <Failure words={invited} error={error} />}
           <div class="buttons">
-            <button type="submit" class="usa-button usa-button--big" disabled={busy || party === ""}>
-              {invited.send}
-            </button>
+            <Submit look="big" label={invited.send} disabled={busy || party === ""} />
           </div>
         </form>
       )}

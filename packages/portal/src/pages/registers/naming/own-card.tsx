@@ -1,6 +1,7 @@
 /** On a person's own page: their card, to pass on, and the cards of others that they keep. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Button } from "../../../parts/button.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { Hash } from "../../../parts/hash.tsx";
 import { ShareLink } from "../../../parts/share-link.tsx";
@@ -41,10 +42,10 @@ export function KeptCards({ words: { kept, unnamed } }: { readonly words: Naming
         {cards.map(({ party, name }) => (
           <li key={party}>
             <bdi>{name ? `${name} (${shortCode(party)})` : unnamed(shortCode(party))}</bdi>{" "}
-            <button type="button" class="usa-button usa-button--unstyled" onClick={() => remove(party)}>
+            <Button look="unstyled" onClick={() => remove(party)}>
               {kept.remove}
               <span class="usa-sr-only"> {name}</span>
-            </button>
+            </Button>
           </li>
         ))}
       </ul>

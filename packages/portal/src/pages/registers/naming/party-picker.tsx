@@ -4,6 +4,7 @@
  */
 import { type Context, createContext, type VNode } from "preact";
 import { useContext, useEffect, useState } from "preact/hooks";
+import { Button } from "../../../parts/button.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { Picker } from "../../../parts/picker.tsx";
 import { Problem } from "../../../parts/problem.tsx";
@@ -76,14 +77,11 @@ export function PartyPicker({ words, id, hint, isWrong, code, onChange }: PartyP
         onChange={(party) => onChange(party, cards.find((one) => one.party === party)?.name ?? "")}
       />
       <div class="buttons">
-        <button
-          type="button"
-          class="usa-button usa-button--outline"
+        <Button
+          label={words.invite}
           aria-expanded={secret !== undefined}
           onClick={() => setSecret(secret === undefined ? createSecret() : undefined)}
-        >
-          {words.invite}
-        </button>
+        />
       </div>
       {secret !== undefined && <Invitation words={words} secret={secret} onAnswer={answered} />}
       <details class="naming__paste">

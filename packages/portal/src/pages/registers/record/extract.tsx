@@ -2,6 +2,7 @@
 import type { RegisterRecord } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { Button } from "../../../parts/button.tsx";
 import { Failure } from "../../../parts/failure.tsx";
 import type { Session } from "../../../session.ts";
 import { useShell } from "../../../shell.ts";
@@ -37,9 +38,7 @@ export function Extract({ words, record: { register, number }, session }: Extrac
       <p role="status">{busy ? extract.busy : issued && extract.done}</p>
       <div class="buttons">
         {issued === undefined ? (
-          <button type="button" class="usa-button usa-button--outline" disabled={busy} onClick={issue}>
-            {extract.issue}
-          </button>
+          <Button label={extract.issue} disabled={busy} onClick={issue} />
         ) : (
           <>
             <a class="usa-button" href={issued.pdf} download={`${name}.pdf`}>

@@ -32,6 +32,7 @@ import { inRegister, say, titleOf } from "../terms.ts";
 import { Warnings } from "../warnings.tsx";
 import { Proposals } from "./proposals.tsx";
 import "../../../style/registers.scss";
+import { Button, Submit } from "../../../parts/button.tsx";
 
 type Words = typeof en;
 
@@ -147,11 +148,7 @@ function Unlisted({ words, register, rules }: Omit<OneProps, "application">): VN
           />
         ))}
       </ul>
-      {page.next !== undefined && (
-        <button type="button" class="usa-button usa-button--outline" onClick={() => setBefore(page.next)}>
-          {words.older}
-        </button>
-      )}
+      {page.next !== undefined && <Button label={words.older} onClick={() => setBefore(page.next)} />}
     </section>
   );
 }
@@ -197,9 +194,7 @@ function Begin({ words, register, rules }: Omit<OneProps, "application">): VNode
       <form class="begin" onSubmit={open}>
         <TextField id="begin" label={words.begin.number} hint={words.begin.hint} value={number} onInput={setNumber} />
         <div class="buttons">
-          <button type="submit" class="usa-button usa-button--outline">
-            {words.begin.go}
-          </button>
+          <Submit look="outline" label={words.begin.go} />
           <a class="usa-button usa-button--outline" href={applyHref(register, undefined)}>
             {words.begin.open}
           </a>

@@ -3,6 +3,7 @@ import type { RulesProposal } from "@attestry/core/client";
 import { compareRules, type Party, parseRules, type Rules, type RulesDifference } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Button } from "../../../parts/button.tsx";
 import { Failure } from "../../../parts/failure.tsx";
 import { Hash } from "../../../parts/hash.tsx";
 import { Time } from "../../../parts/time.tsx";
@@ -70,9 +71,7 @@ export function ProposalList({ words: usual, rules, proposals, party, onChange }
             </p>
             {canSignAt(rules.page) && isAsked(proposal) && (
               <div class="buttons">
-                <button type="button" class="usa-button" disabled={busy} onClick={() => approve(proposal)}>
-                  {proposed.approve}
-                </button>
+                <Button look="primary" label={proposed.approve} disabled={busy} onClick={() => approve(proposal)} />
               </div>
             )}
           </li>
