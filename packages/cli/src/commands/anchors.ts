@@ -22,9 +22,7 @@ export function configure(command: Command): void {
     .option("--data <dir>", "taken as by other commands; anchors are public, so nothing is read there")
     .option("--limit <n>", "show at most this many", "20")
     .option("--json", "print one JSON object");
-  showExamples(command, {
-    "attestry anchors": "the newest anchors, with the state of each",
-  });
+  showExamples(command, { "attestry anchors": "the newest anchors, with the state of each" });
   action<Options>(command, anchors);
 }
 

@@ -5,32 +5,31 @@ import type { DataAuditSummary, Finding } from "@attestry/server";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { showExamples, showExitCodes } from "../help.ts";
+import { addOptions, type OptionsOf } from "../options.ts";
 import { passphraseOfFolder } from "../serve/serving.ts";
 import { databaseUrl, dataFolder } from "../settings/settings.ts";
 import { type Output, plain, writeOut } from "../terminal/output.ts";
 import { count, counted, createProgress } from "../terminal/progress.ts";
 
-interface Options {
-  readonly data?: string;
-  readonly database?: string;
-  readonly witness?: readonly string[];
-  readonly passphraseFile?: string;
-}
+const flags = {
+  "--data <dir>": "the data folder of a notary or a witness (default: $ATTESTRY_DATA or ~/.attestry)",
+  "--database <url>": "the database with the log (or set ATTESTRY_DATABASE)",
+  "--witness <vkey...>": "check the cosignatures of this witness key; repeat it for each key",
+  "--passphrase-file <file>": "the passphrase of the vault's keyring (or set ATTESTRY_PASSPHRASE)",
+  "--json": "print one JSON object with ok, treeSize, vault, registers, findings, and what was not checked",
+};
+
+type Options = OptionsOf<typeof flags>;
 
 export function configure(command: Command): void {
-  command
-    .description(
-      "Checks a notary's stored data. Derives every leaf hash, tile, root, checkpoint and index row from the entries again, " +
-        "then every custody event, row and stored segment of the vault; replays registers by their rules; compares issuers, " +
-        "tokens and record classes with the administrative actions in the log; and detects missing anchors and cosignatures. " +
-        "Each inconsistency is reported with the expected value. No data is changed, and the notary may be running. A passphrase " +
-        "is only needed to decrypt the vault's content. In a witness's folder it checks the cosigned checkpoints.",
-    )
-    .option("--data <dir>", "the data folder of a notary or a witness (default: $ATTESTRY_DATA or ~/.attestry)")
-    .option("--database <url>", "the database with the log (or set ATTESTRY_DATABASE)")
-    .option("--witness <vkey...>", "check the cosignatures of this witness key; repeat it for each key")
-    .option("--passphrase-file <file>", "the passphrase of the vault's keyring (or set ATTESTRY_PASSPHRASE)")
-    .option("--json", "print one JSON object with ok, treeSize, vault, registers, findings, and what was not checked");
+  command.description(
+    "Checks a notary's stored data. Derives every leaf hash, tile, root, checkpoint and index row from the entries again, " +
+      "then every custody event, row and stored segment of the vault; replays registers by their rules; compares issuers, " +
+      "tokens and record classes with the administrative actions in the log; and detects missing anchors and cosignatures. " +
+      "Each inconsistency is reported with the expected value. No data is changed, and the notary may be running. A passphrase " +
+      "is only needed to decrypt the vault's content. In a witness's folder it checks the cosigned checkpoints.",
+  );
+  addOptions(command, flags);
   showExamples(command, {
     "attestry audit --data /srv/notary": "checks everything that is stored there",
     "attestry audit --data /srv/notary --json": "the same for a script",

@@ -3,45 +3,34 @@ import type { Command } from "commander";
 import { backupLocation, describeSnapshot, plannedBackup, snapshotJson } from "../backup/location.ts";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { showExamples, showExitCodes } from "../help.ts";
+import { addOptions, type OptionsOf } from "../options.ts";
 import { ownFilesOnly, passphraseOfFolder, withPassphrase } from "../serve/serving.ts";
 import { databaseUrl, dataFolder, wholeNumber } from "../settings/settings.ts";
 import { plain } from "../terminal/output.ts";
 import { count, createProgress, size } from "../terminal/progress.ts";
 
-interface Options {
-  readonly to?: string;
-  readonly data?: string;
-  readonly database?: string;
-  readonly keys?: string;
-  readonly passphraseFile?: string;
-  readonly keep?: string;
-  readonly reread?: boolean;
-  readonly final?: boolean;
-  readonly scratch?: string;
-}
+const flags = {
+  "--to <position>":
+    "a folder, s3://BUCKET/FOLDER, or https://ACCOUNT.blob.core.windows.net/CONTAINER (default: as in the settings)",
+  "--data <dir>": "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)",
+  "--database <url>": "the notary's database, if it has one (or set ATTESTRY_DATABASE)",
+  "--keys <location>": "store the keys in this separate location",
+  "--passphrase-file <file>": "the notary's passphrase, which encrypts the backup (or set ATTESTRY_PASSPHRASE)",
+  "--keep <n>": "remove all but the newest n snapshots (default: keep all)",
+  "--reread": "also read what earlier backups wrote, and replace what is damaged",
+  "--final": "before a move: the notary must be stopped, and this folder never registers again",
+  "--scratch <dir>": "folder for a temporary copy of the databases (default: the data folder)",
+  "--json": "print one JSON object",
+};
+
+type Options = OptionsOf<typeof flags>;
 
 export function configure(command: Command): void {
-  command
-    .description(
-      "Backs up everything that a notary stores, as of one moment. The notary may be running. Only what has changed since " +
-        "the last backup is written; it is checked, encrypted, and read back (docs/restore.md).",
-    )
-    .option(
-      "--to <position>",
-      "a folder, s3://BUCKET/FOLDER, or https://ACCOUNT.blob.core.windows.net/CONTAINER (default: as in the settings)",
-    )
-    .option("--data <dir>", "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)")
-    .option("--database <url>", "the notary's database, if it has one (or set ATTESTRY_DATABASE)")
-    .option("--keys <location>", "store the keys in this separate location")
-    .option(
-      "--passphrase-file <file>",
-      "the notary's passphrase, which encrypts the backup (or set ATTESTRY_PASSPHRASE)",
-    )
-    .option("--keep <n>", "remove all but the newest n snapshots (default: keep all)")
-    .option("--reread", "also read what earlier backups wrote, and replace what is damaged")
-    .option("--final", "before a move: the notary must be stopped, and this folder never registers again")
-    .option("--scratch <dir>", "folder for a temporary copy of the databases (default: the data folder)")
-    .option("--json", "print one JSON object");
+  command.description(
+    "Backs up everything that a notary stores, as of one moment. The notary may be running. Only what has changed since " +
+      "the last backup is written; it is checked, encrypted, and read back (docs/restore.md).",
+  );
+  addOptions(command, flags);
   showExamples(command, {
     "attestry backup --data /srv/notary --to /mnt/backup": "a full backup first, then incremental ones",
     "attestry backup --to /mnt/backup --keys /mnt/safe --keep 48": "separate keys; two days of hourly snapshots",

@@ -4,35 +4,35 @@ import { tryAttester } from "@attestry/agent";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { showExamples, showExitCodes } from "../help.ts";
+import { addOptions, type OptionsOf, serverFlag } from "../options.ts";
 import { type AttestOptions, addAttestOptions, attesterKind } from "../recording/attest.ts";
 import { databaseUrl, dataFolder, serverUrl } from "../settings/settings.ts";
 import { openWindowsKey } from "../settings/vbs-key.ts";
 import { plain } from "../terminal/output.ts";
 
-interface Options extends AttestOptions {
-  readonly data?: string;
-  readonly database?: string;
-  readonly server?: string;
+const flags = {
+  "--data <dir>": "the notary's data folder (default: $ATTESTRY_DATA; without --server, ~/.attestry)",
+  "--database <url>": "the notary's database, if it has one (or set ATTESTRY_DATABASE)",
+  ...serverFlag,
+  "--strict": "count warnings as failures",
+  "--json": "print one JSON object with ok and checks",
+};
+
+interface Options extends OptionsOf<typeof flags>, AttestOptions {
   /** From the settings of the data folder: the notary is examined through its proxy. */
   readonly publicUrl?: string;
-  readonly strict?: boolean;
 }
 
 const marks = { pass: ["green", "✓"], warn: ["yellow", "!"], fail: ["red", "✗"], unknown: ["dim", "?"] } as const;
 
 export function configure(command: Command): void {
-  addAttestOptions(command, "try this hardware evidence, not a notary")
-    .description(
-      "Examines a notary: its keys, settings, disk, backup, last audit, certificates, proxy, witnesses, anchors, staff and trust file. " +
-        "Reports what to fix. It changes no data, and needs no passphrase.\n\n" +
-        "With --attest it examines this machine's hardware instead: it tries each step of getting and checking evidence, " +
-        "and prints the entry for a trust file.",
-    )
-    .option("--data <dir>", "the notary's data folder (default: $ATTESTRY_DATA; without --server, ~/.attestry)")
-    .option("--database <url>", "the notary's database, if it has one (or set ATTESTRY_DATABASE)")
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
-    .option("--strict", "count warnings as failures")
-    .option("--json", "print one JSON object with ok and checks");
+  addAttestOptions(command, "try this hardware evidence, not a notary").description(
+    "Examines a notary: its keys, settings, disk, backup, last audit, certificates, proxy, witnesses, anchors, staff and trust file. " +
+      "Reports what to fix. It changes no data, and needs no passphrase.\n\n" +
+      "With --attest it examines this machine's hardware instead: it tries each step of getting and checking evidence, " +
+      "and prints the entry for a trust file.",
+  );
+  addOptions(command, flags);
   showExamples(command, {
     "attestry doctor --data /var/lib/attestry": "on the notary's machine, as its user",
     "attestry doctor --server https://notary.example.gov": "from outside, through its proxy",

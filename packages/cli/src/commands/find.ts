@@ -17,21 +17,27 @@ import { hashFile } from "../files/hash-file.ts";
 import { readSealedPdf } from "../files/pdf.ts";
 import { saveCopy, writeFileWhole } from "../files/write-file.ts";
 import { showExamples, showExitCodes } from "../help.ts";
+import { addOptions, type OptionsOf, serverFlag } from "../options.ts";
 import { notaryAt } from "../settings/behind.ts";
 import { checkText, serverUrl, wholeNumber } from "../settings/settings.ts";
 import { parseTime } from "../settings/time.ts";
 import { type Output, plain, quoted } from "../terminal/output.ts";
 import { count } from "../terminal/progress.ts";
 
-interface Options {
-  readonly issuer?: string;
-  readonly subject?: string;
-  readonly from?: string;
-  readonly to?: string;
-  readonly limit: string;
-  readonly save?: string;
-  readonly server?: string;
-}
+const flags = {
+  "--issuer <name>": "by this issuer",
+  "--subject <id>": "with this record number",
+  "--from <time>": "registered at or after this time, e.g. 2026-11-22 or 2026-11-22T10:30:00Z",
+  "--to <time>": "registered before this time; a date means to its end (UTC)",
+  "--limit <n>": { help: "show at most this many", usual: "100" },
+  "--save <file>":
+    "write a proof file: of a file's oldest entry that is not revoked, otherwise of the newest entry found; an existing file is kept as FILE.1",
+  ...serverFlag,
+  "--data <dir>": "taken as by other commands; nothing is read there",
+  "--json": "print one JSON object with the entries",
+};
+
+type Options = OptionsOf<typeof flags>;
 
 /** The most entries with the same hash that are read to find the oldest. */
 const maxEntriesOfFile = 10_000;
@@ -41,19 +47,8 @@ export function configure(command: Command): void {
     .description(
       "Searches the notary's entries. Needs no account. The results are the notary's claims; to prove one, use verify.",
     )
-    .argument("[what]", "a file, or a SHA-256 hash in hexadecimal")
-    .option("--issuer <name>", "by this issuer")
-    .option("--subject <id>", "with this record number")
-    .option("--from <time>", "registered at or after this time, e.g. 2026-11-22 or 2026-11-22T10:30:00Z")
-    .option("--to <time>", "registered before this time; a date means to its end (UTC)")
-    .option("--limit <n>", "show at most this many", "100")
-    .option(
-      "--save <file>",
-      "write a proof file: of a file's oldest entry that is not revoked, otherwise of the newest entry found; an existing file is kept as FILE.1",
-    )
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
-    .option("--data <dir>", "taken as by other commands; nothing is read there")
-    .option("--json", "print one JSON object with the entries");
+    .argument("[what]", "a file, or a SHA-256 hash in hexadecimal");
+  addOptions(command, flags);
   showExamples(command, {
     "attestry find deed.pdf": "has this content been notarized, by whom, and when?",
     "attestry find deed.pdf --save deed.pdf.proof": "get a lost proof again",

@@ -3,15 +3,19 @@ import { AttestryError } from "@attestry/core";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { showExamples } from "../help.ts";
+import { addOptions, type OptionsOf } from "../options.ts";
 import { ownFilesOnly, passphraseOfFolder, withPassphrase } from "../serve/serving.ts";
 import { dataFolder } from "../settings/settings.ts";
 import { plain, quoted } from "../terminal/output.ts";
 
-interface Options {
-  readonly export?: boolean;
-  readonly data?: string;
-  readonly passphraseFile?: string;
-}
+const flags = {
+  "--export": "write the file, from the folder of a notary that has started at least once",
+  "--data <dir>": "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)",
+  "--passphrase-file <file>": "file with the passphrase of the keys (or set ATTESTRY_PASSPHRASE)",
+  "--json": "print one JSON object",
+};
+
+type Options = OptionsOf<typeof flags>;
 
 export function configure(command: Command): void {
   command
@@ -19,11 +23,8 @@ export function configure(command: Command): void {
       "Gives a new notary the keys and settings of one that uses a shared database. They travel in a join file, " +
         "which the keys' passphrase encrypts. One file serves any number of notaries (docs/several-notaries.md).",
     )
-    .argument("<file>", "the join file")
-    .option("--export", "write the file, from the folder of a notary that has started at least once")
-    .option("--data <dir>", "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)")
-    .option("--passphrase-file <file>", "file with the passphrase of the keys (or set ATTESTRY_PASSPHRASE)")
-    .option("--json", "print one JSON object");
+    .argument("<file>", "the join file");
+  addOptions(command, flags);
   showExamples(command, {
     "attestry join --export notary.join --data /srv/notary": "on a notary that runs",
     "attestry join notary.join --data /srv/notary": "on the new machine; then attestry up",

@@ -10,19 +10,24 @@ import { asAttestryError } from "../errors.ts";
 import { showExamples, showExitCodes } from "../help.ts";
 import { copyPage } from "../mirror/page.ts";
 import { openMirrorStore } from "../mirror/store.ts";
+import { addOptions, type OptionsOf } from "../options.ts";
 import { serverUrl, wholeNumber } from "../settings/settings.ts";
 import { type Output, plain, printError } from "../terminal/output.ts";
 import { count } from "../terminal/progress.ts";
 import { readTrust } from "../trust/read.ts";
 import { when } from "../verify/report-text.ts";
 
-interface Options {
-  readonly server?: string;
-  readonly to?: string;
-  readonly every?: string;
-  readonly keep: string;
-  readonly trust?: string;
-}
+const flags = {
+  "--server <url>": "the same as <url> (default: $ATTESTRY_SERVER)",
+  "--data <dir>": "taken as by other commands; nothing is read there",
+  "--to <location>": "a folder, s3://BUCKET/FOLDER, or the address of a container in Blob Storage",
+  "--every <seconds>": "run as a service, with this pause between passes",
+  "--keep <seconds>": { help: "how long replaced files stay, for readers and caches", usual: "3600" },
+  "--trust <file>": "trust file with the log's keys (default: follow those of the first pass)",
+  "--json": "print each pass as one JSON object on its own line",
+};
+
+type Options = OptionsOf<typeof flags>;
 
 const portal = fileURLToPath(new URL("../../../portal/dist/", import.meta.url));
 const progressEvery = 10_000;
@@ -34,14 +39,8 @@ export function configure(command: Command): void {
         "proof refresh and monitor, and have a page that verifies. Run it again to copy what is new. Anybody can run it: it needs no account.",
     )
     .usage("<url> --to <location> [options]")
-    .argument("[url]", "the notary's address, or another mirror's")
-    .option("--server <url>", "the same as <url> (default: $ATTESTRY_SERVER)")
-    .option("--data <dir>", "taken as by other commands; nothing is read there")
-    .option("--to <location>", "a folder, s3://BUCKET/FOLDER, or the address of a container in Blob Storage")
-    .option("--every <seconds>", "run as a service, with this pause between passes")
-    .option("--keep <seconds>", "how long replaced files stay, for readers and caches", "3600")
-    .option("--trust <file>", "trust file with the log's keys (default: follow those of the first pass)")
-    .option("--json", "print each pass as one JSON object on its own line");
+    .argument("[url]", "the notary's address, or another mirror's");
+  addOptions(command, flags);
   showExamples(command, {
     "attestry mirror https://notary.example.gov --to /var/www/mirror": "one pass",
     "attestry mirror https://notary.example.gov --to s3://county-mirror --every 60": "as a service",

@@ -13,25 +13,31 @@ import { openReportSigner, readNote, readSignedReport, reportIn, type SignerOpti
 import { printReport } from "../monitor/report-text.ts";
 import { exitOf, runMonitor } from "../monitor/run.ts";
 import { lockState, readState } from "../monitor/state.ts";
+import { addOptions, type OptionsOf, repeated } from "../options.ts";
 import { nodeUrl, optionValue, serverUrl, wholeNumber } from "../settings/settings.ts";
 import { readPolicy, readTrust } from "../trust/read.ts";
 
-interface Options extends SignerOptions {
-  readonly server?: string;
-  readonly state?: string;
-  readonly from?: string;
-  readonly trust?: string;
-  readonly policy?: string;
-  readonly ledger?: readonly string[];
-  readonly issuer?: readonly string[];
-  readonly notify?: string;
-  readonly every?: string;
-  readonly reports?: string;
+const flags = {
+  "--server <url>": "the same as <url> (default: $ATTESTRY_SERVER)",
+  "--data <dir>": "taken as by other commands; nothing is read there",
+  "--state <file>": "where the monitor keeps its checkpoint; the first run creates it",
+  "--from <file>": "first run only: start at this checkpoint, proof or report (default: the first entry)",
+  "--trust <file>": "trust file: the log's keys, witnesses, issuers and ledgers",
+  "--policy <file>": "C2SP policy file with the witnesses; those with an address are asked directly",
+  "--ledger <url>": repeated("check EVM anchors with this JSON-RPC node; may be repeated"),
+  "--issuer <name>": repeated("list each entry under this name; may be repeated, and is remembered"),
+  "--notify <url>": "post reports with findings or listed entries to this webhook (or set ATTESTRY_NOTIFY)",
+  "--every <seconds>": "run as a service, with this pause between passes",
+  "--reports <dir>": "folder for the reports (default: STATE.reports)",
+  "--name <name>": { help: "your name in the reports' signatures", usual: "monitor" },
+  "--key <file>": "Ed25519 key that signs the reports (default: STATE.key, created at the first run)",
+  "--passphrase-file <file>": "file with the key's passphrase (or set ATTESTRY_PASSPHRASE)",
+};
+
+interface Options extends OptionsOf<typeof flags>, SignerOptions {
   readonly check?: string;
   readonly signer?: string;
 }
-
-const repeated = (value: string, before: readonly string[] = []): string[] => [...before, value];
 
 export function configure(command: Command): void {
   command
@@ -41,21 +47,8 @@ export function configure(command: Command): void {
         "Anybody can run it: it needs no account.",
     )
     .usage("<url> --state <file> [options]")
-    .argument("[url]", "the notary's address")
-    .option("--server <url>", "the same as <url> (default: $ATTESTRY_SERVER)")
-    .option("--data <dir>", "taken as by other commands; nothing is read there")
-    .option("--state <file>", "where the monitor keeps its checkpoint; the first run creates it")
-    .option("--from <file>", "first run only: start at this checkpoint, proof or report (default: the first entry)")
-    .option("--trust <file>", "trust file: the log's keys, witnesses, issuers and ledgers")
-    .option("--policy <file>", "C2SP policy file with the witnesses; those with an address are asked directly")
-    .option("--ledger <url>", "check EVM anchors with this JSON-RPC node; may be repeated", repeated)
-    .option("--issuer <name>", "list each entry under this name; may be repeated, and is remembered", repeated)
-    .option("--notify <url>", "post reports with findings or listed entries to this webhook (or set ATTESTRY_NOTIFY)")
-    .option("--every <seconds>", "run as a service, with this pause between passes")
-    .option("--reports <dir>", "folder for the reports (default: STATE.reports)")
-    .option("--name <name>", "your name in the reports' signatures", "monitor")
-    .option("--key <file>", "Ed25519 key that signs the reports (default: STATE.key, created at the first run)")
-    .option("--passphrase-file <file>", "file with the key's passphrase (or set ATTESTRY_PASSPHRASE)")
+    .argument("[url]", "the notary's address");
+  addOptions(command, flags)
     .addOption(new Option("--check <report>", "check the signature of a report, and show it").conflicts("state"))
     .addOption(new Option("--signer <vkey>", "for --check: the key of the monitor that wrote it").conflicts("state"))
     .option("--json", "print each report as one JSON object on its own line");

@@ -7,16 +7,19 @@ import { addMembership } from "../network/members.ts";
 import { addNew } from "../network/new.ts";
 import { withProgram } from "../network/programs.ts";
 import { load, onFolder } from "../network/shared.ts";
+import { addOptions, type OptionsOf, required } from "../options.ts";
 import { plain, quoted } from "../terminal/output.ts";
 import { size } from "../terminal/progress.ts";
 
-interface FilesOptions {
-  readonly for: string;
-  readonly out: string;
-  readonly withNotary?: boolean;
-  readonly filesUrl?: string;
-  readonly dryRun?: boolean;
-}
+const filesFlags = {
+  "--for <target>": required("azure, compose, kubernetes or systemd"),
+  "--with-notary": "for azure: notary, portal, database, storage and sign-in beside the nodes",
+  "--files-url <url>": "for azure: where you will put your member's folder, so that the portal shows its form",
+  "--out <folder>": required("output folder; after a change to the plan, only changed files are written"),
+  "--dry-run": "show what would change, without writing",
+};
+
+type FilesOptions = OptionsOf<typeof filesFlags>;
 
 export function configure(command: Command): void {
   command.description(
@@ -42,15 +45,8 @@ export function configure(command: Command): void {
     "for real machines: set this version for the next node in the plan (default: restart this machine's nodes)",
   );
   action(upgrading, upgrade);
-  const files = onFolder(command, "files", "Writes the deployment files for real machines.")
-    .requiredOption("--for <target>", "azure, compose, kubernetes or systemd")
-    .option("--with-notary", "for azure: notary, portal, database, storage and sign-in beside the nodes")
-    .option(
-      "--files-url <url>",
-      "for azure: where you will put your member's folder, so that the portal shows its form",
-    )
-    .requiredOption("--out <folder>", "output folder; after a change to the plan, only changed files are written")
-    .option("--dry-run", "show what would change, without writing");
+  const files = onFolder(command, "files", "Writes the deployment files for real machines.");
+  addOptions(files, filesFlags);
   action(files, writeFiles);
 }
 

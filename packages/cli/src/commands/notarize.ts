@@ -4,7 +4,7 @@ import { basename, join } from "node:path";
 import { AttestryError, encodeHex, manifestName, type Relation, tidyText } from "@attestry/core";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
-import { excludeOption } from "../files/exclude.ts";
+import { excludeFlag } from "../files/exclude.ts";
 import { hashStandardInput } from "../files/hash-file.ts";
 import { readProof, relationTo } from "../files/proof.ts";
 import { reportUnmatched } from "../files/unmatched.ts";
@@ -21,32 +21,40 @@ import { checkMayEnd, revokerHelp } from "../notarize/relation.ts";
 import { storeFiles } from "../notarize/store.ts";
 import { signDigest } from "../notarize/thumbprint.ts";
 import { openJournal } from "../notarize/uploads.ts";
+import { addOptions, type OptionsOf, serverFlag } from "../options.ts";
 import { bearerToken } from "../settings/administrator.ts";
 import { addIdentityOptions, type IdentityOptions, openIdentity } from "../settings/identity.ts";
 import { dataFolder, serverUrl } from "../settings/settings.ts";
 import { writeOut } from "../terminal/output.ts";
 import { createProgress, followTotals } from "../terminal/progress.ts";
 
-interface Options extends IdentityOptions {
-  readonly server?: string;
-  readonly data?: string;
-  readonly out?: string;
-  readonly exclude?: readonly string[];
-  readonly manifest?: boolean;
-  readonly list?: string;
-  readonly columns?: string;
-  readonly encoding?: string;
-  readonly subject?: string;
-  readonly type?: string;
-  readonly supersedes?: string;
-  readonly trust?: string;
-  readonly reason?: string;
-  readonly force?: boolean;
-  readonly store?: boolean;
-  readonly recordClass?: string;
-  readonly purpose?: string;
-  readonly tokenFile?: string;
-}
+const flags = {
+  ...serverFlag,
+  "--data <dir>": "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)",
+  "--out <dir>": "write the proofs into this folder instead, laid out like the files",
+  "--subject <id>": {
+    help: "number of the record that the file belongs to; no personal data (default: the file's hash)",
+    parse: tidyText,
+  },
+  ...excludeFlag,
+  "--manifest": `also notarize a list of the folder's files, ${manifestName}, so that verify misses a removed one`,
+  "--list <file>": 'notarize the files of this table (CSV), with its columns "file" and "record"',
+  "--columns <file,record>": "the names of those two columns, if the table has others",
+  "--encoding <name>": "code page of a table that is not in Unicode, such as windows-1250",
+  "--type <media-type>": "media type of the file (default: by its extension)",
+  "--supersedes <proof>": "declare that this file replaces the one of an earlier proof",
+  "--trust <file>": `with --supersedes, ${revokerHelp}`,
+  "--reason <text>": "the reason, shown to everybody who verifies the earlier file or manifest",
+  "--force": "notarize again files that have a proof, even if they changed",
+  "--store": "also store the files in the notary's vault; resumes interrupted uploads",
+  "--record-class <name>": "record class, which sets the retention in the vault (attestry vault classes)",
+  "--purpose <text>": "purpose for the custody record (default: storing)",
+  "--token-file <file>":
+    "file with your token, role creator (default: $ATTESTRY_TOKEN, or admin.token in the data folder)",
+  "--json": "print one JSON object per file, each on its own line",
+};
+
+type Options = OptionsOf<typeof flags> & IdentityOptions;
 
 const inputProof = "standard-input.proof";
 
@@ -62,36 +70,8 @@ export function configure(command: Command): void {
         "or whose proof differs from your options, is reported and not notarized: --force notarizes it again and " +
         "keeps the earlier proof as FILE.proof.1, FILE.proof.2, …",
     )
-    .argument("[path...]", 'files, folders, quoted globs, or "-" for standard input')
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
-    .option("--data <dir>", "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)")
-    .option("--out <dir>", "write the proofs into this folder instead, laid out like the files")
-    .option(
-      "--subject <id>",
-      "number of the record that the file belongs to; no personal data (default: the file's hash)",
-      tidyText,
-    )
-    .option(...excludeOption)
-    .option(
-      "--manifest",
-      `also notarize a list of the folder's files, ${manifestName}, so that verify misses a removed one`,
-    )
-    .option("--list <file>", 'notarize the files of this table (CSV), with its columns "file" and "record"')
-    .option("--columns <file,record>", "the names of those two columns, if the table has others")
-    .option("--encoding <name>", "code page of a table that is not in Unicode, such as windows-1250")
-    .option("--type <media-type>", "media type of the file (default: by its extension)")
-    .option("--supersedes <proof>", "declare that this file replaces the one of an earlier proof")
-    .option("--trust <file>", `with --supersedes, ${revokerHelp}`)
-    .option("--reason <text>", "the reason, shown to everybody who verifies the earlier file or manifest")
-    .option("--force", "notarize again files that have a proof, even if they changed")
-    .option("--store", "also store the files in the notary's vault; resumes interrupted uploads")
-    .option("--record-class <name>", "record class, which sets the retention in the vault (attestry vault classes)")
-    .option("--purpose <text>", "purpose for the custody record (default: storing)")
-    .option(
-      "--token-file <file>",
-      "file with your token, role creator (default: $ATTESTRY_TOKEN, or admin.token in the data folder)",
-    )
-    .option("--json", "print one JSON object per file, each on its own line");
+    .argument("[path...]", 'files, folders, quoted globs, or "-" for standard input');
+  addOptions(command, flags);
   addIdentityOptions(command);
   showExamples(command, {
     "attestry notarize deed.pdf": "writes deed.pdf.proof",

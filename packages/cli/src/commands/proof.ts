@@ -34,6 +34,7 @@ import { parseProofAt, proofPath, readProofBytes } from "../files/proof.ts";
 import { walkFiles } from "../files/walk.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import { showExamples, showExitCodes } from "../help.ts";
+import { addOptions, type OptionsOf, serverFlag } from "../options.ts";
 import { openPins } from "../settings/pins.ts";
 import { dataFolder, serverUrl, wholeNumber } from "../settings/settings.ts";
 import { plain, printError } from "../terminal/output.ts";
@@ -43,13 +44,19 @@ import { addStatus, type WithStatus } from "../verify/add-status.ts";
 import { when } from "../verify/report-text.ts";
 import { asTlogProof, type CheckOptions, checkProof, type ExportOptions, exportProof } from "../verify/tlog-proof.ts";
 
-interface Options {
-  readonly server?: string;
-  readonly data?: string;
-  readonly maxAge: string;
-  readonly status: boolean;
-  readonly force?: boolean;
-}
+const flags = {
+  ...serverFlag,
+  "--data <dir>": "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)",
+  "--max-age <seconds>": {
+    help: "the greatest age of the status proof; the notary reuses one that young",
+    usual: "10",
+  },
+  "--no-status": "fetch no status proof",
+  "--force": "also change a sealed PDF that a manifest, a bag or a proof elsewhere covers as a whole",
+  "--json": "print one JSON object per proof, each on its own line",
+};
+
+type Options = OptionsOf<typeof flags>;
 
 export function configure(command: Command): void {
   command.description("Updates proof files, and exchanges them with the tools of other transparency logs.");
@@ -61,13 +68,8 @@ export function configure(command: Command): void {
         "cannot make a proof worse: an invalid one is refused, and evidence that only the old one has is kept. A status proof shows " +
         "offline as of when nothing had superseded or revoked the entry.",
     )
-    .argument("<proof...>", "proof files, the files beside them, sealed PDFs, or folders")
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
-    .option("--data <dir>", "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)")
-    .option("--max-age <seconds>", "the greatest age of the status proof; the notary reuses one that young", "10")
-    .option("--no-status", "fetch no status proof")
-    .option("--force", "also change a sealed PDF that a manifest, a bag or a proof elsewhere covers as a whole")
-    .option("--json", "print one JSON object per proof, each on its own line");
+    .argument("<proof...>", "proof files, the files beside them, sealed PDFs, or folders");
+  addOptions(refresh, flags);
   showExamples(refresh, {
     "attestry proof refresh deed.pdf.proof": "with the first anchor that covers it",
     "attestry proof refresh deed.sealed.pdf": "the proof inside a sealed PDF, in place",
@@ -103,9 +105,7 @@ export function configure(command: Command): void {
     .option("--entry <file>", "also write the log's entry, which other tools hash as the leaf")
     .option("--force", "replace existing files")
     .option("--json", "print the result as JSON");
-  showExamples(convert, {
-    "attestry proof export deed.pdf": "writes deed.pdf.tlog-proof",
-  });
+  showExamples(convert, { "attestry proof export deed.pdf": "writes deed.pdf.tlog-proof" });
   action<ExportOptions>(convert, async ({ output }, options, path) => exportProof(path as string, options, output));
 
   const check = command

@@ -8,6 +8,7 @@ import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { fileError } from "../errors.ts";
 import { showExamples } from "../help.ts";
+import { addOptions, type OptionsOf, serverFlag } from "../options.ts";
 import { type AttestOptions, addAttestOptions, openEvidence } from "../recording/attest.ts";
 import { connectRecorder } from "../recording/connect.ts";
 import { runRecorder } from "../recording/run.ts";
@@ -24,16 +25,30 @@ import { deviceToken } from "../settings/device.ts";
 import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
 import { dataFolder, serverUrl } from "../settings/settings.ts";
 
-interface Options extends IdentityOptions, AttestOptions, Omit<TypedSource, "name" | "source" | "headers"> {
-  readonly config?: string;
-  readonly name?: string;
-  readonly out?: string;
-  readonly bandwidth?: string;
-  readonly health?: string;
-  readonly server?: string;
-  readonly data?: string;
-  readonly tokenFile?: string;
-}
+const flags = {
+  "--config <file>": "record the sources in this file until stopped",
+  "--name <name>": "the device's name; it is public, so no personal data",
+  "--out <dir>": "folder for the recordings and their proofs",
+  "--segment <size>": 'length of a segment: seconds (2s), bytes (64k) or "100 messages" (default: 2s)',
+  "--every <time>": "poll the address at this interval, as for GTFS-realtime: 15s; each response is a segment",
+  "--channels": "sign each video track separately, so that one can be removed later (attestry clip)",
+  "--length <time>": "start a new recording after this time: 1h",
+  "--store":
+    "also upload the recordings to the notary's vault; on a full disk the oldest uploaded recording is deleted",
+  "--keep <size>": "with --store: delete the oldest uploaded recordings above this size, such as 50G",
+  "--bandwidth <size>": "with --store: upload limit per second, such as 500k",
+  "--health <address>": "serve a status page and metrics: a port, or HOST:PORT",
+  ...serverFlag,
+  "--data <dir>": "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)",
+  "--token-file <file>":
+    "file that holds your token, role creator (default: the enrolled device's, $ATTESTRY_TOKEN, or admin.token in the data folder)",
+  "--json": "print one JSON line per recording",
+};
+
+type Options = OptionsOf<typeof flags> &
+  IdentityOptions &
+  AttestOptions &
+  Omit<TypedSource, "name" | "source" | "headers">;
 
 /** @param permit is called with the settings before recording starts, and may throw to refuse them */
 export function configure(command: Command, permit: (settings: RecorderSettings) => void = () => {}): void {
@@ -49,31 +64,8 @@ export function configure(command: Command, permit: (settings: RecorderSettings)
       "[source]",
       'a file, a folder that a camera fills, "-" for standard input, MQTT topics as mqtt://HOST/TOPIC, a feed (with --every), or ' +
         "an address that ffmpeg reads",
-    )
-    .option("--config <file>", "record the sources in this file until stopped")
-    .option("--name <name>", "the device's name; it is public, so no personal data")
-    .option("--out <dir>", "folder for the recordings and their proofs")
-    .option("--segment <size>", 'length of a segment: seconds (2s), bytes (64k) or "100 messages" (default: 2s)')
-    .option(
-      "--every <time>",
-      "poll the address at this interval, as for GTFS-realtime: 15s; each response is a segment",
-    )
-    .option("--channels", "sign each video track separately, so that one can be removed later (attestry clip)")
-    .option("--length <time>", "start a new recording after this time: 1h")
-    .option(
-      "--store",
-      "also upload the recordings to the notary's vault; on a full disk the oldest uploaded recording is deleted",
-    )
-    .option("--keep <size>", "with --store: delete the oldest uploaded recordings above this size, such as 50G")
-    .option("--bandwidth <size>", "with --store: upload limit per second, such as 500k")
-    .option("--health <address>", "serve a status page and metrics: a port, or HOST:PORT")
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
-    .option("--data <dir>", "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)")
-    .option(
-      "--token-file <file>",
-      "file that holds your token, role creator (default: the enrolled device's, $ATTESTRY_TOKEN, or admin.token in the data folder)",
-    )
-    .option("--json", "print one JSON line per recording");
+    );
+  addOptions(command, flags);
   addIdentityOptions(addAttestOptions(command));
   showExamples(command, {
     "camera | attestry record - --name cam-7 --out recordings": "from standard input, until it ends",

@@ -5,39 +5,33 @@ import type { Command } from "commander";
 import { backupLocation } from "../backup/location.ts";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { showExamples, showExitCodes } from "../help.ts";
+import { addOptions, type OptionsOf } from "../options.ts";
 import { ownFilesOnly, passphraseOfFolder, withPassphrase } from "../serve/serving.ts";
 import { databaseUrl, dataFolder, wholeNumber } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
 
-interface Options {
-  readonly data?: string;
-  readonly database?: string;
-  readonly from?: string;
-  readonly snapshot?: string;
-  readonly keys?: string;
-  readonly writeOff?: readonly string[];
-  readonly reason?: string;
-  readonly witness?: readonly string[];
-  readonly passphraseFile?: string;
-}
+const flags = {
+  "--data <dir>": "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)",
+  "--database <url>": "the notary's database, with its owner as the user (or set ATTESTRY_DATABASE)",
+  "--from <location>": "a backup: a folder, or its address on S3 or in Blob Storage",
+  "--snapshot <n>": "take from this snapshot (default: the newest without known damage)",
+  "--keys <location>": "the location of the backup's keys, if stored separately",
+  "--write-off <name...>": "give up lost applications that an earlier repair named, such as land/48",
+  "--reason <text>": "why they are written off; the record of actions keeps it",
+  "--witness <vkey...>": "check the cosignatures of this witness key; repeat it for each key",
+  "--passphrase-file <file>": "the passphrase of the keys and the backup (or set ATTESTRY_PASSPHRASE)",
+  "--json": "print one JSON object with ok, mended, needsBackup, canWriteOff, findings, alarms and evidence",
+};
+
+type Options = OptionsOf<typeof flags>;
 
 export function configure(command: Command): void {
-  command
-    .description(
-      "Mends the data of a stopped notary. Rebuilds all that follows from the log, keeps each edited row as evidence, and " +
-        "names what only a backup can bring back. With --from it takes just that from the backup; nothing newer is lost. " +
-        "It ends with an audit (docs/repair.md).",
-    )
-    .option("--data <dir>", "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)")
-    .option("--database <url>", "the notary's database, with its owner as the user (or set ATTESTRY_DATABASE)")
-    .option("--from <location>", "a backup: a folder, or its address on S3 or in Blob Storage")
-    .option("--snapshot <n>", "take from this snapshot (default: the newest without known damage)")
-    .option("--keys <location>", "the location of the backup's keys, if stored separately")
-    .option("--write-off <name...>", "give up lost applications that an earlier repair named, such as land/48")
-    .option("--reason <text>", "why they are written off; the record of actions keeps it")
-    .option("--witness <vkey...>", "check the cosignatures of this witness key; repeat it for each key")
-    .option("--passphrase-file <file>", "the passphrase of the keys and the backup (or set ATTESTRY_PASSPHRASE)")
-    .option("--json", "print one JSON object with ok, mended, needsBackup, canWriteOff, findings, alarms and evidence");
+  command.description(
+    "Mends the data of a stopped notary. Rebuilds all that follows from the log, keeps each edited row as evidence, and " +
+      "names what only a backup can bring back. With --from it takes just that from the backup; nothing newer is lost. " +
+      "It ends with an audit (docs/repair.md).",
+  );
+  addOptions(command, flags);
   showExamples(command, {
     "attestry repair --data /srv/notary": "rebuilds what the log allows",
     "attestry repair --data /srv/notary --from /mnt/backup": "also brings back what is lost",

@@ -23,9 +23,7 @@ export function configure(command: Command): void {
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--data <dir>", "taken as by other commands; nothing is read there")
     .option("--json", "print one JSON object per statement, each on its own line");
-  showExamples(command, {
-    "attestry resubmit scans/": "every proof below that folder",
-  });
+  showExamples(command, { "attestry resubmit scans/": "every proof below that folder" });
   action(command, resubmit);
 }
 

@@ -11,19 +11,23 @@ import { findOtherEntries, type OtherEntry } from "../notarize/other-entries.ts"
 import { registerAs } from "../notarize/registration.ts";
 import { checkMayEnd, revokerHelp } from "../notarize/relation.ts";
 import { signDigest } from "../notarize/thumbprint.ts";
+import { addOptions, type OptionsOf, required, serverFlag } from "../options.ts";
 import { contactNotary } from "../settings/contact.ts";
 import { addIdentityOptions, type IdentityOptions, openIdentity } from "../settings/identity.ts";
 import { checkText, dataFolder, serverUrl } from "../settings/settings.ts";
 import { plain } from "../terminal/output.ts";
 
-interface Options extends IdentityOptions {
-  readonly reason: string;
-  readonly all?: boolean;
-  readonly only?: boolean;
-  readonly trust?: string;
-  readonly server?: string;
-  readonly data?: string;
-}
+const flags = {
+  "--reason <text>": required("the reason, shown to everybody who verifies it; no personal data"),
+  "--all": "also revoke this content under other record numbers",
+  "--only": "revoke only this proof's entry",
+  "--trust <file>": revokerHelp,
+  ...serverFlag,
+  "--data <dir>": "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)",
+  "--json": "print one JSON object",
+};
+
+type Options = OptionsOf<typeof flags> & IdentityOptions;
 
 export function configure(command: Command): void {
   command
@@ -32,14 +36,8 @@ export function configure(command: Command): void {
         "erased: the record remains proven, and whoever verifies it at the notary from now on sees that it was revoked, by whom, " +
         "and why.",
     )
-    .argument("<proof>", "the proof of what is revoked, or the file beside it")
-    .requiredOption("--reason <text>", "the reason, shown to everybody who verifies it; no personal data")
-    .option("--all", "also revoke this content under other record numbers")
-    .option("--only", "revoke only this proof's entry")
-    .option("--trust <file>", revokerHelp)
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
-    .option("--data <dir>", "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)")
-    .option("--json", "print one JSON object");
+    .argument("<proof>", "the proof of what is revoked, or the file beside it");
+  addOptions(command, flags);
   addIdentityOptions(command);
   showExamples(command, {
     "attestry revoke deed.pdf --reason 'issued in error'": "revokes what deed.pdf.proof proves",

@@ -8,7 +8,7 @@ import { settingGroups } from "@attestry/server/internal/settings";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
-import { excludeOption } from "../files/exclude.ts";
+import { excludeFlag } from "../files/exclude.ts";
 import { readSealedPdf } from "../files/pdf.ts";
 import { reportUnmatched } from "../files/unmatched.ts";
 import { type FoundFile, walkFiles } from "../files/walk.ts";
@@ -18,6 +18,7 @@ import { openAdditions } from "../notarize/additions.ts";
 import type { Connection } from "../notarize/notarize.ts";
 import { endsTheRun } from "../notarize/registration.ts";
 import { replacesInput, type Sealed, sealedName, sealFile } from "../notarize/seal.ts";
+import { addOptions, type OptionsOf, serverFlag } from "../options.ts";
 import { contactNotary } from "../settings/contact.ts";
 import { addSettings } from "../settings/folder.ts";
 import { addIdentityOptions, type IdentityOptions, openIdentity } from "../settings/identity.ts";
@@ -26,15 +27,18 @@ import { checkText, dataFolder, serverUrl } from "../settings/settings.ts";
 import { type Output, plain, printError } from "../terminal/output.ts";
 import { innerSealWarnings } from "../verify/inner-seals.ts";
 
-interface Options extends IdentityOptions, PdfCertificateOptions {
-  readonly server?: string;
-  readonly data?: string;
-  readonly out?: string;
-  readonly subject?: string;
-  readonly exclude?: readonly string[];
-  readonly force?: boolean;
-  readonly printAddress?: string;
-}
+const flags = {
+  "--out <path>": "the sealed file; for several, the folder to write them into under their own names",
+  "--subject <id>": { help: "number of the record; no personal data (default: the file's hash)", parse: tidyText },
+  "--print-address <url>": "print a link into this portal, and its QR code, below the first page",
+  ...excludeFlag,
+  "--force": "replace existing files, but never an original",
+  ...serverFlag,
+  "--data <dir>": "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)",
+  "--json": "print one JSON object per file, each on its own line",
+};
+
+type Options = OptionsOf<typeof flags> & IdentityOptions & PdfCertificateOptions;
 
 export function configure(command: Command): void {
   command
@@ -46,15 +50,8 @@ export function configure(command: Command): void {
         "With --pdf-certificate the copy also gets a PAdES signature, which PDF readers show. Such a copy, and one " +
         "with a printed address, is always registered anew.",
     )
-    .argument("<path...>", "PDFs, folders, or quoted globs")
-    .option("--out <path>", "the sealed file; for several, the folder to write them into under their own names")
-    .option("--subject <id>", "number of the record; no personal data (default: the file's hash)", tidyText)
-    .option("--print-address <url>", "print a link into this portal, and its QR code, below the first page")
-    .option(...excludeOption)
-    .option("--force", "replace existing files, but never an original")
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
-    .option("--data <dir>", "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)")
-    .option("--json", "print one JSON object per file, each on its own line");
+    .argument("<path...>", "PDFs, folders, or quoted globs");
+  addOptions(command, flags);
   addSettings(addIdentityOptions(command), [settingGroups.pdf]);
   showExamples(command, {
     "attestry seal deed.pdf --subject 2026-4711": "writes deed.sealed.pdf",

@@ -36,9 +36,7 @@ export function configure(command: Command): void {
       "exit with 1 when stored data needs repair, a guard has an open alarm, the backups fail, or registration is unavailable",
     )
     .option("--json", "print the notary's status as one JSON object");
-  showExamples(command, {
-    "attestry status": "of the notary on this machine",
-  });
+  showExamples(command, { "attestry status": "of the notary on this machine" });
   action<Options>(command, showStatus);
 }
 

@@ -69,9 +69,7 @@ export function configure(command: Command): void {
     .description("Shows whom a trust file trusts, and its fingerprint.")
     .argument("<file>", "the trust file")
     .option("--json", "print the result as JSON");
-  showExamples(show, {
-    "attestry trust show county.trust.json": "compare the fingerprint with the published one",
-  });
+  showExamples(show, { "attestry trust show county.trust.json": "compare the fingerprint with the published one" });
   action(show, async ({ output }, _options, file) => showTrustFile(file as string, output));
 
   const convert = command

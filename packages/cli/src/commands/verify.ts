@@ -8,7 +8,7 @@ import { describeAttachments, reportJson } from "@attestry/core/internal/report"
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
-import { excludeOption } from "../files/exclude.ts";
+import { excludeFlag } from "../files/exclude.ts";
 import { orExported, proofAmong } from "../files/proof.ts";
 import { reportUnmatched } from "../files/unmatched.ts";
 import { type FoundFile, standardInput, walkFiles } from "../files/walk.ts";
@@ -16,6 +16,7 @@ import { showExamples, showExitCodes } from "../help.ts";
 import { type HashedExhibit, judgeFile, type ProofLocation } from "../library/judge-file.ts";
 import { type HashOutcome, hashFiles } from "../notarize/hash-pool.ts";
 import { proofPathFor } from "../notarize/thumbprint.ts";
+import { addOptions, type OptionsOf, repeated } from "../options.ts";
 import { createRows } from "../recording/rows.ts";
 import { openPins } from "../settings/pins.ts";
 import { dataFolder, nodeUrl, serverUrl, wholeNumber } from "../settings/settings.ts";
@@ -31,24 +32,27 @@ import { readStandardInput } from "../verify/standard-input.ts";
 import { createSummary } from "../verify/summary.ts";
 import { exitOf, type FileReport, type VerifyContext } from "../verify/verification.ts";
 
-interface Options {
-  readonly proof?: string;
-  readonly revision?: string;
-  readonly original?: string;
-  readonly nonce?: string;
-  readonly audience?: string;
-  readonly manifest?: boolean;
-  readonly exclude?: readonly string[];
-  readonly server?: string;
-  readonly offline?: boolean;
-  readonly timeout: string;
-  readonly trust?: string;
-  readonly policy?: string;
-  readonly ledger?: readonly string[];
-  readonly data?: string;
-  readonly key?: string;
-  readonly tokenFile?: string;
-}
+const flags = {
+  "--proof <file>": "the proof file; for several files, the folder with their proofs",
+  "--revision <file>": "if something was added to a PDF, save its registered revision there",
+  "--original <file>": "for a redacted file: check that nothing else differs from this; needs ffmpeg",
+  "--nonce <text>": "for a credential: the nonce that you asked its holder to sign",
+  "--audience <name>": "for a credential: your name, as you asked its holder to sign it",
+  "--manifest": "fail unless a signed list (attestry notarize --manifest) covers every file",
+  ...excludeFlag,
+  "--server <url>": "the notary to ask (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)",
+  "--offline": "use no network at all",
+  "--timeout <seconds>": { help: "how long to wait for each answer of the notary", usual: "30" },
+  "--trust <file>": "trust file: the logs, witnesses and issuers that you trust",
+  "--policy <file>": "C2SP policy file: its witnesses and quorum replace the trust file's",
+  "--ledger <url>": repeated("check EVM anchors with this JSON-RPC node; may be repeated"),
+  "--key <file>": "for a paper of a closed record: ask as the party or official with this private key",
+  "--token-file <file>": "for a paper of a closed record: ask with this registrar's or auditor's token",
+  "--data <dir>": "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)",
+  "--json": "print one JSON object per file, each on its own line",
+};
+
+type Options = OptionsOf<typeof flags>;
 
 export function configure(command: Command): void {
   command
@@ -59,28 +63,8 @@ export function configure(command: Command): void {
         "is given without that and says so.\n\n" +
         "Without a trust file, a log's keys are pinned at first contact, and every verdict says that it rests on that.",
     )
-    .argument("<path...>", 'files, folders, quoted globs, or "-" for standard input')
-    .option("--proof <file>", "the proof file; for several files, the folder with their proofs")
-    .option("--revision <file>", "if something was added to a PDF, save its registered revision there")
-    .option("--original <file>", "for a redacted file: check that nothing else differs from this; needs ffmpeg")
-    .option("--nonce <text>", "for a credential: the nonce that you asked its holder to sign")
-    .option("--audience <name>", "for a credential: your name, as you asked its holder to sign it")
-    .option("--manifest", "fail unless a signed list (attestry notarize --manifest) covers every file")
-    .option(...excludeOption)
-    .option("--server <url>", "the notary to ask (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
-    .option("--offline", "use no network at all")
-    .option("--timeout <seconds>", "how long to wait for each answer of the notary", "30")
-    .option("--trust <file>", "trust file: the logs, witnesses and issuers that you trust")
-    .option("--policy <file>", "C2SP policy file: its witnesses and quorum replace the trust file's")
-    .option(
-      "--ledger <url>",
-      "check EVM anchors with this JSON-RPC node; may be repeated",
-      (url: string, before: readonly string[] = []) => [...before, url],
-    )
-    .option("--key <file>", "for a paper of a closed record: ask as the party or official with this private key")
-    .option("--token-file <file>", "for a paper of a closed record: ask with this registrar's or auditor's token")
-    .option("--data <dir>", "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)")
-    .option("--json", "print one JSON object per file, each on its own line");
+    .argument("<path...>", 'files, folders, quoted globs, or "-" for standard input');
+  addOptions(command, flags);
   showExamples(command, {
     "attestry verify deed.pdf": "with deed.pdf.proof; asks the notary for later statements",
     "attestry verify deed.pdf --offline --trust court.json": "for a court's expert: no network, and agreed trust",

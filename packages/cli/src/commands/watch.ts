@@ -6,26 +6,30 @@ import { checkClock } from "@attestry/core/client";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { fileError } from "../errors.ts";
-import { excludeOption } from "../files/exclude.ts";
+import { excludeFlag } from "../files/exclude.ts";
 import { reportUnmatched } from "../files/unmatched.ts";
 import { showExamples } from "../help.ts";
 import type { Connection } from "../notarize/notarize.ts";
 import { createRunSummary } from "../notarize/output.ts";
 import { watchAndNotarize } from "../notarize/watch.ts";
+import { addOptions, type OptionsOf, serverFlag } from "../options.ts";
 import { contactNotary } from "../settings/contact.ts";
 import { addIdentityOptions, type IdentityOptions, openIdentity } from "../settings/identity.ts";
 import { dataFolder, serverUrl, wholeNumber } from "../settings/settings.ts";
 import { plain } from "../terminal/output.ts";
 import { createProgress, duration } from "../terminal/progress.ts";
 
-interface Options extends IdentityOptions {
-  readonly server?: string;
-  readonly data?: string;
-  readonly out?: string;
-  readonly exclude?: readonly string[];
-  readonly settle: string;
-  readonly once?: boolean;
-}
+const flags = {
+  ...serverFlag,
+  "--data <dir>": "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)",
+  "--out <dir>": "write the proofs into this folder instead, laid out like the files",
+  ...excludeFlag,
+  "--settle <seconds>": { help: "how long a file must be unchanged before it is notarized", usual: "2" },
+  "--once": "stop when every present file has its proof",
+  "--json": "print one JSON object per file, each on its own line",
+};
+
+type Options = OptionsOf<typeof flags> & IdentityOptions;
 
 export function configure(command: Command): void {
   command
@@ -35,14 +39,8 @@ export function configure(command: Command): void {
         "Files whose names begin with a dot are ignored. A changed file is notarized again, and its earlier " +
         "proof is kept as FILE.proof.1, FILE.proof.2, …",
     )
-    .argument("<folder>", "the folder, including its subfolders")
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
-    .option("--data <dir>", "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)")
-    .option("--out <dir>", "write the proofs into this folder instead, laid out like the files")
-    .option(...excludeOption)
-    .option("--settle <seconds>", "how long a file must be unchanged before it is notarized", "2")
-    .option("--once", "stop when every present file has its proof")
-    .option("--json", "print one JSON object per file, each on its own line");
+    .argument("<folder>", "the folder, including its subfolders");
+  addOptions(command, flags);
   addIdentityOptions(command);
   showExamples(command, {
     "attestry watch /srv/scans": "every new scan gets its proof within seconds",

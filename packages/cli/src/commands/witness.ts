@@ -6,6 +6,7 @@ import { settingGroups } from "@attestry/server/internal/settings";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { showExamples } from "../help.ts";
+import { addOptions, type OptionsOf } from "../options.ts";
 import { follow } from "../serve/follow.ts";
 import { announceListening } from "../serve/ready.ts";
 import { keepTlsCurrent } from "../serve/reload.ts";
@@ -22,21 +23,21 @@ import { type Output, plain, quoted } from "../terminal/output.ts";
 import { fingerprintOf, logsFile, readParties } from "../witness/lists.ts";
 import { addPairingCommands } from "../witness/pair.ts";
 
-interface Options extends ServingOptions {
-  readonly log?: readonly string[];
-  readonly logList?: readonly string[];
-  readonly name?: string;
-}
+const flags = {
+  "--log <vkey...>": "cosign for the log with this verifier key, which /v1/status shows",
+  "--log-list <file...>": "cosign for the logs in this list of the witness network (logs/v0)",
+  "--name <name>": "name of its keys, like a URL without scheme (default: derived from its key)",
+};
+
+type Options = OptionsOf<typeof flags> & ServingOptions;
 
 export function configure(command: Command): void {
   command.description(
     "Runs a witness (C2SP tlog-witness). It cosigns a log's checkpoints only if each extends the last one, so that nobody can " +
       "be shown another history. Run it on another machine, under other administrators than the log's, with its own data folder.",
   );
-  addServingOptions(command, [settingGroups.serving], { port: "8081" })
-    .option("--log <vkey...>", "cosign for the log with this verifier key, which /v1/status shows")
-    .option("--log-list <file...>", "cosign for the logs in this list of the witness network (logs/v0)")
-    .option("--name <name>", "name of its keys, like a URL without scheme (default: derived from its key)");
+  addServingOptions(command, [settingGroups.serving], { port: "8081" });
+  addOptions(command, flags);
   showExamples(command, {
     "attestry witness --data /srv/witness --name witness.example.org": "starts it, and prints its fingerprint",
     "attestry witness accept https://notary.example.gov --data /srv/witness": "it cosigns for that notary's log",

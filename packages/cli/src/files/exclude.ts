@@ -2,11 +2,12 @@
 import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, matchesGlob, normalize, relative, resolve, sep } from "node:path";
 
-export const excludeOption: readonly [string, string, (pattern: string, before?: readonly string[]) => string[]] = [
-  "--exclude <pattern>",
-  'skip files and folders with this name or path, such as "*.tmp"; may be repeated',
-  (pattern, before = []) => [...before, pattern],
-];
+export const excludeFlag = {
+  "--exclude <pattern>": {
+    help: 'skip files and folders with this name or path, such as "*.tmp"; may be repeated',
+    isRepeated: true,
+  },
+} as const;
 
 /**
  * The patterns that match a path, its name, or the place that it leads to, ignoring case and Unicode normalization.

@@ -4,74 +4,49 @@ import { addGuard, type PlannedTable, releaseGuard } from "@attestry/guard";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { showExamples } from "../help.ts";
+import { addOptions, type OptionsOf, repeated, required } from "../options.ts";
 import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
 import { dataFolder, wholeNumber } from "../settings/settings.ts";
 import { plain } from "../terminal/output.ts";
+import { counted } from "../terminal/progress.ts";
 import { drivers } from "./drivers.ts";
 import { addGuardOptions, addTokenOption, type GuardOptions, issuerOf, vaultOf, withGuard } from "./open.ts";
-import { count, optionText } from "./words.ts";
+import { optionText } from "./words.ts";
 
-interface Options extends GuardOptions, IdentityOptions {
-  readonly source: string;
-  readonly table?: readonly string[];
-  readonly all?: boolean;
-  readonly ignore?: readonly string[];
-  readonly file?: readonly string[];
-  readonly rule?: readonly string[];
-  readonly rowKey?: readonly string[];
-  readonly passwordFile?: string;
-  readonly encoding?: string;
-  readonly stream?: string;
-  readonly vouch?: boolean;
-  readonly keep?: boolean;
-  readonly vault?: string;
-  readonly rate?: string;
-  readonly replace?: boolean;
-  readonly restart?: boolean;
-}
+const flags = {
+  "--source <address>": required(
+    "postgres://USER@HOST/DATABASE, the same with mysql://, mariadb:// or sqlserver://, sqlite:FILE, access:FILE, csv:FILE, csv:FOLDER or xlsx:FILE",
+  ),
+  "--all": "every table, also those without a key and those that are created later",
+  "--table <name>": repeated("a table or view, or SCHEMA.TABLE; may be repeated"),
+  "--ignore <pattern>": repeated("TABLE.COLUMN is not guarded; * stands for any text; may be repeated"),
+  "--file <column>": repeated(
+    "TABLE:COLUMN=FOLDER: guard the file in that folder which the column names; may be repeated",
+  ),
+  "--rule <rule>": repeated(
+    "TABLE:append-only, TABLE:fixed:COLUMN, or TABLE:closed:COLUMN=VALUE (without a value: not null); may be repeated",
+  ),
+  "--row-key <column>": repeated("TABLE:COLUMN identifies a row, in place of the primary key; may be repeated"),
+  "--password-file <file>": "file with the database's password (or set PGPASSWORD, MYSQL_PWD or SQLCMDPASSWORD)",
+  "--encoding <name>": "of a CSV file that is not Unicode, such as windows-1252",
+  "--stream <publication>": "PostgreSQL: follow this publication's changes between scans",
+  "--vouch": "raise an alarm for each change that the application did not vouch for; prints its token",
+  "--keep": "keep the rows' values, so that earlier ones can be proved",
+  "--vault <class>": "as --keep, but move earlier values to the notary's vault, in this record class",
+  "--rate <rows>": "read at most so many rows a second",
+  "--replace": "give an existing guard these settings; its next scan raises an alarm",
+  "--restart": "begin anew, if the guard's state is lost or damaged; its next scan raises an alarm",
+};
 
-const repeated = (value: string, before: readonly string[] = []): string[] => [...before, value];
+type Options = OptionsOf<typeof flags> & GuardOptions & IdentityOptions;
 
 export function configureAdd(guard: Command): void {
   const add = guard
     .command("add")
     .summary("name a database and its tables")
     .description("Checks that the tables can be guarded, and stores the settings. It changes nothing in the source.")
-    .argument("<name>", "the guard's name; it is public in the log")
-    .requiredOption(
-      "--source <address>",
-      "postgres://USER@HOST/DATABASE, the same with mysql://, mariadb:// or sqlserver://, sqlite:FILE, access:FILE, csv:FILE, csv:FOLDER or xlsx:FILE",
-    )
-    .option("--all", "every table, also those without a key and those that are created later")
-    .option("--table <name>", "a table or view, or SCHEMA.TABLE; may be repeated", repeated)
-    .option("--ignore <pattern>", "TABLE.COLUMN is not guarded; * stands for any text; may be repeated", repeated)
-    .option(
-      "--file <column>",
-      "TABLE:COLUMN=FOLDER: guard the file in that folder which the column names; may be repeated",
-      repeated,
-    )
-    .option(
-      "--rule <rule>",
-      "TABLE:append-only, TABLE:fixed:COLUMN, or TABLE:closed:COLUMN=VALUE (without a value: not null); may be repeated",
-      repeated,
-    )
-    .option(
-      "--row-key <column>",
-      "TABLE:COLUMN identifies a row, in place of the primary key; may be repeated",
-      repeated,
-    )
-    .option(
-      "--password-file <file>",
-      "file with the database's password (or set PGPASSWORD, MYSQL_PWD or SQLCMDPASSWORD)",
-    )
-    .option("--encoding <name>", "of a CSV file that is not Unicode, such as windows-1252")
-    .option("--stream <publication>", "PostgreSQL: follow this publication's changes between scans")
-    .option("--vouch", "raise an alarm for each change that the application did not vouch for; prints its token")
-    .option("--keep", "keep the rows' values, so that earlier ones can be proved")
-    .option("--vault <class>", "as --keep, but move earlier values to the notary's vault, in this record class")
-    .option("--rate <rows>", "read at most so many rows a second")
-    .option("--replace", "give an existing guard these settings; its next scan raises an alarm")
-    .option("--restart", "begin anew, if the guard's state is lost or damaged; its next scan raises an alarm");
+    .argument("<name>", "the guard's name; it is public in the log");
+  addOptions(add, flags);
   addGuardOptions(
     addIdentityOptions(addTokenOption(add, "creator", "with --vault: ")),
     "print one JSON object with guard, tables and token",
@@ -90,9 +65,7 @@ export function configureAdd(guard: Command): void {
     .description("Drops the guard's slot in PostgreSQL. Rows can still be proved; another scan registers a gap.")
     .argument("<name>", "the guard's name");
   addGuardOptions(release, "print one JSON object with guard and released");
-  showExamples(release, {
-    "attestry guard release land": "when the guard is to run no more",
-  });
+  showExamples(release, { "attestry guard release land": "when the guard is to run no more" });
   action<GuardOptions>(release, async ({ output }, options, name) => {
     const released = await withGuard(options, name, releaseGuard);
     output.value({ guard: name, released });
@@ -142,8 +115,8 @@ function tableLines({ name, path, key, columns, ignored, withheld, rules, isFoll
       ? `with the key ${key.join(", ")}`
       : "without a key, so a change shows as one row removed and one added";
   return [
-    `${name}${path === name || path === `public.${name}` ? "" : ` (${path})`}: ${count(columns.length, "column")}, ${named}`,
-    ...rules.map(({ rule, rows }) => `  ${rows === 0 ? "! " : ""}${rule} covers ${count(rows, "row")} now`),
+    `${name}${path === name || path === `public.${name}` ? "" : ` (${path})`}: ${counted(columns.length, "column")}, ${named}`,
+    ...rules.map(({ rule, rows }) => `  ${rows === 0 ? "! " : ""}${rule} covers ${counted(rows, "row")} now`),
     ...(ignored.length > 0 ? [`  ignored: ${ignored.join(", ")}`] : []),
     ...(withheld.length > 0 ? [`  ! not guarded, since the login may not read them: ${withheld.join(", ")}`] : []),
     ...(isFollowed === false ? ["  ! the stream cannot follow it, so only scans guard it"] : []),

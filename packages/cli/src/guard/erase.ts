@@ -4,17 +4,20 @@ import { eraseRow } from "@attestry/guard";
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { showExamples } from "../help.ts";
+import { addOptions, type OptionsOf, required } from "../options.ts";
 import { checkText, wholeNumber } from "../settings/settings.ts";
 import { plain } from "../terminal/output.ts";
+import { counted } from "../terminal/progress.ts";
 import { addGuardOptions, addTokenOption, type GuardOptions, vaultOf, withGuard } from "./open.ts";
-import { count } from "./words.ts";
 
-interface Options extends GuardOptions {
-  readonly scan?: string;
-  readonly order: string;
-  readonly purpose: string;
-  readonly yes?: boolean;
-}
+const flags = {
+  "--scan <number>": "only the values that this scan saw (default: all that are no longer current)",
+  "--order <text>": required("the order's file number"),
+  "--purpose <text>": required("why; it is in the vault's custody record"),
+  "--yes": "do it; without this it only says what would be erased",
+};
+
+type Options = OptionsOf<typeof flags> & GuardOptions;
 
 export function configureErase(guard: Command): void {
   const erase = guard
@@ -23,11 +26,8 @@ export function configureErase(guard: Command): void {
     .description("Erases what a row held before it was changed or removed, in the vault and in the guard's state.")
     .argument("<name>", "the guard's name")
     .argument("<table>", "the table")
-    .argument("<key>", "the row's key, as for attestry guard prove")
-    .option("--scan <number>", "only the values that this scan saw (default: all that are no longer current)")
-    .requiredOption("--order <text>", "the order's file number")
-    .requiredOption("--purpose <text>", "why; it is in the vault's custody record")
-    .option("--yes", "do it; without this it only says what would be erased");
+    .argument("<key>", "the row's key, as for attestry guard prove");
+  addOptions(erase, flags);
   addGuardOptions(addTokenOption(erase, "custodian"), "print one JSON object with versions and objects");
   showExamples(erase, {
     "attestry guard erase county deeds 42 --order 'court order 12' --purpose sealed --yes": "for good",
@@ -41,7 +41,7 @@ export function configureErase(guard: Command): void {
       const question = { table: String(table), key: String(key), scan, order, purpose, isConfirmed: yes };
       const erased = await eraseRow(opened, vaultOf(options, "custodian"), question);
       const scans = erased.versions.map(({ from, to }) => (from === to ? from : `${from} to ${to}`)).join(", ");
-      const what = `${count(erased.versions.length, "version")} of row ${key} (scans ${scans}), with ${count(erased.objects.length, "object")} of the vault`;
+      const what = `${counted(erased.versions.length, "version")} of row ${key} (scans ${scans}), with ${counted(erased.objects.length, "object")} of the vault`;
       if (!yes) throw new AttestryError("USAGE", `This would permanently erase ${what}. Add --yes to do it.`);
       output.value(erased);
       output.line(plain(`Erased: ${what}.`));

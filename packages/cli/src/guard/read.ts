@@ -128,9 +128,7 @@ export function configureLists(guard: Command): void {
     .summary("show this machine's guards")
     .description("Shows each guard of the data folder, with its source and its last scan. It asks no notary.");
   addGuardOptions(list, "print one JSON object for each guard");
-  showExamples(list, {
-    "attestry guard list": "all of them",
-  });
+  showExamples(list, { "attestry guard list": "all of them" });
   action<GuardOptions>(list, async ({ output }, options) => {
     const names = listGuards(dataFolder(options.data));
     if (names.length === 0) output.note("There is no guard here. Add one: attestry guard add");

@@ -13,20 +13,26 @@ import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
 import { examples, showExamples } from "../help.ts";
+import { addOptions, type OptionsOf } from "../options.ts";
 import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
 import { isLoopback, readPem, wholeNumber } from "../settings/settings.ts";
 import { type Output, printError } from "../terminal/output.ts";
 import { addGuardOptions, addTokenOption, type GuardOptions, issuerOf, withGuard } from "./open.ts";
 import { showResult } from "./words.ts";
 
-interface RunOptions extends GuardOptions, IdentityOptions {
-  readonly every: string;
-  readonly poll: string;
-  readonly host: string;
-  readonly port: string;
-  readonly tlsCert?: string;
-  readonly tlsKey?: string;
-}
+const runFlags = {
+  "--every <seconds>": { help: "time from one scan to the next", usual: "3600" },
+  "--poll <seconds>": { help: "time between two looks at the stream", usual: "60" },
+  "--host <address>": {
+    help: "with --vouch: the address at which the application reaches the guard",
+    usual: "127.0.0.1",
+  },
+  "--port <number>": { help: "with --vouch: its port", usual: "8070" },
+  "--tls-cert <file>": "certificate (PEM); needed unless the address is this machine's alone",
+  "--tls-key <file>": "its private key (PEM)",
+};
+
+type RunOptions = OptionsOf<typeof runFlags> & GuardOptions & IdentityOptions;
 
 export function configureScan(guard: Command): void {
   const scan = guard
@@ -54,20 +60,13 @@ Exit codes: 0 no alarm · 1 alarms, or the guard's state differs from the log ·
     .command("run")
     .summary("scan at intervals, follow the stream, and take vouchers")
     .description("Runs the guard as a service, until Ctrl-C. After a failure it says why, and tries again.")
-    .argument("<name>", "the guard's name")
-    .option("--every <seconds>", "time from one scan to the next", "3600")
-    .option("--poll <seconds>", "time between two looks at the stream", "60")
-    .option("--host <address>", "with --vouch: the address at which the application reaches the guard", "127.0.0.1")
-    .option("--port <number>", "with --vouch: its port", "8070")
-    .option("--tls-cert <file>", "certificate (PEM); needed unless the address is this machine's alone")
-    .option("--tls-key <file>", "its private key (PEM)");
+    .argument("<name>", "the guard's name");
+  addOptions(run, runFlags);
   addGuardOptions(
     addIdentityOptions(addTokenOption(run, "creator", "with --vault: ")),
     "print one JSON object for the start, and for each scan or failure",
   );
-  showExamples(run, {
-    "attestry guard run land --every 900": "scans four times an hour",
-  });
+  showExamples(run, { "attestry guard run land --every 900": "scans four times an hour" });
   action<RunOptions>(run, (context, options, name) =>
     withGuard(options, name, (opened) => serve(context, options, opened)),
   );

@@ -2,7 +2,7 @@
 import type { GuardAlarm, GuardState } from "@attestry/core/client";
 import { describeFinding, describeFindings } from "@attestry/core/row";
 import { plain } from "../terminal/output.ts";
-import { count } from "./words.ts";
+import { counted } from "../terminal/progress.ts";
 
 const mostLines = 20;
 
@@ -17,15 +17,16 @@ function alarmLine({ id, time, scan, entry, findings, acknowledged }: GuardAlarm
 export function guardLines(guard: GuardState): string[] {
   const { name, issuer, scans, every, isOverdue, unreported, openAlarms, alarms, notices } = guard;
   const last = scans.at(-1);
-  const scanned = last === undefined ? "no report" : `scan ${last.number} of ${last.time}, ${count(last.rows, "row")}`;
+  const scanned =
+    last === undefined ? "no report" : `scan ${last.number} of ${last.time}, ${counted(last.rows, "row")}`;
   const pace = every === undefined ? "no interval, so silence is not noticed" : `scans every ${every} s`;
   return [
-    `${name} (${issuer}): ${scanned}; ${pace}; ${openAlarms === 0 ? "no open alarm" : count(openAlarms, "open alarm")}.`,
+    `${name} (${issuer}): ${scanned}; ${pace}; ${openAlarms === 0 ? "no open alarm" : counted(openAlarms, "open alarm")}.`,
     ...(last?.age !== undefined && last.age >= 60
       ? [`  ! Its rows are as of ${new Date(Date.parse(last.time) - last.age * 1000).toISOString()}.`]
       : []),
     ...(isOverdue ? ["  ! Its next scan is overdue."] : []),
-    ...(unreported > 0 ? [`  ! The notary lacks the reports of ${count(unreported, "scan")}.`] : []),
+    ...(unreported > 0 ? [`  ! The notary lacks the reports of ${counted(unreported, "scan")}.`] : []),
     ...notices.map((notice) => `  ! ${describeFinding(notice)}`),
     ...alarms.slice(0, mostLines).map(alarmLine),
     ...(alarms.length > mostLines ? ["  … and more: attestry guard status --json"] : []),

@@ -4,18 +4,23 @@ import { acceptProposals, loggedScan, type Proposal, type ScanResult, suggest } 
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { showExamples } from "../help.ts";
+import { addOptions, type OptionsOf, repeated } from "../options.ts";
 import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
 import { checkText, wholeNumber } from "../settings/settings.ts";
 import { plain, quoted } from "../terminal/output.ts";
+import { counted } from "../terminal/progress.ts";
 import { addGuardOptions, addTokenOption, type GuardOptions, issuerOf, notaryOf, withGuard } from "./open.ts";
 import { scanOnce } from "./scan.ts";
-import { count } from "./words.ts";
 
-interface Options extends GuardOptions, IdentityOptions {
-  readonly from?: string;
-  readonly accept?: readonly string[];
-  readonly by?: string;
-}
+const flags = {
+  "--from <number>": "the first scan whose changes count as ordinary work (default: all)",
+  "--accept <proposal>": repeated(
+    "a proposal's name; rules for every rule that needs no ignored column; or all. May be repeated",
+  ),
+  "--by <person>": "with --accept: who accepts (default: your user name on this machine)",
+};
+
+type Options = OptionsOf<typeof flags> & GuardOptions & IdentityOptions;
 
 export function configureSuggest(guard: Command): void {
   const command = guard
@@ -25,14 +30,8 @@ export function configureSuggest(guard: Command): void {
       "Proposes rules that no scan has seen broken, and columns whose changes are noise. With --accept it adds them and " +
         "scans at once. That scan logs who accepted what, as an alarm for a registrar to confirm.",
     )
-    .argument("<name>", "the guard's name")
-    .option("--from <number>", "the first scan whose changes count as ordinary work (default: all)")
-    .option(
-      "--accept <proposal>",
-      "a proposal's name; rules for every rule that needs no ignored column; or all. May be repeated",
-      (name: string, before: readonly string[] = []) => [...before, name],
-    )
-    .option("--by <person>", "with --accept: who accepts (default: your user name on this machine)");
+    .argument("<name>", "the guard's name");
+  addOptions(command, flags);
   addGuardOptions(
     addIdentityOptions(addTokenOption(command, "creator", "with --accept and --vault: ")),
     "print one JSON object with proposals, or one with accepted and then the scan's",
@@ -50,7 +49,7 @@ export function configureSuggest(guard: Command): void {
         const { proposals, since, until } = found;
         output.value({ guard: name, ...found });
         output.line(
-          `From ${count(found.to - found.from + 2, "scan")}, ${since.slice(0, 16)}Z to ${until.slice(0, 16)}Z:`,
+          `From ${counted(found.to - found.from + 2, "scan")}, ${since.slice(0, 16)}Z to ${until.slice(0, 16)}Z:`,
         );
         for (const line of proposalLines(proposals)) output.line(plain(line));
         const next = `Accept with: attestry guard suggest ${name} --accept ${quoted(proposals[0]?.name ?? "")} (or rules, or all)`;
@@ -63,7 +62,7 @@ export function configureSuggest(guard: Command): void {
       const accepted = await acceptProposals(opened.state, { names: options.accept, by, from });
       output.value({ guard: name, accepted, by });
       output.line(
-        `Accepted ${count(accepted.length, "proposal")}. Scanning now, to log that as an alarm for a registrar to confirm:`,
+        `Accepted ${counted(accepted.length, "proposal")}. Scanning now, to log that as an alarm for a registrar to confirm:`,
       );
       const exit = await scanOnce(opened, issuer, output, { isAlarm: hasOtherAlarm });
       if (exit === 0) output.line("These alarms only record your acceptance, so the exit code is 0.");
@@ -88,17 +87,17 @@ function proposalLines(proposals: readonly Proposal[]): string[] {
 function explain({ kind, table, column, rows, added, changed, touched, needs }: Proposal): string[] {
   if (kind === "ignore")
     return [
-      `It changed in ${count(touched, "row")}, of ${count(changed, "changed row")}.`,
+      `It changed in ${counted(touched, "row")}, of ${counted(changed, "changed row")}.`,
       `! The guard would stop noticing any change of ${column} in ${table}, also a forged one, and could not prove it.`,
     ];
   if (kind === "fixed")
     return [
-      `Unchanged, while other columns changed in ${count(changed, "row")}. A new value would be an alarm.`,
+      `Unchanged, while other columns changed in ${counted(changed, "row")}. A new value would be an alarm.`,
       "! A removed row would only be listed, and so would a row that is added under another key.",
     ];
   const beside = needs.length === 0 ? "" : ` but in ${needs.join(" and ")}, which must be ignored too`;
   return [
-    `Of ${count(rows, "row")}, ${added.toLocaleString("en-US")} are new; none was removed, or changed${beside}.`,
+    `Of ${counted(rows, "row")}, ${added.toLocaleString("en-US")} are new; none was removed, or changed${beside}.`,
     "Changing or removing a row would be an alarm. A new row, also a forged one, would only be listed.",
   ];
 }

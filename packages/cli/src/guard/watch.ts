@@ -36,9 +36,7 @@ export function configureWatch(guard: Command): void {
     .description("Shows each guard that reports to the notary. Exits with 1 while an alarm is not acknowledged.")
     .argument("[name]", "only this guard");
   addGuardOptions(addTokenOption(status, readers), "print one JSON object for each guard");
-  showExamples(status, {
-    "attestry guard status": "last scans and alarms",
-  });
+  showExamples(status, { "attestry guard status": "last scans and alarms" });
   action<GuardOptions>(status, async ({ output }, options, name) => {
     const all = await clientOf(options, readers).list();
     const guards = typeof name === "string" ? named(all, name) : all;

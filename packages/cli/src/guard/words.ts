@@ -2,6 +2,7 @@
 import { areMany, type ChangeGroup, describeReason, type Finding } from "@attestry/core/row";
 import type { Alarm, Change, Option, ScanResult } from "@attestry/guard";
 import { type Output, plain, quoted } from "../terminal/output.ts";
+import { counted } from "../terminal/progress.ts";
 
 function meaningOf(reasons: readonly string[]): string {
   return reasons.map(describeReason).join("; ");
@@ -18,9 +19,9 @@ function findingText(
 ): string {
   const { table, columns, rows, detail, message } = finding;
   const where = table === null ? "" : `${table}${columns.length === 0 ? "" : ` (${columns.join(", ")})`}: `;
-  const counted =
-    rows === 0 ? "" : `; ${count(rows, "row")}${reasons[0]?.startsWith("column-") ? " read differently" : ""}`;
-  return plain(`${where}${meaningOf(reasons)}${detail ? `: ${detail}` : ""}${counted}${message ? `. ${message}` : ""}`);
+  const many =
+    rows === 0 ? "" : `; ${counted(rows, "row")}${reasons[0]?.startsWith("column-") ? " read differently" : ""}`;
+  return plain(`${where}${meaningOf(reasons)}${detail ? `: ${detail}` : ""}${many}${message ? `. ${message}` : ""}`);
 }
 
 export function alarmLine(alarm: Alarm): string {
@@ -35,10 +36,6 @@ export function optionText([option, value]: Option): string {
   return value === undefined ? option : `${option} ${quoted(value)}`;
 }
 
-export function count(number: number, noun: string): string {
-  return `${number.toLocaleString("en-US")} ${noun}${number === 1 ? "" : "s"}`;
-}
-
 export function summaryLine({
   guard,
   scan,
@@ -51,9 +48,9 @@ export function summaryLine({
   alarmCount,
 }: ScanResult): string {
   const changes = `${added} added, ${changed} changed, ${removed} removed`;
-  const alarms = alarmCount === 0 ? "no alarm" : count(alarmCount, "alarm");
+  const alarms = alarmCount === 0 ? "no alarm" : counted(alarmCount, "alarm");
   const where = entry === undefined ? "not registered yet" : `entry ${entry}`;
-  return `${guard}, scan ${scan} of ${time.slice(0, 19)}Z (${where}): ${count(rows, "row")}; ${changes}; ${alarms}.`;
+  return `${guard}, scan ${scan} of ${time.slice(0, 19)}Z (${where}): ${counted(rows, "row")}; ${changes}; ${alarms}.`;
 }
 
 /** A line for many like changes, and otherwise one for each. */
@@ -61,7 +58,7 @@ export function groupLines(group: ChangeGroup<Change>): string[] {
   const { table, kind, columns, reasons, rows, isOdd, first } = group;
   if (!areMany(group)) return first.map((change) => `${changeLine(change)}${isOdd ? "  ← stands out" : ""}`);
   const keys = first.slice(0, 3).map(({ key }) => key);
-  const what = `${table}: ${count(rows, "row")} ${kind} alike${kind === "changed" ? ` (${columns.join(", ")})` : ""}`;
+  const what = `${table}: ${counted(rows, "row")} ${kind} alike${kind === "changed" ? ` (${columns.join(", ")})` : ""}`;
   const text = `${what}, such as ${keys.join(", ")}`;
   return [plain(reasons.length === 0 ? `  ${text}` : `✗ ${text}: ${meaningOf(reasons)}`)];
 }

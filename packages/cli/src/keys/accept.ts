@@ -17,15 +17,19 @@ import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import { showExamples } from "../help.ts";
+import { addOptions, type OptionsOf, serverFlag } from "../options.ts";
 import { openPins } from "../settings/pins.ts";
 import { dataFolder, readText, serverUrl } from "../settings/settings.ts";
 import { plain } from "../terminal/output.ts";
 
-interface Options {
-  readonly server?: string;
-  readonly data?: string;
-  readonly trust?: string;
-}
+const flags = {
+  ...serverFlag,
+  "--trust <file>": "update this trust file instead of the pinned keys",
+  "--data <dir>": "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)",
+  "--json": "print one JSON object",
+};
+
+type Options = OptionsOf<typeof flags>;
 
 export function configureAccept(command: Command): void {
   command
@@ -34,14 +38,9 @@ export function configureAccept(command: Command): void {
       "Trusts the keys that a notary shows, if they have this fingerprint, and notes which earlier keys were replaced or " +
         "stolen. Get the fingerprint from the log's operator, and not from the notary: a thief can run one too.",
     )
-    .argument("<fingerprint>", "64 hexadecimal digits, as attestry key replace log printed them")
-    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
-    .option("--trust <file>", "update this trust file instead of the pinned keys")
-    .option("--data <dir>", "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)")
-    .option("--json", "print one JSON object");
-  showExamples(command, {
-    "attestry key accept 3f9a… --trust trust.json": "updates a trust file",
-  });
+    .argument("<fingerprint>", "64 hexadecimal digits, as attestry key replace log printed them");
+  addOptions(command, flags);
+  showExamples(command, { "attestry key accept 3f9a… --trust trust.json": "updates a trust file" });
   action(command, accept);
 }
 

@@ -20,9 +20,7 @@ export function addChaincode(ledger: Command): void {
     .argument("<dir>", "folder for both")
     .option("--address <host:port>", "where your peers will reach the program", "127.0.0.1:7052")
     .option("--json", "print one JSON object");
-  showExamples(command, {
-    "attestry ledger chaincode anchors": "prints the next steps",
-  });
+  showExamples(command, { "attestry ledger chaincode anchors": "prints the next steps" });
   action(command, write);
 }
 

@@ -16,9 +16,7 @@ export function addCordapp(ledger: Command): void {
     .description("Writes the source of the CorDapp and of its bridge, as a Maven project. More in docs/corda.md.")
     .argument("<dir>", "a new folder")
     .option("--json", "print one JSON object");
-  showExamples(command, {
-    "attestry ledger cordapp anchors": "prints the next steps",
-  });
+  showExamples(command, { "attestry ledger cordapp anchors": "prints the next steps" });
   action(command, (context, _options, dir) => write(context, dir as string));
 }
 

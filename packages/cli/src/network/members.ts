@@ -3,6 +3,7 @@ import { join, resolve } from "node:path";
 import type { Vote } from "@attestry/network";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
+import { addOptions, type OptionsOf, required } from "../options.ts";
 import { wholeNumber } from "../settings/settings.ts";
 import { plain, quoted } from "../terminal/output.ts";
 import { load, onFolder } from "./shared.ts";
@@ -11,13 +12,17 @@ interface FileOptions {
   readonly out?: string;
 }
 
-interface JoinOptions extends FileOptions {
-  readonly member: string;
-  readonly nodes?: string;
-  readonly region?: string;
-  readonly host?: string;
-  readonly outbound?: string;
-}
+const joinFlags = {
+  "--member <name>": required("your organization"),
+  "--nodes <n>": { help: "number of your nodes", usual: "1" },
+  "--region <name>": "the nodes' region (default: on this machine)",
+  "--host <names>": "the nodes' host names, comma-separated; not for trials on one machine",
+  "--outbound <addresses>": "in a cluster or behind NAT: the IPv4 addresses that their connections come from",
+  "--out <file>": "where to write the request (default: request.json in the new folder)",
+  "--json": "print one JSON object",
+};
+
+type JoinOptions = OptionsOf<typeof joinFlags> & FileOptions;
 
 export function addMembership(command: Command): void {
   const invite = onFolder(command, "invite", "Writes an invitation for another organization.").option(
@@ -33,14 +38,8 @@ export function addMembership(command: Command): void {
         "Start your nodes, then give the request to the members: each runs attestry network accept.",
     )
     .argument("<invitation>", "the file that a member gave you")
-    .argument("<dir>", "a new folder")
-    .requiredOption("--member <name>", "your organization")
-    .option("--nodes <n>", "number of your nodes", "1")
-    .option("--region <name>", "the nodes' region (default: on this machine)")
-    .option("--host <names>", "the nodes' host names, comma-separated; not for trials on one machine")
-    .option("--outbound <addresses>", "in a cluster or behind NAT: the IPv4 addresses that their connections come from")
-    .option("--out <file>", "where to write the request (default: request.json in the new folder)")
-    .option("--json", "print one JSON object");
+    .argument("<dir>", "a new folder");
+  addOptions(join, joinFlags);
   action(join, joinNetwork);
   const replace = onFolder(
     command,

@@ -85,20 +85,18 @@ function Body(): VNode {
     const { rows, alarms: [alarm] = [] } = printedBy(lines);
     if (rows === undefined || alarm?.key === null) return <Unexpected lines={lines} />;
     return (
-      <Outcome tone={alarm ? "bad" : "good"} title={alarm ? words.alarm : words.scanned(rows)}>
-        <p>{alarm ? words.alarmHow(alarm.key, alarm.columns.join(", ")) : words.scannedHow}</p>
-      </Outcome>
+      <Outcome
+        tone={alarm ? "bad" : "good"}
+        title={alarm ? words.alarm : words.scanned(rows)}
+        text={alarm ? words.alarmHow(alarm.key, alarm.columns.join(", ")) : words.scannedHow}
+      />
     );
   }
 
   function acknowledged(lines: readonly RanLine[]): VNode {
     if (lines.at(-1)?.code !== 0) return <Unexpected lines={lines} />;
     if (printedBy(lines).acknowledged === undefined) return <Outcome tone="open" title={words.calm} />;
-    return (
-      <Outcome tone="good" title={words.acknowledged}>
-        <p>{words.acknowledgedHow}</p>
-      </Outcome>
-    );
+    return <Outcome tone="good" title={words.acknowledged} text={words.acknowledgedHow} />;
   }
 
   function proved(lines: readonly RanLine[]): VNode {

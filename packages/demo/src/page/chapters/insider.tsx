@@ -76,19 +76,13 @@ function Body(): VNode {
   useFinish("insider", repair.ok === true && repair.evidence !== undefined);
 
   const edited = (): VNode => (
-    <Outcome tone="caution" title={words.edited}>
-      <p>{words.editedHow(view?.insider ?? "")}</p>
-    </Outcome>
+    <Outcome tone="caution" title={words.edited} text={words.editedHow(view?.insider ?? "")} />
   );
 
   function asked(lines: readonly RanLine[]): VNode {
     const [{ holders, error }, { alarms = [] }] = [printedBy(lines[0]), printedBy(lines[1])];
     if (holders !== undefined)
-      return (
-        <Outcome tone="open" title={words.shown}>
-          <p>{words.owner(holders[0]?.name ?? "")}</p>
-        </Outcome>
-      );
+      return <Outcome tone="open" title={words.shown} text={words.owner(holders[0]?.name ?? "")} />;
     if (error?.code !== "UNAVAILABLE_MISMATCH") return <Unexpected lines={lines} />;
     return (
       <Outcome tone="bad" title={words.refused}>

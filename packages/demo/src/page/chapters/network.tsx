@@ -97,25 +97,21 @@ function Body(): VNode {
     planned === undefined ? (
       <Unexpected lines={lines} />
     ) : (
-      <Outcome tone={planned.survivesRegion === true ? "good" : "caution"} title={words.spare(planned.spareNodes)}>
-        <p>{planned.survivesRegion === true ? words.region.survives : words.region.stops}</p>
-      </Outcome>
+      <Outcome
+        tone={planned.survivesRegion === true ? "good" : "caution"}
+        title={words.spare(planned.spareNodes)}
+        text={planned.survivesRegion === true ? words.region.survives : words.region.stops}
+      />
     );
   const written = (lines: readonly RanLine[]): VNode =>
     files === undefined ? (
       <Unexpected lines={lines} />
     ) : (
-      <Outcome tone="open" title={words.written(files.written.length)}>
-        <p>{words.preview}</p>
-      </Outcome>
+      <Outcome tone="open" title={words.written(files.written.length)} text={words.preview} />
     );
   const ran = (lines: readonly RanLine[]): VNode => {
     if (status === undefined || lines.at(-1)?.code !== 0) return <Unexpected lines={lines} />;
-    return (
-      <Outcome tone="good" title={words.ran(status.nodes.length)}>
-        <p>{words.stopped}</p>
-      </Outcome>
-    );
+    return <Outcome tone="good" title={words.ran(status.nodes.length)} text={words.stopped} />;
   };
   const install = chapter.view?.install;
   const whyNotRun =

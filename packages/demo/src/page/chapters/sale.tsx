@@ -77,19 +77,10 @@ function Body(): VNode {
 
   function outcome(lines: readonly RanLine[]): VNode {
     const { state, application = 0, missing = [] } = stateOf(lines);
-    if (state === "registered")
-      return (
-        <Outcome tone="good" title={words.registered}>
-          <p>{words.sold(buyer)}</p>
-        </Outcome>
-      );
+    if (state === "registered") return <Outcome tone="good" title={words.registered} text={words.sold(buyer)} />;
     if (state !== "waiting") return <Unexpected lines={lines} />;
     const awaited = missing.map(({ as }) => (as === "officer" ? registrar : buyer)).join(", ");
-    return (
-      <Outcome tone="open" title={words.waiting(application)}>
-        <p>{words.missing(awaited)}</p>
-      </Outcome>
-    );
+    return <Outcome tone="open" title={words.waiting(application)} text={words.missing(awaited)} />;
   }
 
   const picture = view && (

@@ -32,10 +32,11 @@ export interface OutcomeProps {
   readonly title: string;
   /** The step did not do what it promised, and so gets no tick. */
   readonly isFailure?: boolean;
+  readonly text?: string;
   readonly children?: ComponentChildren;
 }
 
-export function Outcome({ tone, title, isFailure, children }: OutcomeProps): VNode {
+export function Outcome({ tone, title, isFailure, text, children }: OutcomeProps): VNode {
   return (
     <div class={`outcome outcome--${tone}`} data-failure={isFailure}>
       <span class="outcome__symbol">
@@ -43,6 +44,7 @@ export function Outcome({ tone, title, isFailure, children }: OutcomeProps): VNo
       </span>
       <div>
         <p class="outcome__title">{title}</p>
+        {text !== undefined && <p>{text}</p>}
         {children}
       </div>
     </div>
@@ -73,11 +75,7 @@ export function Verdict({ lines, ...sentences }: VerdictProps): VNode {
   const words = useWords({ en, es });
   const verdict = verificationOf(lines)?.verdict;
   if (verdict !== "verified" && verdict !== "altered") return <Unexpected lines={lines} />;
-  return (
-    <Outcome tone={verdict === "verified" ? "good" : "bad"} title={words[verdict]}>
-      <p>{sentences[verdict]}</p>
-    </Outcome>
-  );
+  return <Outcome tone={verdict === "verified" ? "good" : "bad"} title={words[verdict]} text={sentences[verdict]} />;
 }
 
 /** The start of a hash or a key, in groups of four. */

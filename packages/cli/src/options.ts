@@ -1,0 +1,68 @@
+/** A command's options as one table, from which both their declaration and the type of their values follow. */
+import { type Command, Option } from "commander";
+
+/** An option's help, alone or with more about it. */
+type Flag =
+  | string
+  | {
+      readonly help: string;
+      /** Its default. */
+      readonly usual?: string;
+      readonly isRequired?: true;
+      readonly isRepeated?: true;
+      parse?(text: string): string;
+    };
+
+export const required = (help: string): { help: string; isRequired: true } => ({ help, isRequired: true });
+
+/** Its value is the list of all that were given. */
+export const repeated = (help: string): { help: string; isRepeated: true } => ({ help, isRepeated: true });
+
+export const serverFlag = { "--server <url>": "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)" };
+
+/** @param flags by what the help shows for each, such as `--out <file>`, in the help's order */
+export function addOptions(command: Command, flags: Readonly<Record<string, Flag>>): Command {
+  for (const [shown, flag] of Object.entries(flags)) {
+    const {
+      help,
+      usual,
+      isRequired = false,
+      isRepeated,
+      parse,
+    }: Exclude<Flag, string> = typeof flag === "string" ? { help: flag } : flag;
+    const option = new Option(shown, help).default(usual).makeOptionMandatory(isRequired);
+    if (isRepeated) option.argParser((text, before: readonly string[] = []) => [...before, text]);
+    command.addOption(parse === undefined ? option : option.argParser(parse));
+  }
+  return command;
+}
+
+type Camel<Text> = Text extends `${infer First}-${infer Rest}` ? `${First}${Capitalize<Camel<Rest> & string>}` : Text;
+
+type NameOf<Shown> = Shown extends `--no-${infer Name}` | `--${infer Name} ${string}`
+  ? Camel<Name>
+  : Shown extends `--${infer Name}`
+    ? Camel<Name>
+    : never;
+
+type ValueOf<Shown, Of> = Shown extends `${string}...>`
+  ? readonly string[]
+  : Of extends { isRepeated: true }
+    ? readonly string[]
+    : Shown extends `${string}>`
+      ? string
+      : boolean;
+
+/** The flags that always have a value. */
+type Certain<Flags> = {
+  [Shown in keyof Flags]: Shown extends `--no-${string}`
+    ? Shown
+    : Flags[Shown] extends { usual: string } | { isRequired: true }
+      ? Shown
+      : never;
+}[keyof Flags];
+
+/** What a command's action receives for these flags. */
+export type OptionsOf<Flags> = {
+  readonly [Shown in keyof Flags as NameOf<Shown>]?: ValueOf<Shown, Flags[Shown]>;
+} & { readonly [Shown in Certain<Flags> as NameOf<Shown>]: ValueOf<Shown, Flags[Shown]> };
