@@ -3,11 +3,13 @@
  * request is signed by its member and says when it was made, so that nobody else changes a member's nodes, and no old
  * request is replayed.
  */
+
 import { existsSync } from "node:fs";
 import { readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError, encodeHex, encodeUtf8, isAttestryError, sha256 } from "@attestry/core";
-import { asObject } from "./fields.ts";
+import { anyObject } from "@attestry/core/internal/schema";
+import { checkFields } from "./fields.ts";
 import { type NetworkFolder, pathsOf, readJson, writeJson } from "./folder.ts";
 import type { Fields } from "./kind.ts";
 import { kindFor } from "./kinds.ts";
@@ -85,7 +87,7 @@ export async function checkRequest({ path, plan }: NetworkFolder, { member, fiel
   const isSigned = signature !== undefined;
   const isOwn = isSigned
     ? await Promise.try(() =>
-        kindFor(plan).requests?.verify(asObject(known), signedPart(fields), String(signature)),
+        kindFor(plan).requests?.verify(checkFields(known, anyObject), signedPart(fields), String(signature)),
       ).catch(() => false) // harmless: reported
     : canonical(known) === canonical(card);
   if (isOwn !== true) {
@@ -121,7 +123,7 @@ export async function readFields(file: string, what: string): Promise<Fields> {
     if ((await stat(file)).size > longest * 2 ** 20) throw notThat(file, what);
     const bytes = await readFile(file);
     // Windows adds a byte order mark, and PowerShell saves UTF-16.
-    return asObject(JSON.parse(new TextDecoder(bytes[0] === 0xff ? "utf-16le" : "utf-8").decode(bytes)));
+    return checkFields(JSON.parse(new TextDecoder(bytes[0] === 0xff ? "utf-16le" : "utf-8").decode(bytes)), anyObject);
   });
   if (fields["version"] === 1) return fields;
   if (typeof fields["version"] !== "number") throw notThat(file, what);

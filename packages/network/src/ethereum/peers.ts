@@ -1,8 +1,10 @@
 /** Trial nodes do not use peer discovery. Members learn the addresses from invitations and requests. */
+
 import { existsSync } from "node:fs";
 import { waitFor } from "@attestry/core/internal/every";
+import { v } from "@attestry/core/internal/schema";
 import { evmPathsOf, type MemberCard } from "../evm/cards.ts";
-import { asList, match } from "../fields.ts";
+import { checkFields, matching } from "../fields.ts";
 import { type NetworkFolder, readJson, writeJson } from "../folder.ts";
 import type { Fields } from "../kind.ts";
 import type { ProcessRecord } from "../process.ts";
@@ -26,7 +28,7 @@ const idOf = (address: string): string => address.slice("enode://".length, addre
  * @throws USAGE_FILE
  */
 export async function meetPeers(network: NetworkFolder, own: readonly ProcessRecord[], request: Fields): Promise<void> {
-  const named = asList(request["peers"] ?? []).map((one) => match(one, /^enode:\/\/[0-9a-f]{128}@127\.0\.0\.1:\d+$/));
+  const named = checkFields(request["peers"] ?? [], v.array(matching(/^enode:\/\/[0-9a-f]{128}@127\.0\.0\.1:\d+$/)));
   const ownIds = await Promise.all(own.map(async ({ ipc }) => idOf((await readPeers(ipc)).self)));
   for (const address of named.filter((one) => !ownIds.includes(idOf(one)))) {
     if (!(await Promise.all(own.map(({ ipc }) => dial(ipc, address)))).includes(true)) continue;

@@ -2,10 +2,12 @@
  * Adds and removes a channel's members, and renews their certificates, through updates that more than half of the
  * members sign.
  */
+
 import { verify, X509Certificate } from "node:crypto";
 import { AttestryError, decodeBase64, encodeBase64, encodeHex, sha256 } from "@attestry/core";
 import { parseConfiguration, parseFabricBlock } from "@attestry/core/fabric";
-import { asList, wrong } from "../fields.ts";
+import { v } from "@attestry/core/internal/schema";
+import { checkFields, wrong } from "../fields.ts";
 import { createFolder, pathsOf } from "../folder.ts";
 import type { Fields, Membership } from "../kind.ts";
 import { runsElsewhere } from "../plan.ts";
@@ -42,7 +44,7 @@ export const membership: Required<Membership> = {
     const isTrial = invitation["isTrial"] === true;
     if (isTrial && runsElsewhere(plan))
       throw new AttestryError("USAGE", "This network is a trial on one machine. Leave out --host.");
-    const given = asList(invitation["cards"]);
+    const given = checkFields(invitation["cards"], v.array(v.unknown()));
     const cards = plan.members
       .filter(({ name }) => name !== member.name)
       .map((one, at) => readCard(given[at], one, isTrial));

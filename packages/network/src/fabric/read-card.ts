@@ -1,14 +1,16 @@
 /** Parses an untrusted member card. */
+
 import { X509Certificate } from "node:crypto";
-import { asList, asObject, match, wrong } from "../fields.ts";
+import { anyObject, type Schema, v } from "@attestry/core/internal/schema";
+import { checkFields, matching, wrong } from "../fields.ts";
 import type { Member } from "../plan.ts";
 import { type Ports, portNames } from "./addresses.ts";
 import { isIssuedBy } from "./certificates.ts";
 import { type FabricCard, mspIdOf } from "./members.ts";
 
 /** Matches exactly one PEM block and nothing else, since the text is copied into scripts and settings. */
-const pem = (label: string): RegExp =>
-  new RegExp(`^-----BEGIN ${label}-----\n[A-Za-z0-9+/=\n]{1,8000}-----END ${label}-----\n$`);
+const pem = (label: string): Schema<string> =>
+  matching(new RegExp(`^-----BEGIN ${label}-----\n[A-Za-z0-9+/=\n]{1,8000}-----END ${label}-----\n$`));
 
 /**
  * Checks that each certificate has the right role and was issued by the right one of the member's two authorities (for
@@ -16,18 +18,21 @@ const pem = (label: string): RegExp =>
  * @throws USAGE_FILE
  */
 export function readCard(value: unknown, { name, nodes: planned }: Member, isTrial: boolean): FabricCard {
-  const card = asObject(value);
+  const card = checkFields(value, anyObject);
   const issued = (given: unknown, authority: unknown, unit?: string): string => {
-    const certificate = match(given, pem("CERTIFICATE"));
+    const certificate = checkFields(given, pem("CERTIFICATE"));
     if (isIssuedBy(new X509Certificate(certificate), new X509Certificate(String(authority)), unit)) return certificate;
     throw wrong();
   };
   const authority = issued(card["authority"], card["authority"]);
   const tlsAuthority = issued(card["tlsAuthority"], card["tlsAuthority"]);
-  const given = asList(card["nodes"]).map(asObject);
+  const given = checkFields(card["nodes"], v.array(anyObject));
   if (card["name"] !== name || planned.length === 0 || given.length !== planned.length) throw wrong();
   const nodes = planned.map((one) => {
-    const node = asObject(given.find((other) => other["name"] === one.name));
+    const node = checkFields(
+      given.find((other) => other["name"] === one.name),
+      anyObject,
+    );
     return {
       name: one.name,
       orderer: issued(node["orderer"], authority, "orderer"),
@@ -37,7 +42,7 @@ export function readCard(value: unknown, { name, nodes: planned }: Member, isTri
       ...(isTrial && { ports: readPorts(node["ports"]) }),
     };
   });
-  const revoked = asList(card["revoked"] ?? []).map((list) => match(list, pem("X509 CRL")));
+  const revoked = checkFields(card["revoked"] ?? [], v.array(pem("X509 CRL")));
   const [admin, notary] = [issued(card["admin"], authority, "admin"), issued(card["notary"], authority, "client")];
   return {
     name,
@@ -52,8 +57,7 @@ export function readCard(value: unknown, { name, nodes: planned }: Member, isTri
 }
 
 function readPorts(value: unknown): Ports {
-  const ports = asObject(value);
-  return Object.fromEntries(
-    portNames.map((name) => [name, Number(match(String(ports[name]), /^[1-9]\d{3,4}$/))]),
-  ) as Ports;
+  const ports = checkFields(value, anyObject);
+  const port = matching(/^[1-9]\d{3,4}$/);
+  return Object.fromEntries(portNames.map((name) => [name, Number(checkFields(String(ports[name]), port))])) as Ports;
 }

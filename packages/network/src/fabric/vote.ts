@@ -2,10 +2,12 @@
  * Fabric collects no votes: signatures go from member to member, and the member that completes a majority sends the
  * update.
  */
+
 import { AttestryError, decodeBase64, encodeBase64, encodeHex, equalBytes, sha256 } from "@attestry/core";
 import { type ChannelConfiguration, parseConfiguration, parseFabricBlock } from "@attestry/core/fabric";
 import { waitFor } from "@attestry/core/internal/every";
-import { asList, asObject, match } from "../fields.ts";
+import { anyObject, v } from "@attestry/core/internal/schema";
+import { checkFields, matching } from "../fields.ts";
 import type { Ballot, Fields } from "../kind.ts";
 import { type Administrator, openAdministrator, signerOf, signUpdate, updateEnvelope } from "./administrator.ts";
 import { hasSameKey } from "./certificates.ts";
@@ -53,7 +55,7 @@ export async function vote(
     const state = await readChannel(clients);
     await writeBlock(latestFile(network), state.block);
     const tallies = changesOf(readTree(state.block)).map((change) =>
-      count(change, own, asObject(carried ?? {}), state),
+      count(change, own, checkFields(carried ?? {}, anyObject), state),
     );
     const [first] = tallies;
     if (first === undefined) return { decided: true };
@@ -77,9 +79,9 @@ interface Tally extends Change {
 function count(change: Change, own: readonly Administrator[], carried: Fields, { configuration }: ChannelState): Tally {
   const { update, voters } = change;
   const id = encodeHex(sha256(update));
-  const given = asList(carried[id] ?? [])
+  const given = checkFields(carried[id] ?? [], v.array(v.unknown()))
     .slice(0, voters.length)
-    .map((one) => decodeBase64(match(one, /^.{1,8000}$/), "USAGE_FILE"));
+    .map((one) => decodeBase64(checkFields(one, matching(/^.{1,8000}$/)), "USAGE_FILE"));
   const all = [...given, ...own.map((one) => signUpdate(one, update))];
   const bySigner = new Map(all.map((signature) => [signerOf(signature, update, configuration), signature]));
   const signatures = voters.map((voter) => bySigner.get(voter)).filter((one) => one !== undefined);
