@@ -2,6 +2,7 @@
 import type { OpenedLink, RecipientClient } from "@attestry/core/internal/disclosure";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Submit } from "../../parts/button.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { useAction } from "../../use-action.ts";
@@ -49,11 +50,7 @@ export function Door(props: ReceiveProps & { onIn(): void }): VNode {
       )}
       {error && <Failure words={words} error={error} />}
       <div class="receive__buttons">
-        {ticket !== undefined && (
-          <button type="submit" class="usa-button" disabled={busy}>
-            {door.open}
-          </button>
-        )}
+        {ticket !== undefined && <Submit label={door.open} disabled={busy} />}
         {link.address === undefined
           ? button(door.create, true, () => enterByPasskey(props, true).then(onIn))
           : button(ticket ? door.again : door.send, !ticket, () => client.sendCode().then(setTicket))}

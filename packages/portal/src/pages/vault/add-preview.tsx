@@ -6,6 +6,7 @@ import type { ObjectLabel, VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { readPreview } from "../../label.ts";
+import { Button } from "../../parts/button.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import { useAction } from "../../use-action.ts";
 import type { VaultContext } from "./context.ts";
@@ -31,9 +32,7 @@ export function AddPreview({ context: { words, vault, may }, object, onAdded }: 
   if (isUnplayable) return <p role="alert">{words.use.playFailed}</p>;
   return (
     <>
-      <button type="button" class="usa-button usa-button--unstyled" disabled={busy} onClick={() => run(add)}>
-        {words.results.preview}
-      </button>
+      <Button look="unstyled" label={words.results.preview} disabled={busy} onClick={() => run(add)} />
       {error && <Failure words={words} error={error} />}
     </>
   );

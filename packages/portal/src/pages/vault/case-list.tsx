@@ -2,6 +2,7 @@
 import type { Case } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Submit } from "../../parts/button.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { Icon } from "../../parts/icons.tsx";
@@ -36,9 +37,7 @@ export function CaseList({ context, query }: CaseListProps): VNode {
       <form class="use" role="search" onSubmit={find}>
         <TextField id="text" label={context.words.find.text} hint={words.textHint} value={typed} onInput={setTyped} />
         <div class="use__buttons">
-          <button type="submit" class="usa-button">
-            {context.words.find.search}
-          </button>
+          <Submit label={context.words.find.search} />
         </div>
       </form>
       {problem && <Failure words={context.words} error={problem} />}
@@ -111,9 +110,7 @@ function NewCase({ context }: { readonly context: VaultContext }): VNode {
             onInput={setTyped}
           />
           {error && <Failure words={context.words} error={error} />}
-          <button type="submit" class="usa-button" disabled={busy}>
-            {words.makeNow}
-          </button>
+          <Submit label={words.makeNow} disabled={busy} />
         </form>
       </Panel>
     </section>

@@ -2,6 +2,7 @@
 import type { Case } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Button } from "../../parts/button.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import { Icon } from "../../parts/icons.tsx";
 import { useRemote } from "../../remote.ts";
@@ -38,13 +39,10 @@ export function CasePage({ context, number, cursor }: CasePageProps): VNode {
           <p>{isOpen ? words.openText : words.closedText}</p>
           {error && <Failure words={context.words} error={error} />}
           {mayChange && (
-            <button
-              type="button"
-              class="usa-button usa-button--outline"
+            <Button
+              label={isOpen ? words.close : words.reopen}
               onClick={() => busy || run(() => change({ isOpen: !isOpen }))}
-            >
-              {isOpen ? words.close : words.reopen}
-            </button>
+            />
           )}
         </div>
       </section>

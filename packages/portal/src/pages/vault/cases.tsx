@@ -2,6 +2,7 @@
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Button, Submit } from "../../parts/button.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { useAction } from "../../use-action.ts";
@@ -47,15 +48,13 @@ export function Cases({ context, object, onDone }: CasesProps): VNode | null {
           <li key={number}>
             <a href={caseHref(number)}>{number}</a> ({isOpen ? words.open : words.closed})
             {mayFile && (
-              <button
-                type="button"
-                class="usa-button usa-button--unstyled"
+              <Button
+                look="unstyled"
+                label={words.remove}
                 aria-label={words.removeFrom(number)}
                 disabled={busy}
                 onClick={() => change(() => vault.removeCase(object.id, number))}
-              >
-                {words.remove}
-              </button>
+              />
             )}
           </li>
         ))}
@@ -72,9 +71,7 @@ export function Cases({ context, object, onDone }: CasesProps): VNode | null {
             onInput={setTyped}
           />
           <div class="use__buttons">
-            <button type="submit" class="usa-button usa-button--outline" disabled={busy}>
-              {words.add}
-            </button>
+            <Submit look="outline" label={words.add} disabled={busy} />
           </div>
         </form>
       )}

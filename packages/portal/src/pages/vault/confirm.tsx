@@ -2,6 +2,7 @@
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { Button } from "../../parts/button.tsx";
 import { Rows } from "../../parts/rows.tsx";
 import type { VaultWords } from "./context.ts";
 import { recordName } from "./state.tsx";
@@ -38,12 +39,8 @@ export function Confirm({ words, object, typed, onErase, onCancel }: ConfirmProp
         </label>
       </p>
       <div class="confirm__buttons">
-        <button type="button" class="usa-button" autofocus onClick={onCancel}>
-          {confirm.keep}
-        </button>
-        <button type="button" class="usa-button usa-button--secondary" disabled={!isRead} onClick={onErase}>
-          {confirm.erase}
-        </button>
+        <Button look="primary" label={confirm.keep} autofocus onClick={onCancel} />
+        <Button look="secondary" label={confirm.erase} disabled={!isRead} onClick={onErase} />
       </div>
     </dialog>
   );

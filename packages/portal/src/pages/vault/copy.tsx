@@ -4,6 +4,8 @@ import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { hashFile } from "../../hash/hash-file.ts";
+import { Alert } from "../../parts/alert.tsx";
+import { Button } from "../../parts/button.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import { Icon } from "../../parts/icons.tsx";
 import { Progress } from "../../parts/progress.tsx";
@@ -77,9 +79,7 @@ export function Copy({ context, object, way, clip, purpose, onUsed }: CopyProps)
               detail={words.amount(formatBytes(stage.bytes), formatBytes(object.size))}
             />
           )}
-          <button type="button" class="usa-button usa-button--outline" onClick={() => stop.current.abort()}>
-            {words.cancel}
-          </button>
+          <Button label={words.cancel} onClick={() => stop.current.abort()} />
         </>
       )}
       {stage.name === "good" && (
@@ -99,10 +99,10 @@ export function Copy({ context, object, way, clip, purpose, onUsed }: CopyProps)
         </p>
       )}
       {stage.name === "cancelled" && <p role="status">{clip ? context.words.clip.cancelled : words.cancelled}</p>}
-      {stage.name === "empty" && <Alert text={context.words.clip.empty} />}
-      {stage.name === "bad" && <Alert text={words.bad} />}
-      {stage.name === "broken off" && <Alert text={words.brokenOff} />}
-      {stage.name === "too large" && <Alert text={words.tooLarge} command={`attestry vault get ${object.hash}`} />}
+      {stage.name === "empty" && <Fault text={context.words.clip.empty} />}
+      {stage.name === "bad" && <Fault text={words.bad} />}
+      {stage.name === "broken off" && <Fault text={words.brokenOff} />}
+      {stage.name === "too large" && <Fault text={words.tooLarge} command={`attestry vault get ${object.hash}`} />}
       {stage.name === "failed" && <Failure words={context.words} error={stage.error} />}
     </div>
   );
@@ -113,15 +113,13 @@ function describeClip({ span, isWidened }: MadeClip, { words }: VaultContext, { 
   return isWidened ? `${good} ${words.clip.widened}` : good;
 }
 
-function Alert({ text, command }: { readonly text: string; readonly command?: string }): VNode {
+function Fault({ text, command }: { readonly text: string; readonly command?: string }): VNode {
   return (
-    <div class="usa-alert usa-alert--error usa-alert--slim" role="alert">
-      <div class="usa-alert__body">
-        <p class="usa-alert__text">
-          {text} {command !== undefined && <code>{command}</code>}
-        </p>
-      </div>
-    </div>
+    <Alert
+      tone="error"
+      isSlim
+      text={command === undefined ? text : [text, " ", <code key="command">{command}</code>]}
+    />
   );
 }
 

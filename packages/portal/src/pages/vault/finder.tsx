@@ -3,6 +3,7 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { typedZone } from "../../office.ts";
+import { Submit } from "../../parts/button.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
 import { FileDrop } from "../../parts/file-drop.tsx";
 import { hashDropped } from "../../parts/hash-dropped.ts";
@@ -144,9 +145,7 @@ function FindForm({ context, fields, mayRead }: FindFormProps): VNode {
         <FileDrop label={words.chooseFile} action={words.choose} compact onFiles={take} />
       </div>
       <div class="finder__buttons">
-        <button type="submit" class="usa-button">
-          {words.search}
-        </button>
+        <Submit label={words.search} />
         <a class="usa-button usa-button--outline" href="/vault">
           {words.clear}
         </a>

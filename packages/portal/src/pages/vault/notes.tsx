@@ -2,6 +2,7 @@
 import type { Notes } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Submit } from "../../parts/button.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { Rows } from "../../parts/rows.tsx";
@@ -72,9 +73,7 @@ function NotesForm({ context, notes, save }: NotesProps): VNode {
           />
         </div>
         {error && <Failure words={context.words} error={error} />}
-        <button type="submit" class="usa-button" disabled={busy}>
-          {words.save}
-        </button>
+        <Submit label={words.save} disabled={busy} />
       </form>
     </Panel>
   );

@@ -2,6 +2,7 @@
 import type { ObjectQuery, VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Button } from "../../parts/button.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import { useAction } from "../../use-action.ts";
 import { Acts } from "./acts.tsx";
@@ -60,17 +61,15 @@ export function SelectAll({ context, selection, query }: SelectionProps & { read
   return (
     <>
       <div class="selection__buttons">
-        <button type="button" class="usa-button usa-button--outline" disabled={busy} onClick={() => run(all)}>
-          {words.all}
-        </button>
+        <Button label={words.all} disabled={busy} onClick={() => run(all)} />
         {count > 0 && (
           <>
-            <button type="button" class="usa-button usa-button--outline" onClick={() => selection.remove()}>
-              {words.none}
-            </button>
-            <button type="button" class="usa-button" onClick={() => document.getElementById("selected")?.focus()}>
-              {words.act(count)}
-            </button>
+            <Button label={words.none} onClick={() => selection.remove()} />
+            <Button
+              look="primary"
+              label={words.act(count)}
+              onClick={() => document.getElementById("selected")?.focus()}
+            />
           </>
         )}
       </div>

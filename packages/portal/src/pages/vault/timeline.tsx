@@ -7,6 +7,7 @@ import type { Custody } from "@attestry/core/client";
 import { ownActOf } from "@attestry/core/internal/orders";
 import type { VNode } from "preact";
 import { useMemo, useState } from "preact/hooks";
+import { Button } from "../../parts/button.tsx";
 import { Icon, type IconName } from "../../parts/icons.tsx";
 import { Time } from "../../parts/time.tsx";
 import type { VaultWords } from "./context.ts";
@@ -49,11 +50,7 @@ export function Timeline({ words, reference, custody }: TimelineProps): VNode {
           />
         ))}
       </ol>
-      {hidden > 0 && (
-        <button type="button" class="usa-button usa-button--outline" onClick={() => setPages((count) => count + 1)}>
-          {words.earlier(hidden)}
-        </button>
-      )}
+      {hidden > 0 && <Button label={words.earlier(hidden)} onClick={() => setPages((count) => count + 1)} />}
     </>
   );
 }

@@ -3,6 +3,7 @@ import { checkCustodyText } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Button, Submit } from "../../parts/button.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { useRemote } from "../../remote.ts";
 import type { VaultContext } from "./context.ts";
@@ -69,19 +70,9 @@ export function Use({ context, object, onUsed }: UseProps): VNode | null {
           onInput={setPurpose}
         />
         <div class="use__buttons">
-          <button type="submit" class="usa-button">
-            {!isShown ? words.download : kind === "video" || kind === "audio" ? words.play : words.show}
-          </button>
-          {isRecording === true && (
-            <button type="button" class="usa-button usa-button--outline" onClick={() => ask("download")}>
-              {words.download}
-            </button>
-          )}
-          {context.may("object:export") && (
-            <button type="button" class="usa-button usa-button--outline" onClick={() => ask("export")}>
-              {words.export}
-            </button>
-          )}
+          <Submit label={!isShown ? words.download : kind === "video" || kind === "audio" ? words.play : words.show} />
+          {isRecording === true && <Button label={words.download} onClick={() => ask("download")} />}
+          {context.may("object:export") && <Button label={words.export} onClick={() => ask("export")} />}
         </div>
         {!isShown && <p class="use__note">{words.downloadNote}</p>}
         {context.may("object:export") && (

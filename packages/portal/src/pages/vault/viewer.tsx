@@ -7,6 +7,7 @@ import { AttestryError, isAttestryError } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Alert } from "../../parts/alert.tsx";
 import { Failure } from "../../parts/failure.tsx";
 import type { VaultContext } from "./context.ts";
 import { Played } from "./player/played.tsx";
@@ -52,13 +53,7 @@ export function Viewer({ context, object, purpose, onUsed }: ViewerProps): VNode
   const shown = { context, object, purpose, onUsed } as const;
   return (
     <div class="viewer">
-      {isUnplayable && (
-        <div class="usa-alert usa-alert--warning usa-alert--slim" role="alert">
-          <div class="usa-alert__body">
-            <p class="usa-alert__text">{words.playFailed}</p>
-          </div>
-        </div>
-      )}
+      {isUnplayable && <Alert tone="warning" isSlim text={words.playFailed} />}
       {(kind === "video" || kind === "audio") && (
         <Redactable {...shown} kind={kind}>
           <Played {...shown} kind={kind} isUnplayable={isUnplayable} onError={fail} />

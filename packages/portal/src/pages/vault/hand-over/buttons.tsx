@@ -4,6 +4,7 @@ import type { VaultObject } from "@attestry/core/client";
 import type { CourtPackage, Disclosed, PackingProgress } from "@attestry/core/internal/disclosure";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { Button, Submit } from "../../../parts/button.tsx";
 import { Failure } from "../../../parts/failure.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { Progress } from "../../../parts/progress.tsx";
@@ -32,15 +33,9 @@ export function HandOver({ exhibits, onDone }: HandOverProps): VNode {
   return (
     <>
       {(["export", "disclose"] as const).map((one) => (
-        <button
-          key={one}
-          type="button"
-          class="usa-button usa-button--outline"
-          disabled={exhibits.length === 0}
-          onClick={() => setWay(one)}
-        >
+        <Button key={one} disabled={exhibits.length === 0} onClick={() => setWay(one)}>
           {words[one]}…
-        </button>
+        </Button>
       ))}
       {way && <Dialog way={way} exhibits={exhibits} onDone={close} />}
     </>
@@ -126,19 +121,8 @@ function Dialog({ way, exhibits, onDone }: HandOverProps & { readonly way: Way }
         {error && <Failure words={words} error={error} />}
         {made && !busy && <Made made={made} />}
         <div class="confirm__buttons">
-          {!isDone && (
-            <button type="submit" class="usa-button" disabled={busy}>
-              {way === "export" ? words.make : words.send}
-            </button>
-          )}
-          <button
-            type="button"
-            class="usa-button usa-button--outline"
-            disabled={busy}
-            onClick={() => dialog.current?.close()}
-          >
-            {words.close}
-          </button>
+          {!isDone && <Submit label={way === "export" ? words.make : words.send} disabled={busy} />}
+          <Button label={words.close} disabled={busy} onClick={() => dialog.current?.close()} />
         </div>
       </form>
     </dialog>

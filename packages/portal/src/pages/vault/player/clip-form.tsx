@@ -2,6 +2,7 @@
 import type { Span } from "@attestry/core";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Button, Submit } from "../../../parts/button.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { timeText } from "../../../parts/recording/positions.ts";
 import type { RangeEnd, StripRange } from "../../../parts/recording/strip.tsx";
@@ -61,16 +62,12 @@ export function ClipForm({ proof, extent, range, at, ...copying }: ClipFormProps
                 value={textOf(end)}
                 onInput={(text) => type(end, text)}
               />
-              <button type="button" class="usa-button usa-button--unstyled" onClick={() => range.onMove(end, at)}>
-                {words.here[end]}
-              </button>
+              <Button look="unstyled" label={words.here[end]} onClick={() => range.onMove(end, at)} />
             </div>
           ))}
         </div>
         <div class="use__buttons">
-          <button type="submit" class="usa-button">
-            {words.export}
-          </button>
+          <Submit label={words.export} />
         </div>
       </form>
       {wish && <Copy key={wish.attempt} {...copying} way="package" clip={{ proof, range: wish.range }} />}

@@ -5,6 +5,7 @@
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { Button } from "../../../parts/button.tsx";
 import { Failure } from "../../../parts/failure.tsx";
 import { FileDrop } from "../../../parts/file-drop.tsx";
 import { Progress } from "../../../parts/progress.tsx";
@@ -46,9 +47,7 @@ export function Pieces(props: PiecesProps): VNode {
   return (
     <div class="use__note">
       <p>{words.other}</p>
-      <button type="button" class="usa-button usa-button--outline" onClick={() => setCompared(true)}>
-        {words.compare}
-      </button>
+      <Button label={words.compare} onClick={() => setCompared(true)} />
     </div>
   );
 }

@@ -1,6 +1,7 @@
 /** Offers the editor of redactions in place of a player or picture. The editor is loaded on demand. */
 import type { ComponentChildren, VNode } from "preact";
 import { useState } from "preact/hooks";
+import { Button } from "../../../parts/button.tsx";
 import { Unloaded } from "../../../parts/unloaded.tsx";
 import { useRemote } from "../../../remote.ts";
 import type { EditorProps } from "./redact/props.ts";
@@ -15,9 +16,10 @@ export function Redactable({ children, ...props }: EditorProps & { readonly chil
     <>
       {isOffered && (
         <p>
-          <button type="button" class="usa-button usa-button--outline" onClick={() => setOpen(!isOpen)}>
-            {isOpen ? context.words.use.closeRedact : context.words.use.redact}
-          </button>
+          <Button
+            label={isOpen ? context.words.use.closeRedact : context.words.use.redact}
+            onClick={() => setOpen(!isOpen)}
+          />
         </p>
       )}
       {problem && <Unloaded />}

@@ -4,6 +4,7 @@ import { ifValid } from "@attestry/core/internal/fallback";
 import { isSubject } from "@attestry/core/internal/rendering";
 import { parseJson, refusalOf, v } from "@attestry/core/internal/schema";
 import { useEffect, useState } from "preact/hooks";
+import { store, stored } from "../../../../storage.ts";
 import { parseTime } from "../parse-time.ts";
 
 export interface TypedRange {
@@ -38,21 +39,11 @@ const schema = v.object({
 
 export function useDraft(id: string): readonly [Draft, (change: (last: Draft) => Draft) => void] {
   const key = `attestry-redaction-${id}`;
-  const [draft, setDraft] = useState<Draft>(() => {
-    try {
-      return ifValid(() => parseJson(localStorage.getItem(key) ?? "", schema, refusalOf("USAGE", key))) ?? emptyDraft;
-    } catch {
-      return emptyDraft; // harmless: optional; the browser may forbid storage
-    }
-  });
-  useEffect(() => {
-    try {
-      if (draft === emptyDraft) localStorage.removeItem(key);
-      else localStorage.setItem(key, JSON.stringify(draft));
-    } catch {
-      // harmless: optional; the draft then lasts as long as the page
-    }
-  }, [draft]);
+  const [draft, setDraft] = useState<Draft>(
+    () => ifValid(() => parseJson(stored(key) ?? "", schema, refusalOf("USAGE", key))) ?? emptyDraft,
+  );
+  // Without storage, the draft lasts as long as the page.
+  useEffect(() => void store(key, draft === emptyDraft ? undefined : JSON.stringify(draft)), [draft]);
   return [draft, setDraft];
 }
 

@@ -24,6 +24,7 @@ import { Result } from "./result.tsx";
 import { Stage } from "./stage.tsx";
 import { type Clock, useClock } from "./use-clock.ts";
 import "../../../../style/redact.scss";
+import { Button, Submit } from "../../../../parts/button.tsx";
 
 const centre = { x: 0.4, y: 0.35, width: 0.2, height: 0.3 };
 
@@ -120,20 +121,10 @@ export function Editor(props: EditorProps): VNode {
       </div>
       {clock && <Controls words={words} clock={clock} isMuted={isMuted} />}
       <div class="use__buttons">
-        {kind !== "audio" && (
-          <button type="button" class="usa-button usa-button--outline" disabled={!ratio} onClick={addBox}>
-            {words.addBox}
-          </button>
-        )}
-        {clock && (
-          <button type="button" class="usa-button usa-button--outline" onClick={addMute}>
-            {words.addMute}
-          </button>
-        )}
+        {kind !== "audio" && <Button label={words.addBox} disabled={!ratio} onClick={addBox} />}
+        {clock && <Button label={words.addMute} onClick={addMute} />}
         {draft.boxes.length > 0 && (
-          <button type="button" class="usa-button usa-button--outline" onClick={() => setSeeThrough(!isSeeThrough)}>
-            {isSeeThrough ? words.cover : words.seeThrough}
-          </button>
+          <Button label={isSeeThrough ? words.cover : words.seeThrough} onClick={() => setSeeThrough(!isSeeThrough)} />
         )}
       </div>
       {kind !== "audio" && (
@@ -164,14 +155,8 @@ export function Editor(props: EditorProps): VNode {
         <p class="use__note">{words.isPublic}</p>
         {isTried && isEmpty && <p role="alert">{words.wrong.empty}</p>}
         <div class="use__buttons">
-          <button type="submit" class="usa-button" disabled={order !== undefined && !order.isOver}>
-            {words.make}
-          </button>
-          {order?.isOver && (
-            <button type="button" class="usa-button usa-button--outline" onClick={() => change(() => emptyDraft)}>
-              {words.discard}
-            </button>
-          )}
+          <Submit label={words.make} disabled={order !== undefined && !order.isOver} />
+          {order?.isOver && <Button label={words.discard} onClick={() => change(() => emptyDraft)} />}
         </div>
       </form>
       {order && (
@@ -208,9 +193,12 @@ function Controls({
   const text = (seconds: number): string => timeText(Math.round(seconds * 10) / 10, language);
   return (
     <div class="redact__controls">
-      <button type="button" class="usa-button" disabled={length === 0} onClick={clock.toggle}>
-        {isPlaying ? words.pause : words.play}
-      </button>
+      <Button
+        look="primary"
+        label={isPlaying ? words.pause : words.play}
+        disabled={length === 0}
+        onClick={clock.toggle}
+      />
       <input
         type="range"
         min={0}

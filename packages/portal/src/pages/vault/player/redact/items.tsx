@@ -1,5 +1,6 @@
 /** The fields of a draft's boxes and muted ranges. */
 import type { VNode } from "preact";
+import { Button } from "../../../../parts/button.tsx";
 import { ChoiceField, TextField } from "../../../../parts/field.tsx";
 import { timeText } from "../../../../parts/recording/positions.ts";
 import { useShell } from "../../../../shell.ts";
@@ -109,9 +110,5 @@ export function BoxItem(props: ItemProps<DraftBox>): VNode {
 }
 
 function LinkButton({ text, onClick }: { readonly text: string; onClick(): void }): VNode {
-  return (
-    <button type="button" class="usa-button usa-button--unstyled" onClick={onClick}>
-      {text}
-    </button>
-  );
+  return <Button look="unstyled" label={text} onClick={onClick} />;
 }

@@ -3,6 +3,7 @@ import { AttestryError, isAttestryError, type Recipe } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { Button } from "../../../../parts/button.tsx";
 import { Failure } from "../../../../parts/failure.tsx";
 import { Progress } from "../../../../parts/progress.tsx";
 import { addressOf } from "../../receive.ts";
@@ -45,9 +46,7 @@ export function Result({ context, object, purpose, kind, words, recipe, onUsed, 
     return (
       <>
         <Progress label={share === undefined ? words.waiting : words.rendering} share={share} detail={words.stay} />
-        <button type="button" class="usa-button usa-button--outline" onClick={onCancel}>
-          {words.cancel}
-        </button>
+        <Button label={words.cancel} onClick={onCancel} />
       </>
     );
   if (isAttestryError(outcome)) {
