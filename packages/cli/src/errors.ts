@@ -38,6 +38,15 @@ export function fileError(error: unknown, path: string, action: string): Attestr
   return new AttestryError(code, `${path} cannot be ${action}: ${reason}.`, { data, cause: error });
 }
 
+/** Runs synchronous work on a file. @throws as `fileError` */
+export function onFile<T>(path: string, action: string, work: () => T): T {
+  try {
+    return work();
+  } catch (error) {
+    throw fileError(error, path, action);
+  }
+}
+
 /** Errors that a wrong path or wrong permissions cause. Trying again does not help. */
 const wrongPath = new Set(["ENOTDIR", "EISDIR", "EEXIST", "EACCES", "EPERM", "EROFS", "ENAMETOOLONG", "ELOOP"]);
 

@@ -5,7 +5,7 @@ import { AttestryError } from "@attestry/core";
 import { checkClock } from "@attestry/core/client";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
-import { fileError } from "../errors.ts";
+import { onFile } from "../errors.ts";
 import { excludeFlag } from "../files/exclude.ts";
 import { reportUnmatched } from "../files/unmatched.ts";
 import { showExamples } from "../help.ts";
@@ -89,10 +89,6 @@ async function watch(context: Context, options: Options, folder: string): Promis
 }
 
 function checkFolder(folder: string): void {
-  try {
-    if (statSync(folder).isDirectory()) return;
-  } catch (error) {
-    throw fileError(error, folder, "watched");
-  }
+  if (onFile(folder, "watched", () => statSync(folder)).isDirectory()) return;
   throw new AttestryError("USAGE_FILE", `${folder} is not a folder.`, { data: { path: folder } });
 }

@@ -3,7 +3,7 @@
 import { constants, copyFileSync, existsSync, lstatSync, realpathSync, statSync } from "node:fs";
 import { resolve } from "node:path";
 import { writeAtomicallySync } from "@attestry/files";
-import { fileError } from "../errors.ts";
+import { fileError, onFile } from "../errors.ts";
 
 /**
  * Writes a file, replacing one of that name, and creates its folders.
@@ -36,11 +36,7 @@ export function writeWithProof(path: string, data: Uint8Array, proof: Uint8Array
     write(data); // into a temporary file, which gets its name after the proof
     writeFileWhole(`${path}.proof`, proof);
   };
-  try {
-    writeAtomicallySync(path, writeBoth, { folderMode: 0o777 });
-  } catch (error) {
-    throw fileError(error, path, "written");
-  }
+  onFile(path, "written", () => writeAtomicallySync(path, writeBoth, { folderMode: 0o777 }));
 }
 
 /**

@@ -11,7 +11,7 @@ import { startServer } from "@attestry/server";
 import * as setUp from "@attestry/server/internal/set-up";
 import { settings, settingsName } from "@attestry/server/internal/settings";
 import type { SettingsFile, Value } from "@attestry/server/internal/settings-file";
-import { fileError } from "../errors.ts";
+import { onFile } from "../errors.ts";
 import { ownFilesOnly, passphraseOfFolder } from "../serve/serving.ts";
 import { readPfx, readTls } from "../serve/tls.ts";
 import { addressOf } from "../settings/folder.ts";
@@ -125,11 +125,7 @@ async function checkTls(text: (name: string) => string | undefined, ask?: () => 
 }
 
 function create(folder: string, mode: number): void {
-  try {
-    makeFolder(folder, mode);
-  } catch (error) {
-    throw fileError(error, folder, "written");
-  }
+  onFile(folder, "written", () => makeFolder(folder, mode));
 }
 
 export interface FirstStart {

@@ -6,7 +6,7 @@ import { passkeyAddress } from "@attestry/server";
 import * as setUp from "@attestry/server/internal/set-up";
 import { settings } from "@attestry/server/internal/settings";
 import type { Value } from "@attestry/server/internal/settings-file";
-import { fileError } from "../errors.ts";
+import { onFile } from "../errors.ts";
 import { isPfx } from "../serve/tls.ts";
 import { readBytes, serverUrl } from "../settings/settings.ts";
 import type { Ask } from "../terminal/questions.ts";
@@ -67,11 +67,7 @@ export function parseAnswer(name: string, value: Value, data: string): Value {
 function checkWritable(folder: string): void {
   let path = folder;
   while (!existsSync(path) && dirname(path) !== path) path = dirname(path);
-  try {
-    accessSync(`${path}${sep}`, constants.W_OK);
-  } catch (error) {
-    throw fileError(error, path, "written");
-  }
+  onFile(path, "written", () => accessSync(`${path}${sep}`, constants.W_OK));
 }
 
 function parseAddress(text: string): string {

@@ -2,7 +2,7 @@
 import { statSync } from "node:fs";
 import { basename } from "node:path";
 import { AttestryError, encodeHex, tidyText } from "@attestry/core";
-import { fileError } from "../errors.ts";
+import { onFile } from "../errors.ts";
 import { readProof, relationTo } from "../files/proof.ts";
 import type { FoundFile } from "../files/walk.ts";
 import { checkValues, connectIssuer } from "../notarize/connect.ts";
@@ -81,7 +81,7 @@ function checkUse(path: string, options: NotarizeOptions): void {
   }
   if (!options.store && (options.recordClass ?? options.purpose) !== undefined)
     throw new AttestryError("USAGE", "The options recordClass and purpose require store: true.");
-  if (!isFile(path))
+  if (!onFile(path, "read", () => statSync(path)).isFile())
     throw new AttestryError(
       "USAGE_FILE",
       `${path} is not a file. Call notarizeFolder, or notarize for each file of a folder.`,
@@ -89,12 +89,4 @@ function checkUse(path: string, options: NotarizeOptions): void {
         data: { path },
       },
     );
-}
-
-function isFile(path: string): boolean {
-  try {
-    return statSync(path).isFile();
-  } catch (error) {
-    throw fileError(error, path, "read");
-  }
 }

@@ -14,7 +14,7 @@ import {
   verify,
 } from "@attestry/core";
 import type { AddressObstacle } from "@attestry/server/pades";
-import { fileError } from "../errors.ts";
+import { onFile } from "../errors.ts";
 import { readSealedPdf } from "../files/pdf.ts";
 import { readProofBytes } from "../files/proof.ts";
 import { besideFile } from "../files/proof-location.ts";
@@ -148,12 +148,9 @@ function existing(out: string): AttestryError {
 
 /** Reads the PDF. Also returns the file mode for the sealed copy, so that the copy is as private as the original. */
 function readWhole(path: string): { pdf: Uint8Array; mode: number } {
-  try {
-    const { size, mode } = statSync(path);
-    if (size <= maxSealedPdfLength) return { pdf: readFileSync(path), mode: (mode & 0o666) | 0o600 };
-  } catch (error) {
-    throw fileError(error, path, "read");
-  }
+  const { size, mode } = onFile(path, "read", () => statSync(path));
+  if (size <= maxSealedPdfLength)
+    return { pdf: onFile(path, "read", () => readFileSync(path)), mode: (mode & 0o666) | 0o600 };
   throw refusal(path, "It is larger than 500 MiB.", "too_large");
 }
 

@@ -13,7 +13,7 @@ import {
 } from "@attestry/core";
 import type { Form } from "@attestry/core/client";
 import { keepOwnerOf } from "@attestry/files/internal/owner";
-import { fileError } from "../errors.ts";
+import { onFile } from "../errors.ts";
 import { homeFolder } from "./home.ts";
 
 /**
@@ -165,9 +165,5 @@ export function readCertificates(path: string): Uint8Array[] {
 
 /** A small file that the user named. @throws USAGE_FILE */
 export function readBytes(path: string): Buffer {
-  try {
-    return readFileSync(path);
-  } catch (error) {
-    throw fileError(error, path, "read");
-  }
+  return onFile(path, "read", () => readFileSync(path));
 }

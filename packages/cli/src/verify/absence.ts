@@ -1,14 +1,12 @@
 /** `attestry proof absence`: proves that a register has no such record. */
-import { readFileSync } from "node:fs";
 import { AttestryError, type Verdict, verifyRecordStatus } from "@attestry/core";
 import { checkNotary, reachNotary } from "@attestry/core/client/judge";
 import { iso } from "@attestry/core/internal/report";
 import type { RecordName } from "@attestry/core/map";
 import type { ExitCode } from "../command.ts";
-import { fileError } from "../errors.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import { openPins } from "../settings/pins.ts";
-import { dataFolder, serverUrl } from "../settings/settings.ts";
+import { dataFolder, readBytes, serverUrl } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { readTrust } from "../trust/read.ts";
 import { exitOf } from "./verification.ts";
@@ -38,19 +36,11 @@ export async function proveAbsence(name: RecordName, options: AbsenceOptions, ou
   const reached = options.proof === undefined ? await reachNotary({ url: serverUrl(options.server) }) : undefined;
   if (reached !== undefined && "error" in reached) throw reached.error;
   const { trust } = checkNotary(reached, openPins(dataFolder(options.data)), file);
-  const proof = (await reached?.notary.recordStatusProof(name)) ?? readSaved(options.proof as string);
+  const proof = (await reached?.notary.recordStatusProof(name)) ?? readBytes(options.proof as string);
   const { verdict, summary, checks, currentAsOf } = await verifyRecordStatus({ ...name, proof, trust });
   if (options.out !== undefined && verdict === "verified") writeFileWhole(options.out, proof, { durable: true });
   const told = verdict === "superseded" ? "exists" : verdict;
   output.value({ ...name, verdict: told, summary, currentAsOf: currentAsOf && iso(currentAsOf), checks });
   output.line(plain(`${headlines[verdict] ?? "? cannot tell"}. ${summary} [${checks[0]?.trust}]`));
   return exitOf[verdict];
-}
-
-function readSaved(path: string): Uint8Array {
-  try {
-    return readFileSync(path);
-  } catch (cause) {
-    throw fileError(cause, path, "read");
-  }
 }

@@ -5,13 +5,13 @@
 import { encodeBase64Url } from "@attestry/core";
 import type { EnrolledIssuer } from "@attestry/core/client";
 import type { VNode } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { notary } from "../../api.ts";
 import type { PageProps } from "../../page.ts";
 import { Problem } from "../../parts/problem.tsx";
 import { SignIn } from "../../parts/sign-in.tsx";
 import { Time } from "../../parts/time.tsx";
-import { useRemote } from "../../remote.ts";
+import { useReading, useRemote } from "../../remote.ts";
 import { fetchSession, type Session } from "../../session.ts";
 import { meetNotary } from "../../verify/first-contact.ts";
 import type { NotarizeWords } from "./context.ts";
@@ -60,11 +60,7 @@ interface NotarizingProps {
 }
 
 function Notarizing({ words, session, stored: { key, journal } }: NotarizingProps): VNode {
-  const [looks, setLooks] = useState(0);
-  const { value, problem } = useRemote(() => findIssuer(encodeBase64Url(key.thumbprint)), `${looks}`);
-  const last = useRef(value);
-  last.current = value ?? last.current; // the known state stays visible while it is loaded again
-  const found = last.current;
+  const { value: found, problem, again } = useReading(() => findIssuer(encodeBase64Url(key.thumbprint)));
   const issuer = found?.issuer;
   const active = issuer?.revokedAt === undefined ? issuer : undefined;
   return (
@@ -72,12 +68,7 @@ function Notarizing({ words, session, stored: { key, journal } }: NotarizingProp
       {problem && <Problem error={problem} />}
       {issuer?.revokedAt !== undefined && <Ended words={words.enrolment} issuer={issuer} />}
       {found && issuer === undefined && (
-        <Enrolment
-          words={words.enrolment}
-          session={session}
-          ownKey={key}
-          onChange={() => setLooks((count) => count + 1)}
-        />
+        <Enrolment words={words.enrolment} session={session} ownKey={key} onChange={again} />
       )}
       {found && <Files words={words.files} ownKey={key} issuer={active} journal={journal} session={session} />}
     </>

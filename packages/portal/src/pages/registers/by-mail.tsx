@@ -3,6 +3,7 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Submit } from "../../parts/button.tsx";
 import { Failure } from "../../parts/failure.tsx";
+import { Field } from "../../parts/field.tsx";
 import { useRemote } from "../../remote.ts";
 import { useShell } from "../../shell.ts";
 import { useAction } from "../../use-action.ts";
@@ -34,24 +35,19 @@ export function MailForm({ words, register, record, onSent }: ByMailProps): VNod
   return (
     <form class="by-mail" onSubmit={send}>
       <p>{record === undefined ? words.own : words.record}</p>
-      <div class="field">
-        <label class="field__label" for="mail">
-          {words.address}
-        </label>
-        <input
-          class="usa-input"
-          id="mail"
-          type="email"
-          autocomplete="email"
-          required
-          aria-describedby="mail-hint"
-          value={address}
-          onInput={(event) => setAddress(event.currentTarget.value)}
-        />
-        <p class="field__hint" id="mail-hint">
-          {words.hint}
-        </p>
-      </div>
+      <Field id="mail" label={words.address} hint={words.hint}>
+        {(tie) => (
+          <input
+            {...tie}
+            class="usa-input"
+            type="email"
+            autocomplete="email"
+            required
+            value={address}
+            onInput={(event) => setAddress(event.currentTarget.value)}
+          />
+        )}
+      </Field>
       {error && <Failure words={words} error={error} />}
       <div class="buttons">
         <Submit look="outline" label={words.go} disabled={busy} />

@@ -2,11 +2,9 @@
 import type { Notes } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { Submit } from "../../parts/button.tsx";
-import { Failure } from "../../parts/failure.tsx";
+import { ActionForm } from "../../parts/action-form.tsx";
 import { TextField } from "../../parts/field.tsx";
 import { Rows } from "../../parts/rows.tsx";
-import { useAction } from "../../use-action.ts";
 import { Panel } from "./act-form.tsx";
 import type { VaultContext } from "./context.ts";
 
@@ -39,17 +37,13 @@ function NotesForm({ context, notes, save }: NotesProps): VNode {
   const words = context.words.notes;
   // Only what was changed is sent, so that a colleague's change of another field stays.
   const [changed, setChanged] = useState<Notes>({});
-  const { busy, error, run } = useAction();
   const typed = { ...notes, ...changed };
   const isLong = (name: "title" | "officer"): boolean => (typed[name] ?? "").length > maxLine;
-  const submit = async (event: Event): Promise<void> => {
-    event.preventDefault();
-    if (!isLong("title") && !isLong("officer")) await run(async () => save?.(changed));
-  };
+  const check = () => (["title", "officer"] as const).filter(isLong).map((name) => `notes-${name}`)[0];
   return (
     <Panel name="notes" title={words.change}>
       <p>{words.text}</p>
-      <form onSubmit={submit}>
+      <ActionForm words={context.words} label={words.save} check={check} act={async () => save?.(changed)}>
         {(["title", "officer"] as const).map((name) => (
           <TextField
             key={name}
@@ -72,9 +66,7 @@ function NotesForm({ context, notes, save }: NotesProps): VNode {
             onInput={({ currentTarget: { value } }) => setChanged((last) => ({ ...last, notes: value }))}
           />
         </div>
-        {error && <Failure words={context.words} error={error} />}
-        <Submit label={words.save} disabled={busy} />
-      </form>
+      </ActionForm>
     </Panel>
   );
 }
