@@ -26,11 +26,10 @@ export function addOptions(command: Command, flags: Readonly<Record<string, Flag
     const {
       help,
       usual,
-      isRequired = false,
-      isRepeated,
+      isRequired, isRepeated,
       parse,
     }: Exclude<Flag, string> = typeof flag === "string" ? { help: flag } : flag;
-    const option = new Option(shown, help).default(usual).makeOptionMandatory(isRequired);
+    const option = new Option(shown, help).default(usual).makeOptionMandatory(isRequired === true);
     if (isRepeated) option.argParser((text, before: readonly string[] = []) => [...before, text]);
     command.addOption(parse === undefined ? option : option.argParser(parse));
   }

@@ -152,6 +152,7 @@ function isOfTable({ table: name, values }: ShownRow, { table, cells, salts, pat
     if (cell.length !== (text === undefined ? 32 : saltLength)) return false;
     hashes.push(text === undefined ? cell : hashCell(cell, text));
   }
-  const valueHash = ifValid(() => checkMapPath(decodeHex(root), path.leaf.key, path));
+  const { leaf } = path;
+  const valueHash = ifValid(() => checkMapPath(decodeHex(root), leaf.key, path));
   return valueHash !== undefined && equalBytes(valueHash, sha256(concatBytes(...hashes, salts)));
 }
