@@ -177,15 +177,10 @@ function whatToState(
   connection: Promise<Connection>,
   relation: Relation | undefined,
 ): NotarizeOptions {
+  const { out, subject, type: contentType, force } = options;
   return {
     connection,
-    ...defined({
-      out: options.out,
-      subject: options.subject,
-      contentType: options.type,
-      relation,
-      force: options.force,
-    }),
+    ...defined({ out, subject, contentType, relation, force }),
     ...((options.key ?? options.issuer ?? options.chain) === undefined ? {} : { isIssuerNamed: true }),
   };
 }
