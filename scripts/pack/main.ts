@@ -62,7 +62,7 @@ async function build(folder: string): Promise<void> {
   rmSync(join(folder, "types/tsconfig.json"));
   writeLibraryTypes(join(folder, "types/library"));
   cpSync(join(cli, "installed"), folder, { recursive: true });
-  for (const name of ["launch.mjs", "up.options", "record.options", "demo.options", "guard.options"])
+  for (const name of ["launch.mjs", "up.options", "record.options", "demo.options", "guard.options", "audit.options"])
     cpSync(join(cli, "bin", name), join(folder, name));
   writeRuntime(join(folder, "runtime"));
   const portal = JSON.parse(readFileSync(join(root, "packages/portal/package.json"), "utf8")) as {

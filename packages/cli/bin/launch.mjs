@@ -7,7 +7,7 @@ const require = createRequire(import.meta.url);
 const { lstatSync, readFileSync, realpathSync, renameSync, symlinkSync } = require("node:fs");
 const { dirname, relative } = require("node:path");
 
-const longLived = ["up", "record", "demo", "guard"];
+const longLived = ["up", "record", "demo", "guard", "audit"];
 
 /** Node's options for a command: those that live long trade a little work for less memory. */
 export function optionsFor(command) {

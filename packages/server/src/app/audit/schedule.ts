@@ -166,7 +166,7 @@ export function openAuditing(parts: AuditingParts): Auditing {
   function startProcess(): ChildProcess {
     const process = fork(new URL("./process.ts", import.meta.url), {
       stdio: ["ignore", "ignore", "pipe", "ipc"],
-      execArgv: [],
+      execArgv: ["--max-semi-space-size=8", "--heap-growing-percent=50"], // less memory, as for `attestry audit`
       serialization: "advanced",
     });
     process.stderr?.on("data", (text: Buffer) => logger.error({ text: String(text) }, "audit"));
