@@ -17,8 +17,6 @@ export interface Follower<Index> {
    * continues in the background.
    */
   catchUp(register: string): Promise<boolean>;
-  /** As `catchUp`, but waits however many steps there are. */
-  complete(register: string): Promise<void>;
   /** What is indexed so far. */
   indexOf(register: string): Index;
   close(): Promise<void>;
@@ -97,9 +95,6 @@ export function createFollower<Index>(
 
   return {
     catchUp,
-    async complete(register) {
-      while (!isClosed && !(await catchUp(register))) await followed(register).building;
-    },
     indexOf: (register) => followed(register).index,
     async close() {
       isClosed = true;

@@ -7,10 +7,10 @@ import type { Listing } from "../../log/map/incomplete.ts";
 import { isPersonalField, type Likeness, likenessOf, toLikenesses } from "../fields/likeness.ts";
 import type { RegisterStore } from "../store.ts";
 import { createFollower } from "./follower.ts";
+import { createLikenessTable, type LikenessTable } from "./likeness-table.ts";
 import { skipMismatch } from "./mismatch.ts";
 import type { RegisterReader } from "./reader.ts";
 import type { CheckedSecrets } from "./values.ts";
-import { createWordTable, depths, type WordTable } from "./word-table.ts";
 
 export interface LikenessIndex {
   /**
@@ -22,7 +22,7 @@ export interface LikenessIndex {
 }
 
 interface Indexed {
-  readonly table: WordTable;
+  readonly table: LikenessTable;
   /** The records whose values passed their check when they last changed. */
   readonly checked: Set<string>;
 }
@@ -37,7 +37,10 @@ export function createLikenessIndex(
     const opened = await (await secrets()).open(digests, undefined, records).catch(skipMismatch(undefined));
     if (opened === undefined) return false;
     for (const record of records) {
-      table.add(record.number, [toLikenesses(likenessOf(record), opened).map(({ text }) => text)]);
+      table.add(
+        record.number,
+        toLikenesses(likenessOf(record), opened).map(({ text }) => text),
+      );
       checked.add(record.number);
     }
     return true;
@@ -45,7 +48,7 @@ export function createLikenessIndex(
 
   const { catchUp, indexOf, close } = createFollower<Indexed>(
     store,
-    () => ({ table: createWordTable(), checked: new Set() }),
+    () => ({ table: createLikenessTable(), checked: new Set() }),
     async (index, rows, register) => {
       const numbers = rows.map(({ number }) => number);
       const records = await reader.readIntact(register, numbers);
@@ -66,10 +69,9 @@ export function createLikenessIndex(
   return {
     async find(register, values) {
       const isWhole = await isComplete(register);
-      const pairs = values
-        .filter(({ name }) => isPersonalField(name))
-        .flatMap((one) => values.flatMap((other) => (other.text === one.text ? [] : [[one, other]])));
-      const found = new Set(pairs.flatMap((pair) => [...indexOf(register).table.find(pair, depths.numbers)]));
+      const othersOf = (own: string): string[] => values.flatMap(({ text }) => (text === own ? [] : text));
+      const personal = values.filter(({ name }) => isPersonalField(name));
+      const found = new Set(personal.flatMap(({ text }) => indexOf(register).table.find(text, othersOf(text))));
       return isWhole ? [...found] : { atLeast: [...found] };
     },
     close,
