@@ -1,7 +1,8 @@
 /** The page after a failed sign-in: one sentence, and links to continue. No scripts, no external assets. */
-import { createHash } from "node:crypto";
+
 import type { ErrorCode } from "@attestry/core";
 import type { FastifyReply } from "fastify";
+import { sendPage } from "../http/plain-page.ts";
 
 type Language = "en" | "es";
 
@@ -44,11 +45,6 @@ const words: Readonly<Record<Language, Words>> = {
   },
 };
 
-const style =
-  "body{font:1.06rem/1.5 system-ui,sans-serif;max-width:36rem;margin:3rem auto;padding:0 1rem;color:#1b1b1b;background:#fff}h1{font-size:1.6rem}a{color:#005ea2}";
-const styleHash = createHash("sha256").update(style).digest("base64");
-const policy = `default-src 'none'; style-src 'sha256-${styleHash}'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'`;
-
 /** @param again path that starts the same sign-in again, on this server; undefined if there is none */
 export function sendProblemPage(
   reply: FastifyReply,
@@ -57,19 +53,6 @@ export function sendProblemPage(
   const language: Language = /^\s*es\b/i.test(accepts) ? "es" : "en";
   const { title, problems, other, home, again: retry } = words[language];
   const link = again === undefined ? "" : `<p><a href="${again}">${retry}</a></p>\n`;
-  return reply
-    .code(status)
-    .type("text/html; charset=utf-8")
-    .headers({
-      "cache-control": "no-store",
-      "content-security-policy": policy,
-      "x-content-type-options": "nosniff",
-      "referrer-policy": "no-referrer",
-    })
-    .send(`<!doctype html>
-<html lang="${language}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${title}</title><style>${style}</style></head>
-<body><main><h1>${title}</h1>
-<p>${problems[code] ?? other}</p>
-${link}<p><a href="/">${home}</a></p></main></body></html>
-`);
+  const body = `<h1>${title}</h1>\n<p>${problems[code] ?? other}</p>\n${link}<p><a href="/">${home}</a></p>`;
+  return sendPage(reply.code(status).header("cache-control", "no-store"), title, body, language);
 }

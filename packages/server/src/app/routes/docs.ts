@@ -2,8 +2,9 @@
  * Documentation of the API: its OpenAPI 3.1 document, that document as an HTML page, and a front page. No scripts, no
  * external assets.
  */
-import { createHash } from "node:crypto";
-import type { FastifyInstance, FastifyReply } from "fastify";
+
+import type { FastifyInstance } from "fastify";
+import { sendPage } from "../../http/plain-page.ts";
 import type { RouteContext } from "./context.ts";
 
 export async function docsRoutes(app: FastifyInstance): Promise<void> {
@@ -15,55 +16,26 @@ export async function docsRoutes(app: FastifyInstance): Promise<void> {
   });
   app.get("/docs", { schema: hide }, async (_request, reply) => {
     page ??= docsPage(app.swagger() as Document, app.hasRoute({ method: "GET", url: "/manual/*" }));
-    return sendPage(reply, page);
+    return sendPage(reply, "Attestry notary: HTTP interface", page);
   });
 }
 
 /** The front page of a notary without the portal. */
 export async function homeRoutes(app: FastifyInstance, { notary }: RouteContext): Promise<void> {
   app.get("/", { schema: { hide: true } }, async (_request, reply) =>
-    sendPage(reply, homePage(notary.origin, notary.status.head.size)),
+    sendPage(reply, "Attestry notary", homePage(notary.origin, notary.status.head.size)),
   );
 }
 
-const style = `
-body{font:16px/1.5 system-ui,sans-serif;max-width:52rem;margin:2rem auto;padding:0 1rem;color:#1b1b1b;background:#fff}
-h1{font-size:1.6rem}h2{font-size:1.2rem;margin-top:2.5rem;text-transform:capitalize}
-code{background:#f0f0f0;padding:.1em .3em;border-radius:3px;word-break:break-word}
-dt{margin-top:1.2rem}dd{margin:.2rem 0 0 1.2rem}a{color:#005ea2}
-table{border-collapse:collapse;margin-top:.4rem}td{padding:.1rem 1rem .1rem 0;vertical-align:top}
-`;
-const styleHash = createHash("sha256").update(style).digest("base64");
-const policy = `default-src 'none'; style-src 'sha256-${styleHash}'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'`;
-
-function sendPage(reply: FastifyReply, body: string): FastifyReply {
-  return reply
-    .type("text/html; charset=utf-8")
-    .headers({
-      "content-security-policy": policy,
-      "x-content-type-options": "nosniff",
-      "referrer-policy": "no-referrer",
-    })
-    .send(body);
-}
-
-function layout(title: string, body: string): string {
-  const head = `<meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${title}</title><style>${style}</style>`;
-  return `<!doctype html>\n<html lang="en"><head>${head}</head><body>\n${body}\n</body></html>\n`;
-}
-
 function homePage(origin: string, size: number): string {
-  return layout(
-    "Attestry notary",
-    `<h1>Attestry notary</h1>
+  return `<h1>Attestry notary</h1>
 <p>This is the log <code>${escapeHtml(origin)}</code>. It has ${size.toLocaleString("en")} signed hashes of files, and proves to anyone
 who made each file, that it has not changed, and when it existed. The log does not contain the files.</p>
 <p>To notarize a file: <code>attestry notarize FILE --server URL</code><br>
 To verify one: <code>attestry verify FILE</code></p>
 <ul><li><a href="/docs">The HTTP interface</a> (<a href="/openapi.json">OpenAPI</a>)</li>
 <li><a href="/v1/status">Status and keys</a></li>
-<li><a href="/log/checkpoint">The newest checkpoint</a></li></ul>`,
-  );
+<li><a href="/log/checkpoint">The newest checkpoint</a></li></ul>`;
 }
 
 interface Operation {
@@ -98,7 +70,7 @@ function docsPage(document: Document, hasManual: boolean): string {
 <code>/entries</code> and <code>/.well-known</code> they are RFC 9290 in CBOR. Repeating a registration is safe.</p>
 <p>Try <a href="/v1/status"><code>GET /v1/status</code></a> or <a href="/v1/registers"><code>GET /v1/registers</code></a>.
 ${hasManual ? `<a href="/manual/http">The manual</a>` : "The manual's page <code>http.md</code>"} has examples with curl, and shows how to generate a client.</p>`;
-  return layout("Attestry notary: HTTP interface", intro + sections.join("\n"));
+  return intro + sections.join("\n");
 }
 
 function describe(path: string, method: string, operation: Operation): string {

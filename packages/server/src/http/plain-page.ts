@@ -1,0 +1,24 @@
+/** Pages that the server writes itself: no scripts, no external assets. */
+import { createHash } from "node:crypto";
+import type { FastifyReply } from "fastify";
+
+const style = `
+body{font:16px/1.5 system-ui,sans-serif;max-width:52rem;margin:2rem auto;padding:0 1rem;color:#1b1b1b;background:#fff}
+h1{font-size:1.6rem}h2{font-size:1.2rem;margin-top:2.5rem;text-transform:capitalize}
+code{background:#f0f0f0;padding:.1em .3em;border-radius:3px;word-break:break-word}
+dt{margin-top:1.2rem}dd{margin:.2rem 0 0 1.2rem}a{color:#005ea2}
+table{border-collapse:collapse;margin-top:.4rem}td{padding:.1rem 1rem .1rem 0;vertical-align:top}
+`;
+const styleHash = createHash("sha256").update(style).digest("base64");
+const headers = {
+  "content-security-policy": `default-src 'none'; style-src 'sha256-${styleHash}'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'`,
+  "x-content-type-options": "nosniff",
+  "referrer-policy": "no-referrer",
+};
+
+/** @param title and `body` are HTML */
+export function sendPage(reply: FastifyReply, title: string, body: string, language = "en"): FastifyReply {
+  const head = `<meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${title}</title><style>${style}</style>`;
+  const page = `<!doctype html>\n<html lang="${language}"><head>${head}</head>\n<body><main>${body}</main></body></html>\n`;
+  return reply.type("text/html; charset=utf-8").headers(headers).send(page);
+}
