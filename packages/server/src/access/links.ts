@@ -2,9 +2,8 @@
 import type { Logger } from "pino";
 import type { Invitations } from "./invitations.ts";
 import type { LateEndings } from "./late-endings.ts";
-import { createOnceStore } from "./once.ts";
 import { localPrincipal } from "./roles.ts";
-import { deriveSecret, newSecret } from "./secrets.ts";
+import { deriveSecret, hashSecret, newSecret } from "./secrets.ts";
 
 export interface Links {
   /** A code for `/auth/local?code=`. Other notaries of the database accept it once `stored` has resolved. */
@@ -14,13 +13,23 @@ export interface Links {
 }
 
 const lifetime = 10 * 60;
+const mostLocal = 100;
 
 /** Links in memory, for a notary without a shared database. @param now whole seconds of Unix time */
 export function createLocalLinks(now: () => number): Links {
-  const codes = createOnceStore<true>({ lifetime, most: 100 }, now);
+  /** When each link ends, by its code's hash; oldest first. */
+  const ends = new Map<string, number>();
   return {
-    make: () => ({ code: codes.put(true), stored: Promise.resolve() }),
-    use: async (code) => codes.take(code) !== undefined,
+    make() {
+      const code = newSecret();
+      if (ends.set(hashSecret(code), now() + lifetime).size > mostLocal)
+        ends.delete(ends.keys().next().value as string);
+      return { code, stored: Promise.resolve() };
+    },
+    async use(code) {
+      const end = ends.get(hashSecret(code)) ?? 0;
+      return ends.delete(hashSecret(code)) && now() < end;
+    },
   };
 }
 
