@@ -42,6 +42,16 @@ export function optional<T>(row: Row | undefined, toValue: (row: Row) => T): T |
   return row === undefined ? undefined : toValue(row);
 }
 
+/** The entries from `from` up to `to`, of rows with index and entry. @throws FATAL_CORRUPT if one is missing */
+export function toEntries(rows: readonly Row[], from: number, to: number): Uint8Array[] {
+  return Array.from({ length: to - from }, (_, at) => {
+    const [index, entry] = rows[at] ?? [];
+    if (index === from + at && entry instanceof Uint8Array) return entry;
+    const message = `Entry ${from + at} is missing from the store. Run attestry audit.`;
+    throw new AttestryError("FATAL_CORRUPT", message, { data: { index: from + at } });
+  });
+}
+
 /** How a table is scanned; tables and columns have the same names in every SQL driver. */
 export interface ScannedTable<R> {
   readonly select: string;

@@ -11,7 +11,7 @@ import {
   type LogStore,
   type LookUpRange,
 } from "../log-store.ts";
-import { optional, scannedTables, toBytes, toCosigned, toHead, toInteger, toScannedRows } from "../rows.ts";
+import { optional, scannedTables, toBytes, toCosigned, toEntries, toHead, toInteger, toScannedRows } from "../rows.ts";
 import { checkSize, createAppender, readState } from "./log-append.ts";
 import { checkNoLoss, reportLoss } from "./log-loss.ts";
 import { createLogLock, readSize, tryWrite, watchSize } from "./log-sharing.ts";
@@ -87,7 +87,7 @@ function createStore(
       for (const [at, index] of await database.read(text, values)) found[toInteger(at) - 1] = toInteger(index);
       return found;
     },
-    readEntries: (from, to) => readEntries(database, sql, from, to),
+    readEntries: async (from, to) => toEntries(await database.read(sql.readEntries, [from, to]), from, to),
     readTile: (level, index) => one(sql.readTile, [level, index], ([hashes]) => toBytes(hashes)),
     lookUp: (key, range) => lookUp(database, sql, key, range),
     readHeadOf: (index) => one(sql.readHeadOf, [index], scannedTables.heads.toRow),
@@ -113,16 +113,6 @@ function createStore(
       mark?.close();
     },
   };
-}
-
-async function readEntries(database: Database, sql: LogSql, from: number, to: number): Promise<Uint8Array[]> {
-  const rows = await database.read(sql.readEntries, [from, to]);
-  for (let at = 0; at < to - from; at++) {
-    if (rows[at]?.[0] === from + at) continue;
-    const message = `Entry ${from + at} is missing from the store. Run attestry audit.`;
-    throw new AttestryError("FATAL_CORRUPT", message, { data: { index: from + at } });
-  }
-  return rows.map((row) => toBytes(row[1]));
 }
 
 /** The most runs that one query probes, since the statement lists them. */

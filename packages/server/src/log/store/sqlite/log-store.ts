@@ -3,16 +3,34 @@
  * A thread writes; reads use a separate connection on the calling thread.
  */
 
-import type { DatabaseSync } from "node:sqlite";
+import type { DatabaseSync, SQLInputValue } from "node:sqlite";
 import { AttestryError } from "@attestry/core";
 import { checkPages } from "../../../db/sqlite/check.ts";
 import { lockFolder, translate } from "../../../db/sqlite/database.ts";
 import { findRegression, openHighWaterMark, readHighWaterMark } from "../high-water.ts";
-import { type AdmittedEntry, type CurrentHead, entriesPerRun, type LogStore, type LookUpRange } from "../log-store.ts";
-import { headColumns, optional, scannedTables, toBytes, toCosigned, toHead, toInteger } from "../rows.ts";
+import {
+  type AdmittedEntry,
+  type CurrentHead,
+  entriesPerRun,
+  type LogRows,
+  type LogStore,
+  type LookUpRange,
+} from "../log-store.ts";
+import {
+  headColumns,
+  optional,
+  type Row,
+  type ScannedTable,
+  scannedTables,
+  toBytes,
+  toCosigned,
+  toEntries,
+  toHead,
+  toInteger,
+  toScannedRows,
+} from "../rows.ts";
 import { confineToReading, readTogether } from "./connection.ts";
 import { openDatabase } from "./database.ts";
-import { prepareScans, type Query } from "./rows.ts";
 import { createSqliteWriter, type SqliteWriter, writerThread } from "./writer.ts";
 
 export interface SqliteStoreOptions {
@@ -83,7 +101,7 @@ function createStore(db: DatabaseSync, folder: string, { origin, readOnly, threa
     tryWrite: writer.tryWrite,
     findSeen: async (statements) =>
       translate(() => readTogether(db, () => statements.map((statement) => findSeen(sql, statement)))),
-    readEntries: async (from, to) => translate(() => readEntries(sql, from, to)),
+    readEntries: async (from, to) => translate(() => toEntries(sql.entries.all(from, to), from, to)),
     readTile: async (level, index) => translate(() => sql.tile.get(level, index)?.[0] as Uint8Array | undefined),
     lookUp: async (key, range) => translate(() => lookUp(sql, key, range)),
     readHeadOf: async (index) => translate(() => optional(sql.headOf.get(index), scannedTables.heads.toRow)),
@@ -91,7 +109,7 @@ function createStore(db: DatabaseSync, folder: string, { origin, readOnly, threa
     putCosigned: writer.putCosigned,
     readCosigned: async (index) => translate(() => optional(sql.cosignedOf.get(index), toCosigned)),
     readLatestCosigned: async () => translate(() => optional(sql.latestCosigned.get(), toCosigned)),
-    scan: async (table, after, limit) => translate(() => sql.scans[table](after, limit)),
+    scan: async (table, after, limit) => translate(() => scan(sql, table, after, limit)),
     check: async () => translate(() => [...(regression === undefined ? [] : [regression]), ...checkPages(db)]),
     close: async () => {
       translate(() => db.close());
@@ -114,6 +132,12 @@ const readersWriter: SqliteWriter = {
   close: async () => {},
 };
 
+/** A prepared statement whose rows are arrays of columns. */
+interface Query {
+  get(...parameters: SQLInputValue[]): Row | undefined;
+  all(...parameters: SQLInputValue[]): Row[];
+}
+
 type Statements = ReturnType<typeof prepareStatements>;
 
 function prepareStatements(db: DatabaseSync) {
@@ -122,6 +146,8 @@ function prepareStatements(db: DatabaseSync) {
     statement.setReturnArrays(true); // rows are arrays, which the declared types do not reflect
     return statement as unknown as Query;
   };
+  const prepareScan = ({ select, keyColumns, start }: Omit<ScannedTable<unknown>, "key">): Query =>
+    prepare(`${select} WHERE (${keyColumns}) > (${start.map(() => "?")}) ORDER BY ${keyColumns} LIMIT ?`);
   const head = `SELECT ${headColumns}`;
   const found = "SELECT idx FROM look_up WHERE run = ? AND key = ? AND idx >= ? AND idx < ? ORDER BY idx";
   return {
@@ -136,7 +162,7 @@ function prepareStatements(db: DatabaseSync) {
     descending: prepare(`${found} DESC LIMIT ?`),
     cosignedOf: prepare("SELECT size, note FROM cosigned WHERE size > ? ORDER BY size LIMIT 1"),
     latestCosigned: prepare("SELECT size, note FROM cosigned ORDER BY size DESC LIMIT 1"),
-    scans: prepareScans(prepare),
+    scans: new Map(Object.entries(scannedTables).map(([name, table]) => [name, prepareScan(table)])),
   };
 }
 
@@ -148,14 +174,10 @@ function findSeen(sql: Statements, { issuedAt, leafHash }: Pick<AdmittedEntry, "
   return sql.seen.get(issuedAt, leafHash)?.[0] as number | undefined;
 }
 
-function readEntries(sql: Statements, from: number, to: number): Uint8Array[] {
-  const rows = sql.entries.all(from, to);
-  for (let at = 0; at < to - from; at++) {
-    if (rows[at]?.[0] === from + at && rows[at]?.[1] instanceof Uint8Array) continue;
-    const message = `Entry ${from + at} is missing from the store. Run attestry audit.`;
-    throw new AttestryError("FATAL_CORRUPT", message, { data: { index: from + at } });
-  }
-  return rows.map((row) => toBytes(row[1]));
+function scan<T extends keyof LogRows>(sql: Statements, name: T, after: LogRows[T] | undefined, limit: number) {
+  const table = scannedTables[name];
+  const key = after === undefined ? table.start : table.key(after);
+  return toScannedRows(table, after, (sql.scans.get(name) as Query).all(...key, limit));
 }
 
 function lookUp(sql: Statements, key: Uint8Array, { from, to, limit, order }: LookUpRange): number[] {
