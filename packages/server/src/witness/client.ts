@@ -5,7 +5,7 @@
  */
 
 import { type ErrorCode, encodeNote, encodeUtf8, isAttestryError, type NoteSignature, parseNote } from "@attestry/core";
-import { createLock } from "@attestry/core/lock";
+import { every } from "@attestry/core/internal/every";
 import { backOff, pause } from "@attestry/core/retry";
 import { satisfies, type WitnessGroup } from "@attestry/core/tlog";
 import type { Logger } from "pino";
@@ -49,10 +49,6 @@ export interface WitnessClientOptions {
   readonly logger: Logger;
   /** Time-out of a request in milliseconds. Default 5,000. */
   readonly timeout?: number;
-  /**
-   * The minimum number of milliseconds between two stored checkpoints, which take some kilobytes each. Default 10,000.
-   */
-  readonly saveEvery?: number;
   /** Milliseconds before a failed request is retried, doubled with each failure up to a minute. Default 1,000. */
   readonly retryAfter?: number;
 }
@@ -90,6 +86,8 @@ interface Asked {
 }
 
 const longestPause = 60_000;
+/** The minimum number of milliseconds between two stored checkpoints, which take some kilobytes each. */
+const saveEvery = 10_000;
 
 export function createWitnessClient(options: WitnessClientOptions): WitnessClient {
   const { targets, quorum, logger, timeout = 5000, retryAfter = 1000 } = options;
@@ -233,39 +231,25 @@ export function createWitnessClient(options: WitnessClientOptions): WitnessClien
 }
 
 /** Stores cosigned checkpoints, at most one per `saveEvery`. The latest one is always stored eventually. */
-function createCosignedSaver({ save, saveEvery = 10_000, logger }: WitnessClientOptions): {
+function createCosignedSaver({ save, logger }: WitnessClientOptions): {
   save(head: CurrentHead): void;
   close(): Promise<void>;
 } {
   let latest: CurrentHead | undefined;
-  let timer: NodeJS.Timeout | undefined;
-  const writing = createLock();
-
-  function write(): void {
+  let due = 0;
+  async function write(): Promise<void> {
     if (latest === undefined) return;
     const { size, note } = latest;
-    latest = undefined;
-    writing
-      .run(() => save(size, note))
-      .catch((error: unknown) => {
-        logger.error({ err: error, size }, "a cosigned checkpoint could not be stored");
-      });
-    timer = setTimeout(() => {
-      timer = undefined;
-      write();
-    }, saveEvery);
-    timer.unref();
+    [latest, due] = [undefined, performance.now() + saveEvery];
+    await save(size, note).catch((err) => logger.error({ err, size }, "a cosigned checkpoint could not be stored"));
   }
-
+  const saving = every("storing cosigned checkpoints", Number.POSITIVE_INFINITY, write, { logger });
   return {
-    save(head: CurrentHead): void {
+    save(head) {
       latest = head;
-      if (timer === undefined) write();
+      if (performance.now() >= due) void saving.run();
+      else saving.wake(due - performance.now());
     },
-    async close(): Promise<void> {
-      write();
-      clearTimeout(timer);
-      await writing.idle();
-    },
+    close: () => saving.run().then(saving.stop),
   };
 }
