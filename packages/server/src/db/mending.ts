@@ -9,10 +9,3 @@ export interface Repaired {
 
 /** Called with each edited row before it is overwritten or deleted. */
 export type SaveEvidence = (table: string, row: object) => void | Promise<void>;
-
-/** Whether a row has these values; its other columns are ignored. */
-export function hasValues(row: object, values: object): boolean {
-  const plain = (value: unknown): unknown =>
-    value instanceof Uint8Array ? `x'${Buffer.from(value).toString("hex")}'` : value;
-  return Object.entries(values).every(([column, value]) => plain(Reflect.get(row, column)) === plain(value));
-}

@@ -1,5 +1,6 @@
 /** Makes a table equal to another of the same columns, page by page, so that memory does not depend on their size. */
-import { hasValues, type SaveEvidence } from "../mending.ts";
+import { equalBytes } from "@attestry/core";
+import type { SaveEvidence } from "../mending.ts";
 import { take } from "./dialect.ts";
 import { insertRows } from "./rows.ts";
 import type { AnyTables, Sql } from "./schema.ts";
@@ -63,6 +64,15 @@ export async function* readPairs(
   }
 }
 
+/** The columns of `values` in which the row has something else. A column that an earlier version lacks is null. */
+export function differingColumns(row: object, values: object): string[] {
+  return Object.entries(values).flatMap(([column, value]) => {
+    const stored: unknown = Reflect.get(row, column) ?? null;
+    const areBytes = stored instanceof Uint8Array && value instanceof Uint8Array;
+    return (areBytes ? equalBytes(stored, value) : stored === (value ?? null)) ? [] : [column];
+  });
+}
+
 function compareKeys({ key }: Keyed, one: AnyRow, other: AnyRow): number {
   const comparisons = key.map((column) => {
     const [a, b] = [one[column], other[column]];
@@ -92,7 +102,11 @@ export async function alignRows(on: Sql<AnyTables>, model: Sql<AnyTables>, align
   }
   let count = 0;
   for await (const [stored, wanted] of readPairs(on, model, alignment)) {
-    if (stored !== undefined && (wanted === undefined ? stays?.(stored) : hasValues(stored, wanted))) continue;
+    if (
+      stored !== undefined &&
+      (wanted === undefined ? stays?.(stored) : differingColumns(stored, wanted).length === 0)
+    )
+      continue;
     if (stored !== undefined) wrong.push(stored);
     if (wanted !== undefined) lacking.push(wanted);
     if (++count % pageSize === 0) await write();

@@ -3,8 +3,8 @@
  * newest known head, the tables are made equal to it in one transaction; otherwise nothing is changed.
  */
 import { AttestryError, encodeHex, parseVerifierKey } from "@attestry/core";
-import { hasValues, type Repaired } from "../../db/mending.ts";
-import { type AnyRow, alignRows } from "../../db/sql/compare.ts";
+import type { Repaired } from "../../db/mending.ts";
+import { type AnyRow, alignRows, differingColumns } from "../../db/sql/compare.ts";
 import type { AnyTables, Sql, Tables } from "../../db/sql/schema.ts";
 import { openTables } from "../../db/tables.ts";
 import { createNoteChecker } from "../audit/notes.ts";
@@ -124,10 +124,10 @@ async function writeLogRow(on: Sql<AnyTables>, plan: Plan): Promise<boolean> {
     .updateTable("log")
     .set(({ ref }) => ({ origin: ref("origin") }))
     .execute();
-  if (!hasValues((await readLogRow(on)) ?? {}, before ?? {}))
+  if (differingColumns((await readLogRow(on)) ?? {}, before ?? {}).length > 0)
     throw new AttestryError("CONFLICT_LOCKED", "Another notary is writing to this log. Stop all of them, then repair.");
   const right = { origin, note: newest.note, ...(storage.isShared && { size: newest.size }) };
-  if (before !== undefined && hasValues(before, right)) return false;
+  if (before !== undefined && differingColumns(before, right).length === 0) return false;
   if (before !== undefined) await saveEvidence("log", before);
   const query = before ? db.updateTable("log").set(right) : db.insertInto("log").values({ id: 1, ...right });
   await query.execute();

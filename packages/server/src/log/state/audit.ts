@@ -1,9 +1,11 @@
 /** The audit of declared collections: each difference that `compare` finds, in words. */
+
 import { encodeHex, sha256 } from "@attestry/core";
+import { differingColumns } from "../../db/sql/compare.ts";
 import type { Finding } from "../audit/finding.ts";
 import type { Collection, Declared, Sources } from "./collection.ts";
 import { type Comparison, compare, fits } from "./compare.ts";
-import { differingColumns, keyOf, withoutSecrets } from "./rows.ts";
+import { keyOf, withoutSecrets } from "./rows.ts";
 
 /**
  * Changes nothing, and may run beside the notary.

@@ -2,9 +2,9 @@
  * The one comparison of stored rows with expected ones. The audit prints its differences, and the repair applies them.
  * It reads a page of rows at a time, and the notary may be running.
  */
-import { readPages } from "../../db/sql/compare.ts";
+import { differingColumns, readPages } from "../../db/sql/compare.ts";
 import type { Collection, Expected, Sources } from "./collection.ts";
-import { differingColumns, findRows, keyOf, withOwnNames, withTable } from "./rows.ts";
+import { findRows, keyOf, withOwnNames, withTable } from "./rows.ts";
 
 export interface Comparison<Row extends object = object> {
   /** What identifies the row, also if none is stored. */

@@ -2,11 +2,13 @@
  * Collections of documents: each row has the bytes whose hash is one of the notary's events, and that event's entry. Its
  * other columns follow from those two.
  */
+
 import { equalBytes, type Statement, sha256 } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { differingColumns } from "../../db/sql/compare.ts";
 import type { OwnState } from "../map/own-state.ts";
 import { type Collection, type Declared, once, type Sources } from "./collection.ts";
-import { differingColumns, findRows, keyOf, withTable } from "./rows.ts";
+import { findRows, keyOf, withTable } from "./rows.ts";
 
 interface DocumentRow {
   readonly entry: number;

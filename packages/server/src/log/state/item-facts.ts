@@ -18,9 +18,6 @@ export function nameOf({ kind, register, id }: ItemId): string {
 /** The value of an item that does not exist, or of an empty list. */
 const nothing = new Uint8Array(32);
 
-/** The value of an item that could not be derived from the log. No row matches it. */
-export const unknown: Uint8Array = new Uint8Array(32).fill(255);
-
 export function digestOf(value: unknown): Uint8Array {
   const isEmpty = value === undefined || (Array.isArray(value) && value.length === 0);
   return isEmpty ? nothing : sha256(encodeUtf8(canonical(value)));

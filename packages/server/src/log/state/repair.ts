@@ -1,12 +1,14 @@
 /** The repair of declared collections: applies each difference that `compare` finds. */
+
 import type { Repaired, SaveEvidence } from "../../db/mending.ts";
+import { differingColumns } from "../../db/sql/compare.ts";
 import type { AnyTables, Sql } from "../../db/sql/schema.ts";
 import { deleteRows, updateRows } from "../../db/sql/select.ts";
 import type { Storage } from "../../db/storage.ts";
 import { nameOf } from "./audit.ts";
 import type { Collection, Declared, Sources } from "./collection.ts";
 import { type Comparison, compare, fits } from "./compare.ts";
-import { differingColumns, findRows, keyOf, tablesIn, withoutSecrets } from "./rows.ts";
+import { findRows, keyOf, tablesIn, withoutSecrets } from "./rows.ts";
 
 export interface RepairParts {
   readonly storage: Storage;

@@ -1,5 +1,7 @@
 /** The rows of a collection as they are stored. Nothing that is read here is checked yet. */
-import { encodeHex, equalBytes, isAttestryError, sha256 } from "@attestry/core";
+
+import { encodeHex, sha256 } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { AnyRow } from "../../db/sql/compare.ts";
 import { type AnyTables, type Schema, type Sql, storedName, type Tables } from "../../db/sql/schema.ts";
 import { selectRows } from "../../db/sql/select.ts";
@@ -22,12 +24,8 @@ export function tablesIn(
   async function open(schema: Schema): Promise<unknown> {
     const storage = storageOf(schema);
     if (!storage.isShared && schema.file === undefined) return undefined;
-    try {
-      return opened.adopt(await openTables(storage, schema, { readOnly }), (tables) => tables.close());
-    } catch (error) {
-      if (isAttestryError(error) && error.code === "NOT_FOUND") return undefined;
-      throw error;
-    }
+    const tables = await openTables(storage, schema, { readOnly }).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
+    return opened.adopt(tables, (one) => one?.close());
   }
   return <DB>(schema: Schema<DB>) => {
     if (!known.has(schema)) known.set(schema, open(schema));
@@ -73,15 +71,6 @@ export function withOwnNames({ schema, table }: Omit<Table, "key">, rows: AnyRow
       delete row[shared];
     }
   return rows;
-}
-
-/** The columns of `values` in which the row has something else. A column that an earlier version lacks is null. */
-export function differingColumns(row: object, values: object): string[] {
-  return Object.entries(values).flatMap(([column, value]) => {
-    const stored: unknown = Reflect.get(row, column) ?? null;
-    const areBytes = stored instanceof Uint8Array && value instanceof Uint8Array;
-    return (areBytes ? equalBytes(stored, value) : stored === (value ?? null)) ? [] : [column];
-  });
 }
 
 export function withoutSecrets({ secrets = [] }: Pick<Declared<object>, "secrets">, row: object): AnyRow {

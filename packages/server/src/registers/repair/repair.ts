@@ -4,15 +4,14 @@
  * replaced.
  */
 import { rmSync } from "node:fs";
-import { equalBytes, isAttestryError } from "@attestry/core";
+import { isAttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { Logger } from "pino";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { Repaired, SaveEvidence } from "../../db/mending.ts";
 import type { Storage } from "../../db/storage.ts";
-import type { Fact } from "../../log/map/own-state.ts";
 import type { Collection } from "../../log/state/collection.ts";
-import { digestOf, type ItemId, unknown } from "../../log/state/item-facts.ts";
+import { digestOf, type ItemId } from "../../log/state/item-facts.ts";
 import { repairCollections } from "../../log/state/repair.ts";
 import { type Derived, deriveRegisters } from "../derive/replay.ts";
 import { documentCollections, histories, itemTables, keyCollections } from "../examine/collections.ts";
@@ -22,9 +21,9 @@ import { createBlinding } from "../state/blinding.ts";
 import { stateEntry } from "../state/entries.ts";
 import { describeItem } from "../state/facts.ts";
 import { openRegisterState } from "../state/open.ts";
-import { type RegistersUpgrade, startRegisters } from "../state/start.ts";
+import { type RegistersUpgrade, type StateFacts, startRegisters } from "../state/start.ts";
 import { openRegisterStore } from "../store.ts";
-import { listLosses, type StateFacts, type WriteOff, writeOff } from "./write-off.ts";
+import { listLosses, type WriteOff, writeOff } from "./write-off.ts";
 
 export interface RepairRegistersParts {
   readonly storage: Storage;
@@ -127,7 +126,7 @@ export async function repairRegisters(parts: RepairRegistersParts): Promise<Regi
     const lossesOf = ({ damaged, incomplete }: Examiner) =>
       Map.groupBy([...damaged.values(), ...incomplete], ({ register }) => register);
     let left = await mendItems();
-    if (await stateDerived(left.on, stateFacts)) left = await mendItems();
+    if (await upgrade?.complete(left.on, stateFacts)) left = await mendItems();
     for (const [register, lost] of lossesOf(left.on))
       if (parts.writeOff) writtenOff.push(...(await writeOff(left.on, stateFacts, parts.writeOff, register, lost)));
     if (writtenOff.length > 0) left = await mendItems();
@@ -137,19 +136,4 @@ export async function repairRegisters(parts: RepairRegistersParts): Promise<Regi
   });
   await store.purge();
   return result();
-}
-
-/**
- * A record's fact is `unknown` if one of its steps was missing when the log first got facts. States the real fact of each
- * such record whose steps are complete now, and returns whether there was one.
- */
-async function stateDerived({ damaged, prover, derive }: Examiner, stateFacts: StateFacts): Promise<boolean> {
-  let isChanged = false;
-  for (const [name, item] of damaged) {
-    const [{ value }] = (await prover.facts([name])) as [Fact];
-    const derived = value !== undefined && equalBytes(value, unknown) ? await derive?.(item) : undefined;
-    if (derived !== undefined) await stateFacts(item.register, new Map([[name, derived]]));
-    isChanged ||= derived !== undefined;
-  }
-  return isChanged;
 }

@@ -3,17 +3,16 @@
  * on a record yet can be written off: an application with its objections, proposed rules, and subscriptions to alerts.
  * Anything that a court ordered can never be written off.
  */
+
 import { recordsOf } from "@attestry/core/register";
 import { selectRows } from "../../db/sql/select.ts";
 import { doubtful } from "../../log/state/item-collections.ts";
 import { type ItemId, nameOf } from "../../log/state/item-facts.ts";
 import type { Examiner } from "../examine/examiner.ts";
 import { isDecided, isPending, parseApplication } from "../state/application.ts";
+import type { StateFacts } from "../state/start.ts";
 import { listWaiting } from "../store/applications.ts";
 import { parcelsOpenedBy } from "../store.ts";
-
-/** Logs the next values of items, by their facts' names. It writes no rows. */
-export type StateFacts = (register: string, next: ReadonlyMap<string, unknown>) => Promise<void>;
 
 export interface WriteOff {
   /** The losses to write off, named like `land/48` (an application), `land/proposals` or `land/subscriptions`. */

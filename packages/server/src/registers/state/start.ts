@@ -1,4 +1,5 @@
 /** Start-up of the registers: finishes what a crash interrupted, and lets an upgrade bring them into today's form. */
+
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { Logger } from "pino";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
@@ -6,6 +7,7 @@ import type { AnyRow } from "../../db/sql/compare.ts";
 import { hasRows } from "../../db/sql/select.ts";
 import type { IsSealed } from "../../keys/seal.ts";
 import type { OwnState } from "../../log/map/own-state.ts";
+import type { ItemId } from "../../log/state/item-facts.ts";
 import type { RegisterStore } from "../store.ts";
 import type { RegisterState } from "./open.ts";
 import type { Prover } from "./prover.ts";
@@ -25,6 +27,19 @@ export interface RegistersUpgrade {
   run(state: RegisterState, parts: StartParts): Promise<void>;
   /** For the audit, which may come before the upgrade. Changes nothing. */
   inspect(store: RegisterStore, own: OwnState, rules: RuleFiles): Promise<EarlierForms>;
+  /** For the repair: finishes what lost data had kept the upgrade from. Resolves to whether there was anything. */
+  complete(found: Damage, stateFacts: StateFacts): Promise<boolean>;
+}
+
+/** Logs the next values of items, by their facts' names. It writes no rows. */
+export type StateFacts = (register: string, next: ReadonlyMap<string, unknown>) => Promise<void>;
+
+export interface Damage {
+  readonly prover: Prover;
+  /** The items whose rows do not match the log, by their facts' names. */
+  readonly damaged: ReadonlyMap<string, ItemId>;
+  /** The item's value as the log's steps make it, if they do. */
+  derive?(item: ItemId): Promise<unknown>;
 }
 
 export interface EarlierForms {

@@ -2,9 +2,10 @@
  * The objects' rows follow from their custody events. Only the data key and the place of the ciphertext do not: they are
  * taken from any copy in which they fit.
  */
+
 import { isAttestryError } from "@attestry/core";
+import { differingColumns } from "../../db/sql/compare.ts";
 import { type Collection, once } from "../../log/state/collection.ts";
-import { differingColumns } from "../../log/state/rows.ts";
 import { fromBytes, fromFacts } from "../catalogue/rows.ts";
 import { catalogueSchema, type ObjectTable } from "../catalogue/schema.ts";
 import { wrapperIdOf } from "../keys/key-wrapper.ts";

@@ -3,10 +3,11 @@
  * and extracts are derived from the log and not read from their rows, so an edit made before the upgrade is refused
  * like any other. A run that is interrupted starts again, and skips the facts that the log already has.
  */
+
 import { encodeUtf8 } from "@attestry/core";
 import { recordSubject, rulesContentType, rulesSubject } from "@attestry/core/register";
 import type { OwnState } from "../../../log/map/own-state.ts";
-import { digestOf, nameOf, unknown } from "../../../log/state/item-facts.ts";
+import { digestOf, nameOf } from "../../../log/state/item-facts.ts";
 import { type Derived, deriveRegisters } from "../../../registers/derive/replay.ts";
 import type { DerivedRecord } from "../../../registers/derive/scratch.ts";
 import { type Blinding, blindingSubject } from "../../../registers/state/blinding.ts";
@@ -29,6 +30,7 @@ import { hasOwnRows } from "../../../registers/store/item-kinds.ts";
 import { readSecrets } from "../../../registers/store/secrets.ts";
 import type { ItemChange } from "../../../registers/store.ts";
 import { checkCasework } from "./casework.ts";
+import { unknown } from "./underived.ts";
 
 export interface AdoptParts extends StartParts {
   readonly blinding: Blinding;

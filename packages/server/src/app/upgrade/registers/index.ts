@@ -1,4 +1,5 @@
 /** Brings the registers of any released version into today's form, at each start. */
+
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { RegisterState } from "../../../registers/state/open.ts";
 import { createProver } from "../../../registers/state/prover.ts";
@@ -7,6 +8,7 @@ import { checkRuleFiles, type RegistersUpgrade, type StartParts } from "../../..
 import { adoptRegisters, needsAdoption } from "./adopt.ts";
 import { createEarlierSealCheck, isOutdatedExtract, removeOutdatedExtracts, renewSeals } from "./rows.ts";
 import { logSubscriptions, readEarlierSubscription, sealSubscriptions } from "./subscriptions.ts";
+import { stateDerived } from "./underived.ts";
 
 export const registersUpgrade: RegistersUpgrade = {
   async run(state, parts) {
@@ -28,6 +30,7 @@ export const registersUpgrade: RegistersUpgrade = {
     const prover = createProver({ ...sources, blinding: state.blinding, settled: state.logWriter.settled });
     await attempt((tx) => logSubscriptions({ ...sources, prover }, tx));
   },
+  complete: stateDerived,
   inspect: async (store, state, rules) => ({
     lacksFacts: await needsAdoption(state, rules),
     isSealed: createEarlierSealCheck(state.keys),
