@@ -5,11 +5,11 @@ import { closedSubject, logSubjectOf, partyOf, type Rules } from "@attestry/core
 import type { Logger } from "pino";
 import type { EarlierIssuer } from "../access/hand-over.ts";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
+import { passkeyAddressOf } from "../access/people/address.ts";
 import { openStorage } from "../db/storage.ts";
 import type { Notary } from "../notary/notary.ts";
 import type { PublicMail } from "../notices/notices.ts";
 import { leading } from "../peers/peers.ts";
-import { isLoopback } from "../system/loopback.ts";
 import { createMailAlerts } from "./alerts/mail.ts";
 import { createAlerts } from "./alerts/webhooks.ts";
 import { advanceAlone, reconsider, reconsiderWaiting } from "./applications/advance.ts";
@@ -226,7 +226,7 @@ export async function openRegisters({
       connectLedger({ context, log: partyOf(notary.signForLedger.publicKey), logger }, registers, host),
     async reachedAt(url) {
       base = publicUrl ?? url;
-      const own = publicUrl === undefined ? ownPage(url) : undefined;
+      const own = publicUrl === undefined ? passkeyAddressOf(undefined, url).page : undefined;
       const warnings = own === undefined || endPendingApplications ? [] : await deferPageChanges(context, own);
       if (own !== undefined) context.rules.setPage(own);
       const renew = async (tx: Transaction): Promise<void> => {
@@ -249,11 +249,4 @@ export async function openRegisters({
 function passkeyPage(publicUrl: string | undefined): string | undefined {
   const { protocol, hostname, origin } = URL.parse(publicUrl ?? "") ?? {};
   return protocol === "https:" || hostname === "localhost" ? origin : undefined;
-}
-
-/** The web origin for passkeys, if the notary listens on loopback. They need a host name, so it uses "localhost". */
-function ownPage(url: string): string | undefined {
-  const { hostname, protocol, port } = new URL(url);
-  if (!isLoopback(hostname.replace(/^\[|\]$/g, ""))) return undefined;
-  return new URL(`${protocol}//localhost:${port}`).origin;
 }

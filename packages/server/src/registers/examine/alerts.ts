@@ -5,9 +5,15 @@ import { once } from "../../log/state/collection.ts";
 import { type Dependent, doubtful, unaccounted } from "../../log/state/item-collections.ts";
 import { findByIds } from "../../log/state/items.ts";
 import { type Application, parseApplication } from "../state/application.ts";
-import { eventsOf, findMissingAlerts, followedRecordsOf, isQueuedOrSent, queueable } from "../state/due-alerts.ts";
+import {
+  eventsOf,
+  findMissingAlerts,
+  followedRecordsOf,
+  isQueuedOrSent,
+  newsOf,
+  queueable,
+} from "../state/due-alerts.ts";
 import { describeItem } from "../state/facts.ts";
-import { newsOf } from "../state/reader.ts";
 import { subscriptionReader } from "../state/subscriptions.ts";
 import { readNews } from "../store/news.ts";
 import { nextId, queued } from "../store/news-rows.ts";

@@ -8,9 +8,15 @@ import { selectRows } from "../../db/sql/select.ts";
 import type { IsSealed, SealedContent } from "../../keys/seal.ts";
 import type { RegisterTables } from "../store/schema.ts";
 import { partyTargetsOf } from "../store/values.ts";
-import { type Delivery, type NewsItem, type RegisterStore, requestEventsOf } from "../store.ts";
+import {
+  type Delivery,
+  isRequestEvent,
+  type NewsItem,
+  type RegisterStore,
+  requestEventsOf,
+  timeOfEvent,
+} from "../store.ts";
 import type { Application } from "./application.ts";
-import { newsOf } from "./reader.ts";
 import { type SubscriptionReader, wholeRegister } from "./subscriptions.ts";
 
 /** Seconds after an event during which its alerts must exist. The rows of sent alerts are kept twice as long. */
@@ -42,6 +48,20 @@ export async function isQueuedOrSent(
 /** The register, records and parties whose followers are told of an application. */
 export function followedRecordsOf({ step, notes }: Application): string[] {
   return [wholeRegister, ...recordsOf(step), ...partyTargetsOf(step, notes)];
+}
+
+/** The event that a row of news refers to, derived from the application itself; undefined if it had no such event. */
+export function newsOf(
+  { id, state }: Pick<NewsItem, "id" | "state">,
+  application: Application | undefined,
+  about?: string,
+): NewsItem | undefined {
+  if (application?.signedAt === undefined) return undefined;
+  if (state !== "waiting" && state !== application.state && !isRequestEvent(state)) return undefined;
+  const { register, record, number, step, signedAt, decidedAt = signedAt, message } = application;
+  const time = timeOfEvent(state, { ...application, decidedAt });
+  if (time === undefined || (about !== undefined && !recordsOf(step).includes(about))) return undefined;
+  return { id, register, record, application: number, state, reason: state === "refused" ? message : "", time };
 }
 
 /** The events that the application has had, in their order, without their ids. */

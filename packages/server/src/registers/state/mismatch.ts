@@ -1,9 +1,6 @@
-import { isAttestryError } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 
 /** A `catch` handler that returns `instead` for a mismatch, which is already reported and must not block other work. */
 export function skipMismatch<T>(instead: T): (error: unknown) => T {
-  return (error) => {
-    if (isAttestryError(error) && error.code === "UNAVAILABLE_MISMATCH") return instead;
-    throw error;
-  };
+  return fallbackIf(hasCode("UNAVAILABLE_MISMATCH"), instead);
 }

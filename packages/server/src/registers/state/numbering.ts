@@ -1,5 +1,9 @@
 /** Gives out the numbers of applications that arrive at the same time, without making one wait until another is stored. */
+
 import { createKeyedLock } from "@attestry/core/lock";
+import { highestOf } from "../../db/sql/select.ts";
+import type { RegisterStore } from "../store.ts";
+import type { RegisterReader } from "./reader.ts";
 
 export interface Numbering {
   /**
@@ -38,4 +42,19 @@ export function createNumbering(): Numbering {
       }
     },
   };
+}
+
+/**
+ * Numbers above the log's highest belong to unsigned applications. The highest stored number counts only if its row
+ * is authentic, so that a forged row cannot use up all numbers.
+ */
+export async function findNextNumber(store: RegisterStore, reader: RegisterReader, register: string): Promise<number> {
+  const stored = await highestOf(store, "applications", "number", { register });
+  for (let number = (await reader.isReceived(register, stored)) ? stored + 1 : 1; ; ) {
+    // Read before `lastNumber`, so that an application which enters the log meanwhile is not missed.
+    const isReceived = await reader.isReceived(register, number);
+    const logged = await reader.lastNumber(register);
+    if (!isReceived && number > logged) return number;
+    number = Math.max(number, logged) + 1;
+  }
 }

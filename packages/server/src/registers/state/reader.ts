@@ -1,49 +1,30 @@
 /**
  * The one way to read the state of registers. Everything that decides or shows something reads through it, and gets
- * only data that the log vouches for. Indexes only suggest candidates, so a search may miss a record, but shows no
- * false one: its result is `Incomplete`.
+ * only data that the log vouches for.
  */
-import { encodeHex } from "@attestry/core";
-import { type Hash, type RecordState, recordsOf } from "@attestry/core/register";
+
+import type { RecordState } from "@attestry/core/register";
 import { countRows } from "../../db/sql/select.ts";
 import { createSealCheck } from "../../keys/seal.ts";
 import type { Incomplete, Listing } from "../../log/map/incomplete.ts";
 import type { Fact, Proved } from "../../log/map/own-state.ts";
 import type { Secrets } from "../secrets/secrets.ts";
 import { type ApplicationFilter, listApplications, listWaiting, readReceived } from "../store/applications.ts";
-import { listNews, type NewsFilter } from "../store/news.ts";
-import { findAlike, findPlaces, findRecords, scanRecords, searchRecords } from "../store/records.ts";
-import { findSecrets } from "../store/secrets.ts";
-import {
-  type ItemKind,
-  type ItemValues,
-  isRequestEvent,
-  keysOf,
-  type NewsItem,
-  type Objection,
-  type Proposal,
-  type RegisterStore,
-  type StoredOrder,
-  timeOfEvent,
-} from "../store.ts";
+import { scanRecords } from "../store/records.ts";
+import type { ItemKind, ItemValues, Objection, Proposal, RegisterStore, StoredOrder } from "../store.ts";
 import { type Application, longestUnsigned, parseApplication, receivedContent } from "./application.ts";
 import { parseTally, type Tally, tallyName } from "./facts.ts";
 import { type HistoryStep, type LoggedErasure, proveErasures, proveSteps } from "./history.ts";
 import { skipMismatch } from "./mismatch.ts";
 import type { Prover } from "./prover.ts";
+import { createSearches, type RegisterSearches } from "./searches.ts";
 import { type SubscriptionReader, subscriptionReader } from "./subscriptions.ts";
 
 /**
  * If an item does not match the log, methods that ask for it by id throw UNAVAILABLE_MISMATCH; searches and lists of a
  * whole register leave it out.
  */
-export interface RegisterReader extends SubscriptionReader {
-  /** The numbers of records with one of these holders (`party:ID`) or parcels (`parcel:NUMBER`), sorted. */
-  findRecords(register: string, keys: readonly string[], limit: number): Promise<Incomplete<string>>;
-  /** The numbers of records that the stored index suggests as duplicates. */
-  findAlike(register: string, record: string, application: number): Promise<Incomplete<string>>;
-  /** Newest first. */
-  listNews(register: string, which: NewsFilter, limit: number): Promise<Incomplete<NewsItem>>;
+export interface RegisterReader extends RegisterSearches, SubscriptionReader {
   /**
    * The register's records that satisfy `isMeant`. It reads them all and compares their number with the log's, so call
    * it only where a search is not enough, and while no step is registered.
@@ -56,21 +37,6 @@ export interface RegisterReader extends SubscriptionReader {
   readRecords(register: string, records: readonly string[]): Promise<Proved<RecordState>[]>;
   /** Reads candidates from an index, and leaves out the records that do not exist or are damaged. */
   readIntact(register: string, records: readonly string[]): Promise<Proved<RecordState>[]>;
-  /** Records whose number has this prefix, followed by records with a parcel whose number has it. */
-  searchRecords(register: string, begins: string, limit: number): Promise<Incomplete<Proved<RecordState>>>;
-  /**
-   * What the indexes list under these search keys. It is not checked: the caller must read the records and the values.
-   * @param mostValues the most matching hashes whose records are looked up; default: all
-   * @param mostHeld the most records that are suggested because a matching hash is one of their holders
-   */
-  suggest(
-    register: string,
-    lookUps: readonly Uint8Array[],
-    mostValues: number | undefined,
-    mostHeld: number,
-  ): Promise<{ readonly hashes: ReadonlySet<Hash>; readonly numbers: Incomplete<string> }>;
-  /** Records that the index has in these geographic grid cells. The caller must check their real location. */
-  findOutlines(register: string, cells: readonly string[]): Promise<Incomplete<Proved<RecordState>>>;
   /** The next records by number. None is left out unless it is deleted while the pages are read. */
   scanRecords(register: string, after: string, limit: number): Promise<RecordPage>;
   /** How many records exist according to the log but have no row, so that `scanRecords` misses them. */
@@ -165,16 +131,6 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
     return (await Promise.all(read)).filter((one) => one !== undefined);
   }
 
-  /** The numbers of the candidates that match the log and satisfy `isMeant`, in their original order. */
-  async function matching(
-    register: string,
-    candidates: Promise<string[]>,
-    isMeant: (record: RecordState) => boolean = () => true,
-  ): Promise<Incomplete<string>> {
-    const records = await prover.fitting("record", register, await candidates);
-    return { atLeast: records.filter(isMeant).map(({ number }) => number) };
-  }
-
   async function readPage(register: string, after: string, limit: number): Promise<RecordPage> {
     const numbers = (await scanRecords(store, register, after, limit)).map(({ record }) => record);
     const records = await prover.fitting("record", register, numbers);
@@ -265,51 +221,9 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
     listProposals: async (register) => (await one("proposals", register, "")) ?? [],
     ...subscriptionReader(prover),
 
-    findRecords: (register, keys, limit) =>
-      matching(register, findRecords(store, register, keys, limit), (record) =>
-        keysOf(record).some((key) => keys.includes(key)),
-      ),
-    async searchRecords(register, begins, limit) {
-      const records = await prover.fitting("record", register, await searchRecords(store, register, begins, limit));
-      const isMeant = ({ number }: { readonly number: string }): boolean => number.startsWith(begins);
-      return { atLeast: records.filter((record) => [record, ...record.parcels].some(isMeant)) };
-    },
-    async suggest(register, lookUps, mostValues, mostHeld) {
-      const digests = await findSecrets(store, lookUps, mostValues);
-      const hashes = digests.map(encodeHex);
-      const [filed, held] = await Promise.all([
-        findPlaces(store, register, digests),
-        mostHeld === 0 ? [] : findRecords(store, register, hashes.map((party) => `party:${party}`), mostHeld),
-      ]); // biome-ignore format: one line for each
-      return {
-        hashes: new Set(hashes),
-        numbers: { atLeast: [...new Set([...filed.slice(0, maxPlaces), ...held])].sort() },
-      };
-    },
-    async findOutlines(register, cells) {
-      const digests = await findSecrets(store, cells.map((await secrets()).lookUpOfCell));
-      const numbers = (await findPlaces(store, register, digests)).slice(0, maxPlaces);
-      return { atLeast: await prover.fitting("record", register, numbers) };
-    },
-    findAlike: (register, ...query) => matching(register, findAlike(store, register, ...query)),
-    async listNews(register, which, limit) {
-      const rows = await listNews(store, register, which, limit);
-      const applications = await fitting(register, rows.map(({ application }) => application)); // biome-ignore format: one line
-      const atLeast = rows.flatMap(
-        (row) =>
-          newsOf(
-            row,
-            applications.find(({ number }) => number === row.application),
-            which.record,
-          ) ?? [],
-      );
-      return { atLeast };
-    },
+    ...createSearches({ store, secrets }, prover),
   };
 }
-
-/** The most candidates that a search by place checks. */
-const maxPlaces = 2000;
 
 /** How many items a pass over a whole register checks at once. */
 const pageLength = 1000;
@@ -319,18 +233,4 @@ const waitingOf = <A extends Application>(applications: readonly A[]): A[] =>
 
 function listedAs({ state }: Application): Application["state"] {
   return state === "submitted" ? "waiting" : state;
-}
-
-/** The event that a row of news refers to, derived from the application itself; undefined if it had no such event. */
-export function newsOf(
-  { id, state }: Pick<NewsItem, "id" | "state">,
-  application: Application | undefined,
-  about?: string,
-): NewsItem | undefined {
-  if (application?.signedAt === undefined) return undefined;
-  if (state !== "waiting" && state !== application.state && !isRequestEvent(state)) return undefined;
-  const { register, record, number, step, signedAt, decidedAt = signedAt, message } = application;
-  const time = timeOfEvent(state, { ...application, decidedAt });
-  if (time === undefined || (about !== undefined && !recordsOf(step).includes(about))) return undefined;
-  return { id, register, record, application: number, state, reason: state === "refused" ? message : "", time };
 }

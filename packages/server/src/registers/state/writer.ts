@@ -15,7 +15,6 @@ import {
   rulesSubject,
 } from "@attestry/core/register";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
-import { highestOf } from "../../db/sql/select.ts";
 import type { Fact } from "../../log/map/own-state.ts";
 import { createDraft } from "../../log/state/item-draft.ts";
 import type { ItemId } from "../../log/state/item-facts.ts";
@@ -49,7 +48,7 @@ import { draftApplication, draftSteps, expiredEntry, type NewStep, sharedHashes 
 import { type NewEntry, stateEntry } from "./entries.ts";
 import { registersSubject, rulesName } from "./facts.ts";
 import type { RegisterLogWriter } from "./log-writer.ts";
-import type { Numbering } from "./numbering.ts";
+import { findNextNumber, type Numbering } from "./numbering.ts";
 import type { Draft, Prover } from "./prover.ts";
 import type { RegisterReader } from "./reader.ts";
 import type { RuleBook, RuleFile, RuleWriter } from "./rule-book.ts";
@@ -184,20 +183,7 @@ export function createWriter(parts: WriterParts, { prover, seen, reader }: Readi
     return { ...application, signedAt, decidedAt };
   }
 
-  /**
-   * Numbers above the log's highest belong to unsigned applications. The highest stored number counts only if its row
-   * is authentic, so that a forged row cannot use up all numbers.
-   */
-  async function nextNumber(register: string): Promise<number> {
-    const stored = await highestOf(store, "applications", "number", { register });
-    for (let number = (await reader.isReceived(register, stored)) ? stored + 1 : 1; ; ) {
-      // Read before `lastNumber`, so that an application which enters the log meanwhile is not missed.
-      const isReceived = await reader.isReceived(register, number);
-      const logged = await reader.lastNumber(register);
-      if (!isReceived && number > logged) return number;
-      number = Math.max(number, logged) + 1;
-    }
-  }
+  const nextNumber = (register: string): Promise<number> => findNextNumber(store, reader, register);
 
   async function writeRules(register: string, text: string): Promise<void> {
     const body = encodeUtf8(text);

@@ -1,0 +1,96 @@
+/**
+ * Searches of the registers' stored indexes. An index only suggests candidates, which are then checked against the log.
+ * So a search may miss a record, but shows no false one: its result is `Incomplete`.
+ */
+
+import { encodeHex } from "@attestry/core";
+import type { Hash, RecordState } from "@attestry/core/register";
+import type { Incomplete } from "../../log/map/incomplete.ts";
+import type { Proved } from "../../log/map/own-state.ts";
+import type { Secrets } from "../secrets/secrets.ts";
+import { listNews, type NewsFilter } from "../store/news.ts";
+import { findAlike, findPlaces, findRecords, searchRecords } from "../store/records.ts";
+import { findSecrets } from "../store/secrets.ts";
+import { keysOf, type NewsItem, type RegisterStore } from "../store.ts";
+import { parseApplication } from "./application.ts";
+import { newsOf } from "./due-alerts.ts";
+import type { Prover } from "./prover.ts";
+
+export interface RegisterSearches {
+  /** The numbers of records with one of these holders (`party:ID`) or parcels (`parcel:NUMBER`), sorted. */
+  findRecords(register: string, keys: readonly string[], limit: number): Promise<Incomplete<string>>;
+  /** The numbers of records that the stored index suggests as duplicates. */
+  findAlike(register: string, record: string, application: number): Promise<Incomplete<string>>;
+  /** Newest first. */
+  listNews(register: string, which: NewsFilter, limit: number): Promise<Incomplete<NewsItem>>;
+  /** Records whose number has this prefix, followed by records with a parcel whose number has it. */
+  searchRecords(register: string, begins: string, limit: number): Promise<Incomplete<Proved<RecordState>>>;
+  /**
+   * What the indexes list under these search keys. It is not checked: the caller must read the records and the values.
+   * @param mostValues the most matching hashes whose records are looked up; default: all
+   * @param mostHeld the most records that are suggested because a matching hash is one of their holders
+   */
+  suggest(
+    register: string,
+    lookUps: readonly Uint8Array[],
+    mostValues: number | undefined,
+    mostHeld: number,
+  ): Promise<{ readonly hashes: ReadonlySet<Hash>; readonly numbers: Incomplete<string> }>;
+  /** Records that the index has in these geographic grid cells. The caller must check their real location. */
+  findOutlines(register: string, cells: readonly string[]): Promise<Incomplete<Proved<RecordState>>>;
+}
+
+/** The most candidates that a search by place checks. */
+const maxPlaces = 2000;
+
+export function createSearches(
+  { store, secrets }: { readonly store: RegisterStore; readonly secrets: () => Promise<Secrets> },
+  prover: Prover,
+): RegisterSearches {
+  /** The numbers of the candidates that match the log and satisfy `isMeant`, in their original order. */
+  async function matching(
+    register: string,
+    candidates: Promise<string[]>,
+    isMeant: (record: RecordState) => boolean = () => true,
+  ): Promise<Incomplete<string>> {
+    const records = await prover.fitting("record", register, await candidates);
+    return { atLeast: records.filter(isMeant).map(({ number }) => number) };
+  }
+
+  return {
+    findRecords: (register, keys, limit) =>
+      matching(register, findRecords(store, register, keys, limit), (record) =>
+        keysOf(record).some((key) => keys.includes(key)),
+      ),
+    async searchRecords(register, begins, limit) {
+      const records = await prover.fitting("record", register, await searchRecords(store, register, begins, limit));
+      const isMeant = ({ number }: { readonly number: string }): boolean => number.startsWith(begins);
+      return { atLeast: records.filter((record) => [record, ...record.parcels].some(isMeant)) };
+    },
+    async suggest(register, lookUps, mostValues, mostHeld) {
+      const digests = await findSecrets(store, lookUps, mostValues);
+      const hashes = digests.map(encodeHex);
+      const [filed, held] = await Promise.all([
+        findPlaces(store, register, digests),
+        mostHeld === 0 ? [] : findRecords(store, register, hashes.map((party) => `party:${party}`), mostHeld),
+      ]); // biome-ignore format: one line for each
+      return {
+        hashes: new Set(hashes),
+        numbers: { atLeast: [...new Set([...filed.slice(0, maxPlaces), ...held])].sort() },
+      };
+    },
+    async findOutlines(register, cells) {
+      const digests = await findSecrets(store, cells.map((await secrets()).lookUpOfCell));
+      const numbers = (await findPlaces(store, register, digests)).slice(0, maxPlaces);
+      return { atLeast: await prover.fitting("record", register, numbers) };
+    },
+    findAlike: (register, ...query) => matching(register, findAlike(store, register, ...query)),
+    async listNews(register, which, limit) {
+      const rows = await listNews(store, register, which, limit);
+      const numbers = [...new Set(rows.map(({ application }) => String(application)))];
+      const applications = (await prover.fitting("application", register, numbers)).map(parseApplication);
+      const byNumber = new Map(applications.map((one) => [one.number, one]));
+      return { atLeast: rows.flatMap((row) => newsOf(row, byNumber.get(row.application), which.record) ?? []) };
+    },
+  };
+}
