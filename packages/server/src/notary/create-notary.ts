@@ -4,25 +4,20 @@ import { emptyTrust, type Trust, thumbprintUri } from "@attestry/core";
 import { pino } from "pino";
 import { createAnchoring } from "../anchoring/anchoring.ts";
 import type { AnchorUpgrade } from "../anchoring/open-store.ts";
-import { writeAheadFiles } from "../db/sqlite/write-ahead.ts";
-import { createPrinter } from "../documents/printer.ts";
 import { createDataFolder, type DataFolder } from "../folder/data-folder.ts";
 import { whyRetired } from "../folder/folder-state.ts";
 import { warnOfNetworkShare } from "../folder/network-share.ts";
 import { readOwnKeys } from "../keys/own-keys.ts";
 import { createAdmission, withOthersIssuers } from "../log/admission.ts";
-import { makeCorrection } from "../log/clock-correction.ts";
 import { createContinuity, hasSignedHead } from "../log/continuity.ts";
 import { createCurrency } from "../log/currency.ts";
 import { createEntitlement, type EntitlementOptions } from "../log/entitlement.ts";
 import { createEntries } from "../log/entries.ts";
 import { readStatuses } from "../log/entry-status.ts";
-import { type HeadRun, joinRuns } from "../log/head-run.ts";
+import type { HeadRun } from "../log/head-run.ts";
 import { checkOrigin, type HeadSigner } from "../log/heads.ts";
 import { createIssuers, localUserName } from "../log/issuers/issuers.ts";
 import { readInheritedChanges } from "../log/key-changes.ts";
-import { createDigestIndex, type OpenDigestIndex } from "../log/map/digest-index.ts";
-import { type OpenLogState, openLogState } from "../log/map/log-state.ts";
 import { createMismatches } from "../log/map/mismatches.ts";
 import { type OpenedLog, openLog } from "../log/open.ts";
 import { type OwnKeys, signOwnKeys } from "../log/operator.ts";
@@ -31,20 +26,21 @@ import { readProvedTile } from "../log/proved-tiles.ts";
 import { createLogReader } from "../log/reader.ts";
 import { createReadiness } from "../log/readiness.ts";
 import { findEntries } from "../log/search.ts";
-import { createSequencer } from "../log/sequencer.ts";
 import { createCheckPool } from "../log/signatures/pool.ts";
 import { createRoots, type RootsOptions } from "../log/status/roots.ts";
 import { createStatusProofs } from "../log/status/status-proofs.ts";
 import type { CurrentHead } from "../log/store/log-store.ts";
 import { createHistory } from "../metrics/history.ts";
 import { openLatency } from "../metrics/latency.ts";
-import { createMetrics, type Gauges } from "../metrics/metrics.ts";
+import { createMetrics } from "../metrics/metrics.ts";
 import { openPeers } from "../peers/open.ts";
 import { leading } from "../peers/peers.ts";
 import { createRenewer } from "../renewal/folder.ts";
-import { openClockCheck } from "./clock-check.ts";
+import { addStatusGauges } from "./gauges.ts";
 import type { Notary, NotaryOptions, NotaryStatus } from "./notary.ts";
+import { openPapers } from "./papers.ts";
 import { createRegistration, type Registered } from "./registration.ts";
+import { openSequencing } from "./sequencing.ts";
 import { openWitnesses } from "./witnesses.ts";
 
 /**
@@ -74,7 +70,6 @@ async function compose(
   opening: AsyncDisposableStack,
 ): Promise<Notary> {
   const { clock = Date.now, logger = pino({ level: "silent" }), witnessWait = 1000, agency } = options;
-  const { signPdf = async (pdf) => pdf, timeZone } = options;
   const now = (): number => Math.floor(clock() / 1000);
   const issuers = await createIssuers(issuerStore, now, agency?.name);
   const reader = createLogReader(store);
@@ -107,51 +102,14 @@ async function compose(
     consistencyPath: reader.consistencyPath,
   });
   opening.defer(witnesses.close);
-  const metrics = createMetrics(() => ({ ...gaugesOf(status()), writeAhead: writeAheadFiles(folder.folder) }));
-  let published = 0;
-  let signedHeads: HeadRun | undefined;
-  let state: OpenLogState | undefined; // opened with the first head
-  let digests: OpenDigestIndex | undefined;
-  const clockCheck = options.clock === undefined ? await openClockCheck(folder, store, options, logger) : undefined;
-  const sequencer = await createSequencer({
-    store,
-    signHead: (head) => signer.sign(head),
-    checkHead: (head) => signer.checkCurrent(head),
-    refusal: () => continuity.refusal,
-    checkClock: async () => clockCheck?.check(),
-    ...(options.clockIsRight === true && {
-      correct: async (last, time) => {
-        await clockCheck?.confirm();
-        logger.warn(
-          { last: last.time, time },
-          "the clock had been ahead: the log records the correction and continues",
-        );
-        return makeCorrection(signer, last, time);
-      },
-    }),
-    clock,
-    ...(options.maxQueuedEntries === undefined ? {} : { maxQueuedEntries: options.maxQueuedEntries }),
-    ...(options.maxQueuedBytes === undefined ? {} : { maxQueuedBytes: options.maxQueuedBytes }),
-    onAppend({ expectedSize, entries, head }): void {
-      state?.appended({ from: expectedSize, entries: entries.map(({ entry }) => entry), covered: head });
-      digests?.appended(expectedSize, entries, head);
-      if (entries.length > 0) signedHeads = joinRuns(signedHeads, { from: expectedSize, size: head.size, count: 1 });
-    },
-    onHead(head: CurrentHead): void {
-      if (head.size > published) metrics.batchEntries.observe(head.size - published);
-      published = head.size;
-      if (head.size > 0) witnesses.client?.publish(head);
-    },
-  });
-  opening.defer(async () => {
-    await sequencer.close();
-    await state?.close();
-    await digests?.close();
-  });
-  const derived = { store, reader, head: () => sequencer.head, mismatches, logger };
-  const fileAt = (path: string) => ({ path, signer: signer.receiptSigner });
-  state = await openLogState({ ...derived, refresh: sequencer.refresh, file: fileAt(folder.map) });
-  digests = createDigestIndex({ ...derived, file: fileAt(folder.digests) });
+  const metrics = createMetrics();
+  const onHead = (head: CurrentHead): void => witnesses.client?.publish(head);
+  const sequencing = { folder, store, reader, signer, continuity, mismatches, metrics, onHead, logger };
+  const { sequencer, state, digests, signedHeads, unconfirmedSeconds } = await openSequencing(
+    sequencing,
+    options,
+    opening,
+  );
   const entries = createEntries({ store, reader, signer, state, head: () => sequencer.head });
   const search = { ...entries, digests, mismatches };
   const { awaitAsked } = anchoring;
@@ -184,7 +142,6 @@ async function compose(
     witnessKeys: () => witnesses.trust.witnesses,
     logger,
   });
-  published = sequencer.head.size;
   await witnesses.greet(sequencer.head);
   const status = (): NotaryStatus => ({
     head: sequencer.head,
@@ -193,6 +150,7 @@ async function compose(
     witnesses: witnesses.client?.status ?? [],
     anchoring: anchoring.status(),
   });
+  addStatusGauges(metrics.registry, status, folder.folder);
   const checks = createCheckPool(options.signatureThreads);
   opening.defer(() => checks.close());
   const find: Notary["find"] = (query) => findEntries(store, sequencer.head.size, query, search);
@@ -214,11 +172,11 @@ async function compose(
     witnesses: () => witnesses.client,
     witnessWait,
   });
-  const printer = createPrinter();
-  opening.defer(() => printer.close());
+  const papers = openPapers({ prover, entries, listIssuers: named.issuers, trust, now }, options, opening);
   const opened = opening.move();
   return {
     ...prover,
+    ...papers,
     ...createStatusProofs({ roots, entries, state, reader, currency, signer, issuers }),
     nameRegisters(list) {
       listRegisters = list;
@@ -257,7 +215,7 @@ async function compose(
     get status(): NotaryStatus {
       return status();
     },
-    unconfirmedSeconds: () => clockCheck?.unconfirmed.seconds ?? 0,
+    unconfirmedSeconds,
     checkReady: createReadiness(sequencer),
     get checkpoint(): Uint8Array {
       const cosigned = witnesses.client?.cosigned;
@@ -278,30 +236,6 @@ async function compose(
     statusesOf: (found) => readStatuses({ entries, currency, issuers, listIssuers, own }, found),
     ownTrust: trust,
     entry: entries.read,
-    certificate: async (index, wanted, stranger) => {
-      const [proof, { registeredAt }] = await Promise.all([prover.proofFile(index), entries.read(index)]);
-      const revokedIssuers = (await listIssuers()).flatMap(({ id, revoked }) =>
-        revoked ? { thumbprint: id, revokedAt: new Date(revoked.at * 1000).toISOString(), reason: revoked.reason } : [],
-      );
-      return printer.print(
-        {
-          ...wanted,
-          proof,
-          revokedIssuers,
-          registeredAt,
-          trust: await trust(),
-          now: now(),
-          agency,
-          timeZone,
-        },
-        stranger,
-      );
-    },
-    agency,
-    timeZone,
-    signPdf,
-    extract: (order) =>
-      printer.print({ ...order, agency, timeZone }).then((pdf) => ("isSpecimen" in order ? pdf : signPdf(pdf))),
     startAnchoring: anchoring.start,
     anchors: anchoring.list,
     async newestCosigned() {
@@ -309,7 +243,7 @@ async function compose(
       return (row && (await signer.checkNote(row.note).catch(() => undefined))?.size) ?? 0; // harmless: probe
     },
     get signedHeads(): HeadRun | undefined {
-      return signedHeads;
+      return signedHeads();
     },
     history: createHistory({ store, latency, covering: anchoring.covering, now: clock }),
     readTile: (address) => readProvedTile({ store, reader }, address, sequencer.head),
@@ -332,25 +266,5 @@ function ownTrust(
     ...emptyTrust,
     logs: [log],
     operators: [{ origin, name: options.agency?.name, keys, by: "log" }],
-  };
-}
-
-function gaugesOf({ head, queued, witnesses, anchoring }: NotaryStatus): Omit<Gauges, "writeAhead"> {
-  return {
-    treeSize: head.size,
-    anchors: anchoring.places.map(({ ledger, counts, newestFinal, problem }) => ({
-      ledger,
-      counts,
-      behind: head.size - (newestFinal?.size ?? 0),
-      healthy: problem === undefined,
-    })),
-    queuedEntries: queued.entries,
-    queuedBytes: queued.bytes,
-    witnesses: witnesses.map(({ name, lastSize, healthy, code }) => ({
-      name,
-      behind: head.size - lastSize,
-      healthy,
-      refuses: code === "VERIFY_CONSISTENCY",
-    })),
   };
 }

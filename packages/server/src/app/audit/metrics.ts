@@ -1,21 +1,14 @@
-import { Gauge, type Registry } from "prom-client";
+import type { Registry } from "prom-client";
+import { addGauges } from "../../metrics/gauge.ts";
 import type { AuditReport } from "./report.ts";
 
 /** The last audit's result. Before the first audit there is no sample, since a 0 would look like a clean result. */
 export function addAuditMetrics(registry: Registry, last: () => AuditReport | undefined): void {
-  const add = (name: string, help: string, value: (report: AuditReport) => number): void => {
-    new Gauge({
-      name,
-      help,
-      registers: [registry],
-      labelNames: ["result"],
-      collect(): void {
-        const report = last();
-        this.reset();
-        if (report !== undefined) this.set({ result: resultOf(report) }, value(report));
-      },
+  const add = (name: string, help: string, value: (report: AuditReport) => number): void =>
+    addGauges(registry, name, help, "result", () => {
+      const report = last();
+      return report === undefined ? {} : { [resultOf(report)]: value(report) };
     });
-  };
   add("attestry_audit_findings", "Inconsistencies that the last audit found.", ({ findings }) => findings);
   add(
     "attestry_audit_ended_seconds",

@@ -1,0 +1,38 @@
+/** Gauges whose values are read when the metrics are requested. */
+import { Gauge, type Registry } from "prom-client";
+
+/** An unknown value has no sample, since a 0 would be misread as a measurement. */
+type Value = number | boolean | undefined;
+type Read<T> = () => T | Promise<T>;
+
+export function addGauge(registry: Registry, name: string, help: string, read: Read<number | boolean>): void {
+  new Gauge({
+    name,
+    help,
+    registers: [registry],
+    async collect(): Promise<void> {
+      this.set(Number(await read()));
+    },
+  });
+}
+
+/** @param read gives the values by label; a label that it no longer gives loses its sample */
+export function addGauges(
+  registry: Registry,
+  name: string,
+  help: string,
+  label: string,
+  read: Read<Readonly<Record<string, Value>>>,
+): void {
+  new Gauge({
+    name,
+    help,
+    registers: [registry],
+    labelNames: [label],
+    async collect(): Promise<void> {
+      const samples = Object.entries(await read());
+      this.reset();
+      for (const [one, value] of samples) if (value !== undefined) this.set({ [label]: one }, Number(value));
+    },
+  });
+}

@@ -1,0 +1,39 @@
+/** The notary's PDFs under the agency's letterhead: certificates of entries, and the registers' documents. */
+import type { Trust } from "@attestry/core";
+import { createPrinter } from "../documents/printer.ts";
+import type { Entries } from "../log/entries.ts";
+import type { RootsOptions } from "../log/status/roots.ts";
+import type { Notary, NotaryOptions } from "./notary.ts";
+
+export interface PaperParts {
+  readonly prover: Pick<Notary, "proofFile">;
+  readonly entries: Pick<Entries, "read">;
+  readonly listIssuers: RootsOptions["issuers"];
+  readonly trust: () => Promise<Trust>;
+  /** Whole seconds of Unix time. */
+  readonly now: () => number;
+}
+
+/** @param opening gets whatever must be closed */
+export function openPapers(
+  { prover, entries, listIssuers, trust, now }: PaperParts,
+  { agency, timeZone, signPdf = async (pdf) => pdf }: NotaryOptions,
+  opening: AsyncDisposableStack,
+): Pick<Notary, "agency" | "timeZone" | "signPdf" | "certificate" | "extract"> {
+  const printer = opening.adopt(createPrinter(), (one) => one.close());
+  const letterhead = { agency, timeZone };
+  return {
+    ...letterhead,
+    signPdf,
+    async certificate(index, wanted, stranger) {
+      const [proof, { registeredAt }] = await Promise.all([prover.proofFile(index), entries.read(index)]);
+      const revokedIssuers = (await listIssuers()).flatMap(({ id, revoked }) =>
+        revoked ? { thumbprint: id, revokedAt: new Date(revoked.at * 1000).toISOString(), reason: revoked.reason } : [],
+      );
+      const facts = { proof, revokedIssuers, registeredAt, trust: await trust(), now: now() };
+      return printer.print({ ...wanted, ...facts, ...letterhead }, stranger);
+    },
+    extract: (order) =>
+      printer.print({ ...order, ...letterhead }).then((pdf) => ("isSpecimen" in order ? pdf : signPdf(pdf))),
+  };
+}

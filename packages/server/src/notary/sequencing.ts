@@ -1,0 +1,92 @@
+/** Opens the sequencer, with the check of its clock and the maps that follow what it appends. */
+import type { Logger } from "pino";
+import type { DataFolder } from "../folder/data-folder.ts";
+import { makeCorrection } from "../log/clock-correction.ts";
+import type { Continuity } from "../log/continuity.ts";
+import { type HeadRun, joinRuns } from "../log/head-run.ts";
+import { createDigestIndex, type OpenDigestIndex } from "../log/map/digest-index.ts";
+import { type OpenLogState, openLogState } from "../log/map/log-state.ts";
+import type { Mismatches } from "../log/map/mismatches.ts";
+import type { OpenedLog } from "../log/open.ts";
+import type { LogReader } from "../log/reader.ts";
+import { createSequencer, type Sequencer } from "../log/sequencer.ts";
+import type { CurrentHead } from "../log/store/log-store.ts";
+import type { Metrics } from "../metrics/metrics.ts";
+import { openClockCheck } from "./clock-check.ts";
+import type { Notary, NotaryOptions } from "./notary.ts";
+
+export interface SequencingParts extends Pick<OpenedLog, "store" | "signer"> {
+  readonly folder: DataFolder;
+  readonly reader: LogReader;
+  readonly continuity: Continuity;
+  readonly mismatches: Mismatches;
+  readonly metrics: Metrics;
+  /** Gets each new head of a log that has entries. */
+  readonly onHead: (head: CurrentHead) => void;
+  readonly logger: Logger;
+}
+
+export interface Sequencing extends Pick<Notary, "unconfirmedSeconds"> {
+  readonly sequencer: Sequencer;
+  readonly state: OpenLogState;
+  readonly digests: OpenDigestIndex;
+  /** As `Notary.signedHeads`. */
+  readonly signedHeads: () => HeadRun | undefined;
+}
+
+/** @param opening gets whatever must be closed */
+export async function openSequencing(
+  parts: SequencingParts,
+  options: NotaryOptions,
+  opening: AsyncDisposableStack,
+): Promise<Sequencing> {
+  const { folder, store, reader, signer, continuity, mismatches, metrics, logger } = parts;
+  const { clock = Date.now } = options;
+  let published = 0;
+  let signedHeads: HeadRun | undefined;
+  let state: OpenLogState | undefined; // opened with the first head
+  let digests: OpenDigestIndex | undefined;
+  const clockCheck = options.clock === undefined ? await openClockCheck(folder, store, options, logger) : undefined;
+  const sequencer = await createSequencer({
+    store,
+    signHead: (head) => signer.sign(head),
+    checkHead: (head) => signer.checkCurrent(head),
+    refusal: () => continuity.refusal,
+    checkClock: async () => clockCheck?.check(),
+    ...(options.clockIsRight === true && {
+      correct: async (last, time) => {
+        await clockCheck?.confirm();
+        logger.warn(
+          { last: last.time, time },
+          "the clock had been ahead: the log records the correction and continues",
+        );
+        return makeCorrection(signer, last, time);
+      },
+    }),
+    clock,
+    ...(options.maxQueuedEntries === undefined ? {} : { maxQueuedEntries: options.maxQueuedEntries }),
+    ...(options.maxQueuedBytes === undefined ? {} : { maxQueuedBytes: options.maxQueuedBytes }),
+    onAppend({ expectedSize, entries, head }): void {
+      state?.appended({ from: expectedSize, entries: entries.map(({ entry }) => entry), covered: head });
+      digests?.appended(expectedSize, entries, head);
+      if (entries.length > 0) signedHeads = joinRuns(signedHeads, { from: expectedSize, size: head.size, count: 1 });
+    },
+    onHead(head: CurrentHead): void {
+      if (head.size > published) metrics.batchEntries.observe(head.size - published);
+      published = head.size;
+      if (head.size > 0) parts.onHead(head);
+    },
+  });
+  opening.defer(async () => {
+    await sequencer.close();
+    await state?.close();
+    await digests?.close();
+  });
+  const derived = { store, reader, head: () => sequencer.head, mismatches, logger };
+  const fileAt = (path: string) => ({ path, signer: signer.receiptSigner });
+  state = await openLogState({ ...derived, refresh: sequencer.refresh, file: fileAt(folder.map) });
+  digests = createDigestIndex({ ...derived, file: fileAt(folder.digests) });
+  published = sequencer.head.size;
+  const unconfirmedSeconds = (): number => clockCheck?.unconfirmed.seconds ?? 0;
+  return { sequencer, state, digests, signedHeads: () => signedHeads, unconfirmedSeconds };
+}
