@@ -6,9 +6,11 @@
  */
 
 import { rm } from "node:fs/promises";
-import { AttestryError, isAttestryError } from "@attestry/core";
+import { AttestryError } from "@attestry/core";
 import { every } from "@attestry/core/internal/every";
+import { fallbackIf, hasCode, isMissing } from "@attestry/core/internal/fallback";
 import { outbox } from "@attestry/core/internal/outbox";
+import { parseJson, type Schema, v, wholeNumber } from "@attestry/core/internal/schema";
 import { createLock } from "@attestry/core/lock";
 import { backOff } from "@attestry/core/retry";
 import type { Logger } from "pino";
@@ -53,6 +55,8 @@ export interface LateEndingsParts {
   readonly logger: Pick<Logger, "error" | "warn">;
 }
 
+const savedEndings: Schema<unknown> = v.array(v.looseObject({ what: v.string(), time: wholeNumber(0) }));
+
 const topic = "endings";
 /** Milliseconds between attempts to record waiting endings: at first, and at most. */
 const [interval, longestPause] = [1000, 300_000];
@@ -78,10 +82,7 @@ export async function openLateEndings({
     const wanted = { action, facts, time, states: [stateEnding(what, time)] };
     return actions
       .perform({ ...who, roles: new Set() }, wanted, async () => true)
-      .catch((error: unknown) => {
-        if (isAttestryError(error) && error.code === "CONFLICT_EXISTS") return false;
-        throw error;
-      });
+      .catch(fallbackIf(hasCode("CONFLICT_EXISTS"), false));
   }
 
   async function send(ending: LateEnding): Promise<void> {
@@ -139,15 +140,9 @@ export async function openLateEndings({
 
 /** @throws USAGE_FILE, UNAVAILABLE_STORAGE */
 export async function readLateEndings(path: string): Promise<LateEnding[]> {
-  try {
-    const endings = JSON.parse(await readPrivateFile(path)) as LateEnding[];
-    if (endings.every(({ what, time }) => typeof what === "string" && Number.isSafeInteger(time))) return endings;
-  } catch (error) {
-    if (isAttestryError(error) && error.code === "NOT_FOUND") return [];
-    if (isAttestryError(error)) throw error;
-  }
+  const text = await readPrivateFile(path).catch(fallbackIf(isMissing, "[]"));
   const message = `${path} is damaged. Delete it, and end all sessions with attestry key replace admin-token.`;
-  throw new AttestryError("USAGE_FILE", message);
+  return parseJson(text, savedEndings, () => new AttestryError("USAGE_FILE", message)) as LateEnding[];
 }
 
 /** Durable when it resolves. @throws UNAVAILABLE_STORAGE */

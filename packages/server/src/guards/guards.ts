@@ -9,11 +9,11 @@ import { every as schedule } from "@attestry/core/internal/every";
 import { createLock } from "@attestry/core/lock";
 import type { Finding } from "@attestry/core/row";
 import type { Logger } from "pino";
-import { Gauge } from "prom-client";
 import type { Access } from "../access/access.ts";
 import type { ActionName, Facts, RecordedAction } from "../access/action-event.ts";
 import type { Principal } from "../access/roles.ts";
 import { type Listing, requireComplete } from "../log/map/incomplete.ts";
+import { addGauge } from "../metrics/gauge.ts";
 import type { Notary } from "../notary/notary.ts";
 import type { Notices } from "../notices/notices.ts";
 import { leading } from "../peers/peers.ts";
@@ -204,14 +204,8 @@ export async function openGuards(parts: GuardParts): Promise<Guards> {
   await summaries.refresh().catch(complain);
   peers?.onBeat(() => lock.run(read));
   const looking = schedule("checking the guards", lookEvery, look);
-  new Gauge({
-    name: "attestry_guard_alarm",
-    help: "Whether a guard has an alarm that nobody has acknowledged, or may have one that is missing.",
-    registers: [notary.metrics.registry],
-    collect(): void {
-      this.set(Number(alarm !== "none"));
-    },
-  });
+  const help = "Whether a guard has an alarm that nobody has acknowledged, or may have one that is missing.";
+  addGauge(notary.metrics.registry, "attestry_guard_alarm", help, () => alarm !== "none");
   return {
     async receive(reports) {
       await notary.state.refresh(); // the guard may have registered its scan at another notary

@@ -12,9 +12,9 @@ import { limitFindings, type RowCounts, rankFindings, type Scan, type ScanReport
 import type { Logger } from "pino";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
 import type { FoundEntry } from "../log/search.ts";
-import { createSaver, readSaved } from "../notices/saved-file.ts";
 import type { SealedRows } from "../peers/sealed-rows.ts";
 import { isoTime } from "../system/iso-time.ts";
+import { createSaver, readSaved } from "../system/saved-file.ts";
 import { toFinding } from "./record.ts";
 
 /** A scan and its report, whose hashes have been checked against the scan's entry in the log. */

@@ -3,10 +3,13 @@
  * of the log until that time. So the clock is compared with how long this machine has run (including sleep) and with
  * other clocks; after a reboot, only with other clocks. A long gap that none of them confirms is counted as unconfirmed.
  */
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { uptime } from "node:os";
 import { AttestryError } from "@attestry/core";
+import { v } from "@attestry/core/internal/schema";
 import type { Logger } from "pino";
+import { readSaved } from "../system/saved-file.ts";
 import type { UnconfirmedTime } from "./unconfirmed-time.ts";
 
 /** Another server's clock. */
@@ -171,8 +174,7 @@ function readBoot(): string | undefined {
 
 function readStart(path: string, boot: string): number | undefined {
   try {
-    const stored = JSON.parse(readFileSync(path, "utf8")) as { readonly boot?: unknown; readonly started?: unknown };
-    return stored.boot === boot && typeof stored.started === "number" ? stored.started : undefined;
+    return readSaved(path, v.object({ boot: v.literal(boot), started: v.number() }))?.started;
   } catch {
     return undefined; // harmless: optional
   }

@@ -4,9 +4,10 @@
  * loses a minute at most, and only plots need it.
  */
 
-import { readFileSync } from "node:fs";
 import { every } from "@attestry/core/internal/every";
+import { v, wholeNumber } from "@attestry/core/internal/schema";
 import { writeAtomically } from "@attestry/files";
+import { readSaved } from "../system/saved-file.ts";
 
 export interface Latency {
   /** Records that a registration was answered after this many milliseconds. */
@@ -119,20 +120,18 @@ async function write(path: string, rings: readonly Ring[]): Promise<void> {
   await writeAtomically(path, JSON.stringify(rows), { mode: 0o600, soleWriter: true });
 }
 
+const savedRings = v.array(v.array(v.array(wholeNumber(0))));
+
 function read(path: string, rings: readonly Ring[]): void {
   try {
-    const rows = JSON.parse(readFileSync(path, "utf8")) as unknown;
-    for (const [at, ring] of rings.entries()) for (const row of (rows as unknown[][][])[at] ?? []) readSlot(ring, row);
+    const rows = readSaved(path, savedRings) ?? [];
+    for (const [at, ring] of rings.entries()) for (const row of rows[at] ?? []) readSlot(ring, row);
   } catch {
-    for (const { slots } of rings) slots.clear(); // harmless: optional
+    // harmless: optional
   }
 }
 
-function readSlot(ring: Ring, [number, ...pairs]: unknown[]): void {
-  const numbers = [number, ...pairs].map((value) => {
-    if (typeof value !== "number" || !Number.isSafeInteger(value) || value < 0) throw new TypeError("not a count");
-    return value;
-  });
-  const slot = slotAt(ring, numbers[0] ?? 0);
-  for (let at = 1; at + 1 < numbers.length; at += 2) add(slot, numbers[at] ?? 0, numbers[at + 1] ?? 0);
+function readSlot(ring: Ring, [number = 0, ...pairs]: readonly number[]): void {
+  const slot = slotAt(ring, number);
+  for (let at = 0; at + 1 < pairs.length; at += 2) add(slot, pairs[at] ?? 0, pairs[at + 1] ?? 0);
 }

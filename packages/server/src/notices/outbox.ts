@@ -6,8 +6,8 @@ import { outbox } from "@attestry/core/internal/outbox";
 import { v } from "@attestry/core/internal/schema";
 import { backOff } from "@attestry/core/retry";
 import type { Logger } from "pino";
+import { createSaver, readSaved } from "../system/saved-file.ts";
 import type { Channel, Message } from "./channels.ts";
-import { createSaver, readSaved } from "./saved-file.ts";
 
 /** The outbox's delays, in milliseconds. */
 export interface OutboxTimes {

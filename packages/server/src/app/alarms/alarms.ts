@@ -6,15 +6,16 @@
 import type { Alarm, NotaryStatus } from "@attestry/core/client";
 import { every } from "@attestry/core/internal/every";
 import type { Logger } from "pino";
-import { Gauge, type Registry } from "prom-client";
+import type { Registry } from "prom-client";
 import { can, type Principal } from "../../access/roles.ts";
 import type { DataFolder } from "../../folder/data-folder.ts";
 import { ledgerPart, type Mismatch, type Mismatches } from "../../log/map/mismatches.ts";
 import { keyOfStored } from "../../log/map/stored-item.ts";
+import { addGauge } from "../../metrics/gauge.ts";
 import type { Notices } from "../../notices/notices.ts";
-import { createSaver } from "../../notices/saved-file.ts";
 import type { Peers } from "../../peers/peers.ts";
 import { isoTime } from "../../system/iso-time.ts";
+import { createSaver } from "../../system/saved-file.ts";
 import { type AuditReport, readReport } from "../audit/report.ts";
 import { hideInMismatch, hideInReport, type IsOpen } from "./closed-items.ts";
 import { shareMismatches } from "./shared.ts";
@@ -141,20 +142,9 @@ export function openAlarms(parts: AlarmParts): Alarms {
 
 /** Anybody can read the metrics, so they say only whether there is an alarm. */
 function addMetrics(registry: Registry, list: () => Alarm[], notices: Notices): void {
-  const gauge = (name: string, help: string, read: () => number): void => {
-    new Gauge({
-      name,
-      help,
-      registers: [registry],
-      collect(): void {
-        this.set(read());
-      },
-    });
-  };
-  gauge("attestry_repair_needed", "Whether stored data differs from the log, or an audit failed.", () =>
-    Math.sign(list().length),
-  );
-  gauge("attestry_notices_failing", "Whether a notice to the people on duty could not be delivered.", () =>
-    Number(notices.waiting().some(({ problem, to }) => problem !== undefined && to === undefined)),
+  const damaged = "Whether stored data differs from the log, or an audit failed.";
+  addGauge(registry, "attestry_repair_needed", damaged, () => list().length > 0);
+  addGauge(registry, "attestry_notices_failing", "Whether a notice to the people on duty could not be delivered.", () =>
+    notices.waiting().some(({ problem, to }) => problem !== undefined && to === undefined),
   );
 }

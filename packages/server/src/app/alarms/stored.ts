@@ -2,32 +2,25 @@
 
 import { rmSync, statSync, writeFileSync } from "node:fs";
 import type { Alarm } from "@attestry/core/client";
-import { v, wholeNumber } from "@attestry/core/internal/schema";
+import { v } from "@attestry/core/internal/schema";
 import { type DataFolder, dataFolder, isWitnessFolder } from "../../folder/data-folder.ts";
 import { ledgerPart, type Mismatch } from "../../log/map/mismatches.ts";
 import { describeStored, toAlarmItem } from "../../log/map/stored-item.ts";
-import { readSaved } from "../../notices/saved-file.ts";
 import { isoTime } from "../../system/iso-time.ts";
+import { readSaved } from "../../system/saved-file.ts";
 import { type AuditReport, readReport } from "../audit/report.ts";
-import { type SavedMismatch, upgradeMismatch } from "../upgrade/mismatches.ts";
+import { savedMismatch } from "../upgrade/mismatches.ts";
 
-export interface SavedAlarms<M = Mismatch> {
-  readonly mismatches: readonly M[];
+export interface SavedAlarms {
+  readonly mismatches: readonly Mismatch[];
   /** The times of the failed audits that the people on duty were notified of. */
   readonly toldAudits: readonly string[];
 }
 
-const common = { part: v.string(), time: wholeNumber(0, 2 ** 40) };
-const code = v.exactOptional(v.string());
-const coded = v.object({ ...common, kind: v.string(), register: code, id: code, place: code });
-const schema = v.object({
-  mismatches: v.array(v.union([coded, v.strictObject({ ...common, what: v.string() })])),
-  toldAudits: v.array(v.string()),
-});
+const schema = v.object({ mismatches: v.array(savedMismatch), toldAudits: v.array(v.string()) });
 
 export function readSavedAlarms({ alarms }: DataFolder): SavedAlarms {
-  const { mismatches = [], toldAudits = [] } = readSaved<SavedAlarms<SavedMismatch>>(alarms, schema) ?? {};
-  return { mismatches: mismatches.map(upgradeMismatch), toldAudits };
+  return readSaved<SavedAlarms>(alarms, schema) ?? { mismatches: [], toldAudits: [] };
 }
 
 /** All alarms of a folder, whether or not its notary runs. */

@@ -1,4 +1,5 @@
 /** Earlier versions saved a mismatch as an English description, in `alarms.json` and in the notaries' shared note. */
+import { type Schema, v, wholeNumber } from "@attestry/core/internal/schema";
 import type { Mismatch } from "../../log/map/mismatches.ts";
 import { describeStored, type StoredItem, wordings } from "../../log/map/stored-item.ts";
 
@@ -9,6 +10,16 @@ interface DescribedMismatch {
 }
 
 export type SavedMismatch = Mismatch | DescribedMismatch;
+
+const common = { part: v.string(), time: wholeNumber(0, 2 ** 40) };
+const code = v.exactOptional(v.string());
+const coded = v.object({ ...common, kind: v.string(), register: code, id: code, place: code });
+
+/** Reads a mismatch of any version, in today's form. */
+export const savedMismatch: Schema<Mismatch> = v.pipe(
+  v.union([coded, v.strictObject({ ...common, what: v.string() })]),
+  v.transform((saved): Mismatch => upgradeMismatch(saved)),
+);
 
 /** A description that no kind has keeps its words, under the kind "other". */
 export function upgradeMismatch(saved: SavedMismatch): Mismatch {

@@ -5,14 +5,14 @@ import { isMissing } from "@attestry/core/internal/fallback";
 import { type Schema, v } from "@attestry/core/internal/schema";
 import { createLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
-import { replacePrivateFile } from "../system/private-file.ts";
+import { replacePrivateFile } from "./private-file.ts";
 
 /** Undefined when the file is missing, or not JSON of this schema. @throws if it cannot be read */
 export function readSaved<T>(path: string, schema: Schema<T>): T | undefined {
   try {
     return v.parse(schema, JSON.parse(readFileSync(path, "utf8")));
   } catch (error) {
-    if (isMissing(error) || error instanceof SyntaxError) return undefined;
+    if (isMissing(error) || error instanceof SyntaxError || v.isValiError(error)) return undefined;
     throw error;
   }
 }
