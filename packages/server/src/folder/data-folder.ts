@@ -3,123 +3,88 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { AttestryError, encodeBase64Url, isAttestryError } from "@attestry/core";
+import { AttestryError, encodeBase64Url } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { makeFolder, protect } from "@attestry/files";
 import { readPrivateFile, replacePrivateFile, writePrivateFile } from "../system/private-file.ts";
 import { systemReason } from "../system/system-reason.ts";
 import { databasePath } from "./database-path.ts";
 
-export interface DataFolder {
-  readonly folder: string;
-  readonly keys: string;
+const names = {
+  keys: "keys",
   /** The local user's own signing key. */
-  readonly issuerKey: string;
+  issuerKey: "keys/issuer.pem",
   /** The notary's own signing key, for its own records, such as custody events. */
-  readonly custodyKey: string;
-  readonly issuers: string;
+  custodyKey: "keys/custody.pem",
+  issuers: "issuers.db",
   /** The map of current state. It is a cache, which can be rebuilt from the log. */
-  readonly map: string;
+  map: "map.db",
   /** The index of files' hashes. It is also a cache that can be rebuilt from the log. */
-  readonly digests: string;
+  digests: "digests.cache",
   /** The folder of the registers' search index: a cache too, and encrypted. */
-  readonly searchIndex: string;
+  searchIndex: "search.cache",
   /** Credentials, sessions, administrative actions. */
-  readonly access: string;
+  access: "access.db",
   /** How users sign in at the portal; written by the operator. */
-  readonly portal: string;
+  portal: "portal.json",
   /** The name, seal and contact in the portal; written by the operator. */
-  readonly agency: string;
+  agency: "agency.json",
   /** Exists in a folder of `attestry demo`. */
-  readonly demoMark: string;
-  readonly adminToken: string;
+  demoMark: "attestry-demo.json",
+  adminToken: "admin.token",
   /** Sessions, links and administrator's tokens that have ended, but whose end is not in the log yet. */
-  readonly unloggedEndings: string;
+  unloggedEndings: "endings.json",
   /** Sign-ins and refusals. */
-  readonly securityLog: string;
-  readonly witness: string;
+  securityLog: "security.log",
+  witness: "witness.db",
   /** A checkpoint of the log that others have seen and that the log lacks. */
-  readonly missingCheckpoint: string;
+  missingCheckpoint: "missing.checkpoint",
   /** When this machine was booted, by its own clock. */
-  readonly clock: string;
+  clock: "clock.json",
   /** Exists while nothing confirms that some time has passed. */
-  readonly unconfirmedTime: string;
+  unconfirmedTime: "clock.unconfirmed",
   /** The vault's content, unless that is in a database or a bucket. It may be a volume of its own. */
-  readonly objects: string;
+  objects: "objects",
   /** The name of the marker that this volume must have. */
-  readonly volumeNote: string;
+  volumeNote: "objects.volume",
   /** Latencies of registrations, for plots. */
-  readonly latency: string;
+  latency: "latency.json",
   /** Signed counts of what the notary has stored, which the audit compares with the databases. */
-  readonly mark: string;
+  mark: "notary.mark",
   /** The result of the last audit that the notary ran. */
-  readonly lastAudit: string;
+  lastAudit: "audit.json",
   /** How far the audit has come that the notary is running, or was when it stopped. */
-  readonly unfinishedAudit: string;
+  unfinishedAudit: "audit.progress",
   /** Exists while the last `attestry audit` has failed. */
-  readonly failedAudit: string;
+  failedAudit: "audit.failed",
   /** The mismatches that are not repaired yet. */
-  readonly alarms: string;
+  alarms: "alarms.json",
   /** A cache of the guards' reports. If it is lost, the guards send them again. */
-  readonly guardReports: string;
+  guardReports: "guard-reports.json",
   /** How the people on duty are reached; written by the operator. */
-  readonly notices: string;
+  notices: "notices.json",
   /** Notices that are not delivered yet. */
-  readonly outbox: string;
+  outbox: "outbox.json",
   /** Retention periods, and where the vault's keys are; written by the operator. */
-  readonly vaultConfig: string;
-  readonly vaultKeyring: string;
+  vaultConfig: "vault.json",
+  vaultKeyring: "keys/vault.keyring",
   /** The keyring's passphrase, when the operator sets none. */
-  readonly vaultPassphrase: string;
+  vaultPassphrase: "keys/vault.passphrase",
   /** Registers of land, births and court orders. */
-  readonly registers: string;
+  registers: "registers.db",
   /** A second copy of the secret that hides the registers' facts from readers of the log. */
-  readonly registersBlinding: string;
+  registersBlinding: "keys/registers.blinding",
   /** The keyring for the names in the registers, in the same format as the vault's. */
-  readonly registersKeyring: string;
-  readonly registersPassphrase: string;
-}
+  registersKeyring: "keys/registers.keyring",
+  registersPassphrase: "keys/registers.passphrase",
+} as const;
+
+export type DataFolder = { readonly folder: string } & { readonly [Name in keyof typeof names]: string };
 
 /** The paths in a data folder; creates nothing. */
 export function dataFolder(folder: string): DataFolder {
-  return {
-    folder,
-    keys: join(folder, "keys"),
-    issuerKey: join(folder, "keys", "issuer.pem"),
-    custodyKey: join(folder, "keys", "custody.pem"),
-    issuers: join(folder, "issuers.db"),
-    map: join(folder, "map.db"),
-    digests: join(folder, "digests.cache"),
-    searchIndex: join(folder, "search.cache"),
-    securityLog: join(folder, "security.log"),
-    access: join(folder, "access.db"),
-    portal: join(folder, "portal.json"),
-    agency: join(folder, "agency.json"),
-    demoMark: join(folder, "attestry-demo.json"),
-    adminToken: join(folder, "admin.token"),
-    unloggedEndings: join(folder, "endings.json"),
-    witness: join(folder, "witness.db"),
-    missingCheckpoint: join(folder, "missing.checkpoint"),
-    clock: join(folder, "clock.json"),
-    unconfirmedTime: join(folder, "clock.unconfirmed"),
-    objects: join(folder, "objects"),
-    volumeNote: join(folder, "objects.volume"),
-    latency: join(folder, "latency.json"),
-    mark: join(folder, "notary.mark"),
-    lastAudit: join(folder, "audit.json"),
-    unfinishedAudit: join(folder, "audit.progress"),
-    failedAudit: join(folder, "audit.failed"),
-    alarms: join(folder, "alarms.json"),
-    guardReports: join(folder, "guard-reports.json"),
-    notices: join(folder, "notices.json"),
-    outbox: join(folder, "outbox.json"),
-    vaultConfig: join(folder, "vault.json"),
-    vaultKeyring: join(folder, "keys", "vault.keyring"),
-    vaultPassphrase: join(folder, "keys", "vault.passphrase"),
-    registers: join(folder, "registers.db"),
-    registersBlinding: join(folder, "keys", "registers.blinding"),
-    registersKeyring: join(folder, "keys", "registers.keyring"),
-    registersPassphrase: join(folder, "keys", "registers.passphrase"),
-  };
+  const paths = Object.entries(names).map(([name, path]) => [name, join(folder, path)]);
+  return { folder, ...Object.fromEntries(paths) };
 }
 
 /** Creates the folder with access for its owner only, if it does not exist. @throws USAGE_FILE */
@@ -179,12 +144,8 @@ function hasNotary({ folder, keys }: Pick<DataFolder, "folder" | "keys">): boole
  * @throws USAGE_FILE, UNAVAILABLE_STORAGE
  */
 export async function openAdminToken(path: string): Promise<string> {
-  try {
-    return (await readPrivateFile(path)).trim();
-  } catch (error) {
-    if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
-  }
-  return writeAdminToken(path, writePrivateFile);
+  const stored = await readPrivateFile(path).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
+  return stored?.trim() ?? writeAdminToken(path, writePrivateFile);
 }
 
 /** Writes a new token, by default over the old one. @throws as `openAdminToken` */

@@ -6,8 +6,8 @@
 import { createPublicKey, type KeyObject, sign } from "node:crypto";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
-import { type Algorithm, AttestryError, type ErrorCode, type PublicKey, type Signer } from "@attestry/core/signing";
+import { fallbackIf, hasCode, isMissing } from "@attestry/core/internal/fallback";
+import { type Algorithm, AttestryError, type PublicKey, type Signer } from "@attestry/core/signing";
 import { readPrivateFile, writePrivateFile } from "../system/private-file.ts";
 import { encodeKeyPem, generatePrivateKey, parseKeyPem, publicKeyOf } from "./pkcs8.ts";
 
@@ -102,12 +102,12 @@ export async function openOrCreateSigner(
   try {
     return await createFileSigner(path, options);
   } catch (error) {
-    if (!isCode(error, "NOT_FOUND")) throw error;
+    if (!hasCode("NOT_FOUND")(error)) throw error;
   }
   try {
     return signerOf(await writeNewKey(path, options));
   } catch (error) {
-    if (!isCode(error, "CONFLICT_EXISTS")) throw error;
+    if (!hasCode("CONFLICT_EXISTS")(error)) throw error;
     return createFileSigner(path, options); // another process created it first: use that key
   }
 }
@@ -165,8 +165,4 @@ function signWith(key: KeyObject, digest: string | null, data: Uint8Array): Prom
       error ? reject(error) : resolve(signature),
     );
   });
-}
-
-function isCode(error: unknown, code: ErrorCode): boolean {
-  return error instanceof AttestryError && error.code === code;
 }

@@ -4,6 +4,7 @@ import { closeSync, linkSync, openSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { AttestryError, encodeCbor, isAttestryError, keyThumbprint, thumbprintUri } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { type Covered, renewalTree } from "@attestry/core/renewal";
 import { makeFolder, syncFolder } from "@attestry/files";
 import { lockFolder } from "../db/sqlite/database.ts";
@@ -58,9 +59,7 @@ export async function renewLog(options: RenewLogOptions): Promise<string> {
 }
 
 async function checkFolder({ data, status }: RenewLogOptions): Promise<void> {
-  const keys = await readLogPublicKeys(dataFolder(data).keys).catch((error: unknown) => {
-    if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
-  });
+  const keys = await readLogPublicKeys(dataFolder(data).keys).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
   if (keys === undefined || thumbprintUri(keyThumbprint(keys.es256)) !== status.receiptKey)
     throw new AttestryError("USAGE", `${data} is not the data folder of that notary. Check --data and --server.`);
   if (status.treeSize === 0) throw new AttestryError("USAGE", "The log has no entries, so there is nothing to renew.");

@@ -1,8 +1,10 @@
 /** The notary's own time stamp authority. Its key and certificates are created at its first request, and stored. */
+
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
-import { AttestryError, equalBytes, isAttestryError, parsePemCertificates, type Signer } from "@attestry/core";
+import { AttestryError, equalBytes, parsePemCertificates, type Signer } from "@attestry/core";
 import { encodePem } from "@attestry/core/certificates";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { type Certificate, parseCertificate } from "@attestry/core/timestamp";
 import type { Logger } from "pino";
 import { createFileSigner, openOrCreateSigner, type Passphrase } from "../keys/file-signer.ts";
@@ -113,11 +115,6 @@ async function makeCertificates(authority: Signer, path: string, options: OpenAu
   return pem;
 }
 
-async function unlessMissing<T>(reading: Promise<T>): Promise<T | undefined> {
-  try {
-    return await reading;
-  } catch (error) {
-    if (isAttestryError(error) && error.code === "NOT_FOUND") return undefined;
-    throw error;
-  }
+function unlessMissing<T>(reading: Promise<T>): Promise<T | undefined> {
+  return reading.catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
 }

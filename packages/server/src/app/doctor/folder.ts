@@ -3,7 +3,7 @@
 import { X509Certificate } from "node:crypto";
 import fs from "node:fs";
 import { basename, join } from "node:path";
-import { isAttestryError } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { exposureOf } from "@attestry/files";
 import { readSignInConfig } from "../../access/sign-in-config.ts";
 import { writeAheadFiles } from "../../db/sqlite/write-ahead.ts";
@@ -188,9 +188,9 @@ export const keyringChecks: Checks<{ readonly folder: DataFolder; readonly stora
   },
 
   async registers({ folder, storage }) {
-    const store = await openRegisterStore(storage, { readOnly: true }).catch((error: unknown) => {
-      if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
-    });
+    const store = await openRegisterStore(storage, { readOnly: true }).catch(
+      fallbackIf(hasCode("NOT_FOUND"), undefined),
+    );
     const wrapped = store && (await readKey(store).finally(store.close));
     if (wrapped === undefined) return [];
     const fit = fitOfKeyring(folder, wrapped);

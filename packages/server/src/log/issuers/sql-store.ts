@@ -1,8 +1,9 @@
 /** The `IssuerStore` in SQL. In a shared database, an enrollment or revocation applies to all notaries. */
 
 import { statSync } from "node:fs";
-import { AttestryError, decodeCbor, encodeCbor, isAttestryError } from "@attestry/core";
+import { AttestryError, decodeCbor, encodeCbor } from "@attestry/core";
 import { every } from "@attestry/core/internal/every";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { addMissingRows } from "../../db/sql/rows.ts";
 import type { OpenOptions, Tables } from "../../db/sql/schema.ts";
 import type { Storage } from "../../db/storage.ts";
@@ -69,12 +70,8 @@ export function issuerStore(tables: Tables<IssuerTables>): IssuerStore {
     },
 
     async putChain(x5t, chain) {
-      await addMissingRows(tables, "chains", ["x5t"], [{ x5t, certificates: encodeCbor([...chain]) }]).catch(
-        (error) => {
-          // CONFLICT_EXISTS is harmless: another process stored the chain first.
-          if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error;
-        },
-      );
+      const adding = addMissingRows(tables, "chains", ["x5t"], [{ x5t, certificates: encodeCbor([...chain]) }]);
+      await adding.catch(fallbackIf(hasCode("CONFLICT_EXISTS"), undefined)); // another process stored the chain first
     },
 
     async readChain(x5t) {
