@@ -13,19 +13,16 @@ import { checkFipsProvider } from "../keys/fips.ts";
 import { leading } from "../peers/peers.ts";
 import type { Registers } from "../registers/registers.ts";
 import { isLoopback } from "../system/loopback.ts";
-import { sealProblem } from "./agency.ts";
 import { type AppOptions, createApp } from "./app.ts";
-import { addAuditMetrics } from "./audit/metrics.ts";
-import { openAuditing } from "./audit/schedule.ts";
-import { openUnfinishedAudits } from "./audit/unfinished.ts";
 import { watchStart } from "./long-start.ts";
 import { parseRegisters } from "./office.ts";
+import { openOwnAudits } from "./open-audits.ts";
 import { openBase } from "./open-base.ts";
 import { openFeatures } from "./open-features.ts";
 import { addOperationMetrics } from "./operation-metrics.ts";
 import { routeLimits } from "./routes/limits.ts";
 import type { RunningServer, ServerOptions } from "./server-options.ts";
-import { unconfirmedWarnings } from "./unconfirmed.ts";
+import { findWarnings } from "./start-warnings.ts";
 
 export type { RunningServer, ServerOptions };
 
@@ -42,7 +39,7 @@ export const defaultRateLimits: NonNullable<AppOptions["rateLimits"]> = {
  *   address cannot be listened on; USAGE_PENDING when the settings would end pending applications
  */
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
-  const { host = "127.0.0.1", port = 8080, serveOnly, passphrase, publicUrl, database, stopTimeout = 10_000 } = options;
+  const { host = "127.0.0.1", port = 8080, serveOnly, publicUrl, stopTimeout = 10_000 } = options;
   const loopback = isLoopback(host);
   checkPassphrase(options, host);
   checkFipsProvider();
@@ -50,7 +47,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   await using opening = new AsyncDisposableStack();
   let registers: Registers | undefined;
   const base = await openBase(options, opening, (name) => registers?.isPublic(name) === true);
-  const { folder, agency, notary, notices, alarms, backups, authority, pdfSigning, now, logger } = base;
+  const { folder, agency, notary, notices, alarms, backups, authority, pdfSigning, logger } = base;
   const { peers } = notary;
   const isProxied = options.trustProxy !== undefined && options.trustProxy !== false;
   const rateLimits = options.rateLimits ?? (loopback && !isProxied ? undefined : defaultRateLimits);
@@ -60,27 +57,8 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const { upgradeAccess, ...features } = await openFeatures({ ...options, registers: chosen }, base, opening, start);
   const { access, programs, noRegisters } = features;
   registers = features.registers;
-  const task = {
-    data: folder.folder,
-    ...(database === undefined ? {} : { database }),
-    get witnessKeys(): string[] {
-      return notary.status.witnesses.flatMap(({ verifierKeys }) => verifierKeys);
-    },
-    passphrase,
-  };
-  const auditing = openAuditing({
-    task,
-    path: folder.lastAudit,
-    actions: access.actions,
-    unfinished: openUnfinishedAudits(folder.unfinishedAudit, access.ownIssuer, access.actions, now),
-    now,
-    logger,
-    every: options.auditEvery,
-    peers,
-    onEnded: alarms.auditEnded,
-  });
+  const auditing = openOwnAudits(options, base, access);
   opening.defer(auditing.close);
-  addAuditMetrics(notary.metrics.registry, () => auditing.state().last);
   const securityLog = openSecurityLog(options.securityLog ?? folder.securityLog, logger);
   opening.defer(securityLog.close);
   let { tls } = options;
@@ -99,14 +77,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   await start[Symbol.asyncDispose]();
   const url = await listen(app, host, port);
   const moved = options.serveOnly === true ? [] : ((await registers?.reachedAt(url)) ?? []);
-  const unprinted = (await sealProblem(agency))?.join(" ");
-  const warnings = [
-    ...moved,
-    ...access.warnings,
-    ...unconfirmedWarnings(notary, folder),
-    ...(pdfSigning?.warnings ?? []),
-    ...(unprinted === undefined ? [] : [unprinted]),
-  ];
+  const warnings = [...moved, ...access.warnings, ...(await findWarnings(base))];
   for (const warning of warnings) logger.warn(warning);
   logger.info({ url, origin: notary.origin, treeSize: notary.status.head.size }, "listening");
   const hosting = options.anchoring?.find((one) => one.registers !== undefined);

@@ -1,0 +1,36 @@
+/** Opens the audits that the notary runs on its own data. */
+import type { Access } from "../access/access.ts";
+import { addAuditMetrics } from "./audit/metrics.ts";
+import { type Auditing, openAuditing } from "./audit/schedule.ts";
+import { openUnfinishedAudits } from "./audit/unfinished.ts";
+import type { Base } from "./open-base.ts";
+import type { ServerOptions } from "./server-options.ts";
+
+export function openOwnAudits(
+  options: ServerOptions,
+  { folder, notary, alarms, now, logger }: Base,
+  access: Access,
+): Auditing {
+  const { database, passphrase } = options;
+  const task = {
+    data: folder.folder,
+    ...(database === undefined ? {} : { database }),
+    get witnessKeys(): string[] {
+      return notary.status.witnesses.flatMap(({ verifierKeys }) => verifierKeys);
+    },
+    passphrase,
+  };
+  const auditing = openAuditing({
+    task,
+    path: folder.lastAudit,
+    actions: access.actions,
+    unfinished: openUnfinishedAudits(folder.unfinishedAudit, access.ownIssuer, access.actions, now),
+    now,
+    logger,
+    every: options.auditEvery,
+    peers: notary.peers,
+    onEnded: alarms.auditEnded,
+  });
+  addAuditMetrics(notary.metrics.registry, () => auditing.state().last);
+  return auditing;
+}

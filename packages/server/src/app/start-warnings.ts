@@ -1,0 +1,15 @@
+/** Warns the operator of a date or a volume that nothing confirms, and of papers that cannot be signed or sealed. */
+
+import { confirmClock } from "../log/unconfirmed-time.ts";
+import { findVolumeProblem } from "../vault/volume.ts";
+import { sealProblem } from "./agency.ts";
+import type { Base } from "./open-base.ts";
+
+export async function findWarnings({ notary, folder, pdfSigning, agency }: Base): Promise<string[]> {
+  const days = Math.round(notary.unconfirmedSeconds() / 86_400);
+  const time = `Nothing confirms that ${days} day${days === 1 ? " has" : "s have"} passed, so that time ends no application and no retention. ${confirmClock}`;
+  const unprinted = (await sealProblem(agency))?.join(" ");
+  return [days > 0 ? time : undefined, findVolumeProblem(folder), pdfSigning?.warnings, unprinted].flatMap(
+    (warning) => warning ?? [],
+  );
+}
