@@ -66,13 +66,36 @@ import { introductionRoutes } from "./routes/introductions.ts";
 import { routeLimits } from "./routes/limits.ts";
 import { addRouteLimits } from "./routes/metering.ts";
 import { networkRoutes } from "./routes/networks.ts";
-import { openApi } from "./routes/openapi.ts";
+import { openApi, withTag } from "./routes/openapi.ts";
 import { addPortal, hasPortal } from "./routes/portal.ts";
 
-export interface AppOptions extends HttpOptions {
-  readonly notary: Notary;
+export interface AppSettings extends HttpOptions {
   /** Refuses a request, before anything else is done with it, by throwing. */
   readonly admit?: (request: FastifyRequest) => void;
+  /**
+   * Limits for each client: registered statements, and read requests. If set, the limits in `routeLimits` apply too.
+   * Default: none.
+   */
+  readonly rateLimits?: { readonly register: RateLimit; readonly read: RateLimit };
+  /** The notary's public address, for links in what it creates: an origin such as `https://notary.example.gov`. */
+  readonly publicUrl?: string;
+  /** Bytes of one batch. Default 16 MiB. */
+  readonly maxBatchBytes?: number;
+  /** Statements in one batch. Default 8,192. */
+  readonly maxBatchStatements?: number;
+  /** The limit on the total bytes of request bodies in memory. Beyond it, requests get 503. Default 128 MiB. */
+  readonly maxIntakeBytes?: number;
+  /** Plans ledger networks; without it its routes do not exist. */
+  readonly networks?: Networks | undefined;
+  /** Folder of the built portal, served at `/`. Without it there is a plain front page. */
+  readonly portal?: string;
+  /** The agency that the portal names as its operator. */
+  readonly agency?: Agency | undefined;
+}
+
+/** The settings, and the opened parts that the routes serve. */
+export interface AppOptions extends AppSettings {
+  readonly notary: Notary;
   /** Answers POST /tsa; without it that route does not exist. */
   readonly authority?: OpenedAuthority;
   /** Tokens, certificates and sessions. */
@@ -103,70 +126,32 @@ export interface AppOptions extends HttpOptions {
   readonly notices?: Notices;
   /** A token that allows everything; for an application without `access`. */
   readonly adminToken?: string;
-  /**
-   * Limits for each client: registered statements, and read requests. If set, the limits in `routeLimits` apply too.
-   * Default: none.
-   */
-  readonly rateLimits?: { readonly register: RateLimit; readonly read: RateLimit };
-  /** The notary's public address, for links in what it creates: an origin such as `https://notary.example.gov`. */
-  readonly publicUrl?: string;
-  /** Bytes of one batch. Default 16 MiB. */
-  readonly maxBatchBytes?: number;
-  /** Statements in one batch. Default 8,192. */
-  readonly maxBatchStatements?: number;
-  /** The limit on the total bytes of request bodies in memory. Beyond it, requests get 503. Default 128 MiB. */
-  readonly maxIntakeBytes?: number;
   /** Without it the checklist's routes do not exist. */
   readonly installation?: Installation;
-  /** Plans ledger networks; without it its routes do not exist. */
-  readonly networks?: Networks | undefined;
-  /** Folder of the built portal, served at `/`. Without it there is a plain front page. */
-  readonly portal?: string;
-  /** The agency that the portal names as its operator. */
-  readonly agency?: Agency | undefined;
 }
 
-const groups = [
-  notarizeRoutes,
-  verifyRoutes,
-  webhookRoutes,
-  batchRoutes,
-  statementRoutes,
-  entryRoutes,
-  searchRoutes,
-  entryStateRoutes,
-  statusProofRoutes,
-  certificateRoutes,
-  issuerRoutes,
-  accessRoutes,
-  deviceRoutes,
-  guardRoutes,
-  sessionRoutes,
-  staffRoutes,
-  objectRoutes,
-  uploadRoutes,
-  labelRoutes,
-  caseRoutes,
-  redactionRoutes,
-  vaultRoutes,
-  senderRoutes,
-  recipientRoutes,
-  registerRoutes,
-  walletRoutes,
-  introductionRoutes,
-  auditRoutes,
-  checklistRoutes,
-  backupRoutes,
-  noticeRoutes,
-  statusRoutes,
-  historyRoutes,
-  scrapiRoutes,
-  logRoutes,
-  anchorRoutes,
-  networkRoutes,
-  timeStampRoutes,
-  docsRoutes,
-];
+/** The groups of routes, under their headings in the OpenAPI document. */
+const groups = {
+  programs: [notarizeRoutes, verifyRoutes, webhookRoutes],
+  registration: [batchRoutes],
+  SCRAPI: [statementRoutes, scrapiRoutes],
+  entries: [entryRoutes, searchRoutes, entryStateRoutes, statusProofRoutes, certificateRoutes],
+  issuers: [issuerRoutes],
+  access: [accessRoutes, sessionRoutes],
+  devices: [deviceRoutes],
+  guards: [guardRoutes],
+  staff: [staffRoutes],
+  vault: [objectRoutes, uploadRoutes, labelRoutes, caseRoutes, redactionRoutes, vaultRoutes],
+  disclosure: [senderRoutes, recipientRoutes],
+  registers: [registerRoutes, introductionRoutes],
+  wallets: [walletRoutes],
+  audit: [auditRoutes],
+  status: [checklistRoutes, backupRoutes, noticeRoutes, statusRoutes, historyRoutes],
+  log: [logRoutes],
+  anchors: [anchorRoutes],
+  network: [networkRoutes],
+  "time stamps": [timeStampRoutes],
+};
 
 /** The application, not listening yet. Closing it does not close the notary. */
 export async function createApp(options: AppOptions): Promise<FastifyInstance> {
@@ -176,8 +161,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     onProblem: (code) => notary.metrics.refusals.inc({ code }),
   });
   const context: RouteContext = {
-    notary,
-    authority: options.authority,
+    ...options,
     intake: createIntake(options.maxIntakeBytes ?? 128 * 1024 * 1024),
     limits: {
       batchBytes: options.maxBatchBytes ?? routeLimits.batch.body,
@@ -185,25 +169,11 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     },
     registering: rateLimits && createRateLimiter(rateLimits.register),
     isStopping,
-    publicUrl: options.publicUrl,
-    access: options.access,
-    vault: options.vault,
-    disclosing: options.disclosing,
-    registers: options.registers,
-    noRegisters: options.noRegisters,
-    wallets: options.wallets,
-    auditing: options.auditing,
-    backups: options.backups,
-    notices: options.notices,
-    guards: options.guards,
-    programs: options.programs,
     alarmsFor: ({ principal }) => ({
       ...options.alarms?.show(principal),
       ...(options.guards?.hasOpenAlarm() && { guardAlarm: true }),
       ...(options.backups?.failure() !== undefined && { backupAlarm: true }),
     }),
-    installation: options.installation,
-    networks: options.networks,
   };
   const { admit } = options;
   if (admit !== undefined) app.addHook("onRequest", async (request) => admit(request));
@@ -214,7 +184,9 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   addAnswerSigning(app, notary);
   addRouteLimits(app, rateLimits !== undefined, options.registers);
   await openApi(app);
-  for (const routes of groups) await app.register(routes, context);
+  for (const [tag, all] of Object.entries(groups))
+    for (const routes of all) await app.register(withTag(tag, routes), context);
+  await app.register(docsRoutes);
   const office = (): Office => describeOffice(notary.timeZone, options.registers?.allRules());
   if (hasPortal(options.portal)) addPortal(app, options.portal, options.agency, office);
   else await app.register(homeRoutes, context);

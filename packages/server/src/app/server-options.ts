@@ -6,31 +6,10 @@ import type { Notary, NotaryOptions } from "../notary/notary.ts";
 import type { OutboxTimes } from "../notices/outbox.ts";
 import type { PdfCertificate } from "../pades/index.ts";
 import type { StrangerLimits } from "../registers/state/allowance.ts";
-import type { AppOptions } from "./app.ts";
+import type { AppSettings } from "./app.ts";
 import type { BackupPlan } from "./backup/schedule.ts";
 
-export interface ServerOptions
-  extends Omit<NotaryOptions, "agency" | "signPdf">,
-    Omit<
-      AppOptions,
-      | "notary"
-      | "adminToken"
-      | "access"
-      | "authority"
-      | "vault"
-      | "disclosing"
-      | "registers"
-      | "noRegisters"
-      | "auditing"
-      | "backups"
-      | "alarms"
-      | "guards"
-      | "programs"
-      | "wallets"
-      | "notices"
-      | "installation"
-      | "securityLog"
-    > {
+export interface ServerOptions extends Omit<NotaryOptions, "agency" | "signPdf">, AppSettings {
   /** The address to listen on. Default 127.0.0.1. */
   readonly host?: string;
   /** Default 8080; 0 picks a free port. */

@@ -4,15 +4,12 @@ import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { principalOf } from "../access/hook.ts";
 import { resource } from "../http/resource.ts";
-import { failures } from "../http/schemas.ts";
 import { type Guards, mostAlarms } from "./guards.ts";
 
 export interface GuardRouteContext {
-  readonly guards: Guards | undefined;
+  readonly guards?: Guards | undefined;
 }
 
-const tags = ["guards"];
-const security = [{ administrator: [] }];
 const strict = { additionalProperties: false } as const;
 const count = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
 const time = Type.String({ description: "ISO 8601, by the notary's clock" });
@@ -83,22 +80,19 @@ export async function guardRoutes(app: FastifyInstance, { guards }: GuardRouteCo
   app.get("/v1/guards", {
     config: { permission: "guard:read" },
     schema: {
-      tags,
       summary: "List the guards, with their scans and alarms",
-      security,
-      response: { 200: Type.Object({ guards: Type.Array(guardSchema) }), ...failures },
+      response: { 200: Type.Object({ guards: Type.Array(guardSchema) }) },
     },
     handler: async () => ({ guards: await guards.list() }),
   });
 
   app.post<{ Body: { readonly reports: readonly GuardReport[] } }>("/v1/guards/reports", {
     schema: {
-      tags,
       summary: "Report what a guard's registered scans found",
       description:
         "Oldest first. The answer names the newest scan whose report the notary has; send those after it again.",
       body: Type.Object({ reports: Type.Array(reportSchema, { minItems: 1, maxItems: 100 }) }, strict),
-      response: { 200: Type.Object({ entry: Type.Optional(entry) }), ...failures },
+      response: { 200: Type.Object({ entry: Type.Optional(entry) }) },
     },
     handler: async ({ body }) => ({ entry: await guards.receive(body.reports) }),
   });
@@ -106,14 +100,12 @@ export async function guardRoutes(app: FastifyInstance, { guards }: GuardRouteCo
   app.post<{ Body: { readonly alarms: readonly number[]; readonly reason: string } }>("/v1/guards/acknowledgements", {
     config: { permission: "guard:acknowledge" },
     schema: {
-      tags,
       summary: "Acknowledge alarms of one guard, with a reason that is logged",
-      security,
       body: Type.Object(
         { alarms: Type.Array(count, { minItems: 1, maxItems: mostAlarms }), reason: Type.String({ maxLength: 512 }) },
         strict,
       ),
-      response: { 200: Type.Object({ alarms: Type.Array(alarmSchema) }), ...failures },
+      response: { 200: Type.Object({ alarms: Type.Array(alarmSchema) }) },
     },
     async handler(request) {
       const { alarms, reason } = request.body;

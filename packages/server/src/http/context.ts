@@ -19,7 +19,7 @@ export interface HttpContext {
    * The notary's public address: an origin such as `https://notary.example.gov`. If undefined, the address that the
    * client used applies.
    */
-  readonly publicUrl: string | undefined;
+  readonly publicUrl?: string | undefined;
 }
 
 declare module "fastify" {

@@ -33,6 +33,9 @@ export const problemSchema: TSchema = Type.Object(
   { description: "RFC 9457 problem document" },
 );
 
+/** The `security` of a route that needs no permission, but answers differently to a token. */
+export const optionalToken: Record<string, string[]>[] = [{ token: [] }, {}];
+
 /** The errors that every route of our own API may have. */
 export const failures: { readonly "4xx": TSchema; readonly "5xx": TSchema } = {
   "4xx": problemSchema,

@@ -3,11 +3,10 @@ import { AttestryError, isAttestryError } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { principalOf } from "../access/hook.ts";
-import { failures } from "../http/schemas.ts";
 import type { Notices } from "./notices.ts";
 
 export interface NoticeRouteContext {
-  readonly notices: Notices | undefined;
+  readonly notices?: Notices | undefined;
 }
 
 const result = Type.Object({
@@ -20,12 +19,10 @@ export async function noticeRoutes(app: FastifyInstance, { notices }: NoticeRout
   app.post("/v1/notices/test", {
     config: { permission: "access:manage" },
     schema: {
-      tags: ["status"],
       summary: "Send a test notice to the people on duty",
       description:
         "Reads the settings for notices again, and uses them from then on. Without a channel the list is empty.",
-      security: [{ administrator: [] }],
-      response: { 200: Type.Object({ results: Type.Array(result) }), ...failures },
+      response: { 200: Type.Object({ results: Type.Array(result) }) },
     },
     handler: async (request) => ({ results: await notices.test(principalOf(request).name).catch(tellAdministrator) }),
   });

@@ -7,13 +7,12 @@ import type { OpenedAuthority } from "./open.ts";
 /** Refusals are answers too: status 200, with the reason in the body. */
 export async function timeStampRoutes(
   app: FastifyInstance,
-  { authority, intake }: Pick<HttpContext, "intake"> & { readonly authority: OpenedAuthority | undefined },
+  { authority, intake }: Pick<HttpContext, "intake"> & { readonly authority?: OpenedAuthority | undefined },
 ): Promise<void> {
   if (authority === undefined) return;
   takeBytes(app, ["application/timestamp-query"], intake);
   app.post("/tsa", {
     schema: {
-      tags: ["time stamps"],
       produces: ["application/timestamp-reply"],
       summary: "Create a time stamp (RFC 3161)",
       description: "Body: TimeStampReq, DER. Answer: TimeStampResp, application/timestamp-reply.",
@@ -26,7 +25,6 @@ export async function timeStampRoutes(
   });
 
   const schema = {
-    tags: ["time stamps"],
     produces: ["application/pem-certificate-chain"],
     summary: "The authority's certificates, PEM, its root last",
   };

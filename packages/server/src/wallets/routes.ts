@@ -4,7 +4,7 @@ import { jwkOf } from "@attestry/core/credential";
 import type { FastifyInstance, FastifyRequest, FastifySchema } from "fastify";
 import { Type } from "typebox";
 import { forbidCaching } from "../http/no-store.ts";
-import { failures, time, uint } from "../http/schemas.ts";
+import { time, uint } from "../http/schemas.ts";
 import { addressOf } from "../notary/routes/certificates.ts";
 import { viewerOf } from "../registers/routes/access.ts";
 import type { RegisterRouteContext } from "../registers/routes/context.ts";
@@ -14,7 +14,7 @@ import { toOauthError } from "./refusal.ts";
 import type { Wallets } from "./wallets.ts";
 
 export interface WalletRouteContext extends RegisterRouteContext {
-  readonly wallets: Wallets | undefined;
+  readonly wallets?: Wallets | undefined;
 }
 
 const form = "application/x-www-form-urlencoded";
@@ -27,7 +27,6 @@ const tokenRequest = Type.Object(
 /** The specifications describe these bodies, so the OpenAPI document says little about them. */
 function described(summary: string, answer = "application/json", body?: string): FastifySchema {
   return {
-    tags: ["wallets"],
     summary,
     produces: [answer],
     ...(body && { consumes: [body], body: body === form ? tokenRequest : Type.Unknown() }),
@@ -42,12 +41,11 @@ export async function walletRoutes(app: FastifyInstance, context: WalletRouteCon
 
   app.post<{ Params: RecordParams }>("/v1/registers/:register/records/:number/wallet-offer", {
     schema: {
-      tags: ["wallets"],
       summary: "Offer a credential of one's own record to a wallet",
       description: "For the key in the header `x-attestry-pass`, if it may get an extract or a certificate.",
       params: recordParams,
       body: Type.Object({}),
-      response: { 200: Type.Object({ offer: Type.String(), expiresAt: time }), ...failures },
+      response: { 200: Type.Object({ offer: Type.String(), expiresAt: time }) },
     },
     async handler(request) {
       const base = baseOf(request);

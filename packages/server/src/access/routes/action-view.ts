@@ -2,11 +2,12 @@
  * Filters a recorded action for its reader: in the actions listed in `casework`, administrators see only the register's
  * name, and auditors everything but the free-text reason.
  */
+
 import { encodeBase64Url } from "@attestry/core";
+import type { AdministrativeAction } from "@attestry/core/client";
 import { isoTime } from "../../system/iso-time.ts";
 import type { ActionName, RecordedAction } from "../action-event.ts";
 import { can, type Principal } from "../roles.ts";
-import type { ActionJson } from "./schemas.ts";
 
 const casework: readonly string[] = [
   "values-erased",
@@ -15,7 +16,7 @@ const casework: readonly string[] = [
   "disclosure-changed",
 ] satisfies ActionName[];
 
-export function showAction(recorded: RecordedAction, reader: Principal): ActionJson {
+export function showAction(recorded: RecordedAction, reader: Principal): AdministrativeAction {
   const { sequence, entryIndex, action, who, time } = recorded;
   const mayRead = (fact: string): boolean =>
     !casework.includes(action) ||

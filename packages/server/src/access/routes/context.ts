@@ -4,5 +4,5 @@ import type { Access } from "../access.ts";
 
 export interface AccessRouteContext extends NotaryRouteContext {
   /** Tokens, sessions, sign-in; without it only the administrator's token is accepted. */
-  readonly access: Access | undefined;
+  readonly access?: Access | undefined;
 }

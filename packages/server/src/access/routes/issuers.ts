@@ -2,7 +2,6 @@
 import { AttestryError, decodeBase64Url, parseCoseKey, parsePemCertificates } from "@attestry/core";
 import type { EnrolledIssuer as IssuerJson } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
-import { failures } from "../../http/schemas.ts";
 import type { Issuers } from "../../log/issuers/issuers.ts";
 import { isoTime, parseIsoTime } from "../../system/iso-time.ts";
 import type { Enrollment, ListedIssuer } from "../enrollment.ts";
@@ -19,17 +18,14 @@ import {
   revokeBody,
 } from "./issuer-schemas.ts";
 
-const security = [{ administrator: [] }];
-
 export async function issuerRoutes(app: FastifyInstance, { notary, access }: AccessRouteContext): Promise<void> {
   const { issuers } = notary;
   const toJson = (issuer: ListedIssuer): IssuerJson => describe(issuer, access?.ownIssuer.name);
   const enrollment = access?.enrollment ?? unrecorded(issuers);
   app.get("/v1/issuers", {
     schema: {
-      tags: ["issuers"],
       summary: "List enrolled issuers, including revoked ones",
-      response: { 200: issuerList, ...failures },
+      response: { 200: issuerList },
     },
     handler: async () => ({ issuers: (await enrollment.list()).map(toJson) }),
   });
@@ -38,11 +34,9 @@ export async function issuerRoutes(app: FastifyInstance, { notary, access }: Acc
     bodyLimit: 64 * 1024,
     config: { permission: "issuer:manage" },
     schema: {
-      tags: ["issuers"],
       summary: "Enroll an issuer",
-      security,
       body: issuerBody,
-      response: { 200: issuerSchema, ...failures },
+      response: { 200: issuerSchema },
     },
     async handler(request) {
       const { body } = request;
@@ -57,13 +51,11 @@ export async function issuerRoutes(app: FastifyInstance, { notary, access }: Acc
     bodyLimit: 64 * 1024,
     config: { permission: "issuer:manage" },
     schema: {
-      tags: ["issuers"],
       summary: "Revoke an issuer's enrollment",
       description: "It can no longer register. What it registered before that time remains valid.",
-      security,
       params: issuerParams,
       body: revokeBody,
-      response: { 200: issuerSchema, ...failures },
+      response: { 200: issuerSchema },
     },
     async handler(request) {
       const { id } = request.params;

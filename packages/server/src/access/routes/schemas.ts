@@ -36,17 +36,6 @@ export interface TokenParams {
 }
 export const tokenParams: TSchema = Type.Object({ id: Type.String({ ...tokenId }) }, strict);
 
-export interface TokenJson {
-  readonly id: string;
-  readonly kind: "token" | "certificate";
-  readonly name: string;
-  readonly roles: readonly Role[];
-  readonly certificate?: string;
-  readonly addedAt: string;
-  readonly expiresAt?: string;
-  readonly lastUsedAt?: string;
-  readonly revokedAt?: string;
-}
 const tokenMembers = {
   id: Type.String(),
   kind: Type.Union([Type.Literal("token"), Type.Literal("certificate")]),
@@ -81,15 +70,6 @@ export const actionQuery: TSchema = Type.Object(
   strict,
 );
 
-export interface ActionJson {
-  readonly sequence: number;
-  readonly entryIndex: number;
-  readonly action: string;
-  readonly who: string;
-  readonly time: string;
-  readonly facts: Readonly<Record<string, unknown>>;
-  readonly event: string;
-}
 export const actionList: TSchema = Type.Object({
   actions: Type.Array(
     resource("AdministrativeAction", "An administrator's action, as the log has it", {
@@ -114,15 +94,6 @@ export const sessionParams: TSchema = Type.Object(
   strict,
 );
 
-export interface OpenSessionJson {
-  readonly id: string;
-  readonly name: string;
-  readonly roles: readonly Role[];
-  readonly provider?: string;
-  readonly isOwn?: boolean;
-  readonly startedAt: string;
-  readonly seenAt: string;
-}
 export const sessionList: TSchema = Type.Object({
   sessions: Type.Array(
     resource("PortalSession", "A user who is signed in at the portal", {

@@ -3,7 +3,6 @@ import { AttestryError, isAttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { forbidCaching } from "../../http/no-store.ts";
 import { sendProblem, toProblem } from "../../http/problem.ts";
-import { failures } from "../../http/schemas.ts";
 import { logSecurity } from "../../http/security-hook.ts";
 import { isoTime } from "../../system/iso-time.ts";
 import type { Access } from "../access.ts";
@@ -28,9 +27,8 @@ export async function sessionRoutes(app: FastifyInstance, context: AccessRouteCo
 
   app.get("/v1/session", {
     schema: {
-      tags: ["access"],
       summary: "The current session, its permissions, and the sign-in methods",
-      response: { 200: sessionSchema, ...failures },
+      response: { 200: sessionSchema },
     },
     handler: (request) => describeSession(request, access),
   });

@@ -1,9 +1,10 @@
 /** Tokens, client certificates and the record of administrative actions, for administrators and auditors. */
+
 import { AttestryError } from "@attestry/core";
+import type { AccessToken, PortalSession } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { forbidCaching } from "../../http/no-store.ts";
-import { failures } from "../../http/schemas.ts";
 import { isoTime, parseIsoTime } from "../../system/iso-time.ts";
 import type { Access } from "../access.ts";
 import { principalOf } from "../hook.ts";
@@ -19,12 +20,10 @@ import {
   type LinkJson,
   linkSchema,
   newTokenSchema,
-  type OpenSessionJson,
   type SessionParams,
   sessionList,
   sessionParams,
   type TokenBody,
-  type TokenJson,
   type TokenParams,
   tokenBody,
   tokenList,
@@ -32,9 +31,7 @@ import {
   tokenSchema,
 } from "./schemas.ts";
 
-const tags = ["access"];
 const config = { permission: "access:manage" } as const;
-const security = [{ administrator: [] }];
 
 /** Where a program with the role `issuer` gets its signing key. */
 interface SigningKeys {
@@ -42,7 +39,7 @@ interface SigningKeys {
   provide(who: Principal, name: string): Promise<void>;
 }
 
-type Context = AccessRouteContext & { readonly programs: { readonly keys: SigningKeys } | undefined };
+type Context = AccessRouteContext & { readonly programs?: { readonly keys: SigningKeys } | undefined };
 
 export async function accessRoutes(app: FastifyInstance, { access, programs }: Context): Promise<void> {
   if (access === undefined) return;
@@ -56,10 +53,8 @@ function addTokens(app: FastifyInstance, { credentials }: Access, signingKeys: S
   app.get("/v1/tokens", {
     config,
     schema: {
-      tags,
       summary: "List tokens and client certificates, including revoked ones",
-      security,
-      response: { 200: tokenList, ...failures },
+      response: { 200: tokenList },
     },
     handler: async () => ({ tokens: (await credentials.list()).map(toJson) }),
   });
@@ -67,14 +62,12 @@ function addTokens(app: FastifyInstance, { credentials }: Access, signingKeys: S
   app.post<{ Body: TokenBody }>("/v1/tokens", {
     config,
     schema: {
-      tags,
       summary: "Create a token, or enroll a client certificate",
       description: "The response contains the token's secret, which is not shown again.",
-      security,
       body: tokenBody,
-      response: { 200: newTokenSchema, ...failures },
+      response: { 200: newTokenSchema },
     },
-    async handler(request): Promise<TokenJson & { token?: string }> {
+    async handler(request): Promise<AccessToken & { token?: string }> {
       const { name, roles, expiresAt, certificate } = request.body;
       const keys = roles.includes("issuer") ? signingKeys : undefined;
       await keys?.checkName(name);
@@ -92,12 +85,10 @@ function addTokens(app: FastifyInstance, { credentials }: Access, signingKeys: S
   app.post<{ Params: TokenParams }>("/v1/tokens/:id/revoke", {
     config,
     schema: {
-      tags,
       summary: "Revoke a token or certificate",
       description: "It is refused from the next request on.",
-      security,
       params: tokenParams,
-      response: { 200: tokenSchema, ...failures },
+      response: { 200: tokenSchema },
     },
     handler: async (request) => toJson(await credentials.revoke(principalOf(request), request.params.id)),
   });
@@ -107,10 +98,8 @@ function addSessions(app: FastifyInstance, { sessions, sessionCookie, signIn }: 
   app.get("/v1/sessions", {
     config,
     schema: {
-      tags,
       summary: "List portal sessions",
-      security,
-      response: { 200: sessionList, ...failures },
+      response: { 200: sessionList },
     },
     async handler(request) {
       const id = sessionCookie.read(request);
@@ -122,12 +111,10 @@ function addSessions(app: FastifyInstance, { sessions, sessionCookie, signIn }: 
   app.post<{ Params: SessionParams }>("/v1/sessions/:id/end", {
     config,
     schema: {
-      tags,
       summary: "End a portal session",
       description: "The session is refused from the next request on.",
-      security,
       params: sessionParams,
-      response: { 204: Type.Null(), ...failures },
+      response: { 204: Type.Null() },
     },
     async handler(request, reply) {
       await sessions.endFor(principalOf(request), request.params.id);
@@ -138,11 +125,9 @@ function addSessions(app: FastifyInstance, { sessions, sessionCookie, signIn }: 
   app.post("/v1/links", {
     config,
     schema: {
-      tags,
       summary: "Create a one-time link to the portal",
       description: "Requires the data folder's token. The link opens a session with the same rights.",
-      security,
-      response: { 200: linkSchema, ...failures },
+      response: { 200: linkSchema },
     },
     async handler(request): Promise<LinkJson> {
       if (principalOf(request).kind !== "local")
@@ -161,12 +146,10 @@ function addActions(app: FastifyInstance, { actions }: Access): void {
   app.get<{ Querystring: ActionQuery }>("/v1/actions", {
     config: { permission: "action:read" },
     schema: {
-      tags,
       summary: "List administrative actions, newest first",
       description: "`before` is the last `sequence` of the previous page.",
-      security,
       querystring: actionQuery,
-      response: { 200: actionList, ...failures },
+      response: { 200: actionList },
     },
     async handler(request) {
       const listed = await actions.list(request.query.before, request.query.limit);
@@ -181,7 +164,7 @@ function parseTime(text: string): number {
   throw new AttestryError("MALFORMED_REQUEST", "expiresAt must be a time like 2027-01-01T00:00:00Z.");
 }
 
-function toJson({ id, kind, key, name, roles, addedAt, expiresAt, lastUsedAt, revokedAt }: Credential): TokenJson {
+function toJson({ id, kind, key, name, roles, addedAt, expiresAt, lastUsedAt, revokedAt }: Credential): AccessToken {
   return {
     id,
     kind,
@@ -198,7 +181,7 @@ function toJson({ id, kind, key, name, roles, addedAt, expiresAt, lastUsedAt, re
 function toSessionJson(
   { key, name, roles, provider, startedAt, seenAt }: Session,
   own: string | undefined,
-): OpenSessionJson {
+): PortalSession {
   const by = provider === undefined ? {} : { provider };
   return {
     id: key,

@@ -5,13 +5,10 @@ import { principalOf } from "../../access/hook.ts";
 import { can } from "../../access/roles.ts";
 import { forbidCaching } from "../../http/no-store.ts";
 import { resource } from "../../http/resource.ts";
-import { failures } from "../../http/schemas.ts";
 import { hideInReport } from "../alarms/closed-items.ts";
 import { type AuditReport, auditParts, reportSchema } from "../audit/report.ts";
 import type { RouteContext } from "./context.ts";
 
-const tags = ["audit"];
-const security = [{ administrator: [] }];
 const config = { permission: "audit:run" } as const;
 const uint = Type.Integer({ minimum: 0 });
 
@@ -43,10 +40,8 @@ export async function auditRoutes(app: FastifyInstance, { auditing, registers }:
   app.get("/v1/audit", {
     config,
     schema: {
-      tags,
       summary: "Audit status and the last audit's findings",
-      security,
-      response: { 200: auditState, ...failures },
+      response: { 200: auditState },
     },
     handler: async (request) => show(await auditing.currentState(), request),
   });
@@ -54,11 +49,9 @@ export async function auditRoutes(app: FastifyInstance, { auditing, registers }:
   app.post("/v1/audit", {
     config,
     schema: {
-      tags,
       summary: "Start an audit of everything that is stored",
       description: "The same as `attestry audit`, in the background while the notary serves. Only one runs at a time.",
-      security,
-      response: { 200: auditState, ...failures },
+      response: { 200: auditState },
     },
     handler: async (request) => show(await auditing.start(principalOf(request)), request),
   });

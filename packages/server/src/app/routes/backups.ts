@@ -3,11 +3,9 @@ import type { FastifyInstance } from "fastify";
 import { type TSchema, Type } from "typebox";
 import { forbidCaching } from "../../http/no-store.ts";
 import { resource } from "../../http/resource.ts";
-import { failures } from "../../http/schemas.ts";
 import type { RouteContext } from "./context.ts";
 
 const config = { permission: "access:manage" } as const;
-const about = { tags: ["status"], security: [{ administrator: [] }] };
 const optionalText = (description: string): TSchema => Type.Optional(Type.String({ description }));
 
 const state: TSchema = resource("BackupState", "The notary's own backups, and its last trial of a restore", {
@@ -30,7 +28,7 @@ export async function backupRoutes(app: FastifyInstance, { backups }: RouteConte
   forbidCaching(app);
   app.get("/v1/backups", {
     config,
-    schema: { ...about, summary: "The state of the backups", response: { 200: state, ...failures } },
+    schema: { summary: "The state of the backups", response: { 200: state } },
     handler: async () => backups.state(),
   });
   for (const [path, job, summary] of [
@@ -39,7 +37,7 @@ export async function backupRoutes(app: FastifyInstance, { backups }: RouteConte
   ] as const)
     app.post(path, {
       config,
-      schema: { ...about, summary, response: { 202: state, ...failures } },
+      schema: { summary, response: { 202: state } },
       handler: async (_request, reply) => reply.code(202).send(backups.start(job)),
     });
 }

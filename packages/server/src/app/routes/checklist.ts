@@ -8,7 +8,6 @@ import { principalOf } from "../../access/hook.ts";
 import type { DataFolder } from "../../folder/data-folder.ts";
 import { forbidCaching } from "../../http/no-store.ts";
 import { resource } from "../../http/resource.ts";
-import { failures } from "../../http/schemas.ts";
 import { requireComplete } from "../../log/map/incomplete.ts";
 import { describeStatus } from "../../notary/routes/status.ts";
 import {
@@ -23,7 +22,6 @@ import {
 import { type Check, checks, results } from "../doctor/codes.ts";
 import type { RouteContext } from "./context.ts";
 
-const [tags, security] = [["status"], [{ administrator: [] }]];
 const config = { permission: "access:manage" } as const;
 const oneOf = (names: readonly string[]): TSchema => Type.Union(names.map((name) => Type.Literal(name)));
 
@@ -75,10 +73,8 @@ export async function checklistRoutes(app: FastifyInstance, context: RouteContex
   app.get("/v1/checklist", {
     config,
     schema: {
-      tags,
       summary: "What the office has set up, and what it still needs",
-      security,
-      response: { 200: checklist, ...failures },
+      response: { 200: checklist },
     },
     handler: answer,
   });
@@ -86,12 +82,10 @@ export async function checklistRoutes(app: FastifyInstance, context: RouteContex
   app.post<{ Body: { readonly fingerprint: string; readonly address: string } }>("/v1/checklist/trust-file", {
     config,
     schema: {
-      tags,
       summary: "Record that the trust file has been published",
       description: "The notary takes the administrator's word for it, and does not visit the address.",
-      security,
       body: publication,
-      response: { 200: checklist, ...failures },
+      response: { 200: checklist },
     },
     async handler(request) {
       const { fingerprint, address } = request.body;

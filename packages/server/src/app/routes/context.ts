@@ -32,11 +32,11 @@ export interface RouteContext
     WalletRouteContext,
     ProgramRouteContext {
   /** The notary's own time stamp authority. */
-  readonly authority: OpenedAuthority | undefined;
+  readonly authority?: OpenedAuthority | undefined;
   /** Audits of the notary's own data. */
-  readonly auditing: Auditing | undefined;
-  readonly backups: Backups | undefined;
-  readonly installation: Installation | undefined;
+  readonly auditing?: Auditing | undefined;
+  readonly backups?: Backups | undefined;
+  readonly installation?: Installation | undefined;
   /** Plans ledger networks. */
-  readonly networks: Networks | undefined;
+  readonly networks?: Networks | undefined;
 }

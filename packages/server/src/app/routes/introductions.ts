@@ -6,12 +6,11 @@ import { AttestryError } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { forbidCaching } from "../../http/no-store.ts";
-import { failures } from "../../http/schemas.ts";
 
 /** Milliseconds for which an answer is kept, and the most that are kept at once. */
 export const introductionLimits: { life: number; most: number } = { life: 15 * 60_000, most: 10_000 };
 
-const [tags, strict] = [["registers"], { additionalProperties: false }];
+const strict = { additionalProperties: false };
 const params = Type.Object({ id: Type.String({ pattern: "^[0-9a-f]{64}$", description: "SHA-256 of the secret" }) });
 const sealed = Type.String({ pattern: "^[\\w-]{1,2400}$", description: "The encrypted answer, base64url" });
 
@@ -33,12 +32,11 @@ export async function introductionRoutes(app: FastifyInstance): Promise<void> {
 
   app.post<{ Params: Params; Body: { readonly sealed: string } }>("/v1/introductions/:id", {
     schema: {
-      tags,
       summary: "Answer an invitation to be named in a form",
       description: "For the portal. The first answer counts, and is kept for 15 minutes.",
       params,
       body: Type.Object({ sealed }, strict),
-      response: { 200: Type.Object({}), ...failures },
+      response: { 200: Type.Object({}) },
     },
     async handler({ params: { id }, body }) {
       const earlier = find(id);
@@ -53,10 +51,9 @@ export async function introductionRoutes(app: FastifyInstance): Promise<void> {
 
   app.get<{ Params: Params }>("/v1/introductions/:id", {
     schema: {
-      tags,
       summary: "The answer to an invitation, if it has come",
       params,
-      response: { 200: Type.Object({ sealed: Type.Optional(sealed) }), ...failures },
+      response: { 200: Type.Object({ sealed: Type.Optional(sealed) }) },
     },
     handler: async ({ params: { id } }) => ({ sealed: find(id) }),
   });

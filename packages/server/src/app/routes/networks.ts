@@ -5,10 +5,8 @@ import { AttestryError, isAttestryError } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { type Static, Type } from "typebox";
 import { forbidCaching } from "../../http/no-store.ts";
-import { failures } from "../../http/schemas.ts";
 import type { RouteContext } from "./context.ts";
 
-const common = { tags: ["network"], security: [{ administrator: [] }] };
 const config = { permission: "access:manage" } as const;
 const name = Type.String({ minLength: 1, maxLength: 60 });
 
@@ -55,9 +53,8 @@ export async function networkRoutes(app: FastifyInstance, { networks }: RouteCon
   app.get("/v1/network", {
     config,
     schema: {
-      ...common,
       summary: "The nodes of the notary's ledger network, and the kinds of network that can be created",
-      response: { 200: state, ...failures },
+      response: { 200: state },
     },
     handler: async () => ({ kinds: await networks.kinds(), nodes: await networks.status() }),
   });
@@ -65,10 +62,9 @@ export async function networkRoutes(app: FastifyInstance, { networks }: RouteCon
   app.post<{ Body: Static<typeof wish> }>("/v1/network/plan", {
     config,
     schema: {
-      ...common,
       summary: "Estimate a new network's fault tolerance",
       body: wish,
-      response: { 200: advice, ...failures },
+      response: { 200: advice },
     },
     handler: (request) => refusing(networks.advise(request.body)),
   });
@@ -76,11 +72,10 @@ export async function networkRoutes(app: FastifyInstance, { networks }: RouteCon
   app.post<{ Body: Static<typeof wish> }>("/v1/network/files", {
     config,
     schema: {
-      ...common,
       summary: "Create a network: its plan, all members' keys, and deployment files",
       description: "A .tar.gz with private keys. The notary keeps no copy of them.",
       body: wish,
-      response: { 200: { content: { "application/gzip": { schema: Type.Any() } } }, ...failures },
+      response: { 200: { content: { "application/gzip": { schema: Type.Any() } } } },
     },
     async handler(request, reply) {
       const archive = await refusing(networks.make(request.body));

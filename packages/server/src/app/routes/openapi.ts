@@ -3,12 +3,14 @@
  * roles from its permission, and its errors from this file. Bodies that are not JSON come from `consumes` and
  * `produces`.
  */
+
 import swagger from "@fastify/swagger";
 import type { FastifyInstance, FastifySchema, RouteOptions } from "fastify";
 import { can, type Permission, roles } from "../../access/roles.ts";
 import { scrapiPath } from "../../http/problem.ts";
 import { problemSchema } from "../../http/schemas.ts";
 import { version } from "../../system/version.ts";
+import type { RouteContext } from "./context.ts";
 import { capitalized, nameSchemas, type Schema } from "./openapi-schemas.ts";
 
 declare module "fastify" {
@@ -50,6 +52,18 @@ export async function openApi(app: FastifyInstance): Promise<void> {
   });
 }
 
+type Routes = (scope: FastifyInstance, context: RouteContext) => Promise<void>;
+
+/** The routes, listed in the document under that tag. */
+export function withTag(tag: string, routes: Routes): Routes {
+  return async (scope, context) => {
+    scope.addHook("onRoute", (route) => {
+      route.schema = { tags: [tag], ...route.schema };
+    });
+    await routes(scope, context);
+  };
+}
+
 function describe({ manual = {}, ...schema }: FastifySchema, url: string, route: RouteOptions): FastifySchema {
   const { consumes, produces, body = consumes && bodyOf(consumes) } = schema;
   const declared = Object.entries(schema.response ?? {}).filter(([status]) => !/^[45]xx$/.test(status));
@@ -87,9 +101,8 @@ function operationIdOf(method: string, url: string): string {
   return method.toLowerCase() + words.map(capitalized).join("");
 }
 
-/** A route that declares `security` but no permission accepts a token, and does not require one. */
-function accessOf({ description = "", security }: FastifySchema, permission: Permission | undefined): FastifySchema {
-  if (permission === undefined) return security === undefined ? {} : { security: [{ token: [] }, {}] };
+function accessOf({ description = "" }: FastifySchema, permission: Permission | undefined): FastifySchema {
+  if (permission === undefined) return {};
   const allowed = roles.filter((role) => can({ roles: new Set([role]) }, permission));
   return { security: [{ token: [] }], description: `${description} Role: ${allowed.join(" or ")}.`.trim() };
 }

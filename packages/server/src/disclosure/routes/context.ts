@@ -7,7 +7,7 @@ import type { Disclosing } from "../open.ts";
 import { type Archive, readArchive } from "../package/archive.ts";
 
 export interface DisclosureRouteContext {
-  readonly disclosing: Disclosing | undefined;
+  readonly disclosing?: Disclosing | undefined;
 }
 
 export interface IdParams {

@@ -4,7 +4,6 @@ import type { AnchorSummary as AnchorJson, AnchorTargetSummary } from "@attestry
 import type { FastifyInstance } from "fastify";
 import type { AnchorSummary } from "../../anchoring/anchoring.ts";
 import type { LedgerStatus } from "../../anchoring/ledger-worker.ts";
-import { failures } from "../../http/schemas.ts";
 import { isoTime } from "../../system/iso-time.ts";
 import type { NotaryRouteContext } from "./context.ts";
 import { anchorList, anchorQuery } from "./status-schemas.ts";
@@ -12,10 +11,9 @@ import { anchorList, anchorQuery } from "./status-schemas.ts";
 export async function anchorRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
   app.get<{ Querystring: { limit: number } }>("/v1/anchors", {
     schema: {
-      tags: ["anchors"],
       summary: "Anchors and time stamps of the log, newest first",
       querystring: anchorQuery,
-      response: { 200: anchorList, ...failures },
+      response: { 200: anchorList },
     },
     async handler({ query }): Promise<{ anchors: AnchorJson[] }> {
       return { anchors: (await notary.anchors(query.limit)).map(toAnchorJson) };

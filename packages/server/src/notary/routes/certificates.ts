@@ -2,7 +2,6 @@
 import { AttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { networkOf } from "../../http/rate-limit.ts";
-import { failures } from "../../http/schemas.ts";
 import { isLoopback } from "../../system/loopback.ts";
 import { type CertificateIssuer, createCertificateSealer } from "../certificate-sealer.ts";
 import type { NotaryRouteContext } from "./context.ts";
@@ -15,19 +14,17 @@ export async function certificateRoutes(
     publicUrl,
     access,
     registering,
-  }: NotaryRouteContext & { readonly access: { readonly ownIssuer: CertificateIssuer } | undefined },
+  }: NotaryRouteContext & { readonly access?: { readonly ownIssuer: CertificateIssuer } | undefined },
 ): Promise<void> {
   const seal = access && createCertificateSealer(notary, access.ownIssuer);
   app.get<{ Params: IndexParams; Querystring: CertificateQuery }>("/v1/entries/:index/certificate.pdf", {
     schema: {
-      tags: ["entries"],
       produces: ["application/pdf"],
       summary: "An entry's certificate, for printing",
       description:
         "Describes what the proof file shows, as a tagged PDF with a QR code to the entry's page. It is sealed for those who are signed in.",
       params: indexParams,
       querystring: certificateQuery,
-      response: failures,
     },
     async handler(request, reply) {
       const { index } = request.params;

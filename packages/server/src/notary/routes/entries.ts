@@ -13,7 +13,6 @@ import {
 } from "@attestry/core";
 import type { EntrySummary } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
-import { failures } from "../../http/schemas.ts";
 import type { FoundEntry } from "../../log/search.ts";
 import { isoTime, parseIsoTime } from "../../system/iso-time.ts";
 import type { Notary } from "../notary.ts";
@@ -30,13 +29,12 @@ import {
 export async function entryRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
   app.get<{ Querystring: EntryQueryParams }>("/v1/entries", {
     schema: {
-      tags: ["entries"],
       operationId: "findEntries",
       summary: "Find entries, newest first",
       description:
         "By the file's hash, issuer, subject, related entry, or time of registration. An entry that is found may have been revoked: read `inForce`, or use `verify`. A page may be empty and still have a `next`.",
       querystring: entryQuery,
-      response: { 200: entryPage, ...failures },
+      response: { 200: entryPage },
     },
     async handler({ query }) {
       const { entries, next } = await notary.find({
@@ -55,24 +53,21 @@ export async function entryRoutes(app: FastifyInstance, { notary }: NotaryRouteC
 
   app.get<{ Params: IndexParams }>("/v1/entries/:index", {
     schema: {
-      tags: ["entries"],
       operationId: "getEntry",
       summary: "One entry",
       params: indexParams,
-      response: { 200: entrySchema, ...failures },
+      response: { 200: entrySchema },
     },
     handler: async ({ params }) => (await summarize(notary, [await notary.entry(params.index)]))[0],
   });
 
   app.get<{ Params: IndexParams }>("/v1/entries/:index/proof", {
     schema: {
-      tags: ["entries"],
       operationId: "getProof",
       produces: ["application/cose"],
       summary: "An entry's proof file",
       description: "A SCITT transparent statement, with the cosignatures and later statements so far.",
       params: indexParams,
-      response: failures,
     },
     async handler({ params }, reply) {
       reply.type("application/cose").header("cache-control", "no-cache");
@@ -84,7 +79,6 @@ export async function entryRoutes(app: FastifyInstance, { notary }: NotaryRouteC
 export async function scrapiRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
   app.get<{ Params: IndexParams }>("/entries/:index", {
     schema: {
-      tags: ["SCRAPI"],
       operationId: "getReceipt",
       produces: ["application/cose"],
       summary: "An entry's receipt",
@@ -105,7 +99,7 @@ export async function scrapiRoutes(app: FastifyInstance, { notary }: NotaryRoute
   const receiptKeys = [notary.receiptKey, ...planned.map(({ from }) => from.es256)];
 
   app.get("/.well-known/scitt-keys", {
-    schema: { tags: ["SCRAPI"], produces: ["application/cbor"], summary: "The log's receipt keys, as a COSE Key Set" },
+    schema: { produces: ["application/cbor"], summary: "The log's receipt keys, as a COSE Key Set" },
     async handler(_request, reply) {
       reply.type("application/cbor").header("cache-control", "no-cache"); // a browser must see a new key at once
       return encodeKeySet(receiptKeys);
@@ -114,7 +108,6 @@ export async function scrapiRoutes(app: FastifyInstance, { notary }: NotaryRoute
 
   app.get<{ Params: { kid: string } }>("/.well-known/scitt-keys/:kid", {
     schema: {
-      tags: ["SCRAPI"],
       produces: ["application/cbor"],
       summary: "One of the log's receipt keys, by its kid (base64url)",
     },

@@ -1,7 +1,6 @@
 /** The state of many entries in one request, for clients that verify whole folders. */
 import { maxEntryStates } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
-import { failures } from "../../http/schemas.ts";
 import type { NotaryRouteContext } from "./context.ts";
 
 const querystring = {
@@ -33,12 +32,11 @@ export async function entryStateRoutes(app: FastifyInstance, { notary }: NotaryR
   app.get<{ Querystring: { indexes: string } }>("/v1/entry-states", {
     schema: {
       operationId: "getEntryStates",
-      tags: ["entries"],
       summary: "Whether entries have later statements",
       description:
         "Where `hasLater` is true, a statement may supersede or revoke the entry: fetch its proof file. Unknown entries are omitted.",
       querystring,
-      response: { 200: states, ...failures },
+      response: { 200: states },
     },
     async handler({ query }, reply) {
       reply.header("cache-control", "no-cache");

@@ -9,7 +9,6 @@ export async function logRoutes(app: FastifyInstance, { notary, intake }: Notary
     takeBytes(scope, ["text/plain", "application/octet-stream"], intake);
     scope.post("/log/checkpoint", {
       schema: {
-        tags: ["log"],
         manual: { statuses: [204] },
         summary: "Compare an earlier checkpoint with the log",
         description:
@@ -26,7 +25,7 @@ export async function logRoutes(app: FastifyInstance, { notary, intake }: Notary
   });
 
   app.get("/log/checkpoint", {
-    schema: { tags: ["log"], produces: ["text/plain"], summary: "The newest checkpoint: a C2SP signed note" },
+    schema: { produces: ["text/plain"], summary: "The newest checkpoint: a C2SP signed note" },
     async handler(_request, reply) {
       reply.type("text/plain; charset=utf-8").header("cache-control", "no-cache");
       return notary.checkpoint;
@@ -43,7 +42,7 @@ export async function logRoutes(app: FastifyInstance, { notary, intake }: Notary
     return bytes;
   }
 
-  const tile = { tags: ["log"], produces: ["application/octet-stream"] };
+  const tile = { produces: ["application/octet-stream"] };
   app.get<{ Params: { "*": string } }>("/log/tile/*", {
     schema: { ...tile, summary: "A tile (`<L>/<N>[.p/<W>]`) or an entry bundle (`entries/<N>[.p/<W>]`)" },
     handler: ({ params }, reply) => sendTile(params["*"], reply),

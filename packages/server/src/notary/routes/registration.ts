@@ -6,7 +6,6 @@ import { AttestryError, CborWriter, decodeCbor, encodeCbor } from "@attestry/cor
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { statementTypes, takeBytes } from "../../http/body.ts";
 import { toRefusal } from "../../http/problem.ts";
-import { failures } from "../../http/schemas.ts";
 import { logRefusals } from "../../http/security-hook.ts";
 import type { Registered } from "../registration.ts";
 import { groupStatements } from "../single-statements.ts";
@@ -23,14 +22,12 @@ export async function batchRoutes(app: FastifyInstance, context: NotaryRouteCont
     bodyLimit: context.limits.batchBytes,
     config: { unlimited: true },
     schema: {
-      tags: ["registration"],
       operationId: "registerBatch",
       produces: ["application/cbor"],
       summary: "Register a batch of signed statements",
       description:
         "Body: CBOR array of byte strings. Response: `{checkpoints: [bstr], entries: [{index, leafHash, receipt, checkpoint, isNew} or {error: {code, detail}}]}` in the order of the statements.",
       consumes: ["application/cbor"],
-      response: failures,
     },
     async handler(request: FastifyRequest, reply: FastifyReply): Promise<Uint8Array> {
       const statements = readBatch(request.body, context.limits.batchStatements);
@@ -51,7 +48,6 @@ export async function statementRoutes(app: FastifyInstance, context: NotaryRoute
   app.post("/entries", {
     config: { unlimited: true },
     schema: {
-      tags: ["SCRAPI"],
       operationId: "registerStatement",
       produces: ["application/cose"],
       manual: { statuses: [201], answerHeaders: { Location: { type: "string" } } },

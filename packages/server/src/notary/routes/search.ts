@@ -3,7 +3,6 @@ import { decodeHex, thumbprintUri } from "@attestry/core";
 import { checkOperator } from "@attestry/core/internal/proofs";
 import type { FastifyInstance } from "fastify";
 import { type TObject, Type } from "typebox";
-import { failures } from "../../http/schemas.ts";
 import { findLoosely } from "../../log/loose-search.ts";
 import type { NotaryRouteContext } from "./context.ts";
 import { parseTime, summarize } from "./entries.ts";
@@ -23,13 +22,12 @@ type SearchParams = EntryQueryParams & { readonly custody?: boolean; readonly ho
 export async function searchRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
   app.get<{ Querystring: SearchParams }>("/v1/search", {
     schema: {
-      tags: ["entries"],
       operationId: "searchEntries",
       summary: "Search with inexact matching, newest first",
       description:
         "`subject` may differ in leading zeros and case; `issuer` may be a part of the name. A page may be empty and still have a `next`.",
       querystring: Type.Object({ ...terms, custody, housekeeping }, { additionalProperties: false }),
-      response: { 200: entryPage, ...failures },
+      response: { 200: entryPage },
     },
     async handler({ query }) {
       const { entries, next } = await findLoosely(notary, {

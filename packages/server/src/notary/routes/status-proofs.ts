@@ -1,7 +1,6 @@
 /** Routes for status proofs (docs/format/map.md). */
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import { failures } from "../../http/schemas.ts";
 import { leastAge } from "../../log/status/roots.ts";
 import type { NotaryRouteContext } from "./context.ts";
 import { type IndexParams, indexParams } from "./entry-schemas.ts";
@@ -16,7 +15,7 @@ interface Age {
 }
 
 export async function statusProofRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
-  const common = { tags: ["entries"], produces: ["application/cbor"], response: failures };
+  const common = { produces: ["application/cbor"] };
 
   app.get<{ Params: IndexParams; Querystring: Age }>("/v1/entries/:index/status", {
     schema: {

@@ -1,7 +1,9 @@
 /** The notary's status: for people and programs, for load balancers, for Prometheus. */
+
 import { AttestryError, encodeBase64, encodeHex, isAttestryError } from "@attestry/core";
 import type { NotaryStatus } from "@attestry/core/client";
 import type { FastifyInstance, FastifyRequest } from "fastify";
+import { optionalToken } from "../../http/schemas.ts";
 import { isoTime } from "../../system/iso-time.ts";
 import { version } from "../../system/version.ts";
 import type { Notary } from "../notary.ts";
@@ -18,9 +20,8 @@ export async function statusRoutes(app: FastifyInstance, context: StatusRouteCon
   const { notary, isStopping, alarmsFor } = context;
   app.get("/v1/status", {
     schema: {
-      tags: ["status"],
       summary: "The log's name, keys, size and health",
-      security: [{ administrator: [] }],
+      security: optionalToken,
       response: { 200: statusSchema },
     },
     async handler(request, reply): Promise<NotaryStatus> {
@@ -34,7 +35,7 @@ export async function statusRoutes(app: FastifyInstance, context: StatusRouteCon
     "/healthz",
     {
       config,
-      schema: { tags: ["status"], produces: ["text/plain"], summary: "Liveness: whether the process responds" },
+      schema: { produces: ["text/plain"], summary: "Liveness: whether the process responds" },
     },
     async (_request, reply) => {
       reply.type("text/plain; charset=utf-8").header("cache-control", "no-store");
@@ -47,7 +48,6 @@ export async function statusRoutes(app: FastifyInstance, context: StatusRouteCon
     {
       config,
       schema: {
-        tags: ["status"],
         produces: ["text/plain"],
         summary: "Readiness: whether the notary accepts registrations",
       },
@@ -65,7 +65,7 @@ export async function statusRoutes(app: FastifyInstance, context: StatusRouteCon
 
   app.get(
     "/metrics",
-    { config, schema: { tags: ["status"], produces: ["text/plain"], summary: "Prometheus metrics" } },
+    { config, schema: { produces: ["text/plain"], summary: "Prometheus metrics" } },
     async (_request, reply) => {
       reply.type(notary.metrics.registry.contentType).header("cache-control", "no-store");
       return notary.metrics.registry.metrics();

@@ -4,5 +4,5 @@ import type { Programs } from "../programs.ts";
 
 export interface ProgramRouteContext extends NotaryRouteContext {
   /** Without it, the notary only gives verdicts. */
-  readonly programs: Programs | undefined;
+  readonly programs?: Programs | undefined;
 }

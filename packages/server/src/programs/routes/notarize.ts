@@ -12,7 +12,6 @@ import type { FastifyInstance, FastifyRequest, FastifySchema } from "fastify";
 import { principalOf } from "../../access/hook.ts";
 import { createMeter } from "../../http/meter.ts";
 import { toRefusal } from "../../http/problem.ts";
-import { failures } from "../../http/schemas.ts";
 import type { Asking, Described, Notarized } from "../signing.ts";
 import type { ProgramRouteContext } from "./context.ts";
 import {
@@ -37,7 +36,7 @@ const config = { permission: "entry:notarize", unlimited: true } as const;
 
 function schemaOf(operationId: string, summary: string, body: object, answer: object = notarized): FastifySchema {
   const manual = { headers: idempotencyHeader };
-  return { tags: ["programs"], operationId, summary, body, manual, response: { 200: answer, ...failures } };
+  return { operationId, summary, body, manual, response: { 200: answer } };
 }
 
 export async function notarizeRoutes(app: FastifyInstance, context: ProgramRouteContext): Promise<void> {

@@ -6,7 +6,6 @@ import { AttestryError, decodeSavedProof, sha256 } from "@attestry/core";
 import { contentOf, type Exhibit, judgeContent, reachNotary } from "@attestry/core/client/judge";
 import { describeAnswer, reportJson } from "@attestry/core/internal/report";
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import { failures } from "../../http/schemas.ts";
 import { addressOf } from "../../notary/routes/certificates.ts";
 import type { ProgramRouteContext } from "./context.ts";
 import { parseBase64, parsePdf, takeJson, verdictSchema, verifyBody, verifyPdfBody } from "./schemas.ts";
@@ -14,9 +13,8 @@ import { parseBase64, parsePdf, takeJson, verdictSchema, verifyBody, verifyPdfBo
 type Body = { readonly proof?: string };
 
 const common = {
-  tags: ["programs"],
   description: "It is the notary's word: docs/vendors.md says how to check without it.",
-  response: { 200: verdictSchema, ...failures },
+  response: { 200: verdictSchema },
 };
 
 export async function verifyRoutes(app: FastifyInstance, { notary, publicUrl }: ProgramRouteContext): Promise<void> {

@@ -5,14 +5,12 @@ import { principalOf } from "../../access/hook.ts";
 import type { Principal } from "../../access/roles.ts";
 import { forbidCaching } from "../../http/no-store.ts";
 import { createRateLimiter } from "../../http/rate-limit.ts";
-import { failures } from "../../http/schemas.ts";
 import { type EventType, eventTypes } from "../events.ts";
 import type { ProgramRouteContext } from "./context.ts";
 import { takeJson, webhookBody, webhookSchema } from "./schemas.ts";
 
 const config = { permission: "entry:notarize" } as const;
-const tags = ["programs"];
-const response = { 200: webhookSchema, ...failures };
+const response = { 200: webhookSchema };
 
 export async function webhookRoutes(app: FastifyInstance, { programs }: ProgramRouteContext): Promise<void> {
   if (programs === undefined) return;
@@ -30,7 +28,6 @@ export async function webhookRoutes(app: FastifyInstance, { programs }: ProgramR
   app.post<{ Body: { readonly url: string; readonly events?: readonly EventType[] } }>("/v1/webhook", {
     config,
     schema: {
-      tags,
       operationId: "subscribe",
       summary: "Subscribe to the events of the program's entries",
       description: "A program has one webhook: this replaces the address of an earlier one.",
@@ -46,17 +43,16 @@ export async function webhookRoutes(app: FastifyInstance, { programs }: ProgramR
 
   app.get("/v1/webhook", {
     config,
-    schema: { tags, operationId: "getWebhook", summary: "The program's webhook, and whether it fails", response },
+    schema: { operationId: "getWebhook", summary: "The program's webhook, and whether it fails", response },
     handler: async (request) => webhooks.show((await program(request)).name),
   });
 
   app.post("/v1/webhook/end", {
     config,
     schema: {
-      tags,
       operationId: "unsubscribe",
       summary: "End the webhook",
-      response: { 204: Type.Null(), ...failures },
+      response: { 204: Type.Null() },
     },
     async handler(request, reply) {
       await webhooks.end(await program(request));

@@ -11,9 +11,6 @@ import { anybody, type Viewer, withParties } from "../audience/viewer.ts";
 import type { Registers } from "../registers.ts";
 import type { RegisterParams } from "./values.ts";
 
-export const tags: string[] = ["registers"];
-export const security: { administrator: string[] }[] = [{ administrator: [] }];
-
 /** The caller as a viewer, by the roles of their account alone. @param register default: the one in the address */
 export function accountOf(request: FastifyRequest, register?: string): Viewer {
   const own = principalIfAny(request);

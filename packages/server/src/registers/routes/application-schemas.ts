@@ -232,15 +232,6 @@ export const orderSchema: TSchema = resource("CourtOrder", "A court's order; `ha
   behind,
 });
 
-export interface ApplicationsQuery {
-  readonly record?: string;
-  readonly party?: string;
-  readonly state?: "received" | "waiting" | "registered" | "refused";
-  readonly with?: number;
-  readonly own?: boolean;
-  readonly q?: string;
-  readonly before?: number;
-}
 export const applicationsQuery: TSchema = resource(
   "ApplicationQuery",
   "Which applications to list",

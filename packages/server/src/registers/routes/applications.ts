@@ -1,14 +1,14 @@
 /** Applications to registers: everybody may apply, and sign with their own key. */
+
 import { decodeBase64Url } from "@attestry/core";
+import type { ApplicationQuery } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
-import { failures } from "../../http/schemas.ts";
 import type { Registers } from "../registers.ts";
 import type { StoredApproval } from "../store.ts";
-import { tags, viewerOf } from "./access.ts";
+import { viewerOf } from "./access.ts";
 import {
   type AnswerBody,
   type ApplicationParams,
-  type ApplicationsQuery,
   answerBody,
   applicationPage,
   applicationParams,
@@ -24,12 +24,11 @@ export function addRegisterApplications(app: FastifyInstance, registers: Registe
   type Body = LodgeBody & { readonly assign?: boolean };
   app.post<{ Params: RegisterParams; Body: Body }>("/v1/registers/:register/applications", {
     schema: {
-      tags,
       summary: "Apply for a step",
       description: "Returns the application's number and the bytes to sign. An unsigned application blocks nothing.",
       params: registerParams,
       body: lodgeBody,
-      response: { 200: applicationSchema, ...failures },
+      response: { 200: applicationSchema },
     },
     async handler(request) {
       const { params, body } = request;
@@ -44,14 +43,13 @@ export function addRegisterApplications(app: FastifyInstance, registers: Registe
     },
   });
 
-  app.get<{ Params: RegisterParams; Querystring: ApplicationsQuery }>("/v1/registers/:register/applications", {
+  app.get<{ Params: RegisterParams; Querystring: ApplicationQuery }>("/v1/registers/:register/applications", {
     schema: {
-      tags,
       summary: "List applications, newest first",
       description: "At most 50, with what each is waiting for. Applications that no party has signed are omitted.",
       params: registerParams,
       querystring: applicationsQuery,
-      response: { 200: applicationPage, ...failures },
+      response: { 200: applicationPage },
     },
     handler: async (request) =>
       registers.applications(request.params.register, request.query, await viewerOf(registers, request)),
@@ -59,10 +57,9 @@ export function addRegisterApplications(app: FastifyInstance, registers: Registe
 
   app.get<{ Params: ApplicationParams }>("/v1/registers/:register/applications/:application", {
     schema: {
-      tags,
       summary: "An application and what it is waiting for",
       params: applicationParams,
-      response: { 200: applicationSchema, ...failures },
+      response: { 200: applicationSchema },
     },
     handler: async (request) =>
       registers.application(request.params.register, request.params.application, await viewerOf(registers, request)),
@@ -72,12 +69,11 @@ export function addRegisterApplications(app: FastifyInstance, registers: Registe
     "/v1/registers/:register/applications/:application/approvals",
     {
       schema: {
-        tags,
         summary: "Approve an application",
         description: "Takes a signature over the step. The last required approval registers the step.",
         params: applicationParams,
         body: approvalBody,
-        response: { 200: applicationSchema, ...failures },
+        response: { 200: applicationSchema },
       },
       async handler(request) {
         const { params, body } = request;
@@ -94,12 +90,11 @@ export function addRegisterApplications(app: FastifyInstance, registers: Registe
       `/v1/registers/:register/applications/:application/${path}`,
       {
         schema: {
-          tags,
           summary,
           description: `${description} Takes a signature over the answer (docs/format/register.md).`,
           params: applicationParams,
           body: answerBody,
-          response: { 200: applicationSchema, ...failures },
+          response: { 200: applicationSchema },
         },
         async handler(request) {
           const {

@@ -3,11 +3,11 @@ import { AttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
 import { resource } from "../../http/resource.ts";
-import { failures } from "../../http/schemas.ts";
+import { optionalToken } from "../../http/schemas.ts";
 import { logSecurity } from "../../http/security-hook.ts";
 import type { Case, Casework } from "../casework.ts";
 import type { Registers } from "../registers.ts";
-import { accountOf, security, tags, viewerOf } from "./access.ts";
+import { accountOf, viewerOf } from "./access.ts";
 import { type ApplicationParams, applicationParams, applicationSchema } from "./application-schemas.ts";
 import { searchAnswer } from "./history-schemas.ts";
 import {
@@ -73,7 +73,6 @@ const fileName = Type.String({
 });
 
 const application = "/v1/registers/:register/applications/:application";
-const optionalSecurity = [...security, {}];
 
 async function caseOf(registers: Registers, request: FastifyRequest<{ Params: ApplicationParams }>): Promise<Case> {
   const { params, principal, ip } = request;
@@ -89,10 +88,8 @@ export async function addRegisterCasework(
   app.get<{ Params: RegisterParams; Querystring: { name: string; key?: "lost" } }>("/v1/registers/:register/parties", {
     config: { permission: "register:read" },
     schema: {
-      tags,
       summary: "Find the titles and charges of somebody who has no key yet",
       description: "About 1,000 at most. Namesakes are listed too.",
-      security,
       params: registerParams,
       querystring: Type.Object(
         {
@@ -101,7 +98,7 @@ export async function addRegisterCasework(
         },
         strict,
       ),
-      response: { 200: unidentified, ...failures },
+      response: { 200: unidentified },
     },
     handler: (request) =>
       casework.unidentified(
@@ -114,13 +111,12 @@ export async function addRegisterCasework(
 
   app.get<{ Params: RecordParams; Querystring: { name: string } }>("/v1/registers/:register/records/:number/holders", {
     schema: {
-      tags,
       summary: "Find which of a record's holders has a name",
       description:
         "For registrars, auditors, and officials who show a pass and act for people without a key. It takes at least two whole words of a name, and shows no name.",
       params: recordParams,
       querystring: Type.Object({ name: text }, strict),
-      response: { 200: Type.Object({ parties: Type.Array(hash), behind }), ...failures },
+      response: { 200: Type.Object({ parties: Type.Array(hash), behind }) },
     },
     async handler(request) {
       const [{ register, number }, viewer] = [request.params, await viewerOf(registers, request)];
@@ -133,35 +129,32 @@ export async function addRegisterCasework(
 
   app.get<{ Params: RegisterParams }>("/v1/registers/:register/declared", {
     schema: {
-      tags,
       summary: "List the declared births for whose registration nobody has applied",
       description: "At most 100. For registrars, auditors, and officials who show a pass; empty for everybody else.",
       params: registerParams,
-      response: { 200: searchAnswer, ...failures },
+      response: { 200: searchAnswer },
     },
     handler: async (request) => casework.declared(request.params.register, await viewerOf(registers, request)),
   });
 
   app.get<{ Params: ApplicationParams }>(`${application}/documents`, {
     schema: {
-      tags,
       summary: "An application's documents",
       description: "Empty for whoever is neither a party nor an officer.",
       params: applicationParams,
-      response: { 200: documentList, ...failures },
+      response: { 200: documentList },
     },
     handler: async (request) => ({ documents: await casework.documents(await caseOf(registers, request)) }),
   });
 
   app.get<{ Params: ApplicationParams & { sha256: string } }>(`${application}/documents/:sha256`, {
     schema: {
-      tags,
       operationId: "readApplicationDocument",
       produces: ["application/octet-stream"],
       summary: "Read a document of an application",
       description:
         "For its sender, registrars, auditors, and officials who decide the step. It is added to the custody record.",
-      security: optionalSecurity,
+      security: optionalToken,
       params: Type.Object({ register: name, application: positive, sha256: hash }, strict),
     },
     async handler(request, reply) {
@@ -176,14 +169,13 @@ export async function addRegisterCasework(
 
   app.post<{ Params: ApplicationParams; Body: { text: string } }>(`${application}/requests`, {
     schema: {
-      tags,
       summary: "Ask for more, without refusing",
       description:
         "For registrars, and for officials who decide the step and show a pass. The application keeps its place.",
-      security: optionalSecurity,
+      security: optionalToken,
       params: applicationParams,
       body: Type.Object({ text }, strict),
-      response: { 200: applicationSchema, ...failures },
+      response: { 200: applicationSchema },
     },
     handler: async (request) => casework.ask(await caseOf(registers, request), request.body.text),
   });
@@ -199,15 +191,14 @@ function addStoring(app: FastifyInstance, registers: Registers, casework: Casewo
     `${application}/documents`,
     {
       schema: {
-        tags,
         consumes: ["application/octet-stream"],
         summary: "Add a document to an application",
         description:
           "Body: the file. Whoever has one that the step names may add it; parties and registrars add others.",
-        security: optionalSecurity,
+        security: optionalToken,
         params: applicationParams,
         querystring: Type.Object({ name: Type.Optional(fileName) }, strict),
-        response: { 200: documentList, ...failures },
+        response: { 200: documentList },
       },
       async handler(request) {
         const { body, query } = request;

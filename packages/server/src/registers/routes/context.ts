@@ -4,8 +4,8 @@ import type { Vault } from "../../vault/vault.ts";
 import type { Registers } from "../registers.ts";
 
 export interface RegisterRouteContext extends AccessRouteContext {
-  readonly registers: Registers | undefined;
-  readonly vault: Vault | undefined;
+  readonly registers?: Registers | undefined;
+  readonly vault?: Vault | undefined;
   /** Why the notary has no registers. */
-  readonly noRegisters: string | undefined;
+  readonly noRegisters?: string | undefined;
 }

@@ -10,9 +10,8 @@ import {
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { type TSchema, Type } from "typebox";
 import type { CertificateLanguage } from "../../documents/words.ts";
-import { failures } from "../../http/schemas.ts";
 import type { Counter, Visit } from "../counter/counter.ts";
-import { accountOf, security, tags } from "./access.ts";
+import { accountOf } from "./access.ts";
 import {
   counterAnswer,
   indexCorrection,
@@ -50,7 +49,7 @@ function visitOf(request: FastifyRequest<{ Params: RegisterParams }>): Visit {
 }
 
 function forClerks(summary: string, description: string, params: TSchema, body: TSchema, answer: TSchema) {
-  const schema = { tags, summary, description, security, params, body, response: { 200: answer, ...failures } };
+  const schema = { summary, description, params, body, response: { 200: answer } };
   return { config, bodyLimit: 1024 * 1024, schema };
 }
 
@@ -98,9 +97,7 @@ export async function addRegisterCounter(app: FastifyInstance, counter: Counter)
     app.post<{ Params: RecordParams; Body: { language?: CertificateLanguage } }>(`${at}/records/:number/${path}`, {
       ...(kind !== "certified" && { config }),
       schema: {
-        tags,
         summary,
-        ...(kind !== "certified" && { security }),
         produces: ["application/pdf"],
         params: recordParams,
         body: languageBody,
@@ -114,10 +111,8 @@ export async function addRegisterCounter(app: FastifyInstance, counter: Counter)
   app.get<{ Params: RegisterParams & { scan: string; page: number } }>(`${at}/scans/:scan/pages/:page`, {
     config,
     schema: {
-      tags,
       summary: "A picture of a scan's page",
       produces: ["image/png"],
-      security,
       params: Type.Object({ register: name, scan: hash, page: positive }, strict),
     },
     async handler(request, reply) {
@@ -136,13 +131,11 @@ function addScans(app: FastifyInstance, counter: Counter): void {
     config,
     bodyLimit: maxScanBytes,
     schema: {
-      tags,
       consumes: ["application/octet-stream"],
       summary: "Store a scan, to record it",
       description: "Body: a PDF or TIFF of at most 48 MiB and 500 pages.",
-      security,
       params: registerParams,
-      response: { 200: scanAnswer, ...failures },
+      response: { 200: scanAnswer },
     },
     async handler(request) {
       if (!request.body?.length) throw new AttestryError("MALFORMED_REQUEST", "The scan is empty.");

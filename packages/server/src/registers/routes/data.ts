@@ -1,12 +1,10 @@
 /** Registers as data: all records for another system, credentials for wallets, and erasure on a lawful order. */
 import { decodeBase64Url, encodeBase64, parseCoseKey } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
-import type { ActionName, Facts } from "../../access/action-event.ts";
 import { principalOf } from "../../access/hook.ts";
-import { failures } from "../../http/schemas.ts";
 import { addressOf } from "../../notary/routes/certificates.ts";
 import type { Registers } from "../registers.ts";
-import { accountOf, security, tags } from "./access.ts";
+import { accountOf, announcement } from "./access.ts";
 import type { RegisterRouteContext } from "./context.ts";
 import {
   type CredentialBody,
@@ -26,35 +24,25 @@ export function addRegisterData(
   registers: Registers,
   { access, publicUrl }: RegisterRouteContext,
 ): void {
-  const announce = async (
-    request: Parameters<typeof principalOf>[0],
-    action: ActionName,
-    facts: Facts,
-  ): Promise<void> => {
-    await access?.actions.record(principalOf(request), action, facts);
-  };
-
   /** Where each account's export of each register continues. A request for any other page begins a new export. */
   const nextPages = new Map<string, string>();
 
   app.get<{ Params: RegisterParams; Querystring: ExportQuery }>("/v1/registers/:register/export", {
     config: { permission: "register:read" },
     schema: {
-      tags,
       summary: "Export all records, page by page",
       description:
         "Includes names and values, in the import format. Each export is recorded as an administrative action, at whichever page it begins.",
-      security,
       params: registerParams,
       querystring: exportQuery,
-      response: { 200: exportPage, ...failures },
+      response: { 200: exportPage },
     },
     async handler(request) {
       const { register } = request.params;
       const { after } = request.query;
       const exporter = `${register} ${principalOf(request).name}`;
       if (after === undefined || after !== nextPages.get(exporter))
-        await announce(request, "records-exported", { register });
+        await announcement(access, request, "records-exported", { register })();
       const page = await registers.exportRecords(register, accountOf(request), request.query);
       if (page.next === undefined) nextPages.delete(exporter);
       else nextPages.set(exporter, page.next);
@@ -65,13 +53,11 @@ export function addRegisterData(
   app.post<{ Params: RecordParams; Body: CredentialBody }>("/v1/registers/:register/records/:number/credentials", {
     config: { permission: "register:read" },
     schema: {
-      tags,
       summary: "Issue a credential for the holder's wallet",
       description: "The holder can disclose some claims and hide the others.",
-      security,
       params: recordParams,
       body: credentialBody,
-      response: { 200: credentialAnswer, ...failures },
+      response: { 200: credentialAnswer },
     },
     async handler(request) {
       const { register, number } = request.params;
@@ -93,13 +79,11 @@ export function addRegisterData(
   app.post<{ Params: RecordParams; Body: ErasureBody }>("/v1/registers/:register/records/:number/erasures", {
     config: { permission: "object:erase" },
     schema: {
-      tags,
       summary: "Permanently erase names and values on a lawful order",
       description: "The salted hashes in the log stay, so the history can still be proven.",
-      security,
       params: recordParams,
       body: erasureBody,
-      response: { 200: erasureAnswer, ...failures },
+      response: { 200: erasureAnswer },
     },
     async handler(request) {
       const { register, number } = request.params;
@@ -107,7 +91,7 @@ export function addRegisterData(
       const facts = { register, record: number, order, reason };
       return registers.erase(register, number, {
         ...request.body,
-        announce: () => announce(request, "values-erased", facts),
+        announce: announcement(access, request, "values-erased", facts),
       });
     },
   });

@@ -6,10 +6,10 @@ import { AttestryError } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { principalOf } from "../../access/hook.ts";
 import { can } from "../../access/roles.ts";
-import { failures } from "../../http/schemas.ts";
+import { optionalToken } from "../../http/schemas.ts";
 import type { Registers } from "../registers.ts";
 import type { StoredApproval } from "../store.ts";
-import { accountOf, announcement, security, tags, viewerOf } from "./access.ts";
+import { accountOf, announcement, viewerOf } from "./access.ts";
 import {
   type ApplicationParams,
   applicationParams,
@@ -32,13 +32,11 @@ export function addRegisterDuties(app: FastifyInstance, registers: Registers, { 
     bodyLimit: maxImportBytes,
     config: { permission: "register:decide" },
     schema: {
-      tags,
       summary: "Import records from an older register",
       description: "Identical existing records are skipped, so an import can be repeated safely.",
-      security,
       params: registerParams,
       body: importBody,
-      response: { 200: importAnswer, ...failures },
+      response: { 200: importAnswer },
     },
     async handler(request) {
       const { register } = request.params;
@@ -55,13 +53,12 @@ export function addRegisterDuties(app: FastifyInstance, registers: Registers, { 
     "/v1/registers/:register/applications/:application/refusal",
     {
       schema: {
-        tags,
         summary: "Refuse an application",
         description: "Requires the registrar role, or the signature of a required approver.",
-        security: [...security, {}],
+        security: optionalToken,
         params: applicationParams,
         body: refusalBody,
-        response: { 200: applicationSchema, ...failures },
+        response: { 200: applicationSchema },
       },
       async handler(request) {
         const { register, application } = request.params;
@@ -80,13 +77,11 @@ export function addRegisterDuties(app: FastifyInstance, registers: Registers, { 
     {
       config: { permission: "register:decide" },
       schema: {
-        tags,
         summary: "Dismiss an objection",
         description: "For an objection that is unfounded or resolved. The application continues.",
-        security,
         params: objectionParams,
         body: reasonBody,
-        response: { 200: applicationSchema, ...failures },
+        response: { 200: applicationSchema },
       },
       async handler(request) {
         const { register, application, party } = request.params;

@@ -2,10 +2,9 @@
 import { isAttestryError } from "@attestry/core";
 import type { DayBookQuery, SearchFilter, StepCountsQuery } from "@attestry/core/client";
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import { failures } from "../../http/schemas.ts";
 import type { Viewer } from "../audience/viewer.ts";
 import type { Registers } from "../registers.ts";
-import { accountOf, tags, viewerOf } from "./access.ts";
+import { accountOf, viewerOf } from "./access.ts";
 import * as schemas from "./history-schemas.ts";
 import { type RecordParams, type RegisterParams, recordParams, registerParams } from "./values.ts";
 
@@ -21,12 +20,11 @@ export function addRegisterHistory(app: FastifyInstance, registers: Registers): 
 
   app.get<{ Params: RegisterParams; Querystring: SearchFilter & { q?: string } }>("/v1/registers/:register/search", {
     schema: {
-      tags,
       summary: "Search records",
       description: "By the names and values that the caller may see, including those that a record no longer has.",
       params: registerParams,
       querystring: schemas.searchQuery,
-      response: { 200: schemas.searchAnswer, ...failures },
+      response: { 200: schemas.searchAnswer },
     },
     async handler(request) {
       const { q = "", ...filter } = request.query;
@@ -36,11 +34,10 @@ export function addRegisterHistory(app: FastifyInstance, registers: Registers): 
 
   app.get<{ Params: RecordParams }>("/v1/registers/:register/records/:number/links", {
     schema: {
-      tags,
       summary: "The records that link to a record",
       description: "In any register, as far as the caller may see their links. At most 1,000.",
       params: recordParams,
-      response: { 200: schemas.linksAnswer, ...failures },
+      response: { 200: schemas.linksAnswer },
     },
     async handler(request) {
       const { register, number } = request.params;
@@ -50,12 +47,11 @@ export function addRegisterHistory(app: FastifyInstance, registers: Registers): 
 
   app.get<{ Params: RegisterParams; Querystring: DayBookQuery }>("/v1/registers/:register/day-book", {
     schema: {
-      tags,
       summary: "The day book",
       description: `At most 200 steps a page. ${forWhom}`,
       params: registerParams,
       querystring: schemas.dayBookQuery,
-      response: { 200: schemas.dayBook, ...failures },
+      response: { 200: schemas.dayBook },
     },
     handler: async (request) =>
       registers.dayBook(request.params.register, request.query, await viewerOf(registers, request)),
@@ -63,12 +59,11 @@ export function addRegisterHistory(app: FastifyInstance, registers: Registers): 
 
   app.get<{ Params: RegisterParams; Querystring: StepCountsQuery }>("/v1/registers/:register/counts", {
     schema: {
-      tags,
       summary: "Count steps by kind and period",
       description: forWhom,
       params: registerParams,
       querystring: schemas.countsQuery,
-      response: { 200: schemas.stepCounts, ...failures },
+      response: { 200: schemas.stepCounts },
     },
     handler: async (request) =>
       registers.counts(request.params.register, request.query, await viewerOf(registers, request)),
@@ -76,11 +71,10 @@ export function addRegisterHistory(app: FastifyInstance, registers: Registers): 
 
   app.get<{ Params: { sha256: string } }>("/v1/papers/:sha256", {
     schema: {
-      tags,
       summary: "The registered steps behind which a paper stands",
       description: "Takes the file's SHA-256. At most 8 steps, of those that the caller may see.",
       params: schemas.paperParams,
-      response: { 200: schemas.paperAnswer, ...failures },
+      response: { 200: schemas.paperAnswer },
     },
     handler: (request) => registers.findPaper(request.params.sha256, viewerIn(request)),
   });

@@ -2,10 +2,9 @@
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { resource } from "../../http/resource.ts";
-import { failures } from "../../http/schemas.ts";
 import type { MailRequest } from "../alerts/mail.ts";
 import type { Registers } from "../registers.ts";
-import { tags, viewerOf } from "./access.ts";
+import { viewerOf } from "./access.ts";
 import { number, type RegisterParams, registerParams, strict } from "./values.ts";
 
 const requestBody = Type.Object(
@@ -24,7 +23,7 @@ const tokenBody = Type.Object(
 const subscription = resource("MailSubscription", "A confirmed address that gets alerts", {
   hint: Type.String({ description: "The address's first letter and its domain, such as `a***@example.org`" }),
 });
-const response = { 200: Type.Object({}), ...failures };
+const response = { 200: Type.Object({}) };
 
 export function addMailAlerts(app: FastifyInstance, registers: Registers): void {
   const { mailAlerts } = registers;
@@ -32,7 +31,6 @@ export function addMailAlerts(app: FastifyInstance, registers: Registers): void 
     "/v1/registers/:register/mail-alerts",
     {
       schema: {
-        tags,
         summary: "Ask for alerts by mail",
         description:
           "Mails a link that confirms the address. Follows one public record, one `name` or, without either, whatever concerns the key in the header `x-attestry-pass`, in every register.",
@@ -51,12 +49,11 @@ export function addMailAlerts(app: FastifyInstance, registers: Registers): void 
 
   app.get<{ Params: RegisterParams }>("/v1/registers/:register/mail-alerts", {
     schema: {
-      tags,
       summary: "List the caller's own alerts by mail",
       description:
         "The confirmed ones that were asked for with the key in the header `x-attestry-pass`, and without `record`.",
       params: registerParams,
-      response: { 200: Type.Object({ subscriptions: Type.Array(subscription) }), ...failures },
+      response: { 200: Type.Object({ subscriptions: Type.Array(subscription) }) },
     },
     handler: async (request) => ({
       subscriptions: await mailAlerts.list(request.params.register, await viewerOf(registers, request)),
@@ -64,7 +61,7 @@ export function addMailAlerts(app: FastifyInstance, registers: Registers): void 
   });
 
   app.post<{ Body: { readonly token: string } }>("/v1/mail-alerts/confirmation", {
-    schema: { tags, summary: "Confirm an address for alerts by mail", body: tokenBody, response },
+    schema: { summary: "Confirm an address for alerts by mail", body: tokenBody, response },
     async handler({ body, ip }) {
       await mailAlerts.confirm(body.token, ip);
       return {};
@@ -72,7 +69,7 @@ export function addMailAlerts(app: FastifyInstance, registers: Registers): void 
   });
 
   app.post<{ Body: { readonly token: string } }>("/v1/mail-alerts/end", {
-    schema: { tags, summary: "Stop alerts by mail", body: tokenBody, response },
+    schema: { summary: "Stop alerts by mail", body: tokenBody, response },
     async handler({ body }) {
       await mailAlerts.stop(body.token);
       return {};

@@ -1,15 +1,15 @@
 /** Public application events: as JSON, as Atom feeds, and through webhooks. */
 
+import type { NewsQuery } from "@attestry/core/client";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { type TSchema, Type } from "typebox";
 import { resource } from "../../http/resource.ts";
-import { failures } from "../../http/schemas.ts";
 import { addressOf } from "../../notary/routes/certificates.ts";
 import { writeFeed } from "../alerts/feed.ts";
 import { anybody } from "../audience/viewer.ts";
 import type { Registers } from "../registers.ts";
 import { mostNews } from "../view/queries.ts";
-import { tags, viewerOf } from "./access.ts";
+import { viewerOf } from "./access.ts";
 import { doubtList } from "./behind.ts";
 import type { RegisterRouteContext } from "./context.ts";
 import {
@@ -26,11 +26,6 @@ import {
 
 const id = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
 
-interface NewsQuery {
-  readonly record?: string;
-  readonly after?: number;
-  readonly before?: number;
-}
 const newsQuery = resource(
   "NewsQuery",
   "Which events to list; `after` and `before` are ids of events",
@@ -82,12 +77,11 @@ export function addRegisterNews(
 
   app.get<{ Params: RegisterParams; Querystring: NewsQuery }>("/v1/registers/:register/news", {
     schema: {
-      tags,
       summary: "List application events, newest first",
       description: "At most 100. An application appears once one of its parties has signed it.",
       params: registerParams,
       querystring: newsQuery,
-      response: { 200: newsList, ...failures },
+      response: { 200: newsList },
     },
     async handler(request) {
       const { params, query } = request;
@@ -128,7 +122,6 @@ export function addRegisterNews(
 
   app.get<{ Params: RegisterParams }>("/v1/registers/:register/feed.atom", {
     schema: {
-      tags,
       summary: "Application events as an Atom feed",
       params: registerParams,
       querystring: feedQuery,
@@ -139,7 +132,6 @@ export function addRegisterNews(
 
   app.get<{ Params: RecordParams }>("/v1/registers/:register/records/:number/feed.atom", {
     schema: {
-      tags,
       summary: "An Atom feed of one record",
       params: recordParams,
       querystring: feedQuery,
@@ -150,14 +142,13 @@ export function addRegisterNews(
 
   app.post<{ Params: RegisterParams; Body: FollowBody }>("/v1/registers/:register/follows", {
     schema: {
-      tags,
       summary: "Subscribe a webhook to application events",
       description:
         "For one record or the whole register. The URL first receives a `challenge` and must echo it. Messages are signed according to " +
         "Standard Webhooks 1.0 and retried for three days. Status 410 ends the subscription.",
       params: registerParams,
       body: followBody,
-      response: { 200: newFollow, ...failures },
+      response: { 200: newFollow },
     },
     async handler(request) {
       const { params, body } = request;
@@ -167,11 +158,10 @@ export function addRegisterNews(
 
   app.post<{ Params: FollowParams; Body: { readonly secret: string } }>("/v1/registers/:register/follows/:follow/end", {
     schema: {
-      tags,
       summary: "Unsubscribe a webhook",
       params: followParams,
       body: Type.Object({ secret: Type.String({ maxLength: 200 }) }, strict),
-      response: { 200: Type.Object({}), ...failures },
+      response: { 200: Type.Object({}) },
     },
     async handler({ params, body }) {
       await registers.unfollow(params.follow, body.secret);

@@ -1,9 +1,8 @@
 /** Court orders about records. The court's signature authenticates them, so no account is needed. */
 import { decodeBase64Url } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
-import { failures } from "../../http/schemas.ts";
 import type { Registers } from "../registers.ts";
-import { tags, viewerOf } from "./access.ts";
+import { viewerOf } from "./access.ts";
 import {
   type AnswerBody,
   answerBody,
@@ -18,14 +17,13 @@ import { type RegisterParams, registerParams } from "./values.ts";
 export function addRegisterOrders(app: FastifyInstance, registers: Registers): void {
   app.post<{ Params: RegisterParams; Body: OrderBody }>("/v1/registers/:register/orders", {
     schema: {
-      tags,
       summary: "Submit a court order",
       description:
         "The order lists changes to records, and is signed by a key in the office `court`. The notary applies for " +
         "the steps that take effect immediately. Resubmitting an order is safe.",
       params: registerParams,
       body: orderBody,
-      response: { 200: orderSchema, ...failures },
+      response: { 200: orderSchema },
     },
     async handler({ params, body }) {
       const { order, approvals, applications = [] } = body;
@@ -36,10 +34,9 @@ export function addRegisterOrders(app: FastifyInstance, registers: Registers): v
 
   app.get<{ Params: OrderParams }>("/v1/registers/:register/orders/:number", {
     schema: {
-      tags,
       summary: "A court order and whether it is in force",
       params: orderParams,
-      response: { 200: orderSchema, ...failures },
+      response: { 200: orderSchema },
     },
     handler: async (request) =>
       registers.readOrder(request.params.register, request.params.number, await viewerOf(registers, request)),
@@ -47,13 +44,12 @@ export function addRegisterOrders(app: FastifyInstance, registers: Registers): v
 
   app.post<{ Params: OrderParams; Body: AnswerBody }>("/v1/registers/:register/orders/:number/withdrawal", {
     schema: {
-      tags,
       summary: "End a court order",
       description:
         "Signed by the court. Changes made under the order remain; the response lists the records that depend on it.",
       params: orderParams,
       body: answerBody,
-      response: { 200: orderSchema, ...failures },
+      response: { 200: orderSchema },
     },
     async handler({ params, body: { reason, ...signed } }) {
       return registers.endOrder(params.register, params.number, { reason, signed });

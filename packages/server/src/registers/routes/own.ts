@@ -2,10 +2,9 @@
 import { encodeBase64 } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import { failures } from "../../http/schemas.ts";
 import { addressOf } from "../../notary/routes/certificates.ts";
 import type { Registers } from "../registers.ts";
-import { tags, viewerOf } from "./access.ts";
+import { viewerOf } from "./access.ts";
 import type { RegisterRouteContext } from "./context.ts";
 import { searchAnswer } from "./history-schemas.ts";
 import { type ExtractBody, extractBody, language } from "./schemas.ts";
@@ -36,11 +35,10 @@ const documents = [
 export function addOwnRecords(app: FastifyInstance, registers: Registers, { publicUrl }: RegisterRouteContext): void {
   app.get<{ Params: RegisterParams }>("/v1/registers/:register/own-records", {
     schema: {
-      tags,
       summary: "List the caller's own records",
       description: "Those in which the key in the header `x-attestry-pass` has a share or an entry; at most 1,000.",
       params: registerParams,
-      response: { 200: searchAnswer, ...failures },
+      response: { 200: searchAnswer },
     },
     handler: async (request) => registers.ownRecords(request.params.register, await viewerOf(registers, request)),
   });
@@ -49,7 +47,7 @@ export function addOwnRecords(app: FastifyInstance, registers: Registers, { publ
     app.post<{ Params: RecordParams; Body: ExtractBody & { readonly kind?: string } }>(
       `/v1/registers/:register/records/:number/${path}`,
       {
-        schema: { tags, body: extractBody, ...about, params: recordParams, response: { 200: pdfAnswer, ...failures } },
+        schema: { body: extractBody, ...about, params: recordParams, response: { 200: pdfAnswer } },
         async handler(request) {
           const { register, number } = request.params;
           const { language = "en", kind } = request.body;

@@ -5,12 +5,10 @@ import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { principalOf } from "../../access/hook.ts";
 import { resource } from "../../http/resource.ts";
-import { failures } from "../../http/schemas.ts";
 import { addressOf } from "../../notary/routes/certificates.ts";
 import { previewCertificate } from "../extracts/preview.ts";
 import type { Registers } from "../registers.ts";
 import { templates } from "../state/templates.ts";
-import { security, tags } from "./access.ts";
 import type { RegisterRouteContext } from "./context.ts";
 import { hash, name, type RegisterParams, registerParams, strict, text, uint } from "./values.ts";
 
@@ -46,10 +44,9 @@ const config = { permission: "register:appoint" } as const;
 export function addRegisterProfiles(app: FastifyInstance, registers: Registers, context: RegisterRouteContext): void {
   app.get<{ Params: RegisterParams }>("/v1/registers/:register/profile", {
     schema: {
-      tags,
       summary: "Get a register's profile",
       params: registerParams,
-      response: { 200: profile, ...failures },
+      response: { 200: profile },
     },
     handler: ({ params }) => registers.profile(params.register),
   });
@@ -58,22 +55,19 @@ export function addRegisterProfiles(app: FastifyInstance, registers: Registers, 
     bodyLimit: 512 * 1024,
     config,
     schema: {
-      tags,
       summary: "Change a register's profile",
       description: "It is checked against the rules, logged, and used at once. Pending applications go on.",
-      security,
       params: registerParams,
       body: Type.Object({ text: profileText }, strict),
-      response: { 200: profile, ...failures },
+      response: { 200: profile },
     },
     handler: (request) => registers.proposeProfile(request.params.register, request.body.text, principalOf(request)),
   });
 
   app.get("/v1/register-templates", {
     schema: {
-      tags,
       summary: "List the templates of registers",
-      response: { 200: Type.Object({ templates: Type.Array(template) }), ...failures },
+      response: { 200: Type.Object({ templates: Type.Array(template) }) },
     },
     handler: async () => ({ templates: [...templates().values()] }),
   });
@@ -82,12 +76,10 @@ export function addRegisterProfiles(app: FastifyInstance, registers: Registers, 
     bodyLimit: 2 * 1024 * 1024,
     config,
     schema: {
-      tags,
       summary: "Preview a certificate of rules and a profile that are not proposed yet",
       description: "A specimen with sample values. It is not signed, and nothing is stored.",
-      security,
       body: draft,
-      response: { 200: Type.Object({ pdf: Type.String() }, { description: "A PDF, base64" }), ...failures },
+      response: { 200: Type.Object({ pdf: Type.String() }, { description: "A PDF, base64" }) },
     },
     async handler(request) {
       const base = context.publicUrl ?? addressOf(request);

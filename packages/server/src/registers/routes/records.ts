@@ -1,10 +1,9 @@
 /** Records and extracts. The register's rule file says who sees what. */
 import { encodeBase64 } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
-import { failures } from "../../http/schemas.ts";
 import { addressOf } from "../../notary/routes/certificates.ts";
 import type { Registers } from "../registers.ts";
-import { accountOf, security, tags, viewerOf } from "./access.ts";
+import { accountOf, viewerOf } from "./access.ts";
 import type { RegisterRouteContext } from "./context.ts";
 import {
   type ExtractBody,
@@ -34,7 +33,7 @@ export function addRegisterRecords(
   { publicUrl }: RegisterRouteContext,
 ): void {
   app.get("/v1/registers", {
-    schema: { tags, summary: "The registers, with the rules in force", response: { 200: registerList, ...failures } },
+    schema: { summary: "The registers, with the rules in force", response: { 200: registerList } },
     async handler(request) {
       const mail = registers.mailAlerts.isOn() && { mailsAlerts: true };
       return { registers: (await registers.list(accountOf(request))).map((one) => ({ ...one, ...mail })) };
@@ -43,11 +42,10 @@ export function addRegisterRecords(
 
   app.get<{ Params: RegisterParams }>("/v1/registers/:register/rules", {
     schema: {
-      tags,
       summary: "The rule file in force",
       description: "Defines the steps, what each may change, and who must approve it. Forms are generated from it.",
       params: registerParams,
-      response: { 200: rulesSchema, ...failures },
+      response: { 200: rulesSchema },
     },
     handler: async ({ params }) => registers.rules(params.register),
   });
@@ -55,13 +53,11 @@ export function addRegisterRecords(
   app.get<{ Params: RegisterParams; Querystring: FindQuery }>("/v1/registers/:register/records", {
     config: { permission: "register:read" },
     schema: {
-      tags,
       summary: "Find records by holder or parcel",
       description: "Returns at most 1,000 record numbers.",
-      security,
       params: registerParams,
       querystring: findQuery,
-      response: { 200: foundRecords, ...failures },
+      response: { 200: foundRecords },
     },
     async handler(request) {
       const { params, query } = request;
@@ -72,12 +68,11 @@ export function addRegisterRecords(
 
   app.get<{ Params: RecordParams }>("/v1/registers/:register/records/:number", {
     schema: {
-      tags,
       summary: "A record's current state and history",
       description:
         "Includes what the rule file grants to the caller's role, or to the key in the header `x-attestry-pass`.",
       params: recordParams,
-      response: { 200: recordSchema, ...failures },
+      response: { 200: recordSchema },
     },
     handler: async (request) =>
       registers.record(request.params.register, request.params.number, await viewerOf(registers, request)),
@@ -85,11 +80,10 @@ export function addRegisterRecords(
 
   app.get<{ Params: RecordParams }>("/v1/registers/:register/records/:number/map", {
     schema: {
-      tags,
       summary: "The land around a record",
       description: "At most 200 records whose outlines the caller may see, nearest first. It may leave some out.",
       params: recordParams,
-      response: { 200: mapAnswer, ...failures },
+      response: { 200: mapAnswer },
     },
     handler: async (request) => ({
       records: await registers.neighbours(
@@ -102,12 +96,11 @@ export function addRegisterRecords(
 
   app.get<{ Params: ExtractParams }>("/v1/extracts/:sha256", {
     schema: {
-      tags,
       summary: "An extract's current status",
       description:
         "Takes the file's SHA-256. Returns whether the extract is current and what has been registered since, without personal data.",
       params: extractParams,
-      response: { 200: extractStatus, ...failures },
+      response: { 200: extractStatus },
     },
     handler: async (request) => registers.extractStatus(request.params.sha256, accountOf(request)),
   });
@@ -116,13 +109,12 @@ export function addRegisterRecords(
     "/v1/registers/:register/records/:number/extracts/:version",
     {
       schema: {
-        tags,
         summary: "Whether extracts of one version are still current",
         description:
           "For the QR code of an extract. Of a record that is not public, only versions that have an extract are known.",
         params: versionParams,
         querystring: versionQuery,
-        response: { 200: versionStatus, ...failures },
+        response: { 200: versionStatus },
       },
       async handler(request) {
         const { register, number, version } = request.params;
@@ -140,13 +132,11 @@ export function addRegisterRecords(
   app.post<{ Params: RecordParams; Body: ExtractBody }>("/v1/registers/:register/records/:number/extracts", {
     config: { permission: "register:read" },
     schema: {
-      tags,
       summary: "Issue a certified extract",
       description: "A sealed PDF, and a proof file of the whole PDF, which includes the record's full history.",
-      security,
       params: recordParams,
       body: extractBody,
-      response: { 200: extractAnswer, ...failures },
+      response: { 200: extractAnswer },
     },
     async handler(request) {
       const { register, number } = request.params;

@@ -9,10 +9,9 @@ import { type TSchema, Type } from "typebox";
 import { principalOf } from "../../access/hook.ts";
 import type { People } from "../../access/people/people.ts";
 import { resource } from "../../http/resource.ts";
-import { failures } from "../../http/schemas.ts";
 import type { Registers } from "../registers.ts";
 import type { StoredApproval } from "../store.ts";
-import { accountOf, announcement, security, tags } from "./access.ts";
+import { accountOf, announcement } from "./access.ts";
 import { approvalBody } from "./application-schemas.ts";
 import type { RegisterRouteContext } from "./context.ts";
 import { registerSummaries, rulesSchema } from "./schemas.ts";
@@ -75,7 +74,7 @@ export const rulesChangeSchema: TSchema = resource(
   },
 );
 
-const answers = { 200: rulesChangeSchema, ...failures };
+const answers = { 200: rulesChangeSchema };
 const config = { permission: "register:appoint" } as const;
 const waits =
   "The change takes effect once holders of the offices listed under `amend` have signed it, or immediately until those offices are filled.";
@@ -83,10 +82,9 @@ const waits =
 export function addRegisterRules(app: FastifyInstance, registers: Registers, { access }: RegisterRouteContext): void {
   app.get<{ Params: RegisterParams }>("/v1/registers/:register/rules/proposals", {
     schema: {
-      tags,
       summary: "List rule changes awaiting approval",
       params: registerParams,
-      response: { 200: proposalList, ...failures },
+      response: { 200: proposalList },
     },
     handler: async ({ params }) => ({ proposals: await registers.proposals(params.register) }),
   });
@@ -97,10 +95,8 @@ export function addRegisterRules(app: FastifyInstance, registers: Registers, { a
       bodyLimit: 2 * 1024 * 1024,
       config,
       schema: {
-        tags,
         summary: "Propose a rule file, or create a register from one",
         description: waits,
-        security,
         params: registerParams,
         body: textBody,
         response: answers,
@@ -123,7 +119,6 @@ export function addRegisterRules(app: FastifyInstance, registers: Registers, { a
     "/v1/registers/:register/rules/proposals/:proposal/approvals",
     {
       schema: {
-        tags,
         summary: "Approve a rule change",
         description: "Takes an office holder's signature over the change's id.",
         params: proposalParams,
@@ -140,10 +135,8 @@ export function addRegisterRules(app: FastifyInstance, registers: Registers, { a
   app.post<{ Params: RegisterParams; Body: OfficialsBody }>("/v1/registers/:register/offices", {
     config,
     schema: {
-      tags,
       summary: "Appoint people to offices",
       description: `The given keys replace the current office holders. ${waits}`,
-      security,
       params: registerParams,
       body: officialsBody,
       response: answers,
@@ -165,15 +158,12 @@ export function addRegisterRules(app: FastifyInstance, registers: Registers, { a
     {
       config,
       schema: {
-        tags,
         summary: "Appoint people to one office",
         description: waits,
-        security,
         params: officeParams,
         body: partiesBody,
         response: {
           200: Type.Object({ registers: registerSummaries, proposal: Type.Optional(proposal) }),
-          ...failures,
         },
       },
       async handler(request) {

@@ -4,5 +4,5 @@ import type { Vault } from "../vault.ts";
 
 export interface VaultRouteContext extends AccessRouteContext {
   /** The store of off-chain content; without it the vault's routes do not exist. */
-  readonly vault: Vault | undefined;
+  readonly vault?: Vault | undefined;
 }
