@@ -1,10 +1,13 @@
 // The keys with which a person notarizes end when they leave.
+
 import assert from "node:assert/strict";
+import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { signStatement } from "@attestry/core";
 import { createAccessClient, createNotaryClient } from "@attestry/core/client";
 import { openOffice } from "../../test-kit/access/office.ts";
 import { claimsOf, createIssuer } from "../../test-kit/notary.ts";
+import { dataFolder } from "../folder/data-folder.ts";
 
 test("leaving withdraws the keys that bear a person's name or were enrolled for them, and no others", async (t) => {
   const { server, staff, hire } = await openOffice(t);
@@ -46,4 +49,18 @@ test("leaving withdraws the keys that bear a person's name or were enrolled for 
     hers.map(({ id }) => ["Ana", id, undefined]).reverse(),
   );
   assert.doesNotMatch(JSON.stringify(await anybody.listIssuers()), /"Ana"/, "a holder's name is not public");
+});
+
+test("while an action is missing, leaving does not claim that all of a person's tokens have ended", async (t) => {
+  const { server, hire } = await openOffice(t);
+  const dora = await hire("Dora", "reader");
+  await createAccessClient({ url: server.url, token: server.token }).addToken({ name: "Dora", roles: ["reader"] });
+  await server.close();
+  {
+    using db = new DatabaseSync(dataFolder(server.data).access);
+    db.exec("DELETE FROM actions WHERE entry_index = (SELECT max(entry_index) FROM actions)");
+  }
+  const { staff } = await openOffice(t, { data: server.data });
+  await assert.rejects(staff.remove(dora.id), { code: "UNAVAILABLE_MISMATCH", message: /Dora has left, but/ });
+  assert.equal((await staff.list())[0]?.state, "left");
 });

@@ -1,4 +1,5 @@
 /** The staff, for administrators: invitations, roles, offices, lost passkeys, and leaving. */
+import { AttestryError } from "@attestry/core";
 import type { OfficeChange, StaffInvitation, StaffMember, StaffOffice } from "@attestry/core/client";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
@@ -7,7 +8,7 @@ import { invitationLink, pageFor } from "../access/people/address.ts";
 import type { Invited, People } from "../access/people/people.ts";
 import { type Person, parseRoles } from "../access/people/person.ts";
 import { forbidCaching } from "../http/no-store.ts";
-import { failures } from "../http/schemas.ts";
+import { requireComplete } from "../log/map/incomplete.ts";
 import type { RegisterRouteContext } from "../registers/routes/context.ts";
 import { rulesChangeSchema } from "../registers/routes/rules.ts";
 import { isoTime } from "../system/iso-time.ts";
@@ -33,9 +34,8 @@ interface InviteBody {
 }
 
 const config = { permission: "access:manage" } as const;
-const common = { tags: ["staff"], security: [{ administrator: [] }] };
-const member = { 200: memberSchema, ...failures };
-const invitation = { 200: invitationSchema, ...failures };
+const member = { 200: memberSchema };
+const invitation = { 200: invitationSchema };
 
 export async function staffRoutes(app: FastifyInstance, { access, registers }: RegisterRouteContext): Promise<void> {
   if (access === undefined) return;
@@ -54,9 +54,8 @@ export async function staffRoutes(app: FastifyInstance, { access, registers }: R
   app.get("/v1/staff", {
     config,
     schema: {
-      ...common,
       summary: "List the staff, including those who have left",
-      response: { 200: Type.Object({ people: Type.Array(memberSchema) }), ...failures },
+      response: { 200: Type.Object({ people: Type.Array(memberSchema) }) },
     },
     async handler() {
       const officesOf = await offices.survey();
@@ -67,7 +66,6 @@ export async function staffRoutes(app: FastifyInstance, { access, registers }: R
   app.post<{ Body: InviteBody }>("/v1/staff", {
     config,
     schema: {
-      ...common,
       summary: "Invite a person to make a passkey",
       description: "Somebody of that name who has no passkey yet gets a new link, and these roles.",
       body: inviteBody,
@@ -83,7 +81,6 @@ export async function staffRoutes(app: FastifyInstance, { access, registers }: R
   app.post<{ Params: Params; Body: Pick<InviteBody, "roles"> }>("/v1/staff/:id/roles", {
     config,
     schema: {
-      ...common,
       summary: "Replace a person's roles",
       description: "They count from the next request on, also in open sessions.",
       params: personParams,
@@ -99,7 +96,6 @@ export async function staffRoutes(app: FastifyInstance, { access, registers }: R
   app.post<{ Params: Params; Body: Pick<InviteBody, "days"> }>("/v1/staff/:id/reset", {
     config,
     schema: {
-      ...common,
       summary: "End a person's passkey, and invite them to make another",
       description: "Once they have, the new passkey is proposed for the old one's offices.",
       params: personParams,
@@ -113,7 +109,6 @@ export async function staffRoutes(app: FastifyInstance, { access, registers }: R
   app.post<{ Params: Params }>("/v1/staff/:id/leave", {
     config,
     schema: {
-      ...common,
       summary: "Record that a person has left",
       description:
         "Ends their sessions, roles, tokens and enrolled keys, and proposes their removal from each office. Safe to repeat.",
@@ -125,6 +120,10 @@ export async function staffRoutes(app: FastifyInstance, { access, registers }: R
       const person = await people.leave(who, request.params.id);
       // The answer lists such an office as stale.
       for (const err of await offices.handOver(who, person)) request.log.warn({ err }, "a removal was not proposed");
+      requireComplete(await access.actions.all(), () => {
+        const message = `${person.name} has left, but an administrative action is missing, which may have given them a token or key. Run attestry repair, and then revoke what the lists of tokens and issuers show of theirs.`;
+        return new AttestryError("UNAVAILABLE_MISMATCH", message);
+      });
       return show(person);
     },
   });
@@ -134,11 +133,10 @@ export async function staffRoutes(app: FastifyInstance, { access, registers }: R
     {
       config: { permission: "register:appoint" },
       schema: {
-        ...common,
         summary: "Propose that people come into offices, or leave them",
         description: "The names of those who come into office become public in the register's rules.",
         body: appointmentsBody,
-        response: { 200: rulesChangeSchema, ...failures },
+        response: { 200: rulesChangeSchema },
       },
       handler: (request) => offices.propose(principalOf(request), request.body.register, request.body.changes),
     },
