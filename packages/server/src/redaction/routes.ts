@@ -42,7 +42,7 @@ const recipe = Type.Object(
 );
 
 interface Context extends VaultRouteContext {
-  readonly installation: { readonly folder: { readonly folder: string } } | undefined;
+  readonly installation?: { readonly folder: { readonly folder: string } } | undefined;
 }
 
 export async function redactionRoutes(app: FastifyInstance, context: Context): Promise<void> {
