@@ -16,7 +16,7 @@ const tables = Object.values(settingGroups).map(({ title, rows }) => {
 export const settingsPage: string = `# Change a setting
 
 A notary's settings are in \`settings.yaml\` in its data folder. Edit the file, and restart the notary
-(for [a service](deploy.md), install it again). \`npm run docs\` writes
+([a service](deploy.md) must be installed again if you name other files or another port). \`npm run docs\` writes
 this page.
 
 \`\`\`yaml
