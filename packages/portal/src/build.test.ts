@@ -91,3 +91,34 @@ test("a changed document appears in the manual and its search; markup and script
     assert.equal(searchManual(pages, query).length, 1, query);
   assert.deepEqual(searchManual(pages, "what is a parcel"), []);
 });
+
+test("the manual's search understands phrases, irregular forms, synonyms and typing errors", () => {
+  const page = (name: string, heading: string, text: string): ManualPage => ({
+    name,
+    title: heading,
+    blocks: [["p", {}, text]],
+  });
+  const pages: ManualPage[] = [
+    page("log", "The log", "The log only grows. Sign a statement, and it is in the log."),
+    page("sign-in", "Sign in", "Use your passkey."),
+    page("staff", "When an employee leaves", "Their roles end."),
+    page("tls", "Renew the certificate", "Replace it on the server."),
+    page("format/tls", "Renew the certificate", "Replace it."),
+    page("doctor", "Ask the doctor", "It suggests a cure."),
+    { name: "operate", title: "Operate", blocks: [["a", { href: "/manual/doctor" }, "Diagnose"]] },
+  ];
+  const found = (query: string): string[] => searchManual(pages, query).map(({ href }) => href);
+  for (const [query, name] of [
+    ["How do I log in?", "sign-in"],
+    ["what is the log", "log"],
+    ["someone left", "staff"],
+    ["a coworker quit", "staff"],
+    ["certficate", "tls"],
+    ["rnew", "tls"],
+    ["docotr", "doctor"],
+    ["pasword", "sign-in"],
+  ] as const)
+    assert.equal(found(query)[0], pageHref(name), query);
+  assert.ok(found("diagnose").includes("/manual/doctor"), "a link's label counts for its target");
+  for (const query of ["", "how do I", "?!", "constructor"]) assert.deepEqual(found(query), [], query);
+});

@@ -1,7 +1,8 @@
 /** Searches the manual's sections, in the browser. */
 import MiniSearch from "minisearch";
-import { type ManualPage, pageHref, sectionsOf } from "./content.ts";
-import { termOf, termsOfQuery } from "./terms.ts";
+import { type Content, type ManualPage, pageHref, sectionsOf, textOf } from "./content.ts";
+import { type Speller, spellerOf } from "./spelling.ts";
+import { everydayWords, synonymsOf, termsOf, wordsOf } from "./terms.ts";
 
 export interface Found {
   readonly href: string;
@@ -10,56 +11,144 @@ export interface Found {
   readonly excerpt: string;
 }
 
-/** Pages that few questions are about, and that have nearly every word. */
-const forExperts =
-  /^\/manual\/(commands|errors|format|decisions|project|library-reference|corda|fabric|network|evidence|interop)/;
+interface Entry {
+  readonly href: string;
+  readonly page: ManualPage;
+  readonly heading: string;
+  readonly text: string;
+  readonly headingTerms: readonly string[];
+  /** All its terms in their order, each between spaces. */
+  readonly terms: string;
+}
+
+interface Index {
+  readonly entries: readonly Entry[];
+  /** Its ids are positions in `entries`. */
+  readonly sections: MiniSearch;
+  readonly spell: Speller;
+}
+
+/** Pages that few questions are about, or that have nearly every word: the contents, references and specifications. */
+const rarelyMeant =
+  /^$|^(commands|errors|format|decisions|project\/(?!SECURITY|examples$)|library-reference|corda|fabric|network|evidence|tested|guard-reference)/;
+
+/** How often a word of a heading counts. */
+const headingRepeats = 3;
+/** A repeated word counts for more than by MiniSearch's defaults, and a section's length for less. */
+const bm25 = { k: 2, b: 0.5, d: 0 };
+/** Factors of a section's score. */
+const weights = {
+  synonym: 0.8,
+  /** If the query has all words of the heading; less for a part. */
+  wholeHeading: 1.3,
+  /** For each two words that follow each other as in the query. */
+  pair: 1.1,
+  commonQuestion: 1.2,
+  rarelyMeant: 0.5,
+  /** For each better section of its page, so that one page does not fill the list. */
+  samePage: 0.9,
+};
 
 const mostResults = 30;
 /** Characters of an excerpt before and after the start of the first word found. */
 const [before, after] = [60, 180];
 
-const indexes = new WeakMap<readonly ManualPage[], MiniSearch>();
+const indexes = new WeakMap<readonly ManualPage[], Index>();
 
-/** The sections that have words of the query, also misspelled or begun; the best first. */
+/** The sections that have words of the query, also misspelled, begun or as synonyms; the best first. */
 export function searchManual(pages: readonly ManualPage[], query: string): Found[] {
   const index = indexes.get(pages) ?? indexOf(pages);
   indexes.set(pages, index);
-  const results = index.search(query, {
-    processTerm: termsOfQuery,
-    prefix: (term, at, all) => term.length > 2 && at === all.length - 1,
-    fuzzy: (term) => term.length > 4 && 0.2,
-    boost: { heading: 3, page: 2 },
-    boostDocument: (href) => (forExperts.test(href) ? 0.3 : 1),
-  });
-  return results.slice(0, mostResults).map(({ id, page, heading, text, terms }) => ({
-    href: id,
-    title: page === heading ? page : `${page} › ${heading}`,
-    excerpt: excerptOf(text, terms),
-  }));
+  const terms = termsOf(wordsOf(query).map((word, at, all) => index.spell(word, at === all.length - 1)));
+  const sought = [...terms, ...terms.flatMap(synonymsOf)];
+  return rank(index, terms)
+    .slice(0, mostResults)
+    .map(({ href, page, heading, text }) => ({
+      href,
+      title: page.title === heading ? heading : `${page.title} › ${heading}`,
+      excerpt: excerptOf(text.replaceAll(/\s+/g, " ").trim(), sought),
+    }));
 }
 
-function indexOf(pages: readonly ManualPage[]): MiniSearch {
-  const fields = ["page", "heading", "text"];
-  const index = new MiniSearch({
-    fields,
-    storeFields: fields,
-    processTerm: termOf,
-    tokenize: (text) => text.match(/[\p{L}\p{N}]+/gu) ?? [],
+function rank(index: Index, terms: readonly string[]): Entry[] {
+  const byTerm = [...new Set(terms)].map((term) => scoresOf(index, term));
+  const sought = new Set([...terms, ...terms.flatMap(synonymsOf)]);
+  const pairs = terms.slice(1).map((term, at) => ` ${terms[at]} ${term} `);
+  const scored = index.entries.flatMap((entry, id) => {
+    const scores = byTerm.flatMap((one) => one.get(id) ?? []);
+    if (scores.length === 0) return [];
+    const inHeading = entry.headingTerms.filter((term) => sought.has(term)).length / (entry.headingTerms.length || 1);
+    const score =
+      scores.reduce((sum, one) => sum + one) *
+      scores.length ** 0.2 * // several words found count for a little more than their sum
+      weights.wholeHeading ** inHeading *
+      weights.pair ** pairs.filter((pair) => entry.terms.includes(pair)).length *
+      weightOf(entry.page);
+    return { entry, score };
   });
+  const bestFirst = (a: { score: number }, b: { score: number }): number => b.score - a.score;
+  for (const ofPage of Map.groupBy(scored.sort(bestFirst), ({ entry }) => entry.page).values())
+    for (const [better, one] of ofPage.entries()) one.score *= weights.samePage ** better;
+  return scored.sort(bestFirst).map(({ entry }) => entry);
+}
+
+function weightOf({ name }: ManualPage): number {
+  if (name === "questions") return weights.commonQuestion;
+  return rarelyMeant.test(name) ? weights.rarelyMeant : 1;
+}
+
+/** Each section's score for a term, or for its best synonym. A synonym gains nothing by being the rarer word. */
+function scoresOf({ entries, sections }: Index, term: string): Map<number, number> {
+  const rarity = (count: number): number => Math.log((entries.length + 1) / (count + 0.5));
+  const scores = new Map<number, number>(sections.search(term, { bm25 }).map(({ id, score }) => [id, score]));
+  const ownRarity = rarity(scores.size);
+  for (const synonym of synonymsOf(term)) {
+    const results = sections.search(synonym, { bm25 });
+    const weight = weights.synonym * Math.min(1, ownRarity / rarity(results.length));
+    for (const { id, score } of results) scores.set(id, Math.max(scores.get(id) ?? 0, score * weight));
+  }
+  return scores;
+}
+
+function indexOf(pages: readonly ManualPage[]): Index {
+  const links = Map.groupBy(
+    pages.flatMap(({ blocks }) => blocks.flatMap(linksOf)),
+    ({ href }) => href,
+  );
+  const counts = new Map<string, number>(everydayWords.map((word) => [word, 1]));
+  const read = (text: string): string[] => {
+    const words = wordsOf(text);
+    for (const word of words) counts.set(word, (counts.get(word) ?? 0) + 1);
+    return termsOf(words);
+  };
+  const entries: Entry[] = [];
+  // One field for all, so that a word is as rare in a heading as it is in the manual.
+  const sections = new MiniSearch({ fields: ["terms"], tokenize: (terms) => terms.trim().split(" ") });
   for (const page of pages)
-    for (const { anchor, heading, text } of sectionsOf(page).filter((section) => section.text.trim() !== ""))
-      index.add({
-        id: pageHref(page.name, anchor),
-        page: page.title,
-        heading,
-        text: text.replaceAll(/\s+/g, " ").trim(),
-      });
-  return index;
+    for (const { anchor, heading, text } of sectionsOf(page).filter((section) => section.text.trim() !== "")) {
+      const href = pageHref(page.name, anchor);
+      const headingTerms = read(heading);
+      const labels = new Set(links.get(href)?.map(({ label }) => label));
+      const others = [page.title, ...labels, text].flatMap(read);
+      const repeated = Array.from({ length: headingRepeats }, () => headingTerms).flat();
+      const terms = ` ${[...repeated, ...others].join(" ")} `;
+      sections.add({ id: entries.length, terms });
+      entries.push({ href, page, heading, text, headingTerms, terms });
+    }
+  return { entries, sections, spell: spellerOf(counts) };
+}
+
+/** A link's label says in other words what its target is about. */
+function linksOf(content: Content): { href: string; label: string }[] {
+  if (typeof content === "string") return [];
+  const [, attributes, ...children] = content;
+  const href = attributes["href"];
+  return href === undefined ? children.flatMap(linksOf) : [{ href, label: textOf(content) }];
 }
 
 function excerptOf(text: string, terms: readonly string[]): string {
   const lower = text.toLowerCase();
-  const at = terms.map((term) => lower.indexOf(term)).find((position) => position >= 0) ?? 0;
+  const at = terms.map((term) => lower.indexOf(term.replaceAll("-", " "))).find((position) => position >= 0) ?? 0;
   const start = at <= before ? 0 : text.lastIndexOf(" ", at - before) + 1;
   const end = text.indexOf(" ", at + after);
   return `${start > 0 ? "… " : ""}${text.slice(start, end < 0 ? undefined : end)}${end < 0 ? "" : " …"}`;

@@ -1,62 +1,76 @@
 /** How the manual's search reads words: it ignores their forms, and knows what people say in place of our terms. */
 import { stemmer } from "stemmer";
+import { synonyms } from "./synonyms.ts";
 
 /** Words that questions have, and that say nothing of their subject. */
 const fillers = new Set(
-  `a an and are as at be by can could do does for from get how i if in is it me must my need of on or our should so some
-  that the their them there this to us want was we what when where which who why will with would you your`.split(/\s+/),
+  `a about actually after again all already also am an and any anything are as at be because been before being but by
+  can cannot cant could d did didnt do does doesn doesnt doing don dont each else for from get getting go goes going got
+  had happen happens has have he her here his how i if im in into is isn isnt it its just know ll m may me mean means
+  much must my need needed needs no not now of on one or other our out please possible re s say says she should so some
+  somebody someone someones something still such supported supports t tell than that the their them then there these they this those to too
+  up us use used using ve want wants was way we were what whats when where whether which while who why will with won
+  wont work works would you your`.split(/\s+/),
 );
 
-/** Each line begins with the manual's word. */
-const synonyms = `
-staff user employee colleague coworker account personnel
-invite add create onboard hire
-leave quit fire retire offboard deactivate
-passkey password login logon signin
-role permission right privilege
-verify check validate authentic genuine fake forge tamper real
-notarize upload submit
-revoke cancel void withdraw invalidate mistake wrong
-supersede replace amend
-correct fix typo misspell
-erase delete remove expunge purge destroy
-restore recover disaster crash
-upgrade update
-install setup
-certificate ssl
-vault store storage
-retention keep retain
-recording video footage bodycam
-clip trim
-redact blur mask pixelate censor
-disclose discovery
-mail email smtp
-token apikey authenticate
-api rest endpoint sdk integrate integration
-limit throttle quota
-setting configuration config configure
-monitor health uptime
-ledger blockchain
-extract printout
-import migrate spreadsheet excel csv
-wallet phone mobile
-sizing hardware requirement capacity`;
-
-const ownWords = new Map(
-  synonyms
-    .trim()
-    .split("\n")
-    .map((line) => line.split(" ").map(stemmer))
-    .flatMap(([own = "", ...others]) => others.map((other) => [other, own] as const)),
+/** Irregular forms, which the stemmer does not know. */
+const plainForms = new Map(
+  `left:leave lost:lose forgot:forget kept:keep made:make sent:send sold:sell bought:buy paid:pay stolen:steal
+  stole:steal found:find gave:give given:give took:take taken:take hidden:hide ran:run broke:break broken:break born:birth
+  died:death married:marriage saw:see seen:see deletion:delete erasure:erase verification:verify recovery:recover
+  failure:fail`
+    .split(/\s+/)
+    .map((pair) => pair.split(":") as [string, string]),
 );
 
-/** A word as it is indexed; null if it is left out. */
-export function termOf(word: string): string | null {
-  return fillers.has(word.toLowerCase()) ? null : stemmer(word);
+export function wordsOf(text: string): string[] {
+  return text.toLowerCase().match(/[\p{L}\p{N}]+#?/gu) ?? [];
 }
 
-/** A word of a query, and the manual's word for it. */
-export function termsOfQuery(word: string): string[] {
-  const term = termOf(word);
-  return term === null ? [] : [term, ownWords.get(term) ?? []].flat();
+/** The manual repeats few words many times, and stemming is slow. */
+const knownStems = new Map<string, string>();
+
+export function stemOf(word: string): string {
+  const stem = knownStems.get(word) ?? stemmer(plainForms.get(word) ?? word);
+  knownStems.set(word, stem);
+  return stem;
+}
+
+const stemsOf = (entries: string): string[] => entries.split(/ +/).map((one) => one.split("-").map(stemOf).join("-"));
+
+/** The manual's terms for each term of the synonyms. */
+const ownTerms = new Map<string, string[]>();
+for (const line of synonyms.trim().split("\n")) {
+  const [own = [], others = []] = line.split(": ").map(stemsOf);
+  for (const term of [...own, ...others]) ownTerms.set(term, [...(ownTerms.get(term) ?? []), ...own]);
+}
+
+/** The stems of each phrase, by the first of them; the longest phrase first. */
+const phrases = Map.groupBy(
+  [...ownTerms.keys()]
+    .map((term) => term.split("-"))
+    .filter((stems) => stems.length > 1)
+    .sort((a, b) => b.length - a.length),
+  ([first]) => first,
+);
+
+/** The words that a query may have although no page has them. */
+export const everydayWords: readonly string[] = [...fillers, ...plainForms.keys(), ...wordsOf(synonyms)];
+
+/** The stems of words, without fillers. A phrase of the synonyms, such as "sign in", becomes one term. */
+export function termsOf(words: readonly string[]): string[] {
+  const stems = words.map(stemOf);
+  const terms: string[] = [];
+  for (let at = 0; at < words.length; ) {
+    const first = stems[at] ?? "";
+    const phrase = phrases.get(first)?.find((one) => one.every((stem, place) => stem === stems[at + place]));
+    if (phrase !== undefined || !fillers.has(words[at] ?? "")) terms.push(phrase?.join("-") ?? first);
+    at += phrase?.length ?? 1;
+  }
+  return terms;
+}
+
+/** What the manual says for a term. */
+export function synonymsOf(term: string): string[] {
+  return [...new Set(ownTerms.get(term))].filter((other) => other !== term);
 }

@@ -10,6 +10,6 @@ export const words = {
   go: "Find",
   results: "Search results",
   found: "The best matches come first.",
-  none: "No section has all of these words. Try fewer.",
+  none: "No section has these words. Try others.",
   missing: "The manual has no such page",
 };

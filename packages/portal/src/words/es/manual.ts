@@ -11,6 +11,6 @@ export const words: typeof en = {
   go: "Buscar",
   results: "Resultados de la búsqueda",
   found: "Las mejores coincidencias van primero.",
-  none: "Ninguna sección tiene todas estas palabras. Pruebe con menos, y en inglés.",
+  none: "Ninguna sección tiene estas palabras. Pruebe con otras, y en inglés.",
   missing: "El manual no tiene esa página",
 };
