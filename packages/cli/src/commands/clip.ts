@@ -168,6 +168,8 @@ function tellDifferences(part: Part, out: string, output: Output): void {
   const why =
     unit === "bytes" || extension === undefined ? "whole segments" : "whole groups of frames, from a key frame on";
   if (isWidened) output.note(`The clip or a cut in it was widened to ${why}: it is ${partsText(part)}.`);
+  for (const jump of part.jumps ?? [])
+    output.note(`The time stamps jump from ${spanText(jump, part)}. Your positions were taken as time stamps.`);
   const isNamedAsStream = /^\.(m2?ts|ts)$/i.test(extname(out));
   if (extension !== undefined && isNamedAsStream !== (extension === ".ts"))
     output.note(`${plain(out)} has the recording's container. Some players need its name to end with ${extension}.`);

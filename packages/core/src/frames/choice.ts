@@ -21,6 +21,8 @@ export interface Clip {
   readonly unit: SegmentsReport["unit"];
   /** Whether the clip begins earlier or ends later than was requested, or more was cut out. */
   readonly isWidened: boolean;
+  /** Where a transport stream's time stamps jump forward. Positions follow the stamps, and the clip is cut there. */
+  readonly jumps?: readonly Span[];
   /** The file extension of the clip's container, which is the same as the recording's; undefined if it is not known. */
   readonly extension: ".mp4" | ".mov" | ".ts" | undefined;
   /**

@@ -57,7 +57,7 @@ export function chooseRuns(signed: SignedFrames, choice: ClipChoice): (readonly 
   return offered.map((runs, at) => pictures[at] ?? runs.filter(isChosen));
 }
 
-function lastStart({ times }: SignedRun): number {
+export function lastStart({ times }: SignedRun): number {
   return times.reduce((most, time) => Math.max(most, time));
 }
 

@@ -19,9 +19,10 @@ import { type Clip, type ClipChoice, changedThere, isWidened, nothingThere } fro
 import { chooseRuns, intervalOf, layOut } from "./choose.ts";
 import { lastFrameBounds } from "./ending.ts";
 import { hashFrames } from "./hashes.ts";
+import { checkForward, checkOutside, cutAt, jumpsOf } from "./jumps.ts";
 import { endOf, parseFrames, type SignedFrames, type SignedRun } from "./marks.ts";
 import { joined, partsOf, toSpans } from "./part.ts";
-import { lastAtMost, type PlacedRun, placeRuns, rounding } from "./place.ts";
+import { type PlacedRun, placeRuns, rounding, shiftOf } from "./place.ts";
 import {
   chooseReplaced,
   extentOf,
@@ -40,7 +41,13 @@ export async function clipFrames(
   choice: ClipChoice,
   redacting: Redacting | undefined,
 ): Promise<Omit<Clip, "proof"> & { readonly frames: FrameTree }> {
-  const signed = parseFrames(tree);
+  const video = await openVideo(readerOf(content));
+  if (video === undefined || video.container === "matroska") throw changedThere();
+  const marks = parseFrames(tree);
+  const jumps = video.container === "transport" ? jumpsOf(marks) : [];
+  const edges = [choice, ...(choice.without ?? []), ...(redacting?.spans ?? [])].flatMap(({ from, to }) => [from, to]);
+  checkOutside(jumps, [...edges, ...(redacting?.moments ?? [])]);
+  const signed = cutAt(jumps, marks);
   const unknown = choice.channels?.find((channel) => !signed.layout.channels.includes(channel));
   if (unknown !== undefined)
     throw new AttestryError(
@@ -56,8 +63,6 @@ export async function clipFrames(
   );
   if (chosen.every(({ length }) => length === 0) || (wantsPicture && !chosen.some(hasPictures)))
     throw nothingThere(whole, "seconds");
-  const video = await openVideo(readerOf(content));
-  if (video === undefined || video.container === "matroska") throw changedThere();
   const { within, placed } = await locate(video, signed, chosen);
 
   const pcm = video.container === "mp4" ? video.tracks.findIndex((track, at) => track.pcm && placed[at]?.length) : -1;
@@ -104,6 +109,7 @@ export async function clipFrames(
   return {
     frames: { ...selectLeaves(tree, new Set([0, ...kept])), layout: { ...layout, pieces } },
     ...{ parts, unit: "seconds", isWidened: isWidened(choice, parts, whole, 0.05), extension: extensionOf(video) },
+    ...(jumps.length > 0 && { jumps: toSpans(jumps) }),
     async *bytes() {
       const writer = planned ?? (await createWriter());
       planned = undefined;
@@ -140,17 +146,6 @@ function extentOfAll(runs: readonly SignedRun[], { duration }: SignedFrames): In
   return { from: runs.reduce((least, { from }) => Math.min(least, from), to), to: Math.min(to, duration) };
 }
 
-/** The offset to subtract from a time in the recording to get the time in the file. */
-function shiftOf({ pieces }: Layout, time: number): number {
-  const { file, source } = pieces[
-    Math.max(
-      0,
-      lastAtMost(pieces, (piece) => piece.source, time),
-    )
-  ] as Layout["pieces"][0];
-  return source - file;
-}
-
 interface Located {
   readonly within: Interval | undefined;
   /** The chosen runs with their positions, for each of the file's tracks. */
@@ -177,6 +172,7 @@ async function locate(
       const wanted = new Set(chosen[channel]);
       return placeRuns(track, signed.runs[channel] ?? [], layout).filter(({ run }) => wanted.has(run));
     });
+    checkForward(video.flaws);
     if (placed.flat().length === chosen.flat().length) return { within, placed };
   }
   throw changedThere();

@@ -7,4 +7,5 @@ export type { FrameTree } from "../recording/frame-tree.ts";
 export { recipeFromCbor, recipeToCbor } from "../recording/recipe.ts";
 export { checkRecipeTexts, isSubject } from "../statement/claims.ts";
 export { clipFrames } from "./clip-frames.ts";
+export { checkForward } from "./jumps.ts";
 export { parseFrames } from "./marks.ts";

@@ -12,6 +12,8 @@ import type { PlacedRun } from "./place.ts";
 export interface Redacting {
   /** The seconds of the recording to replace, each with its channel. More may be replaced, never less. */
   readonly spans: readonly Span[];
+  /** Further seconds that the user has named, such as those at which a box is placed. */
+  readonly moments?: readonly number[] | undefined;
   /**
    * Returns a video whose first track replaces the span that `change` names, in the codec and container of the
    * recording. Its pictures begin with a key frame, and are not reordered.

@@ -1,6 +1,6 @@
 /** Groups a video's frames into runs, and makes the marks that a device signs. */
 import { sha256 } from "../crypto/index.ts";
-import type { Read } from "../media/media.ts";
+import type { Flaws, Read } from "../media/media.ts";
 import { openVideo } from "../media/open.ts";
 import type { FrameTree } from "../recording/frame-tree.ts";
 import type { RecordingHead } from "../recording/head.ts";
@@ -49,11 +49,13 @@ const mostHiddenKeys = 4;
 /**
  * Reads an MP4, a QuickTime file or an MPEG transport stream once. Undefined for other content, and for a video without
  * a readable header, without picture and sound, or whose times run backwards.
+ * @param check may refuse the video once it has been read
  */
-export async function indexVideo(read: Read): Promise<IndexedVideo | undefined> {
+export async function indexVideo(read: Read, check?: (flaws: Flaws) => void): Promise<IndexedVideo | undefined> {
   const video = await openVideo(read);
   if (video === undefined || video.container === "matroska") return undefined;
   const tracks = await hashFrames(video);
+  check?.(video.flaws);
   const filled = (kind: string) => tracks.find(({ track, times }) => track.kind === kind && times.length > 0);
   const main = filled("picture") ?? filled("sound");
   const cuts = tracks.map((one) => (one.track.kind === "picture" ? cutsOf(one.times) : []));

@@ -107,6 +107,8 @@ export interface Flaws {
   isDamaged: boolean;
   /** The file has content beside its tracks: a cover picture, an attached file, or a stream that no table lists. */
   hasAttachment: boolean;
+  /** A transport stream's decoding times step back, so that some times occur twice. */
+  stepsBack?: boolean;
 }
 
 export interface Media<T extends Track = Track> {

@@ -56,6 +56,8 @@ export interface Pes {
   readonly length: number | undefined;
   /** When it is shown, in ticks of 1/90,000 second. */
   readonly time: number | undefined;
+  /** When it is decoded, if that is another time. */
+  readonly decodedAt: number | undefined;
   /** All bytes after the header. */
   readonly body: Uint8Array;
 }
@@ -65,11 +67,13 @@ export function parsePes(bytes: Uint8Array): Pes | undefined {
   if (bytes.length < 9 || numberAt(bytes, 0, 3) !== 1) return undefined;
   const declared = numberAt(bytes, 4, 2);
   const part = (at: number): number => numberAt(bytes, at, 2) >> 1;
+  const stamp = (at: number): number => (part(at) & 7) * 2 ** 30 + part(at + 2) * 2 ** 15 + part(at + 4);
   const isTimed = (bytes[7] as number) > 127 && bytes.length >= 14;
   return {
     streamId: bytes[3] as number,
     length: declared === 0 ? undefined : 6 + declared,
-    time: isTimed ? (part(8) & 7) * 2 ** 30 + part(10) * 2 ** 15 + part(12) : undefined,
+    time: isTimed ? stamp(8) : undefined,
+    decodedAt: (bytes[7] as number) > 191 && bytes.length >= 19 ? stamp(13) : undefined,
     body: bytes.subarray(9 + (bytes[8] as number)),
   };
 }

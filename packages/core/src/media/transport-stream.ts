@@ -40,6 +40,8 @@ const privateSounds: ReadonlySet<number | string> = new Set([
 export const clockRate = 90_000;
 /** Time stamps have 33 bits, and start again after 26 hours. */
 export const clockPeriod: number = 2 ** 33;
+/** Ticks by which a camera's decoding times may falter. */
+const jitter = 0.3 * clockRate;
 const largest = 64 * 1024 * 1024;
 
 export function trackOf(pid: number, streamType: number, descriptors: Uint8Array): TransportTrack {
@@ -90,7 +92,7 @@ export function createStream(track: TransportTrack, position: number, around: Su
   // Sound in a private stream is divided into frames as data is, since earlier versions signed it as data.
   const isData = kindOf(track.streamType) === "data";
   let buffer = new Uint8Array(4096);
-  let [length, reach] = [0, 0];
+  let [length, reach, decoded] = [0, 0, Number.NaN];
   let begun: { readonly isRandomAccess: boolean } | undefined;
   let unit: Unit | undefined;
   const endUnit = (): void => {
@@ -118,6 +120,11 @@ export function createStream(track: TransportTrack, position: number, around: Su
       return;
     }
     endUnit();
+    if (time !== undefined && track.kind !== "data") {
+      const before = decoded;
+      decoded = unwrapped(pes.decodedAt ?? time, time);
+      if (decoded < before - jitter) flaws.stepsBack = true;
+    }
     // Data without times, such as a drone's positions, belongs to the picture that it follows.
     const at = time ?? clock.latest;
     if (Number.isNaN(at)) return;

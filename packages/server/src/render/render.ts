@@ -4,6 +4,7 @@ import { AttestryError, type Content, isAttestryError, type ProofFile, type Reci
 import { frameTreeOf, indexVideo, proofOfPart } from "@attestry/core/frames";
 import { readerOf } from "@attestry/core/internal/media";
 import {
+  checkForward,
   checkRecipeTexts,
   type FrameTree,
   mediaFormatOf,
@@ -44,8 +45,8 @@ export function asSigned(given: Recipe, code: "USAGE" | "MALFORMED_REQUEST" = "U
 }
 
 /**
- * @throws USAGE, USAGE_FILE: `data.problem` is no_ffmpeg, format, damaged, too_large or unfit; VERIFY_DIGEST if the
- *   content is not what was signed; UNAVAILABLE_STORAGE; the signal's reason
+ * @throws USAGE, USAGE_FILE: `data.problem` is no_ffmpeg, format, damaged, too_large, unfit, jump or backwards;
+ *   VERIFY_DIGEST if the content is not what was signed; UNAVAILABLE_STORAGE; the signal's reason
  */
 export async function render(order: Order): Promise<Release> {
   const { content, proof } = order;
@@ -81,7 +82,7 @@ async function checkSigned({ content, proof, signal }: Order): Promise<void> {
 }
 
 async function framesOf(content: Content): Promise<FrameTree> {
-  const video = await indexVideo(readerOf(content));
+  const video = await indexVideo(readerOf(content), checkForward);
   const marks = video?.isDamaged === false ? video.marks(3 * 2 ** 20) : [];
   if (marks.length > 0) return frameTreeOf(marks).tree;
   const message = "Its frames cannot be read: the video is damaged, cut short or encrypted, or it was edited in place.";

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { after, describe, test } from "node:test";
-import type { Recipe, Span } from "@attestry/core";
+import { type Recipe, type Span, sha256 } from "@attestry/core";
 import { ffmpeg, withoutFfmpeg } from "../../../agent/test-kit/videos.ts";
 import { contentOf } from "../../../core/test-kit/recording.ts";
 import { signVideo } from "../../../core/test-kit/video.ts";
@@ -162,6 +162,61 @@ describe("a release", { skip: withoutFfmpeg }, () => {
       assert.ok(grey > 0.6 && hum > 1, `the rest is there: ${grey} of the pixels, ${hum} seconds of sound`);
     });
   }
+
+  test("hides what was named on both sides of a jump in the time stamps, and refuses other times", async () => {
+    const mark = "color=0x6e6e6e:s=96x64:r=10:d=6,drawbox=8:8:12:12:white:fill:enable='gte(t,4)+lt(t,2)'";
+    const tone = "aevalsrc='sin(2000*t)*if(gt(t,4.1)+lt(t,1.9),0.6,0.05)':d=6:s=48000";
+    const partAt = (offset: number): Buffer => {
+      const path = at(`part-${offset}.ts`);
+      ffmpeg(
+        "-f",
+        "lavfi",
+        "-i",
+        mark,
+        "-f",
+        "lavfi",
+        "-i",
+        tone,
+        "-c:v",
+        "libx264",
+        "-g",
+        "10",
+        "-c:a",
+        "aac",
+        "-output_ts_offset",
+        `${offset}`,
+        path,
+      );
+      return readFileSync(path);
+    };
+    const first = partAt(100);
+    writeFileSync(at("jump.ts"), Buffer.concat([first, partAt(39_700)]));
+    writeFileSync(at("back.ts"), Buffer.concat([first, first]));
+    const recipeFor = (spans: readonly Span[], moment = 0): Recipe => {
+      const moments = [{ at: moment, x: 0, y: 0, width: 0.3, height: 0.4 }];
+      const mutes = spans.map((span) => ({ ...span, reason: "a minor" }));
+      return { mutes, boxes: mutes.map((mute) => ({ ...mute, moments })) };
+    };
+    const spans = [
+      { from: 0, to: 2 },
+      { from: 4, to: 39_602 },
+      { from: 39_604, to: 39_607 },
+    ];
+    const before = look(at("jump.ts"));
+    assert.ok(before.marks > 0 && before.tone > 0);
+    await release(at("jump.ts"), recipeFor(spans), at("joined.ts"));
+    const { marks, tone: loud, hum } = look(at("joined.ts"));
+    assert.deepEqual([marks, loud], [0, 0]);
+    assert.ok(hum > 2 && hum < 4, `${hum} seconds of sound are left`);
+    for (const recipe of [recipeFor([{ from: 10, to: 12 }]), recipeFor(spans, 10)])
+      await assert.rejects(release(at("jump.ts"), recipe, at("none.ts")), { data: { problem: "jump" } });
+    const bytes = new Uint8Array(readFileSync(at("back.ts")));
+    const { frames: _, ...proof } = await signVideo(new Uint8Array(first));
+    await using scratch = await openScratch(folder);
+    const order = { content: contentOf(bytes), recipe: recipeFor(spans), scratch, onProgress() {} };
+    const statement = { ...proof.statement, digest: sha256(bytes) };
+    await assert.rejects(render({ ...order, proof: { ...proof, statement } }), { data: { problem: "backwards" } });
+  });
 
   test("has no captions or positions from the pictures' stream or the container, unless they are chosen", async () => {
     const data = "h264_metadata=sei_user_data=17ee8c60f84d11d98cd60800200c9a66+Dana at 47.61N";

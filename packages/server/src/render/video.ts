@@ -104,7 +104,8 @@ export async function renderVideo(job: Job, frames: FrameTree): Promise<Renderin
   };
 
   const redacting = { spans: [...spans, ...(edit?.spans ?? [])], replacement, withoutEmbedded: !recipe.keepsEmbedded };
-  const { bytes, ...clip } = await clipFrames(frames, content, recipe, redacting);
+  const moments = recipe.boxes.flatMap((box) => box.moments.map(({ at }) => at));
+  const { bytes, ...clip } = await clipFrames(frames, content, recipe, { ...redacting, moments });
   const { extension = ".mp4" } = clip;
   const contentType = slowest.length === 0 && !isTransport ? "audio/mp4" : types[extension];
   return { recipe, clip, hadEmbedded, extension, contentType, bytes };

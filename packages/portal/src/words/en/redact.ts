@@ -63,6 +63,8 @@ export const redact = {
       "This file cannot be redacted. Only MP4, MOV, MPEG-TS, WAV, MP3, JPEG and PNG can, unless their picture is cropped or tilted by the player.",
     damaged: `The original cannot be decoded and encoded again: it is damaged, or its codec is unusual. ${unchanged}`,
     unfit: "The original has no sound to mute, or nothing at the times that you gave. Check the ranges.",
+    jump: "The recording’s clock jumps ahead, and one of your times lies where nothing was recorded. Move it.",
+    backwards: `The recording’s clock runs backwards, so a box could miss its moment. Have it converted to MP4, and store that copy. ${unchanged}`,
     USAGE_FILE: `The original’s sound or picture cannot be encoded again in its own format. ${unchanged}`,
     too_large: "This file is too large to be redacted. Of a recording, release a shorter part.",
     too_slow: `Making the copy took too long. Release the recording in parts. ${unchanged}`,

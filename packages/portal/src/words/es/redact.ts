@@ -64,6 +64,8 @@ export const redact: typeof en = {
       "En este archivo no se pueden ocultar partes. Solo se puede en MP4, MOV, MPEG-TS, WAV, MP3, JPEG y PNG, salvo que el reproductor recorte o incline su imagen.",
     damaged: `El original no se puede decodificar y volver a codificar: está dañado o su códec es poco común. ${unchanged}`,
     unfit: "El original no tiene sonido que silenciar, o no tiene nada en los tiempos indicados. Revise los tramos.",
+    jump: "El reloj de la grabación salta hacia adelante, y uno de sus tiempos cae donde no se grabó nada. Muévalo.",
+    backwards: `El reloj de la grabación retrocede, así que un recuadro podría errar su momento. Pida que se convierta a MP4 y guarde esa copia. ${unchanged}`,
     USAGE_FILE: `El sonido o la imagen del original no se pueden volver a codificar en su propio formato. ${unchanged}`,
     too_large: "Este archivo es demasiado grande. De una grabación, entregue una parte más corta.",
     too_slow: `Hacer la copia tardó demasiado. Entregue la grabación por partes. ${unchanged}`,

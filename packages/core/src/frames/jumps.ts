@@ -1,0 +1,60 @@
+/**
+ * Jumps in a transport stream's time stamps, as where two recordings were joined. Some players follow the stamps, and
+ * others count on. Positions follow the stamps, so one that only the other way of counting has is refused: it would
+ * hide other pictures than were meant.
+ */
+import { AttestryError } from "../errors.ts";
+import type { Flaws, Interval } from "../media/media.ts";
+import { lastStart } from "./choose.ts";
+import type { SignedFrames, SignedRun } from "./marks.ts";
+
+/** Milliseconds without picture and sound, from which on ffmpeg counts on. */
+const longestPause = 10_000;
+/** Milliseconds by which a position may miss the end of a jump. */
+const leeway = 1000;
+
+/** The jumps forward, in milliseconds. The even steps of a time lapse are none. */
+export function jumpsOf({ runs, tracks }: SignedFrames): Interval[] {
+  const played = runs.flatMap((own, channel) =>
+    tracks[channel]?.kind === "data" ? [] : own.map((run, at) => ({ run, before: own[at - 1] })),
+  );
+  let reach = Number.NEGATIVE_INFINITY;
+  const pauses: Interval[] = [];
+  for (const { run, before } of played.sort((a, b) => a.run.from - b.run.from)) {
+    if (before?.number === run.number - 1) pauses.push({ from: reach, to: run.from });
+    reach = Math.max(reach, lastStart(run));
+  }
+  const usual = pauses.map(({ from, to }) => to - from).sort((a, b) => a - b)[(pauses.length - 1) >> 1] ?? 0;
+  return pauses.filter(({ from, to }) => to - from > Math.max(longestPause, 4 * usual));
+}
+
+/**
+ * Trims each track's last run before a jump, whose last picture is signed as lasting throughout the jump. A clip then
+ * has a cut there.
+ */
+export function cutAt(jumps: readonly Interval[], signed: SignedFrames): SignedFrames {
+  const isLast = (run: SignedRun, next: SignedRun | undefined): boolean =>
+    jumps.some(({ from }) => run.from <= from && next?.number === run.number + 1 && next.from > from);
+  const runs = signed.runs.map((own) =>
+    own.map((run, at) => (isLast(run, own[at + 1]) ? { ...run, isTrimmed: true } : run)),
+  );
+  return { ...signed, runs };
+}
+
+/** @param positions seconds @throws USAGE */
+export function checkOutside(jumps: readonly Interval[], positions: readonly (number | undefined)[]): void {
+  for (const { from, to } of jumps) {
+    if (!positions.some((one = 0) => 1000 * one > from + leeway && 1000 * one < to - leeway)) continue;
+    const [stops, resumes] = [Math.round(from / 1000), Math.round(to / 1000)];
+    const message = `The recording's time stamps jump from ${stops}s to ${resumes}s, and nothing was recorded between. If your player counts on from ${stops}s, add ${resumes - stops}s to its later times.`;
+    throw new AttestryError("USAGE", message, { data: { problem: "jump" } });
+  }
+}
+
+/** @param flaws of a video that has been read @throws USAGE_FILE */
+export function checkForward({ stepsBack }: Flaws): void {
+  if (!stepsBack) return;
+  const message =
+    "The recording's time stamps run backwards, so one time names several pictures. Convert it (ffmpeg -i IN -c copy OUT.mp4), and sign that copy.";
+  throw new AttestryError("USAGE_FILE", message, { data: { problem: "backwards" } });
+}
