@@ -17,6 +17,7 @@ export const disclosureRows: DerivedCollection<Disclosure> = derived({
 /**
  * By `kind`: the encrypted papers of an `export` or of a `disclosure`, or a recipient's `passkey`. They are removed
  * when the package ends. A passkey has no entry in the log, since that would tell when the link was first opened.
+ * Nor has a wrong `guess`.
  */
 export const packageRows: SealedCollection<AccessRow<"packages">> = sealed({
   schema: accessSchema,

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
 import { createSenderClient } from "@attestry/core/internal/disclosure";
 import { nodeOptions } from "../../../../scripts/test/node-options.ts";
@@ -134,6 +135,31 @@ test("a link that is handed over belongs to its first passkey, outlasts a restar
   await again.close();
   const last = await start();
   await until(async () => (await last.custody(id)).includes("closed by notary (disclosure)"));
+});
+
+test("the guesses of a code stay counted across restarts, and a right code does not pass the limit", async (t) => {
+  const { server: first, start, mail, id, time, data } = await setScene(t);
+  await first.sender.disclose(wishFor([id], address));
+  const link = await linkMailedTo(mail, address);
+  let server = first;
+  /** How many of so many guesses at once a restarted notary examines. */
+  async function examined(length: number): Promise<number> {
+    await server.close();
+    server = await start();
+    const thief = holderOf(server.url, link);
+    const guesses = Array.from({ length }, () => thief.enter("9999999999-", "0").catch(({ code }) => code));
+    return (await Promise.all(guesses)).filter((code) => code !== "POLICY_RATE").length;
+  }
+  assert.deepEqual([await examined(4), await examined(9), await examined(3)], [4, 6, 0]);
+  await assert.rejects(enterByCode(mail, holderOf(server.url, link)), { code: "POLICY_RATE" });
+  time.ahead += 1800_000;
+  await enterByCode(mail, holderOf(server.url, link));
+  assert.equal(await examined(3), 1);
+  await server.close();
+  time.ahead += 24 * 3600_000;
+  await start();
+  using database = new DatabaseSync(join(data, "access.db"), { readOnly: true, timeout: 10_000 });
+  await until(async () => database.prepare("select * from packages").all().length === 1);
 });
 
 test("a mail that cannot leave is not called delivered, and is sent later", async (t) => {

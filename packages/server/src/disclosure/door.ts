@@ -9,6 +9,7 @@ import { createRateLimiter } from "../http/rate-limit.ts";
 import { openSealed } from "../log/state/sealed.ts";
 import { type Disclosure, packageRows } from "./collections.ts";
 import { secretFor } from "./context.ts";
+import { limitGuesses, tries } from "./guesses.ts";
 import { codeLetter } from "./letters.ts";
 import type { Disclosing } from "./open.ts";
 
@@ -20,7 +21,7 @@ export interface Door {
   /** Mails a code. Returns the ticket, without which it is useless. @throws POLICY_RATE, UNAVAILABLE_SERVER */
   sendCode(disclosure: Disclosure): Promise<string>;
   /** @throws POLICY_SIGN_IN, POLICY_RATE */
-  checkCode(disclosure: Disclosure, ticket: string, code: string): void;
+  checkCode(disclosure: Disclosure, ticket: string, code: string): Promise<void>;
   /** Only the first passkey is kept. */
   addPasskey(disclosure: Disclosure, party: string): Promise<void>;
   /** @throws POLICY_SIGN_IN unless one of the keys is the recipient's */
@@ -32,13 +33,11 @@ export interface Door {
 
 /** Seconds. A pass outlasts a long download. */
 const [codeLife, passLife] = [10 * 60, 12 * 3600];
-/** For each disclosure, from all addresses together. In its longest life, the odds of guessing stay below 1 in 5,000. */
-const tries = { perSecond: 1 / 1800, burst: 10 };
 
 export function createDoor({ parts, disclosures }: Disclosing): Door {
   const { now, mail, access } = parts;
   const rows = openSealed(packageRows, access.sources);
-  const [mails, guesses] = [createRateLimiter(tries), createRateLimiter(tries)];
+  const [mails, guesses] = [createRateLimiter(tries), limitGuesses(parts)];
   const passOf = (id: string, until: number): string => `${until}-${secretFor(parts, "pass", id, until)}`;
 
   function codeOf(id: string, ticket: string): string {
@@ -75,10 +74,11 @@ export function createDoor({ parts, disclosures }: Disclosing): Door {
       });
       return ticket;
     },
-    checkCode({ id, address }, ticket, code) {
-      guesses.take(id, 1);
-      if (address !== null && now() < Number.parseInt(ticket, 10) && matcherOf(codeOf(id, ticket))(code)) return;
-      throw new AttestryError("POLICY_SIGN_IN", "The code is wrong, or has expired.");
+    async checkCode(disclosure, ticket, code) {
+      const { id, address } = disclosure;
+      const isRight = address !== null && now() < Number.parseInt(ticket, 10) && matcherOf(codeOf(id, ticket))(code);
+      await guesses(disclosure, isRight);
+      if (!isRight) throw new AttestryError("POLICY_SIGN_IN", "The code is wrong, or has expired.");
     },
     addPasskey: ({ id, expires_at }, content) =>
       rows.add({ id, kind: "passkey", expires_at, content }).catch(fallbackIf(hasCode("CONFLICT_EXISTS"), undefined)),

@@ -50,7 +50,7 @@ export function openDisclosing(parts: DisclosingParts): Disclosing {
   async function sweep(): Promise<void> {
     if (!isStarted || notary.peers?.has(leading) === false) return;
     await disclosures.sweep(jobs.has);
-    await shelf.removeExpiredExports();
+    await shelf.removeExpired();
   }
   const sweeps = every("ending disclosures", 60_000, sweep, { logger });
 

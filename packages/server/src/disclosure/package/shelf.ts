@@ -18,11 +18,13 @@ export interface Shelf {
   get(kind: Kind, id: string): Promise<Archive | undefined>;
   /** Removes the archive, and the passkey that opens it. */
   remove(id: string): Promise<void>;
-  removeExpiredExports(): Promise<void>;
+  /** Exports and guesses. What belongs to a disclosure is removed when that ends. */
+  removeExpired(): Promise<void>;
 }
 
 /** How many archives stay decrypted in memory: a browser asks for each file by a request of its own. */
 const mostOpen = 4;
+const ofDisclosure = ["disclosure", "passkey"];
 
 export function openShelf(parts: DisclosingParts): Shelf {
   const { access, now } = parts;
@@ -38,15 +40,15 @@ export function openShelf(parts: DisclosingParts): Shelf {
     open.set(`${kind} ${id}`, { archive: { ...stored, frame }, expiresAt: row.expires_at });
   }
 
-  async function remove(id: string): Promise<void> {
-    for (const kind of ["export", "disclosure", "passkey"]) {
-      await rows.remove({ id, kind });
-      open.delete(`${kind} ${id}`);
-    }
+  async function removeRow(id: string, kind: string): Promise<void> {
+    await rows.remove({ id, kind });
+    open.delete(`${kind} ${id}`);
   }
 
   return {
-    remove,
+    async remove(id) {
+      for (const kind of ofDisclosure) await removeRow(id, kind);
+    },
     async put(kind, archive, expiresAt) {
       const [{ id }, frame] = [archive.list, (await promisify(deflateRaw)(archive.frame)).toString("base64")];
       const content = encryptFor(secretFor(parts, "papers", id), JSON.stringify({ ...archive, frame }));
@@ -59,10 +61,10 @@ export function openShelf(parts: DisclosingParts): Shelf {
       const found = open.get(`${kind} ${id}`);
       return found !== undefined && now() < found.expiresAt ? found.archive : undefined;
     },
-    async removeExpiredExports() {
-      const all = (await access.sources.tables(accessSchema))?.db.selectFrom("packages").select("id");
-      const expired = await all?.where("kind", "=", "export").where("expires_at", "<=", now()).execute();
-      for (const { id } of expired ?? []) await remove(id);
+    async removeExpired() {
+      const all = (await access.sources.tables(accessSchema))?.db.selectFrom("packages").select(["id", "kind"]);
+      const expired = await all?.where("kind", "not in", ofDisclosure).where("expires_at", "<=", now()).execute();
+      for (const { id, kind } of expired ?? []) await removeRow(id, kind);
     },
   };
 }

@@ -70,7 +70,7 @@ export async function recipientRoutes(app: FastifyInstance, { disclosing }: Disc
     "session",
     { ticket: text, code: text },
     async (disclosure, request, reply) => {
-      door.checkCode(disclosure, request.body.ticket, request.body.code);
+      await door.checkCode(disclosure, request.body.ticket, request.body.code);
       return enter(disclosure, request, reply);
     },
   );

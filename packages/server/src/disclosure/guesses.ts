@@ -1,0 +1,40 @@
+/**
+ * Limits the guesses of a disclosure's code: ten, and then one every half hour, from all addresses, at all notaries of the
+ * log, and across restarts. In a disclosure's longest life, the odds of guessing stay below 1 in 5,000.
+ */
+import { AttestryError } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { createRateLimiter, type RateLimit } from "../http/rate-limit.ts";
+import { openSealed } from "../log/state/sealed.ts";
+import { type Disclosure, packageRows } from "./collections.ts";
+import type { DisclosingParts } from "./context.ts";
+
+const period = 1800;
+export const tries: RateLimit = { perSecond: 1 / period, burst: 10 };
+/** So many wrong codes are counted only in memory, since a row tells the database's owner when the recipient came. */
+const slips = 2;
+
+/** The function resolves if the try is allowed. @throws POLICY_RATE, UNAVAILABLE_STORAGE */
+export function limitGuesses({ access, now }: DisclosingParts): (of: Disclosure, isRight: boolean) => Promise<void> {
+  const rows = openSealed(packageRows, access.sources);
+  // This one holds even if the rows are deleted.
+  const inMemory = createRateLimiter(tries);
+  const slipped = new Map<string, number>();
+
+  return async ({ id: own, made_at: since }, isRight) => {
+    inMemory.take(own, 1);
+    const id = `${own} guesses`;
+    const taken = (await rows.find({ id })).map(({ kind }) => kind);
+    const count = slipped.get(id) ?? 0;
+    if (taken.length === 0 && count < slips) return void (isRight || slipped.set(id, count + 1));
+    // Each half hour has one row. A right code needs a free one too, or a refusal would tell that a guess was wrong.
+    const [latest, kept] = [Math.floor((now() - since) / period), tries.burst - slips];
+    for (let slot = latest - kept + 1; slot <= latest; slot++) {
+      const row = { id, kind: `guess ${slot}`, expires_at: since + (slot + kept) * period, content: "" };
+      if (taken.includes(row.kind)) continue;
+      if (!(await rows.add(row).then(() => true, fallbackIf(hasCode("CONFLICT_EXISTS"), false)))) continue;
+      return void (isRight && (await rows.remove(row)));
+    }
+    throw new AttestryError("POLICY_RATE", undefined, { data: { retryAfter: since + (latest + 1) * period - now() } });
+  };
+}
