@@ -3,19 +3,22 @@
  * writes their proofs. It also ends the recordings that an earlier run left open.
  */
 
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import {
   type AttestryError,
   type EndReason,
+  equalBytes,
   isAttestryError,
   type Mark,
+  parseProofFile,
   parseStatement,
   type QuotedCheckpoint,
 } from "@attestry/core";
-import { encodeFileSubject, parseFileSubject } from "@attestry/core/file-subject";
+import { encodeFileSubject, isSidecar, parseFileSubject } from "@attestry/core/file-subject";
 import { every } from "@attestry/core/internal/every";
+import { ifValid } from "@attestry/core/internal/fallback";
 import { makeFolder } from "@attestry/files";
 import { openEvidenceStore } from "./attest/evidence-store.ts";
 import type { Attester } from "./attester.ts";
@@ -113,7 +116,7 @@ export function openDevice(options: DeviceOptions): Device {
 
   function conclude(head: Head, proof: Uint8Array | undefined): void {
     const { file = fileNameOf(head.path), version = 1 } = parseFileSubject(head.subject) ?? {};
-    const proofPath = proofPathOf(folder, file, version);
+    const proofPath = proofPathOf(folder, file, version > 1 && isSidecar(file) ? placeOf(folder, file, head) : version);
     const marks = spool.marks(head.id);
     if (marks.length === 0) return; // the file was recorded again meanwhile
     const whole = recordingProof(
@@ -266,6 +269,17 @@ export function openDevice(options: DeviceOptions): Device {
 /** The first content under a name has FILE.proof, the next FILE.proof.1, and so on. */
 export function proofPathOf(folder: string, file: string, version: number): string {
   return `${join(folder, file)}.proof${version === 1 ? "" : `.${version - 1}`}`;
+}
+
+/** A sidecar has its recording's version, so its proofs are counted by themselves. */
+function placeOf(folder: string, file: string, { statement }: Head): number {
+  const { subject, digest } = parseStatement(statement);
+  for (let number = 1; ; number++) {
+    const path = proofPathOf(folder, file, number);
+    if (!existsSync(path)) return number;
+    const other = ifValid(() => parseProofFile(readFileSync(path)))?.statement;
+    if (other?.subject === subject && equalBytes(other.digest, digest)) return number;
+  }
 }
 
 function fileNameOf(path: string): string {

@@ -5,7 +5,7 @@
 import { existsSync } from "node:fs";
 import { equalBytes, isAttestryError, type Statement } from "@attestry/core";
 import type { Reached } from "@attestry/core/client/judge";
-import { namesakesOf, parseFileSubject } from "@attestry/core/file-subject";
+import { isSidecar, namesakesOf, parseFileSubject } from "@attestry/core/file-subject";
 import { readProof } from "../files/proof.ts";
 import type { FileReport, VerifyContext } from "./verification.ts";
 
@@ -71,7 +71,8 @@ function laterVersions(first: string): { readonly path: string; readonly stateme
     const path = `${first}.${number}`;
     try {
       const { statement } = readProof(path);
-      if (statement.recording && parseFileSubject(statement.subject)?.version === number + 1)
+      const named = parseFileSubject(statement.subject);
+      if (statement.recording && named && (named.version === number + 1 || isSidecar(named.file)))
         found.push({ path, statement });
     } catch (error) {
       if (!isAttestryError(error)) throw error; // a damaged proof proves nothing

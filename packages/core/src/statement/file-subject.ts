@@ -7,7 +7,7 @@ export interface FileSubject {
   readonly device: string;
   /** The file's path relative to the watched folder, with slashes. */
   readonly file: string;
-  /** 1 for the first content that the device signed under this name, 2 for the next. */
+  /** 1 for the first content that the device signed under this name, 2 for the next. A sidecar has its recording's. */
   readonly version: number;
 }
 
@@ -43,5 +43,19 @@ export function namesakesOf(subject: string): { readonly earlier?: string; reado
   const own = parseFileSubject(subject);
   if (own === undefined) return undefined;
   const at = (step: number): string => encodeFileSubject({ ...own, version: own.version + step });
-  return { ...(own.version > 1 && { earlier: at(-1) }), later: at(1) };
+  return { ...(own.version > 1 && !isSidecar(own.file) && { earlier: at(-1) }), later: at(1) };
 }
+
+const extensions = {
+  recording: ["mp4", "mov", "m4v", "mts", "m2ts", "ts", "avi", "mkv", "wav", "mp3", "m4a"],
+  sidecar: ["srt", "vtt", "gpx", "nmea", "xml", "xmp", "json", "thm", "lrv", "lrf"],
+};
+
+/** The names or subjects that a sidecar's recording may have, or a recording's sidecars. None for any other file. */
+export function namesBeside(name: string, wanted: keyof typeof extensions): string[] {
+  const [, stem, own = ""] = /^(.+\.)(\w+)$/s.exec(name) ?? [];
+  if (!extensions[wanted === "sidecar" ? "recording" : "sidecar"].includes(own.toLowerCase())) return [];
+  return extensions[wanted].flatMap((other) => [stem + other, stem + other.toUpperCase()]);
+}
+
+export const isSidecar = (name: string): boolean => namesBeside(name, "recording").length > 0;

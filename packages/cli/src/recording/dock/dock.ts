@@ -7,15 +7,15 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { isAppendOnly, proofPathOf } from "@attestry/agent";
 import { isAttestryError } from "@attestry/core";
-import { canBeSigned, encodeFileSubject } from "@attestry/core/file-subject";
+import { canBeSigned, encodeFileSubject, namesBeside } from "@attestry/core/file-subject";
 import { pause } from "@attestry/core/retry";
 import { fileError } from "../../errors.ts";
 import { plain } from "../../terminal/output.ts";
 import { readHead, signFile } from "../files.ts";
 import type { Recording } from "../recording.ts";
-import { endingOf, isFinished } from "./ending.ts";
+import { endingOf, isFinished, quiet, stalled } from "./ending.ts";
 import { type DockedFile, scanFolder } from "./scan.ts";
-import { compareWithSigned } from "./versions.ts";
+import { compareWithSigned, proofsOf } from "./versions.ts";
 
 /** The shortest time from one scan of the folder to the next, in milliseconds. */
 const betweenScans = 500;
@@ -29,6 +29,8 @@ interface Seen {
   /** Whether the file was signed while it grew: its writer may still have changed the header at the end. */
   wasLive: boolean;
   isDone: boolean;
+  /** The version with which it is signed. */
+  version?: number;
   /** Why the file is not signed, if somebody has to act. */
   alarm?: string | undefined;
 }
@@ -63,7 +65,9 @@ export async function recordFolder(folder: string, recording: Recording): Promis
     // After a restart, every file that is already signed is hashed again. New files must not wait for that.
     const open = [...seen.values()].filter(({ isDone }) => !isDone).map((one) => ({ one, order: hasProof(one) }));
     for (const { one } of open.sort((a, b) => a.order - b.order)) {
-      const hasWorked = await take(one, recording).catch((error: unknown) => skipUnreadable(one, error, recording));
+      const hasWorked = await take(one, seen, recording).catch((error: unknown) =>
+        skipUnreadable(one, error, recording),
+      );
       if (hasWorked) report();
       if (stop.aborted || (hasWorked && performance.now() - began > interval)) break;
     }
@@ -78,19 +82,28 @@ function seenAgain(file: DockedFile, before: Seen | undefined): Seen {
 }
 
 /** Signs the file if it is due. Returns false if it has to wait. */
-async function take(seen: Seen, recording: Recording): Promise<boolean> {
+async function take(seen: Seen, all: ReadonlyMap<string, Seen>, recording: Recording): Promise<boolean> {
   const { file, since, hasGrown, wasLive } = seen;
   const { path, name } = file;
   const isComplete = await isFinished(path, performance.now() - since, hasGrown);
   const isFirst = !existsSync(proofPathOf(recording.folder, name, 1));
   if (!isComplete && !(hasGrown && isFirst && isAppendOnly(await readHead(path)))) return false;
+  // A sidecar waits for its recording. If it replaces one beside an older recording, the new one may be on its way.
+  const names = namesBeside(name, "recording");
+  const [beside] = names.flatMap((other) => all.get(other) ?? []).sort((a, b) => b.since - a.since);
+  const mayBeEarly = !isFirst && since - (beside?.since ?? since) > quiet && performance.now() - since < stalled;
+  if (beside?.isDone === false || mayBeEarly) return false;
 
   const found = await compareWithSigned(file, recording.folder);
   [seen.isDone, seen.wasLive] = [isComplete, !isComplete];
-  if (found.kind === "signed") return true;
-  const { version } = found;
+  if (found.kind === "signed") {
+    seen.version = found.version;
+    return true;
+  }
   if (found.kind === "edited" && !wasLive)
     return raise(seen, `${name} was changed after it was signed, and is not signed again. ${found.changes}`, recording);
+  const upcoming = names.map((other) => proofsOf(other, recording.folder).length + 1);
+  const version = beside?.version ?? Math.max(found.version, ...upcoming);
   const subject = { device: recording.name, file: name, version };
   if (!canBeSigned(subject))
     return raise(
@@ -98,12 +111,12 @@ async function take(seen: Seen, recording: Recording): Promise<boolean> {
       `${name} is not signed: its name is too long or has invisible characters. Rename it.`,
       recording,
     );
-  if (version > 1)
+  if (!isFirst)
     recording.note(
       plain(`${name} ${whyAgain[found.kind]} It is now ${encodeFileSubject(subject)}; the earlier proof stays.`),
     );
   if (
-    version > 1 &&
+    !isFirst &&
     (found.kind === "new" || found.kind === "unknown") &&
     recording.device.uploads().some((one) => one.path === path)
   )
@@ -116,6 +129,7 @@ async function take(seen: Seen, recording: Recording): Promise<boolean> {
   const whileLive = isComplete ? undefined : (idle: number): Promise<boolean> => isFinished(path, idle, true);
   await signFile(path, { name, version, isFinished: whileLive }, recording);
   if (!isComplete) await tellEnding();
+  seen.version = version;
   return true;
 }
 

@@ -12,12 +12,12 @@ import { withContent } from "../../files/content.ts";
 export type Ending = "whole" | "cut" | "unknown";
 
 /** Milliseconds without a write until a file counts as finished. */
-const quiet = 5000;
+export const quiet = 5000;
 /**
  * Milliseconds without a write after which a file counts as finished, even if its content does not show that it is
  * complete.
  */
-const stalled = 120_000;
+export const stalled = 120_000;
 /** Milliseconds by which a file's mtime and ctime may differ after one write. */
 const rounding = 100;
 

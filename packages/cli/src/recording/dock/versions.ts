@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { createReadStream, existsSync } from "node:fs";
 import { proofPathOf } from "@attestry/agent";
 import { compareContent, equalBytes, isAttestryError, type ProofFile } from "@attestry/core";
+import { parseFileSubject } from "@attestry/core/file-subject";
 import { describeSegments } from "@attestry/core/internal/report";
 import { withContent } from "../../files/content.ts";
 import { hashFile } from "../../files/hash-file.ts";
@@ -10,8 +11,8 @@ import { readProof } from "../../files/proof.ts";
 import type { DockedFile } from "./scan.ts";
 
 export type Comparison =
-  /** The file is already signed, and has a proof. */
-  | { readonly kind: "signed" }
+  /** The file is already signed with that version, and has a proof. */
+  | { readonly kind: "signed"; readonly version: number }
   /**
    * `grown`: an earlier version is a prefix of the file. `unknown`: the proof of an earlier version is damaged, so the
    * file may be that one or an edit of it. `version`: the next free version number.
@@ -25,14 +26,13 @@ export type Comparison =
  * @throws as `hashFile`; USAGE_FILE when a proof cannot be read
  */
 export async function compareWithSigned({ path, name }: DockedFile, folder: string): Promise<Comparison> {
-  const paths: string[] = [];
-  while (existsSync(proofPathOf(folder, name, paths.length + 1)))
-    paths.push(proofPathOf(folder, name, paths.length + 1));
+  const paths = proofsOf(name, folder);
   const version = paths.length + 1;
   if (version === 1) return { kind: "new", version };
   const { digest } = await hashFile(path);
   const proofs = paths.flatMap((one) => tryProof(one) ?? []).reverse();
-  if (proofs.some(({ statement }) => equalBytes(statement.digest, digest))) return { kind: "signed" };
+  const same = proofs.find(({ statement }) => equalBytes(statement.digest, digest));
+  if (same !== undefined) return { kind: "signed", version: parseFileSubject(same.statement.subject)?.version ?? 1 };
   for (const proof of proofs) {
     const { recording, statement } = proof;
     const end = recording?.marks.at(-1)?.mark;
@@ -42,6 +42,14 @@ export async function compareWithSigned({ path, name }: DockedFile, folder: stri
     if (changes !== undefined) return { kind: "edited", version, changes };
   }
   return { kind: proofs.length < paths.length ? "unknown" : "new", version };
+}
+
+/** The paths of the proofs of all that was signed under that name, oldest first. */
+export function proofsOf(name: string, folder: string): string[] {
+  const paths: string[] = [];
+  while (existsSync(proofPathOf(folder, name, paths.length + 1)))
+    paths.push(proofPathOf(folder, name, paths.length + 1));
+  return paths;
 }
 
 /** Undefined if the proof is damaged. Its version number is still not used again. */
