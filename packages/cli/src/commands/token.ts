@@ -78,7 +78,8 @@ async function addToken(options: Options, name: string, output: Output): Promise
   checkForm("--certificate", certificate, certificateName);
   const unknown = role.find((one) => !roles.includes(one));
   if (unknown !== undefined) {
-    throw new AttestryError("USAGE", `--role takes ${roles.join(", ")}, not "${unknown}".`);
+    const note = unknown.includes(":") ? " A token cannot be limited to a case or register: see attestry staff." : "";
+    throw new AttestryError("USAGE", `--role takes ${roles.join(", ")}, not "${unknown}".${note}`);
   }
   const expiresAt = new Date(Date.now() + wholeNumber(days, "--days", 1, 3650) * day);
   const wanted = { name, roles: role, expiresAt, ...(certificate === undefined ? {} : { certificate }) };

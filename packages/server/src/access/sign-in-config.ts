@@ -41,6 +41,8 @@ export interface SignInConfig {
 const textUpTo = (most: number): Schema<string> =>
   textThat((text) => text !== "" && [...text].length <= most, `a text of 1 to ${most} characters`);
 const text = textUpTo(500);
+const unlimited = textThat(/^[^:]*$/, "a role without a case or register: only staff with passkeys can be limited");
+const role = v.pipe(unlimited, v.picklist(roles));
 const provider = object({
   id: textThat(/^[a-z0-9][a-z0-9-]{0,31}$/, "a name of up to 32 lower-case letters, digits and hyphens"),
   label: textUpTo(60),
@@ -53,7 +55,7 @@ const provider = object({
   ),
   parameters: v.exactOptional(table(text)),
   roleClaim: text,
-  roles: table(v.pipe(v.array(v.picklist(roles)), v.nonEmpty("it lists no role"))),
+  roles: table(v.pipe(v.array(role), v.nonEmpty("it lists no role"))),
 });
 const schema = object({ providers: v.pipe(v.array(provider), v.maxLength(20, "it lists more than 20")) });
 
