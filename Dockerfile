@@ -10,6 +10,11 @@ WORKDIR /opt/attestry
 RUN npm install --omit=optional --ignore-scripts /tmp/attestry-*.tgz && node_modules/.bin/attestry --version
 
 FROM node:${NODE_VERSION}-slim
+# For redacting. --build-arg FFMPEG=no leaves it out.
+ARG FFMPEG=yes
+RUN if [ "$FFMPEG" != no ]; then \
+      apt-get update && apt-get install --yes --no-install-recommends ffmpeg && rm -r /var/lib/apt/lists/*; \
+    fi
 COPY --from=build /opt/attestry/ /opt/attestry/
 RUN install --directory --owner=1000 --group=1000 --mode=700 /data
 USER 1000:1000

@@ -16,6 +16,7 @@ import { openIssuerStore } from "../../log/issuers/sql-store.ts";
 import { readNoticeConfig } from "../../notices/config.ts";
 import { readKey } from "../../registers/store/secrets.ts";
 import { openRegisterStore } from "../../registers/store.ts";
+import { everyPicture } from "../../render/ffmpeg.ts";
 import { openSettings } from "../../settings/file.ts";
 import { openCatalogue } from "../../vault/catalogue/sql-catalogue.ts";
 import { readVaultConfig } from "../../vault/config.ts";
@@ -150,6 +151,15 @@ export const storageChecks: Checks<Storage> = {
       ? "Add them as the database's owner (docs/databases.md)."
       : "Restart the notary: it adds them.";
     return warn(`The vault's listings are slow without these indexes: ${missing.join(", ")}.`, cure);
+  },
+
+  async ffmpeg(storage) {
+    const catalogue = await openCatalogue(storage, { readOnly: true });
+    const newest = await catalogue.findObjects({ limit: 1000 }).finally(catalogue.close);
+    if (!newest.some(({ contentType = "" }) => /^(video|audio)\//.test(contentType))) return [];
+    if (await everyPicture().catch(fallbackIf(hasCode("USAGE"), undefined))) return pass("ffmpeg is there to redact.");
+    const cure = "Install it: apt-get install ffmpeg. Build a container's image without FFMPEG=no (docs/redact.md).";
+    return warn("The vault has recordings, and none can be redacted without the program ffmpeg.", cure);
   },
 
   async tokens(storage) {
