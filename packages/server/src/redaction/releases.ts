@@ -99,8 +99,8 @@ function nameOf({ subject }: VaultObject, { extension }: Release): string {
 /** The proof that the recorder stored beside the object, which has its frames; or else the log's. */
 async function proofOf({ vault, notary }: ReleaseParts, source: VaultObject, actor: Actor): Promise<ProofFile> {
   const logged = parseProofFile(await notary.proofFile(source.entryIndex));
-  const { objects } = await vault.find({ subject: `${source.subject}.proof`, state: "whole", limit: 5 });
-  for (const { id } of objects.filter(({ size }) => size <= maxProofFileLength)) {
+  const proofs = (await vault.exhibit(source.id)).parts.filter(({ subject }) => subject === `${source.subject}.proof`);
+  for (const { id } of proofs.filter(({ size }) => size <= maxProofFileLength)) {
     const bytes = Buffer.concat(await Array.fromAsync((await vault.read(id, actor)).content));
     const stored = ifValid(() => parseProofFile(new Uint8Array(bytes)));
     if (stored?.recording === undefined || !isWhole(stored.recording)) continue;

@@ -12,14 +12,13 @@ import { asSigned } from "../render/render.ts";
 import type { VaultRouteContext } from "../vault/routes/context.ts";
 import { limitToCases } from "../vault/routes/in-case.ts";
 import { actorOf } from "../vault/routes/objects.ts";
-import { type RefParams, refParams } from "../vault/routes/schemas.ts";
+import { common, type RefParams, refParams, strict } from "../vault/routes/schemas.ts";
 import { makeRelease } from "./releases.ts";
 
 /** One rendering runs at a time. */
 const mostWaiting = 8;
 const mostHours = 4;
 
-const strict = { additionalProperties: false } as const;
 const seconds = Type.Number({ minimum: 0, maximum: 1e7, description: "Seconds of the recording" });
 const share = Type.Number({ minimum: 0, maximum: 1, description: "Share of the picture as it is shown" });
 const reason = Type.String({ minLength: 1, maxLength: 512, description: "Public in the log" });
@@ -59,14 +58,13 @@ export async function redactionRoutes(app: FastifyInstance, context: Context): P
     config: { permission: "object:export", inCase: true },
     bodyLimit: 512 * 1024,
     schema: {
-      tags: ["vault"],
+      ...common,
       operationId: "redactObject",
       produces: ["application/x-ndjson"],
       summary: "Render a redacted copy of an object, and file it beside the object",
       description:
         "Each second the answer has a line of JSON: `{progress}` from 0 to 1, or `{waiting}`. The last is `{release}` with " +
         "the new object's id, or `{error: {code, message, problem}}`. Closing the connection cancels the rendering.",
-      security: [{ administrator: [] }],
       params: refParams,
       body: Type.Object({ purpose: Type.String({ minLength: 1, maxLength: 512 }), recipe }, strict),
       response: failures,

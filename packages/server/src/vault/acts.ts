@@ -3,32 +3,24 @@
  * the new state is derived from that event. The recording's event comes first, and covers its parts even if a crash
  * prevents theirs.
  */
+
 import { AttestryError, checkCustodyText } from "@attestry/core";
-import { approvalOf, checkOrder } from "@attestry/core/internal/orders";
+import { approvalOf, checkOrder, filedIds } from "@attestry/core/internal/orders";
 import { createKeyedLock } from "@attestry/core/lock";
-import type { Logger } from "pino";
 import { confirmClock } from "../log/unconfirmed-time.ts";
-import type { Catalogue, ObjectFacts } from "./catalogue/catalogue.ts";
-import { type Exhibits, type Gathered, isWhole } from "./exhibits.ts";
-import { type LookUp, toVaultObject } from "./lookup.ts";
-import { discard, type ObjectStore } from "./objects/object-store.ts";
+import type { ObjectFacts } from "./catalogue/catalogue.ts";
+import { type Exhibits, type Gathered, isWhole, retainsLonger } from "./exhibits.ts";
+import { checkWhole, toVaultObject } from "./lookup.ts";
+import { discard } from "./objects/object-store.ts";
 import type { Binding } from "./parts.ts";
-import { checkActor, type Recorder } from "./recording.ts";
-import { describeRetention, type RecordClasses, retainUntil } from "./retention.ts";
+import { checkActor } from "./recording.ts";
+import { describeRetention, retainUntil } from "./retention.ts";
+import type { Shared } from "./shared.ts";
 import type { Actor, Vault, VaultObject } from "./vault.ts";
 
-export interface ActParts {
-  readonly recorder: Recorder;
-  readonly lookUp: LookUp;
+export interface ActParts extends Shared {
   readonly binding: Binding;
-  readonly exhibits: Pick<Exhibits, "gather">;
-  readonly catalogue: Pick<Catalogue, "removeLabel">;
-  readonly objects: ObjectStore;
-  readonly logger: Pick<Logger, "warn">;
-  readonly recordClasses: () => RecordClasses;
-  /** Whole seconds of Unix time. */
-  readonly now: () => number;
-  readonly unconfirmedSeconds: () => number;
+  readonly exhibits: Pick<Exhibits, "gather" | "releasesOf">;
 }
 
 /** The steps that acts are made of. */
@@ -41,8 +33,13 @@ export interface Steps {
   lift(id: string, order: string, actor: Actor): Promise<void>;
   /** Takes back the approval of the exhibit's disposal, if there is one. */
   stopDisposal(exhibit: Gathered, actor: Actor): Promise<void>;
-  /** Why the exhibit cannot be erased now. `data` names the orders, the cases, or the class and the end of its retention. */
-  keeping(exhibit: Gathered): AttestryError | undefined;
+  /** As `stopDisposal`, and of a release also its original's: for whatever begins to keep an exhibit. */
+  keep(exhibit: Gathered, actor: Actor): Promise<void>;
+  /**
+   * Why the exhibit cannot be erased now. `data` names the orders, the cases, or the class and the end of its retention;
+   * and the `release`, if that is what they keep. Only the original shows that nothing else in a release differs.
+   */
+  keeping(exhibit: Gathered): Promise<AttestryError | undefined>;
   /**
    * Erases an object, and then those of its parts that no other recording has.
    * @param check decides on the state that the erasure's event will follow
@@ -59,12 +56,32 @@ export function createSteps(parts: ActParts): Steps {
     void (await recorder.record(id, actor, (object) =>
       isWhole(object) && object.holds.includes(order) ? { action: "released", order } : undefined,
     ));
-  const keeping: Steps["keeping"] = (exhibit) => whyKept(exhibit, parts.now(), parts.unconfirmedSeconds());
+
+  async function keeping(exhibit: Gathered): Promise<AttestryError | undefined> {
+    const why = (one: Gathered) => whyKept(one, parts.now(), parts.unconfirmedSeconds());
+    const own = why(exhibit);
+    if (own !== undefined || !isWhole(exhibit.main)) return own;
+    for (const release of (await exhibits.releasesOf(exhibit.main.id)).filter(isWhole)) {
+      const { all, ...gathered } = await exhibits.gather(release);
+      const kept = why({ ...gathered, all: all.filter((one) => retainsLonger(one, exhibit.longest)) });
+      if (kept === undefined) continue;
+      const message = `This original is needed to check its redacted copy ${release.id}, which is kept. ${kept.message}`;
+      return new AttestryError("POLICY_RETAINED", message, { data: { ...kept.data, release: release.id } });
+    }
+    return undefined;
+  }
+
+  async function stopDisposal({ all }: Gathered, actor: Actor): Promise<void> {
+    for (const object of all) {
+      const { order } = approvalOf(object) ?? {};
+      if (order !== undefined) await lift(object.id, order, actor);
+    }
+  }
 
   async function eraseOne(id: string, order: string, actor: Actor, check?: (now: ObjectFacts) => void) {
     const { storageId } = await recorder.record(id, actor, async (object) => {
       if (!isWhole(object)) return undefined;
-      const refusal = keeping(await exhibits.gather(object));
+      const refusal = await keeping(await exhibits.gather(object));
       if (refusal !== undefined) throw refusal;
       check?.(object);
       return { action: "erased", order };
@@ -95,11 +112,11 @@ export function createSteps(parts: ActParts): Steps {
         return object.holds.includes(order) ? undefined : { action: "held", order };
       });
     },
-    async stopDisposal({ all }, actor) {
-      for (const object of all) {
-        const { order } = approvalOf(object) ?? {};
-        if (order !== undefined) await lift(object.id, order, actor);
-      }
+    stopDisposal,
+    async keep(exhibit, actor) {
+      await stopDisposal(exhibit, actor);
+      for (const id of filedIds(exhibit.main, "with record"))
+        await stopDisposal(await exhibits.gather(await lookUp.latest(id)), actor);
     },
     async destroy(named, order, actor, check) {
       const own = await binding.partsOf(named);
@@ -114,13 +131,11 @@ export function createSteps(parts: ActParts): Steps {
 
 type Acts = Pick<Vault, "hold" | "release" | "erase" | "reclassify" | "note">;
 
-export function createActs(parts: Pick<ActParts, "recorder" | "recordClasses">, steps: Steps): Acts {
-  const { recorder, recordClasses } = parts;
-
+export function createActs({ recorder, recordClasses }: Shared, steps: Steps): Acts {
   return {
     async note(id, actor, noted) {
       await steps.on(id, actor, async (exhibit) => {
-        if (noted.action === "disclosed") await steps.stopDisposal(exhibit, actor);
+        if (noted.action === "disclosed") await steps.keep(exhibit, actor);
         await recorder.record(id, actor, (object) => {
           if (noted.action === "closed") return object.holds.includes(noted.order) ? noted : undefined;
           checkWhole(object);
@@ -133,7 +148,7 @@ export function createActs(parts: Pick<ActParts, "recorder" | "recordClasses">, 
       checkOrder(order);
       return steps.on(ref, actor, async (exhibit, named) => {
         checkWhole(named);
-        await steps.stopDisposal(exhibit, actor);
+        await steps.keep(exhibit, actor);
         for (const { id } of piecesOf(exhibit)) await steps.place(id, order, actor);
       });
     },
@@ -157,7 +172,7 @@ export function createActs(parts: Pick<ActParts, "recorder" | "recordClasses">, 
           throw new AttestryError("POLICY_RETAINED", message, { data });
         };
         piecesOf(exhibit).forEach(refuseShorter);
-        if (exhibit.main.recordClass !== recordClass) await steps.stopDisposal(exhibit, actor);
+        if (exhibit.main.recordClass !== recordClass) await steps.keep(exhibit, actor);
         for (const { id } of piecesOf(exhibit))
           await recorder.record(id, actor, (object) => {
             checkWhole(object);
@@ -180,11 +195,6 @@ export function createActs(parts: Pick<ActParts, "recorder" | "recordClasses">, 
 
 /** The recording and its parts, as far as they are not erased. */
 export const piecesOf = ({ main, parts }: Gathered): ObjectFacts[] => [main, ...parts].filter(isWhole);
-
-/** @throws POLICY_ERASED */
-export function checkWhole(object: ObjectFacts): void {
-  if (!isWhole(object)) throw new AttestryError("POLICY_ERASED");
-}
 
 function whyKept({ holds, cases, all }: Gathered, now: number, unconfirmed: number): AttestryError | undefined {
   const refusal = (message: string, data: Record<string, string | number | string[]>) =>

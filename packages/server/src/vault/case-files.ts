@@ -2,16 +2,16 @@
  * Each case is an object of the vault (docs/format/vault.md, "Cases"): its label has the number, so that is encrypted, and
  * its custody events say whether it is closed. All have one subject, so the map lists them completely.
  */
+
 import { randomBytes } from "node:crypto";
 import { AttestryError, checkCustodyText } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { closed } from "@attestry/core/internal/orders";
 import { createLock } from "@attestry/core/lock";
 import { foldCase } from "../access/case-number.ts";
-import type { NotaryIssuer } from "../access/notary-issuer.ts";
 import type { Labels } from "./labels.ts";
+import type { Shared } from "./shared.ts";
 import { mayLack } from "./state/history.ts";
-import type { Reader } from "./state/reader.ts";
 import { caseKind, isCaseFile } from "./state/stated.ts";
 import type { Uploads } from "./uploads.ts";
 import type { Actor, Case } from "./vault.ts";
@@ -36,12 +36,9 @@ export interface CaseFiles {
   ensure(number: string, actor: Actor): Promise<CaseFile>;
 }
 
-export interface CaseFileParts {
-  readonly reader: Reader;
-  readonly issuer: NotaryIssuer;
+export interface CaseFileParts extends Shared {
   readonly uploads: Pick<Uploads, "begin" | "append" | "commit">;
   readonly labels: Pick<Labels, "addLabel" | "label">;
-  readonly checkStore?: (() => Promise<void>) | undefined;
 }
 
 export function createCaseFiles({ reader, issuer, uploads, labels, checkStore }: CaseFileParts): CaseFiles {

@@ -1,27 +1,27 @@
 /** Cases: filing exhibits in them, closing and reopening them. */
+
 import { AttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { closed, inCase, withSource } from "@attestry/core/internal/orders";
 import { foldCase } from "../access/case-number.ts";
-import { checkWhole, type Steps } from "./acts.ts";
+import type { Steps } from "./acts.ts";
 import type { CaseFiles } from "./case-files.ts";
 import { type Exhibits, isAmong, isWhole } from "./exhibits.ts";
 import type { LabelSearch } from "./labels.ts";
+import { checkWhole } from "./lookup.ts";
 import type { Members } from "./members.ts";
 import { checkActor } from "./recording.ts";
-import { type RecordClasses, retainUntil } from "./retention.ts";
-import type { Reader } from "./state/reader.ts";
+import { retainUntil } from "./retention.ts";
+import type { Shared } from "./shared.ts";
 import type { Actor, Cases, Vault } from "./vault.ts";
 
-export interface CaseParts {
+export interface CaseParts extends Shared {
   readonly steps: Steps;
   readonly exhibits: Exhibits;
   readonly caseFiles: CaseFiles;
   readonly members: Members;
   readonly labels: LabelSearch;
-  readonly reader: Pick<Reader, "object">;
   readonly reclassify: Vault["reclassify"];
-  readonly recordClasses: () => RecordClasses;
 }
 
 const maxCases = 50;
@@ -61,7 +61,7 @@ export function createCases(parts: CaseParts): Cases & Leftovers {
       if (exhibit.cases.length >= maxCases)
         throw new AttestryError("MALFORMED_REQUEST", `An object has at most ${maxCases} cases. Remove one first.`);
       const { id, isOpen } = await caseFiles.ensure(number, actor);
-      if (isOpen) await steps.stopDisposal(exhibit, actor);
+      if (isOpen) await steps.keep(exhibit, actor);
       await file(exhibit.main.id, id, actor);
     });
   }
@@ -118,7 +118,7 @@ export function createCases(parts: CaseParts): Cases & Leftovers {
       else {
         // Each approval ends before the case is open, so that no notary can act on it afterwards.
         for (const { id } of (await exhibits.filedIn(number)).filter(isWhole))
-          await steps.on(id, actor, (exhibit) => steps.stopDisposal(exhibit, actor));
+          await steps.on(id, actor, (exhibit) => steps.keep(exhibit, actor));
         await steps.lift(known.id, closed, actor);
       }
       return { ...known, isOpen };

@@ -12,6 +12,7 @@ import { createHousekeeping } from "./housekeeping.ts";
 import { createLabels } from "./labels.ts";
 import { createLookUp } from "./lookup.ts";
 import { createMembers } from "./members.ts";
+import type { VaultOptions } from "./options.ts";
 import { createBinding } from "./parts.ts";
 import { createReading } from "./reading.ts";
 import { createRecorder } from "./recording.ts";
@@ -23,7 +24,7 @@ import { createReader } from "./state/reader.ts";
 import { caseKind } from "./state/stated.ts";
 import { createUploadReader } from "./state/uploads.ts";
 import { createUploads } from "./uploads.ts";
-import type { Vault, VaultOptions } from "./vault.ts";
+import type { Vault } from "./vault.ts";
 
 const defaultUploadLife = 7 * 24 * 3_600_000;
 
@@ -69,16 +70,9 @@ export async function createVault(options: VaultOptions): Promise<Vault> {
   const exhibits = createExhibits({ ...parts, binding, caseFiles, members, labels });
   const steps = createSteps({ ...parts, binding, exhibits });
   const acts = createActs(parts, steps);
-  const { adoptLabels, finishFiling, ...cases } = createCases({
-    ...parts,
-    ...acts,
-    steps,
-    exhibits,
-    caseFiles,
-    members,
-    labels,
-  });
-  const disposal = createDisposal({ ...parts, steps });
+  const casework = { ...parts, ...acts, steps, exhibits, caseFiles, members, labels };
+  const { adoptLabels, finishFiling, ...cases } = createCases(casework);
+  const disposal = createDisposal(casework);
   await recorder.recover();
   return {
     recordClasses,
@@ -125,9 +119,8 @@ export async function createVault(options: VaultOptions): Promise<Vault> {
     rotate: rotation.rotate,
     keyState: rotation.keyState,
     object: lookUp.object,
-    find: createSearch({ reader, exhibits, steps, labels, now }),
+    find: createSearch(casework),
     custodyOf: lookUp.custodyOf,
-    keysInUse: async () => new Set(await catalogue.listWrappers()),
     check: async () => [...(await catalogue.check()), ...(await objects.check())],
     async close(): Promise<void> {
       await rotation.stop();

@@ -2,25 +2,17 @@
  * Disposal: a custodian approves it, anybody who keeps the exhibit meanwhile stops it, and after a week the notary
  * erases the exhibit in the custodian's name. Every part has the approval, so a crash between two erasures forgets none.
  */
+
 import { AttestryError } from "@attestry/core";
 import { approval, approvalOf, approvalPrefix } from "@attestry/core/internal/orders";
-import type { Logger } from "pino";
-import { checkWhole, piecesOf, type Steps } from "./acts.ts";
+import { piecesOf, type Steps } from "./acts.ts";
 import { isWhole } from "./exhibits.ts";
-import type { LookUp } from "./lookup.ts";
-import type { Reader } from "./state/reader.ts";
+import { checkWhole } from "./lookup.ts";
+import type { Shared } from "./shared.ts";
 import type { Actor, Disposal } from "./vault.ts";
 
-export interface DisposalParts {
+export interface DisposalParts extends Shared {
   readonly steps: Steps;
-  readonly reader: Reader;
-  readonly lookUp: LookUp;
-  /** Whole seconds of Unix time. */
-  readonly now: () => number;
-  readonly unconfirmedSeconds: () => number;
-  /** An approval among these first entries of the log is void: the backup may lack what ended it. */
-  readonly restoredEntries?: number;
-  readonly logger: Pick<Logger, "error">;
 }
 
 /** Seconds in which an approval can be taken back. */
@@ -41,9 +33,10 @@ export function createDisposal(parts: DisposalParts): Disposal {
       if (exhibit.main.id !== id) return approvalOf(exhibit.main) ? undefined : steps.lift(id, order, notary);
       const events = await reader.events(await lookUp.latest(id));
       const approved = events.findLast(({ event }) => event.action === "held" && event.order === order);
+      // A backup may lack what ended an approval.
       if (approved === undefined || approved.entryIndex < restoredEntries) return steps.stopDisposal(exhibit, restorer);
       if (now() - unconfirmedSeconds() < notBefore) return;
-      if (steps.keeping(exhibit) !== undefined) return steps.stopDisposal(exhibit, notary);
+      if ((await steps.keeping(exhibit)) !== undefined) return steps.stopDisposal(exhibit, notary);
       const { who, purpose } = approved.event;
       await steps.destroy(named, "approved disposal", { who, purpose }, ({ holds }) => {
         if (!holds.includes(order)) throw new AttestryError("POLICY_RETAINED", "The approval was taken back.");
@@ -56,7 +49,7 @@ export function createDisposal(parts: DisposalParts): Disposal {
     approveDisposal: (ref, actor) =>
       steps.on(ref, actor, async (exhibit, named) => {
         checkWhole(named);
-        const refusal = steps.keeping(exhibit);
+        const refusal = await steps.keeping(exhibit);
         if (refusal !== undefined) throw refusal;
         if (approvalOf(exhibit.main) !== undefined) return;
         await steps.stopDisposal(exhibit, actor); // of an interrupted approval

@@ -211,3 +211,50 @@ test("a release is an exhibit of its own, in its source's cases and class, also 
   assert.deepEqual([made?.source, made?.parts, made?.object.recordClass], [video.id, [], "patrol"]);
   assert.deepEqual(source?.releases, [release.id]);
 });
+
+test("whatever keeps a release keeps its original, and ends the approval of that one's disposal", async (t) => {
+  const { vault, video, proof, pass, states, found } = await dock(t);
+  const { id } = await vault.store(sampleContent(50, 9), { subject: "unit-1/A.redacted-1.MP4" });
+  await vault.fileWith(id, video.id, access);
+  const note = (action: "disclosed" | "closed") =>
+    vault.note(id, access, { action, order: `Disclosure ${"0".repeat(20)}`, recipient: "J. Roe" });
+  const keepers: Record<string, readonly [() => Promise<unknown>, () => Promise<unknown>]> = {
+    hold: [() => vault.hold(id, "suit", access), () => vault.release(id, "suit", access)],
+    filing: [() => vault.addCase(id, "7", access), () => vault.setCase("7", false, access)],
+    reopening: [() => vault.setCase("7", true, access), () => vault.setCase("7", false, access)],
+    disclosure: [() => note("disclosed"), () => note("closed")],
+  };
+  for (const [name, [begin, end]] of Object.entries(keepers)) {
+    await vault.approveDisposal(video.id, access);
+    await begin();
+    assert.deepEqual([await found({ disposal: "due" }), await found({ disposal: "approved" })], [[], []], name);
+    await assert.rejects(vault.approveDisposal(video.id, access), retained);
+    for (const one of [video, proof]) await assert.rejects(vault.erase(one.id, "order 1", access), /redacted copy/);
+    await end();
+    assert.deepEqual(await found({ disposal: "due" }), [video.id], "a later copy in the same class does not keep it");
+  }
+  await vault.reclassify(id, "homicide", access);
+  await assert.rejects(vault.erase(video.id, "order 1", access), retained);
+  pass(8);
+  await vault.dispose();
+  assert.deepEqual(await states(), ["whole", "whole", "whole", "whole"]);
+});
+
+test("of two cards' recordings with one subject, each has only its own sidecars", async (t) => {
+  const clock = { now: Date.now() - day * 1000 };
+  const vault = await openTestVault(t, { clock });
+  let seed = 0;
+  const storeCard = (...names: readonly string[]): Promise<string[]> => {
+    clock.now += 600_000;
+    const store = (name: string) => vault.store(sampleContent(50, ++seed), { subject: `unit-1/${name}` });
+    return Array.fromAsync(names, async (name) => (await store(name)).id);
+  };
+  const [first = "", subtitles] = await storeCard("A.MP4", "A.SRT");
+  const [track, second = "", others] = await storeCard("A.gpx", "A.MP4", "A.SRT");
+  const partsOf = async (id: string) => (await vault.exhibit(id)).parts.map((part) => part.id);
+  assert.deepEqual([await partsOf(first), await partsOf(second)], [[subtitles], [others, track]]);
+  await vault.hold(second, "suit 7", access);
+  await vault.erase(first, "order 1", access);
+  const states = await Array.fromAsync([subtitles, others], async (id = "") => (await vault.object(id)).state);
+  assert.deepEqual(states, ["erased", "whole"]);
+});

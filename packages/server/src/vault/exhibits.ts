@@ -1,4 +1,5 @@
 /** An exhibit's state, from the proved state of all its parts; and who may see it. */
+
 import { AttestryError } from "@attestry/core";
 import { approvalOf, filedIds, inCase, legalHolds } from "@attestry/core/internal/orders";
 import { foldCase } from "../access/case-number.ts";
@@ -6,10 +7,11 @@ import { can, casesFor, type Permission, type Principal } from "../access/roles.
 import type { CaseFiles } from "./case-files.ts";
 import type { ObjectFacts } from "./catalogue/catalogue.ts";
 import type { LabelSearch } from "./labels.ts";
-import { type LookUp, toVaultObject } from "./lookup.ts";
+import { toVaultObject } from "./lookup.ts";
 import type { Members } from "./members.ts";
 import type { Binding, Part } from "./parts.ts";
-import type { ProvedObject, Reader } from "./state/reader.ts";
+import type { Shared } from "./shared.ts";
+import type { ProvedObject } from "./state/reader.ts";
 import type { Case, Exhibit, Vault } from "./vault.ts";
 
 /** An object with everything whose holds, classes and cases cover it. */
@@ -28,15 +30,15 @@ export interface Gathered {
 /** All methods throw UNAVAILABLE_MISMATCH where they cannot be complete. */
 export interface Exhibits extends Pick<Vault, "exhibit" | "exhibitsOf" | "permit"> {
   gather(object: ObjectFacts): Promise<Gathered>;
+  /** The redacted copies that are filed with the object, newest first, also the erased ones. */
+  releasesOf(id: string): Promise<ProvedObject[]>;
   /** The objects that are filed in a case, newest first. */
   filedIn(number: string): Promise<ProvedObject[]>;
   /** The numbers that earlier versions wrote into the object's label, unless it was taken out of that case since. */
   earlierCases(id: string): Promise<string[]>;
 }
 
-export interface ExhibitParts {
-  readonly reader: Reader;
-  readonly lookUp: LookUp;
+export interface ExhibitParts extends Shared {
   readonly binding: Binding;
   readonly caseFiles: CaseFiles;
   readonly members: Members;
@@ -109,16 +111,18 @@ export function createExhibits({ reader, lookUp, binding, caseFiles, members, la
     return objects.filter((object) => earlier.has(object.id) || ids.some((id) => object.holds.includes(inCase(id))));
   }
 
+  const releasesOf = async (id: string): Promise<ProvedObject[]> =>
+    (await listed(await members.list(id))).filter((one) => filedIds(one, "with record").includes(id));
+
   async function describe(object: ObjectFacts): Promise<Exhibit> {
     const { main, parts, cases, holds, longest } = await gather(object);
-    const releases = await listed(await members.list(main.id));
     const { recordClass, retainUntil } = retainsLonger(longest, main) ? longest : main;
     return {
       object: { ...toVaultObject(main), holds, recordClass, retainUntil },
       parts: parts.filter((part) => isWhole(part) || !isWhole(main)).map((part) => ({ ...part, holds })),
       cases,
       source: filedIds(main, "with record")[0],
-      releases: releases.filter((one) => filedIds(one, "with record").includes(main.id)).map(({ id }) => id),
+      releases: (await releasesOf(main.id)).map(({ id }) => id),
       disposalAt: isWhole(main) ? approvalOf(main)?.notBefore : undefined,
     };
   }
@@ -131,6 +135,7 @@ export function createExhibits({ reader, lookUp, binding, caseFiles, members, la
 
   return {
     gather,
+    releasesOf,
     filedIn,
     earlierCases,
     exhibit: async (ref) => describe(await lookUp.latest(ref)),
@@ -154,7 +159,7 @@ export function createExhibits({ reader, lookUp, binding, caseFiles, members, la
   };
 }
 
-/** A part that is stored a moment after its recording, in the same class, does not lengthen the retention. */
-function retainsLonger(part: ObjectFacts, main: ObjectFacts): boolean {
+/** A part or release that is stored after its recording, in the same class, does not lengthen the retention. */
+export function retainsLonger(part: ObjectFacts, main: ObjectFacts): boolean {
   return part.retainUntil > Math.max(main.retainUntil, part.storedAt) && part.recordClass !== main.recordClass;
 }

@@ -190,10 +190,10 @@ test("rotation rewraps every key, can be resumed, and changes no content", async
     if (done === 3) stop.abort();
   }, stop.signal);
   assert.deepEqual([first, progress.at(-1)], [3, "3/7"]);
-  assert.deepEqual(await vault.keysInUse(), new Set(["sample:1", "sample:2"]));
+  assert.deepEqual(new Set(await vault.catalogue.listWrappers()), new Set(["sample:1", "sample:2"]));
   assert.equal(await vault.rewrap(), 4);
   assert.equal(await vault.rewrap(), 0);
-  assert.deepEqual(await vault.keysInUse(), new Set(["sample:2"]));
+  assert.deepEqual(new Set(await vault.catalogue.listWrappers()), new Set(["sample:2"]));
   for (const [at, id] of ids.entries()) {
     assert.equal(wrapperIdOf((await vault.catalogue.readObject(id))?.wrappedKey ?? new Uint8Array()), "sample:2");
     assert.deepEqual(await vault.objects.readSegment(id, 0), stored[at]);

@@ -1,24 +1,17 @@
 /** Maintenance of the vault: clean-up, and re-wrapping keys. */
-import { AttestryError, isAttestryError } from "@attestry/core";
-import type { Logger } from "pino";
+
+import { AttestryError } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { WrappedKey } from "./catalogue/catalogue.ts";
 import { wrapperIdOf } from "./keys/key-wrapper.ts";
 import { discard } from "./objects/object-store.ts";
 import { pages } from "./pages.ts";
-import type { Recorder } from "./recording.ts";
-import type { CatalogueWriter } from "./state/reader.ts";
+import type { Shared } from "./shared.ts";
 import type { Uploads } from "./uploads.ts";
-import type { SweepSummary, Vault, VaultOptions } from "./vault.ts";
+import type { SweepSummary, Vault } from "./vault.ts";
 
-export interface HousekeepingParts extends Pick<VaultOptions, "objects" | "keys"> {
-  readonly catalogue: CatalogueWriter;
-  readonly recorder: Recorder;
+export interface HousekeepingParts extends Shared {
   readonly abandon: Uploads["abandon"];
-  readonly clock: () => number;
-  readonly unconfirmedSeconds: () => number;
-  /** Milliseconds without activity after which an upload is removed. */
-  readonly uploadLife: number;
-  readonly logger: Logger;
 }
 
 const pageSize = 500;
@@ -54,15 +47,8 @@ export function createHousekeeping(parts: HousekeepingParts): Pick<Vault, "sweep
   };
 }
 
-/**
- * Ignores the errors that mean: the upload is in use or was just completed, or the log says that the data is still
- * needed.
- */
-function unlessInUse(error: unknown): false {
-  if (isAttestryError(error) && ["CONFLICT_LOCKED", "NOT_FOUND", "UNAVAILABLE_MISMATCH"].includes(error.code))
-    return false;
-  throw error;
-}
+/** The upload is in use or was just completed, or the log says that the data is still needed. */
+const unlessInUse = fallbackIf(hasCode("CONFLICT_LOCKED", "NOT_FOUND", "UNAVAILABLE_MISMATCH"), false);
 
 /**
  * Data keys that cannot be unwrapped are skipped and reported at the end, so that one does not prevent the others from
@@ -80,12 +66,9 @@ async function rewrap(
   onProgress(done, total);
   for await (const before of pages((after) => catalogue.listKeys(target, after, pageSize))) {
     if (signal?.aborted === true) break;
-    try {
-      if (await rewrapOne(before)) done += 1;
-    } catch (error) {
-      if (!isAttestryError(error) || error.code !== "FATAL_CORRUPT") throw error;
-      damaged.push(before.id);
-    }
+    const isChanged = await rewrapOne(before).catch(fallbackIf(hasCode("FATAL_CORRUPT"), undefined));
+    if (isChanged === undefined) damaged.push(before.id);
+    else if (isChanged) done += 1;
     onProgress(done, total);
   }
   logger.info({ keys: done, damaged: damaged.length, wrapper: target }, "data keys re-wrapped");

@@ -14,10 +14,10 @@ import type { WrappedKey } from "./catalogue/catalogue.ts";
 import { openLabel, sealLabel } from "./format/label.ts";
 import type { KeyWrapper } from "./keys/key-wrapper.ts";
 import { casePart, casePrefix, dayPart, notesPrefix, valuesOf } from "./label-parts.ts";
+import type { Shared } from "./shared.ts";
 import { unlessDamaged } from "./state/history.ts";
-import type { CatalogueWriter, ProvedObject, Reader } from "./state/reader.ts";
+import type { ProvedObject } from "./state/reader.ts";
 import { isLabelStated } from "./state/stated.ts";
-import type { UploadReader } from "./state/uploads.ts";
 
 export interface Labels {
   /** Labels an upload or object. `file` and `preview` can each be set only once; later values are ignored. */
@@ -55,14 +55,7 @@ interface Filing {
   readonly actor: { readonly who: string; readonly purpose: string };
 }
 
-export interface LabelParts {
-  readonly catalogue: CatalogueWriter;
-  readonly reader: Reader;
-  readonly uploadReader: UploadReader;
-  readonly keys: KeyWrapper;
-}
-
-export function createLabels({ catalogue, reader, uploadReader, keys }: LabelParts): Labels & LabelSearch {
+export function createLabels({ catalogue, reader, uploadReader, keys }: Shared): Labels & LabelSearch {
   const lock = createKeyedLock();
 
   async function keyOf(id: string): Promise<WrappedKey> {
@@ -79,26 +72,15 @@ export function createLabels({ catalogue, reader, uploadReader, keys }: LabelPar
     return isLabelStated(id, (await reader.histories.ofObject(object.subject, id))?.stated);
   }
 
-  async function withKey<T>({ id, wrappedKey }: WrappedKey, use: (dataKey: Uint8Array) => T): Promise<T> {
-    const dataKey = await keys.unwrap(wrappedKey, id);
-    try {
-      return use(dataKey);
-    } finally {
-      dataKey.fill(0);
-    }
-  }
-
   async function addPart(key: WrappedKey, part: string, value: unknown): Promise<void> {
     const plaintext = encodeUtf8(JSON.stringify({ [part]: value }));
-    const sealed = await withKey(key, (dataKey) => sealLabel(dataKey, key.id, plaintext));
-    await catalogue.addLabel(key.id, part, sealed).catch((error: unknown) => {
-      if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error;
-    });
+    const sealed = await withKey(keys, key, (dataKey) => sealLabel(dataKey, key.id, plaintext));
+    await catalogue.addLabel(key.id, part, sealed).catch(fallbackIf(hasCode("CONFLICT_EXISTS"), undefined));
   }
 
   async function open(key: WrappedKey): Promise<StoredLabel> {
     const parts = await catalogue.readLabel(key.id);
-    const label = parts.length === 0 ? {} : await withKey(key, (dataKey) => openParts(dataKey, key.id, parts));
+    const label = parts.length === 0 ? {} : await withKey(keys, key, (dataKey) => openParts(dataKey, key.id, parts));
     if (label === "damaged") throw reader.mismatch(key.id, "label");
     return label;
   }
@@ -157,7 +139,7 @@ export function createLabels({ catalogue, reader, uploadReader, keys }: LabelPar
     },
     labelledWith: (number) => catalogue.findLabels(number === undefined ? "case " : casePrefix(number)),
     async unlabelCase(id, number) {
-      await catalogue.removeLabel(id, await withKey(await keyOf(id), (dataKey) => casePart(dataKey, number)));
+      await catalogue.removeLabel(id, await withKey(keys, await keyOf(id), (dataKey) => casePart(dataKey, number)));
     },
   };
 }
@@ -188,19 +170,22 @@ function openParts(dataKey: Uint8Array, id: string, parts: readonly Uint8Array[]
 
 type Unwrapper = Pick<KeyWrapper, "unwrap">;
 
-/** Runs a function with the data key; returns undefined if the key is destroyed or damaged. */
-async function withKeyIfAny<T>(
+async function withKey<T>(
   keys: Unwrapper,
   { id, wrappedKey }: WrappedKey,
   use: (dataKey: Uint8Array) => T,
-): Promise<T | undefined> {
-  const dataKey = await keys.unwrap(wrappedKey, id).catch(fallbackIf(isAttestryError, undefined));
+): Promise<T> {
+  const dataKey = await keys.unwrap(wrappedKey, id);
   try {
-    return dataKey && use(dataKey);
+    return use(dataKey);
   } finally {
-    dataKey?.fill(0);
+    dataKey.fill(0);
   }
 }
+
+/** Undefined if the key is destroyed or damaged. */
+const withKeyIfAny = <T>(keys: Unwrapper, key: WrappedKey, use: (dataKey: Uint8Array) => T): Promise<T | undefined> =>
+  withKey(keys, key, use).catch(fallbackIf(isAttestryError, undefined));
 
 /**
  * Decrypts a label for the audit and the repair. Undefined if the data key is destroyed or damaged, since nothing can

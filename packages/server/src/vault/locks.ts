@@ -9,8 +9,8 @@ import type { Lock, LockedUpload, Tail, UploadRow } from "./catalogue/catalogue.
 import { newObjectId } from "./objects/object-store.ts";
 import { type Opening, openSession } from "./open-session.ts";
 import { beginSession, endedAt, type Session, type SessionParts } from "./session.ts";
-import type { CatalogueWriter } from "./state/reader.ts";
-import type { ProvedUpload, UploadReader } from "./state/uploads.ts";
+import type { Shared } from "./shared.ts";
+import type { ProvedUpload } from "./state/uploads.ts";
 
 /**
  * Milliseconds without activity after which another writer may take over. With several notaries the time is shorter,
@@ -48,12 +48,7 @@ export interface Locks {
   wipe(): void;
 }
 
-export interface LockParts extends SessionParts {
-  readonly catalogue: CatalogueWriter;
-  readonly uploadReader: UploadReader;
-  readonly clock: () => number;
-  readonly isShared?: boolean | undefined;
-}
+type LockParts = SessionParts & Pick<Shared, "catalogue" | "uploadReader" | "clock" | "isShared">;
 
 export function createLocks(parts: LockParts): Locks {
   const { catalogue, clock } = parts;

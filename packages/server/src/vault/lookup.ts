@@ -5,9 +5,10 @@ import { legalHolds } from "@attestry/core/internal/orders";
 import type { ObjectFacts, StoredObject } from "./catalogue/catalogue.ts";
 import type { CustodyRecord } from "./custody-record.ts";
 import { isObjectId } from "./objects/object-store.ts";
+import type { VaultOptions } from "./options.ts";
 import type { ProvedObject, Reader } from "./state/reader.ts";
 import { isCaseFile } from "./state/stated.ts";
-import type { Vault, VaultObject, VaultOptions } from "./vault.ts";
+import type { Vault, VaultObject } from "./vault.ts";
 
 /** The most objects with one hash that are looked up; far more than anybody stores. */
 const maxSame = 1000;
@@ -97,4 +98,9 @@ export function createLookUp(reader: Reader, notary: VaultOptions["notary"]): Lo
 export function toVaultObject(object: ObjectFacts & Partial<StoredObject>): VaultObject {
   const { wrappedKey, wrapperId, header, storageId, ...facts } = object;
   return { ...facts, holds: legalHolds(facts) };
+}
+
+/** @throws POLICY_ERASED */
+export function checkWhole(object: ObjectFacts): void {
+  if (object.state === "erased") throw new AttestryError("POLICY_ERASED");
 }

@@ -2,13 +2,13 @@
  * Which objects are one exhibit: a recording, its sidecars, and their proofs (docs/format/vault.md, "Exhibits"). They
  * are bound by their signed subjects, and the map lists every object of a subject, so no part can be hidden.
  */
+
 import { buffer } from "node:stream/consumers";
 import { equalBytes, maxProofFileLength, parseProofFile } from "@attestry/core";
-import { parseFileSubject } from "@attestry/core/file-subject";
+import { namesBeside, parseFileSubject } from "@attestry/core/file-subject";
 import { ifValid } from "@attestry/core/internal/fallback";
-import type { OwnState } from "../log/map/own-state.ts";
 import type { ObjectFacts } from "./catalogue/catalogue.ts";
-import type { Reader } from "./state/reader.ts";
+import type { Shared } from "./shared.ts";
 import type { Vault } from "./vault.ts";
 
 export interface Part extends ObjectFacts {
@@ -22,37 +22,41 @@ export interface Binding {
   recordingsOf(object: ObjectFacts): Promise<ObjectFacts[]>;
 }
 
-export interface BindingParts {
-  readonly reader: Reader;
-  readonly issuer: { readonly state: OwnState };
+export interface BindingParts extends Shared {
   readonly reading: Pick<Vault, "readQuietly">;
 }
 
-const recordings = ["mp4", "mov", "m4v", "mts", "m2ts", "ts", "avi", "mkv", "wav", "mp3", "m4a"];
-const sidecars = ["srt", "vtt", "gpx", "nmea", "xml", "xmp", "json", "thm", "lrv", "lrf"];
 const suffix = ".proof";
+/** Seconds by which a sidecar may be signed before its recording, if an earlier recording has that subject too. */
+const mostLead = 3600;
 
 const isProof = ({ subject, contentType }: ObjectFacts): boolean =>
   subject.endsWith(suffix) && contentType === "application/cose";
 
-/** The subjects of the files beside a device's file. A camera writes all its extensions in the same case. */
-function subjectsBeside(subject: string, own: readonly string[], others: readonly string[]): string[] {
-  const [, stem, extension = ""] = /^(.+\.)(\w+)$/s.exec(subject) ?? [];
-  if (!own.includes(extension.toLowerCase()) || parseFileSubject(subject) === undefined) return [];
-  return others.map((other) => stem + (own.includes(extension) ? other : other.toUpperCase()));
-}
-
 export function createBinding({ reader, issuer, reading }: BindingParts): Binding {
   const named = async (subject: string): Promise<ObjectFacts[]> =>
     [...(await reader.histories.of(subject)).values()].map(({ facts }) => facts);
-  const signerOf = async ({ entryIndex }: ObjectFacts) => (await issuer.state.log.entry(entryIndex)).statement.issuer;
+  const signed = async ({ entryIndex }: ObjectFacts) => (await issuer.state.log.entry(entryIndex)).statement;
 
-  async function beside(object: ObjectFacts, own: string[], others: string[]): Promise<ObjectFacts[]> {
+  async function beside(object: ObjectFacts, wanted: "recording" | "sidecar"): Promise<ObjectFacts[]> {
     const found: ObjectFacts[] = [];
-    for (const subject of subjectsBeside(object.subject, own, others))
+    for (const subject of parseFileSubject(object.subject) ? namesBeside(object.subject, wanted) : [])
       for (const other of await named(subject))
-        if ((await signerOf(other)) === (await signerOf(object))) found.push(other);
+        if ((await signed(other)).issuer === (await signed(object)).issuer) found.push(other);
     return found;
+  }
+
+  /** Of different recordings with one subject, as from two cards, a sidecar belongs to that signed nearest in time. */
+  async function recordingsWith(sidecar: ObjectFacts): Promise<ObjectFacts[]> {
+    const ranked = await Array.fromAsync(await beside(sidecar, "recording"), async (one) => {
+      const lead = (await signed(one)).issuedAt - (await signed(sidecar)).issuedAt;
+      const distance = Math.abs(one.entryIndex - sidecar.entryIndex) + Number(one.entryIndex > sidecar.entryIndex) / 2;
+      return { one, isLate: Number(lead > mostLead), time: Math.abs(lead), distance };
+    });
+    ranked.sort((a, b) => a.isLate - b.isLate || a.time - b.time || a.distance - b.distance);
+    const all = ranked.map(({ one }) => one);
+    const nearest = (one: ObjectFacts): ObjectFacts => all.find(({ subject }) => subject === one.subject) ?? one;
+    return all.filter((one) => equalBytes(one.contentHash, nearest(one).contentHash));
   }
 
   /** Where different contents have the same subject, the proof itself says whose it is. */
@@ -75,14 +79,15 @@ export function createBinding({ reader, issuer, reading }: BindingParts): Bindin
   return {
     async partsOf(object) {
       const parts = await proofsOf(object);
-      for (const sidecar of await beside(object, recordings, sidecars))
-        parts.push({ ...sidecar, role: "sidecar" }, ...(await proofsOf(sidecar)));
+      for (const sidecar of await beside(object, "sidecar"))
+        if ((await recordingsWith(sidecar)).some(({ id }) => id === object.id))
+          parts.push({ ...sidecar, role: "sidecar" }, ...(await proofsOf(sidecar)));
       return [...new Map(parts.map((part) => [part.id, part])).values()];
     },
     async recordingsOf(object) {
       const found: ObjectFacts[] = [];
       for (const file of isProof(object) ? await provenBy(object) : [object]) {
-        const above = await beside(file, sidecars, recordings);
+        const above = await recordingsWith(file);
         const isAlone = file !== object && !above.some(({ state }) => state === "whole");
         found.push(...above, ...(isAlone ? [file] : []));
       }

@@ -2,29 +2,22 @@
  * Reads content: the access is recorded before the first byte is returned, and only the requested segments are
  * decrypted.
  */
+
 import { createHash } from "node:crypto";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { type SegmentSlice, segmentsOfRange } from "./format/geometry.ts";
 import { createStream } from "./format/stream.ts";
-import type { LookUp } from "./lookup.ts";
-import { toVaultObject } from "./lookup.ts";
-import { checkActor, type Recorder } from "./recording.ts";
+import { checkWhole, toVaultObject } from "./lookup.ts";
+import { checkActor } from "./recording.ts";
+import type { Shared } from "./shared.ts";
 import type { ProvedObject, Reader } from "./state/reader.ts";
-import type { Actor, Reading, Vault, VaultOptions } from "./vault.ts";
-
-export interface ReadingParts extends Pick<VaultOptions, "objects" | "keys"> {
-  readonly reader: Reader;
-  readonly recorder: Recorder;
-  readonly lookUp: LookUp;
-  /** Milliseconds of Unix time. */
-  readonly clock: () => number;
-}
+import type { Actor, Reading, Vault } from "./vault.ts";
 
 /** Milliseconds in which repeated access to an object by the same user for the same purpose is not recorded again. */
 const oneReading = 15 * 60_000;
 const maxRemembered = 10_000;
 
-export function createReading(parts: ReadingParts): Pick<Vault, "read" | "export" | "readQuietly"> {
+export function createReading(parts: Shared): Pick<Vault, "read" | "export" | "readQuietly"> {
   const { recorder, lookUp, clock } = parts;
   const recent = new Map<string, { readonly at: number; readonly recorded: Promise<unknown> }>();
 
@@ -34,7 +27,7 @@ export function createReading(parts: ReadingParts): Pick<Vault, "read" | "export
     const known = recent.get(key);
     if (known !== undefined && clock() - known.at < oneReading) return void (await known.recorded);
     const recorded = recorder.record(id, actor, (object) => {
-      if (object.state === "erased") throw new AttestryError("POLICY_ERASED");
+      checkWhole(object);
       return { action: "read" };
     });
     recent.delete(key);
@@ -48,22 +41,21 @@ export function createReading(parts: ReadingParts): Pick<Vault, "read" | "export
     }
   }
 
-  async function open(object: ProvedObject, start: number, end: number): Promise<Reading> {
-    const content = start < end ? readContent(parts, object, start, end) : nothing();
-    return { object: toVaultObject(object), start, end, content };
+  function open(object: ProvedObject, start: number, end: number): Reading {
+    return { object: toVaultObject(object), start, end, content: readContent(parts, object, start, end) };
   }
 
   return {
     async *readQuietly(id, start, end) {
       const object = await lookUp.latest(id);
-      if (object.state === "erased") throw new AttestryError("POLICY_ERASED");
-      yield* (await open(object, start, end)).content;
+      checkWhole(object);
+      yield* readContent(parts, object, start, end);
     },
 
     async read(ref, actor, range = { start: 0 }): Promise<Reading> {
       checkActor(actor);
       const object = await lookUp.latest(ref);
-      if (object.state === "erased") throw new AttestryError("POLICY_ERASED");
+      checkWhole(object);
       const { start, end = object.size } = range;
       const isRange = Number.isSafeInteger(start) && Number.isSafeInteger(end) && start >= 0 && start <= end;
       if (!isRange || end > object.size) {
@@ -77,17 +69,15 @@ export function createReading(parts: ReadingParts): Pick<Vault, "read" | "export
     async export(ref: string, actor: Actor): Promise<Reading> {
       checkActor(actor);
       const object = await lookUp.latest(ref);
-      await recorder.record(object.id, actor, ({ state }) => {
-        if (state === "erased") throw new AttestryError("POLICY_ERASED");
+      await recorder.record(object.id, actor, (now) => {
+        checkWhole(now);
         return { action: "exported" };
       });
-      const reading = await open(object, 0, object.size);
+      const reading = open(object, 0, object.size);
       return { ...reading, content: withHashChecked(reading.content, object, parts.reader) };
     },
   };
 }
-
-async function* nothing(): AsyncGenerator<Uint8Array> {}
 
 /** Holds back the last part until the whole content is known to be the notarized one. */
 async function* withHashChecked(
@@ -108,11 +98,12 @@ async function* withHashChecked(
 
 /** The next segment is fetched while the current one is decrypted. */
 async function* readContent(
-  { reader, objects, keys }: ReadingParts,
+  { reader, objects, keys }: Shared,
   object: ProvedObject,
   start: number,
   end: number,
 ): AsyncGenerator<Uint8Array> {
+  if (start >= end) return;
   const { id, storageId, segments } = object;
   const dataKey = await keys.unwrap(object.wrappedKey, id);
   const stream = createStream(dataKey, id, object.header);

@@ -2,6 +2,7 @@
  * Searches the vault's objects. The catalogue suggests rows, or the map lists a case's; each is then checked against the
  * query, using its proved facts and its decrypted label.
  */
+
 import { AttestryError } from "@attestry/core";
 import { parseRecordingName } from "@attestry/core/file-subject";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
@@ -13,17 +14,15 @@ import { type Exhibits, isAmong, isWhole } from "./exhibits.ts";
 import { dayPart, notesPrefix } from "./label-parts.ts";
 import type { LabelSearch } from "./labels.ts";
 import { toVaultObject } from "./lookup.ts";
-import { type FoundPage, matches, type ProvedObject, type Reader } from "./state/reader.ts";
+import type { Shared } from "./shared.ts";
+import { type FoundPage, matches, type ProvedObject } from "./state/reader.ts";
 import { isCaseFile } from "./state/stated.ts";
 import type { Vault, VaultObject } from "./vault.ts";
 
-export interface SearchParts {
-  readonly reader: Reader;
+export interface SearchParts extends Shared {
   readonly exhibits: Exhibits;
   readonly steps: Pick<Steps, "keeping">;
   readonly labels: Pick<LabelSearch, "searchTerms">;
-  /** Whole seconds of Unix time. */
-  readonly now: () => number;
 }
 
 const maxPage = 1000;
@@ -67,7 +66,7 @@ export function createSearch({ reader, exhibits, steps, labels, now }: SearchPar
       if (main.id !== object.id) return disposal === undefined && (number !== undefined || !wanted.withoutParts);
       if (disposal === undefined) return true;
       if (!isWhole(main) || approvalOf(main) !== undefined) return disposal === "approved" && isWhole(main);
-      return disposal === "due" && longest.retainUntil > longest.storedAt && steps.keeping(exhibit) === undefined;
+      return disposal === "due" && longest.retainUntil > longest.storedAt && !(await steps.keeping(exhibit));
     }
 
     async function fits(object: ProvedObject): Promise<boolean> {

@@ -2,6 +2,7 @@
  * Uploads: content arrives in parts, is hashed, encrypted and stored in one pass, and stays invisible until its
  * statement is registered. An upload can be resumed after a lost connection, and after a crash of either side.
  */
+
 import {
   AttestryError,
   checkCustodyText,
@@ -18,25 +19,13 @@ import { createLocks, type Locks, type Writing } from "./locks.ts";
 import { toVaultObject } from "./lookup.ts";
 import { checkObjectId, discard, newObjectId } from "./objects/object-store.ts";
 import { refuseOutdatedKeyring } from "./outdated-keyring.ts";
-import { checkActor, type Recorder } from "./recording.ts";
-import { defaultRecordClass, type RecordClasses, retainUntil } from "./retention.ts";
+import { checkActor } from "./recording.ts";
+import { defaultRecordClass, retainUntil } from "./retention.ts";
 import { endedAt } from "./session.ts";
-import type { CatalogueWriter, ProvedObject, Reader } from "./state/reader.ts";
-import type { UploadReader } from "./state/uploads.ts";
-import type { Actor, BeginOptions, CompleteUpload, Upload, Vault, VaultObject, VaultOptions } from "./vault.ts";
+import type { Shared } from "./shared.ts";
+import type { ProvedObject } from "./state/reader.ts";
+import type { Actor, BeginOptions, CompleteUpload, Upload, Vault } from "./vault.ts";
 import { createSegmentMemory } from "./window.ts";
-
-export interface UploadParts extends Pick<VaultOptions, "objects" | "keys" | "isShared" | "notary"> {
-  readonly catalogue: CatalogueWriter;
-  readonly reader: Reader;
-  readonly uploadReader: UploadReader;
-  readonly recorder: Recorder;
-  readonly recordClasses: () => RecordClasses;
-  /** Milliseconds of Unix time. */
-  readonly clock: () => number;
-  /** Milliseconds. */
-  readonly uploadLife: number;
-}
 
 export type Uploads = Pick<Vault, "begin" | "uploader" | "upload" | "append" | "complete" | "cancel" | "commit"> & {
   /**
@@ -52,10 +41,17 @@ type Parts = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 
 const maxMetadata = 16_384;
 
-export function createUploads(parts: UploadParts): Uploads {
+export function createUploads(parts: Shared): Uploads {
   const { writesAtOnce, newMemory } = parts.objects;
   const locks = createLocks({ ...parts, memory: createSegmentMemory(writesAtOnce, newMemory) });
   const { catalogue, uploadReader } = parts;
+
+  async function existing(id: string): Promise<UploadRow> {
+    checkObjectId(id);
+    const known = await uploadReader.find(id);
+    if (known === undefined) throw new AttestryError("NOT_FOUND", "There is no such upload.");
+    return known;
+  }
 
   async function finish({ session, row, holder }: Writing): Promise<CompleteUpload> {
     const { declaredSize } = row;
@@ -96,17 +92,10 @@ export function createUploads(parts: UploadParts): Uploads {
     begin: (options) => begin({ ...parts, locks }, options),
     append,
 
-    async uploader(id: string): Promise<string> {
-      checkObjectId(id);
-      const known = await uploadReader.find(id);
-      if (known === undefined) throw new AttestryError("NOT_FOUND", "There is no such upload.");
-      return known.who;
-    },
+    uploader: async (id) => (await existing(id)).who,
 
     async upload(id: string): Promise<Upload> {
-      checkObjectId(id);
-      const known = await uploadReader.find(id);
-      if (known === undefined) throw new AttestryError("NOT_FOUND", "There is no such upload.");
+      const known = await existing(id);
       if (known.content !== undefined) return toUpload(parts, known, known.content.size);
       return locks.query(id, async ({ row, session }) => toUpload(parts, row, session.offset));
     },
@@ -128,10 +117,7 @@ export function createUploads(parts: UploadParts): Uploads {
       return (known?.touchedAt ?? touchedAt) < before && locks.lock(id, (row) => remove(parts, row));
     },
 
-    async commit(id, statement, actor): Promise<VaultObject> {
-      return toVaultObject(await commit({ ...parts, locks }, id, statement, actor));
-    },
-
+    commit: async (id, statement, actor) => toVaultObject(await commit({ ...parts, locks }, id, statement, actor)),
     wipe: locks.wipe,
   };
 }
@@ -159,7 +145,7 @@ async function take({ session, row, renewLock }: Writing, content: Parts): Promi
   return broken;
 }
 
-async function begin(parts: UploadParts & { readonly locks: Locks }, options: BeginOptions): Promise<Upload> {
+async function begin(parts: Shared & { readonly locks: Locks }, options: BeginOptions): Promise<Upload> {
   const { catalogue, keys, locks, recordClasses, clock } = parts;
   const { who, recordClass = defaultRecordClass, contentType, size, metadata = "" } = options;
   checkCustodyText(who, "name");
@@ -196,7 +182,7 @@ async function begin(parts: UploadParts & { readonly locks: Locks }, options: Be
 }
 
 /** Removes the row first: leftover segments are cleaned up later, but a leftover row would be resumed. */
-async function remove({ catalogue, objects }: UploadParts, { id, storageId }: UploadRow): Promise<boolean> {
+async function remove({ catalogue, objects }: Shared, { id, storageId }: UploadRow): Promise<boolean> {
   if ((await catalogue.readEvents(id)).length > 0) return false; // the upload is about to become an object
   await catalogue.removeUpload(id);
   await discard(objects, storageId);
@@ -204,12 +190,8 @@ async function remove({ catalogue, objects }: UploadParts, { id, storageId }: Up
   return true;
 }
 
-interface CommitParts extends UploadParts {
-  readonly locks: Locks;
-}
-
 async function commit(
-  parts: CommitParts,
+  parts: Shared & { readonly locks: Locks },
   id: string,
   statement: Uint8Array | { readonly entryIndex: number },
   actor: Actor,
@@ -249,7 +231,7 @@ async function commit(
  * @throws VERIFY_DIGEST; the log's refusals
  */
 async function bind(
-  { notary }: UploadParts,
+  { notary }: Shared,
   statement: Uint8Array | { readonly entryIndex: number },
   hash: Uint8Array,
 ): Promise<{ readonly index: number; readonly subject: string }> {
@@ -263,13 +245,13 @@ async function bind(
   return { index: outcome.index, subject };
 }
 
-async function statementAt(notary: UploadParts["notary"], index: number): Promise<Statement> {
+async function statementAt(notary: Shared["notary"], index: number): Promise<Statement> {
   await notary.entry(index); // NOT_FOUND beyond the log's end
   await notary.state.refresh();
   return (await notary.state.entry(index)).statement;
 }
 
-function toUpload({ uploadLife }: UploadParts, row: UploadRow, offset: number): Upload {
+function toUpload({ uploadLife }: Shared, row: UploadRow, offset: number): Upload {
   const { id, recordClass, contentType, declaredSize: size, metadata, who, createdAt, content } = row;
   const expiresAt = row.touchedAt + uploadLife;
   return { id, offset, size, recordClass, contentType, metadata, who, createdAt, expiresAt, content };

@@ -5,16 +5,11 @@
  */
 
 import type { CustodyAct } from "@attestry/core";
-import type { Logger } from "pino";
 import type { EarlierIssuer } from "../access/hand-over.ts";
-import type { NotaryIssuer } from "../access/notary-issuer.ts";
 import type { Permission, Principal } from "../access/roles.ts";
-import type { Notary } from "../notary/notary.ts";
-import type { Catalogue, Content, ObjectFacts, ObjectQuery } from "./catalogue/catalogue.ts";
+import type { Content, ObjectFacts, ObjectQuery } from "./catalogue/catalogue.ts";
 import type { CustodyRecord } from "./custody-record.ts";
-import type { KeyWrapper } from "./keys/key-wrapper.ts";
 import type { Labels } from "./labels.ts";
-import type { ObjectStore } from "./objects/object-store.ts";
 import type { RecordClasses, Retention } from "./retention.ts";
 import type { Rotation } from "./rotation.ts";
 
@@ -259,7 +254,7 @@ export interface Vault extends Labels, Cases, Disposal {
   /**
    * Destroys the content permanently: the wrapped data key is overwritten and the segments are removed. Safe to repeat.
    * A recording's parts go with it.
-   * @throws POLICY_RETAINED when its exhibit has a legal hold or an open case, or its retention is not over
+   * @throws POLICY_RETAINED when its exhibit or a release of it has a legal hold or an open case, or is retained
    */
   erase(ref: string, order: string, actor: Actor): Promise<VaultObject>;
   /** Moves the object into another record class. @throws POLICY_RETAINED when that would shorten its retention */
@@ -302,38 +297,8 @@ export interface Vault extends Labels, Cases, Disposal {
    */
   readonly rotate: Rotation["rotate"];
   readonly keyState: Rotation["keyState"];
-  /** The key-encryption keys that are still needed. */
-  keysInUse(): Promise<ReadonlySet<string>>;
   /** The storages' own checks: one line for each problem. */
   check(): Promise<string[]>;
   /** Closes the catalogue and the object store, and wipes the memory. Running operations reject. */
   close(): Promise<void>;
-}
-
-export interface VaultOptions {
-  readonly catalogue: Catalogue;
-  readonly objects: ObjectStore;
-  readonly keys: KeyWrapper;
-  /** Whether other notaries use the catalogue too, and may rotate the key. */
-  readonly isShared?: boolean;
-  /** Rejects while the object store is not known to be this notary's. */
-  readonly checkStore?: () => Promise<void>;
-  /** As `Notary.unconfirmedSeconds`. Default: none. */
-  readonly unconfirmedSeconds?: () => number;
-  /** How many of the log's entries came from a backup. Default: none. */
-  readonly restoredEntries?: number;
-  readonly notary: Pick<Notary, "register" | "entry" | "find" | "state">;
-  /** Signs the custody events. */
-  readonly issuer: NotaryIssuer;
-  /** Default: only "general", without retention. */
-  readonly recordClasses?: RecordClasses;
-  /** The classes in the log, which override `recordClasses`. Set when other notaries may change classes too. */
-  readonly loggedClasses?: () => RecordClasses;
-  /** Makes a change of a record class durable. Default: it lasts as long as the process. */
-  readonly saveRecordClass?: (name: string, retention: Retention) => Promise<void>;
-  /** Milliseconds of Unix time. */
-  readonly clock?: () => number;
-  /** Milliseconds without activity after which an upload may be removed. Default: 7 days. */
-  readonly uploadLife?: number;
-  readonly logger?: Logger;
 }

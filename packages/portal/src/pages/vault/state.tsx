@@ -77,6 +77,7 @@ export function RetentionBanner({ words, object, erasure }: RetentionBannerProps
           </>
         )}
         {retention !== "erased" && <Retention words={words} until={retainUntil} />}
+        {retention !== "erased" && object.releases && <p>{words.withReleases}</p>}
         {retention === "erased" && (
           <>
             <p>

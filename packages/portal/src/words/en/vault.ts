@@ -99,6 +99,7 @@ export const words = {
     erased: "Erased",
     wholeText: "The content is stored, encrypted. There is no legal hold and no retention period.",
     inCase: "In an open case",
+    withReleases: "While a hold, an open case or a disclosure keeps a redacted copy, it keeps this original too.",
     inCaseText: "It cannot be erased while one of its cases is open.",
     approved: "Disposal approved",
     disposalAt: "It will be erased after",
@@ -367,7 +368,8 @@ export const words = {
     POLICY_FORBIDDEN: "Your account may not do this.",
     POLICY_UNAUTHORISED: "You are no longer signed in. Reload the page and sign in again.",
     POLICY_CROSS_SITE: "You are no longer signed in. Reload the page and sign in again.",
-    POLICY_RETAINED: "A hold, an open case or the retention period prevents this. Nothing was done.",
+    POLICY_RETAINED:
+      "A hold, an open case or the retention period, of the record or of its redacted copy, prevents this. Nothing was done.",
     POLICY_ERASED: "The content was erased. Its fingerprint still proves what it was.",
     CONFLICT_EXISTS: "The content is stored more than once. Open the right one.",
     NOT_FOUND: "The vault has no such record.",

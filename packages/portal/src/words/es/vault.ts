@@ -101,6 +101,8 @@ export const words: typeof en = {
     erased: "Borrado",
     wholeText: "El contenido se guarda cifrado. Ninguna orden lo retiene y no corre ningún plazo de conservación.",
     inCase: "En un caso abierto",
+    withReleases:
+      "Mientras una retención, un caso abierto o una entrega conserve una copia con partes ocultas, conserva también este original.",
     inCaseText: "Nada puede borrarlo mientras uno de sus casos esté abierto.",
     approved: "Eliminación aprobada",
     disposalAt: "Se borrará después del",
@@ -379,7 +381,8 @@ export const words: typeof en = {
     POLICY_FORBIDDEN: "Su cuenta no puede hacer esto.",
     POLICY_UNAUTHORISED: "Su sesión ha terminado. Recargue la página e iníciela de nuevo.",
     POLICY_CROSS_SITE: "Su sesión ha terminado. Recargue la página e iníciela de nuevo.",
-    POLICY_RETAINED: "Una retención, un caso abierto o el plazo de conservación lo prohíbe. No se hizo nada.",
+    POLICY_RETAINED:
+      "Una retención, un caso abierto o el plazo de conservación, del registro o de su copia con partes ocultas, lo prohíbe. No se hizo nada.",
     POLICY_ERASED: "El contenido fue borrado. Su huella aún prueba qué era.",
     CONFLICT_EXISTS: "El contenido se guarda más de una vez. Abra el que corresponda.",
     NOT_FOUND: "La bóveda no tiene nada aquí.",

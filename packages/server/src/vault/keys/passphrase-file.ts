@@ -2,8 +2,10 @@
  * A generated passphrase in a file beside the keyring, so that a notary on one machine starts without asking. Anybody
  * who can read the folder can read the vault; a passphrase supplied by the operator is safer, and takes precedence.
  */
+
 import { randomBytes } from "node:crypto";
-import { AttestryError, isAttestryError } from "@attestry/core";
+import { AttestryError } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { readPrivateFile, writePrivateFile } from "../../system/private-file.ts";
 
 /**
@@ -11,14 +13,11 @@ import { readPrivateFile, writePrivateFile } from "../../system/private-file.ts"
  * @throws USAGE_PASSPHRASE when the file is empty, USAGE_FILE, UNAVAILABLE_STORAGE
  */
 export async function openOrCreatePassphrase(path: string): Promise<string> {
-  try {
-    return await readPassphrase(path);
-  } catch (error) {
-    if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
-  }
-  await writePrivateFile(path, `${randomBytes(24).toString("base64url")}\n`).catch((error: unknown) => {
-    if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error; // another process created it first
-  });
+  const known = await readPassphrase(path).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
+  if (known !== undefined) return known;
+  // Another process may create it first.
+  const fresh = `${randomBytes(24).toString("base64url")}\n`;
+  await writePrivateFile(path, fresh).catch(fallbackIf(hasCode("CONFLICT_EXISTS"), undefined));
   return readPassphrase(path);
 }
 

@@ -18,14 +18,11 @@ export function newObjectId(): string {
   return id;
 }
 
-/**
- * Returns the text if it has the form of an object's id.
- * @throws MALFORMED_REQUEST
- */
+/** RFC 4648 §3.5: the two unused bits of the last character are zero, so that each id has one spelling. */
+export const isObjectId = (text: string): boolean => /^[a-z2-7]{25}[aeimquy4]$/.test(text);
+
+/** Returns the text if it has the form of an object's id. @throws MALFORMED_REQUEST */
 export function parseObjectId(text: string): string {
-  // RFC 4648 §3.5: the two unused bits of the last character are zero, so that each id has one spelling.
-  if (!/^[a-z2-7]{25}[aeimquy4]$/.test(text)) {
-    throw new AttestryError("MALFORMED_REQUEST", "This is not the id of a stored object.");
-  }
+  if (!isObjectId(text)) throw new AttestryError("MALFORMED_REQUEST", "This is not the id of a stored object.");
   return text;
 }

@@ -3,7 +3,9 @@
  * it is whole, and then never changes. The store need not be trusted: the data is encrypted, and every segment is
  * authenticated when it is decrypted. Every driver passes `object-store.contract.ts`.
  */
-import { AttestryError, isAttestryError } from "@attestry/core";
+
+import { AttestryError } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { segmentLength } from "../format/geometry.ts";
 import { parseObjectId } from "./object-id.ts";
 
@@ -63,25 +65,11 @@ export interface ObjectStore {
   close(): Promise<void>;
 }
 
-export { newObjectId } from "./object-id.ts";
+export { isObjectId, newObjectId } from "./object-id.ts";
 
 /** Removes unused ciphertext. Returns false while the storage retains it; a later sweep then removes it. */
 export async function discard(objects: Pick<ObjectStore, "remove">, id: string): Promise<boolean> {
-  try {
-    await objects.remove(id);
-    return true;
-  } catch (error) {
-    if (isAttestryError(error) && error.code === "POLICY_RETAINED") return false;
-    throw error;
-  }
-}
-
-export function isObjectId(text: string): boolean {
-  try {
-    return parseObjectId(text) === text;
-  } catch {
-    return false; // harmless: probe
-  }
+  return objects.remove(id).then(() => true, fallbackIf(hasCode("POLICY_RETAINED"), false));
 }
 
 /** @throws MALFORMED_REQUEST when the text is not an object's id */

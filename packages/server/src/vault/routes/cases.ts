@@ -2,7 +2,7 @@
 import { AttestryError } from "@attestry/core";
 import type { Notes } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
-import { Type } from "typebox";
+import { type Static, Type } from "typebox";
 import { foldCase } from "../../access/case-number.ts";
 import { forbidCaching } from "../../http/no-store.ts";
 import { resource } from "../../http/resource.ts";
@@ -13,11 +13,8 @@ import type { Case } from "../vault.ts";
 import type { VaultRouteContext } from "./context.ts";
 import { showObject, visibleCases } from "./in-case.ts";
 import { actorOf } from "./objects.ts";
-import { notesSchema, objectSchema, type RefParams, refParams } from "./schemas.ts";
+import { common, notesSchema, objectSchema, type RefParams, refParams, strict, text } from "./schemas.ts";
 
-const strict = { additionalProperties: false } as const;
-const text = Type.String({ minLength: 1, maxLength: 512 });
-const common = { tags: ["vault"], security: [{ administrator: [] }] };
 const caseSchema = resource("Case", "A case. While it is open, its exhibits cannot be erased", {
   number: text,
   isOpen: Type.Boolean(),
@@ -25,13 +22,15 @@ const caseSchema = resource("Case", "A case. While it is open, its exhibits cann
   notes: Type.Optional(notesSchema),
 });
 
-interface CaseQuery {
-  readonly number?: string;
-  readonly text?: string;
-  readonly isOpen?: boolean;
-  readonly cursor?: string;
-}
-
+const caseQuery = Type.Object(
+  {
+    number: Type.Optional(text),
+    text: Type.Optional(Type.String({ maxLength: 512, description: "Words of the number, title, officer or notes" })),
+    isOpen: Type.Optional(Type.Boolean()),
+    cursor: Type.Optional(Type.String({ pattern: "^[0-9]{1,9}$", description: "`next` of the previous page" })),
+  },
+  strict,
+);
 const pageSize = 100;
 
 export async function caseRoutes(app: FastifyInstance, { vault }: VaultRouteContext): Promise<void> {
@@ -43,23 +42,13 @@ export async function caseRoutes(app: FastifyInstance, { vault }: VaultRouteCont
     return { number, isOpen, ...(openedAt !== undefined && { openedAt: isoTime(openedAt) }), ...(notes && { notes }) };
   };
 
-  app.get<{ Querystring: CaseQuery }>("/v1/cases", {
+  app.get<{ Querystring: Static<typeof caseQuery> }>("/v1/cases", {
     config: { permission: "object:read", inCase: true },
     schema: {
       ...common,
       operationId: "listCases",
       summary: "Find cases, newest first",
-      querystring: Type.Object(
-        {
-          number: Type.Optional(text),
-          text: Type.Optional(
-            Type.String({ maxLength: 512, description: "Words of the number, title, officer or notes" }),
-          ),
-          isOpen: Type.Optional(Type.Boolean()),
-          cursor: Type.Optional(Type.String({ pattern: "^[0-9]{1,9}$", description: "`next` of the previous page" })),
-        },
-        strict,
-      ),
+      querystring: caseQuery,
       response: {
         200: Type.Object({ cases: Type.Array(caseSchema), next: Type.Optional(Type.String()) }),
         ...failures,

@@ -1,19 +1,28 @@
 /** The private labels of the vault's objects. */
+
 import { AttestryError, checkCustodyText } from "@attestry/core";
 import type { Notes, ObjectLabel } from "@attestry/core/client";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
 import { foldCase } from "../../access/case-number.ts";
-import { principalOf } from "../../access/hook.ts";
 import { forbidCaching } from "../../http/no-store.ts";
 import { resource } from "../../http/resource.ts";
 import { failures } from "../../http/schemas.ts";
 import type { VaultRouteContext } from "./context.ts";
 import { limitOf, limitToCases, visibleCases } from "./in-case.ts";
 import { actorOf } from "./objects.ts";
-import { notesSchema, type RefParams, refParams, type UploadParams, uploadParams } from "./schemas.ts";
+import {
+  common,
+  notesSchema,
+  type RefParams,
+  refParams,
+  strict,
+  text,
+  type UploadParams,
+  uploadParams,
+} from "./schemas.ts";
+import { checkOwn } from "./uploads.ts";
 
-const strict = { additionalProperties: false } as const;
 const file = Type.Object(
   {
     name: Type.String({ minLength: 1, maxLength: 255 }),
@@ -32,15 +41,14 @@ const preview = Type.Object(
   },
   strict,
 );
-const caseNumber = Type.String({ minLength: 1, maxLength: 512 });
 const parts = { file: Type.Optional(file), preview: Type.Optional(preview) };
 const label = resource(
   "ObjectLabel",
   "What tells objects apart in a list; it is private, and nothing of it is signed",
-  { ...parts, notes: Type.Optional(notesSchema), cases: Type.Optional(Type.Array(caseNumber)) },
+  { ...parts, notes: Type.Optional(notesSchema), cases: Type.Optional(Type.Array(text)) },
   strict,
 );
-const common = { tags: ["vault"], security: [{ administrator: [] }], response: { 200: label, ...failures } };
+const labelling = { ...common, response: { 200: label, ...failures } };
 
 export async function labelRoutes(app: FastifyInstance, { vault }: VaultRouteContext): Promise<void> {
   if (vault === undefined) return;
@@ -56,7 +64,7 @@ export async function labelRoutes(app: FastifyInstance, { vault }: VaultRouteCon
   app.post<{ Params: UploadParams; Body: ObjectLabel }>("/v1/uploads/:id/label", {
     config: { permission: "object:store", unlimited: true },
     schema: {
-      ...common,
+      ...labelling,
       operationId: "labelUpload",
       summary: "Set an upload's file name, time and preview",
       description: "The label is encrypted and never reaches the log. `file` and `preview` are each set once.",
@@ -65,8 +73,7 @@ export async function labelRoutes(app: FastifyInstance, { vault }: VaultRouteCon
     },
     async handler(request) {
       const { id } = request.params;
-      if ((await vault.uploader(id)) !== principalOf(request).name)
-        throw new AttestryError("NOT_FOUND", "There is no such upload.");
+      checkOwn(await vault.uploader(id), request);
       await vault.addLabel(id, request.body);
       return vault.label(id);
     },
@@ -74,14 +81,14 @@ export async function labelRoutes(app: FastifyInstance, { vault }: VaultRouteCon
 
   app.get<{ Params: RefParams }>("/v1/objects/:ref/label", {
     config: { permission: "object:read", inCase: true },
-    schema: { ...common, operationId: "getLabel", summary: "An object's private label", params: refParams },
+    schema: { ...labelling, operationId: "getLabel", summary: "An object's private label", params: refParams },
     handler: async (request) => show(request, (await vault.object(request.params.ref)).id),
   });
 
   app.post<{ Params: RefParams; Body: NonNullable<ObjectLabel["preview"]> }>("/v1/objects/:ref/preview", {
     config: { permission: "object:classify", inCase: true },
     schema: {
-      ...common,
+      ...labelling,
       operationId: "addPreview",
       summary: "Add the length and thumbnail of a recording that has none",
       params: refParams,
@@ -97,7 +104,7 @@ export async function labelRoutes(app: FastifyInstance, { vault }: VaultRouteCon
   app.post<{ Params: RefParams; Body: Notes }>("/v1/objects/:ref/notes", {
     config: { permission: "object:classify", inCase: true },
     schema: {
-      ...common,
+      ...labelling,
       operationId: "setNotes",
       summary: "Set an exhibit's title, officer or notes",
       description: "What is left out stays as it is. An empty text removes it.",
@@ -114,13 +121,13 @@ export async function labelRoutes(app: FastifyInstance, { vault }: VaultRouteCon
   app.post<{ Params: RefParams; Body: { number: string; remove?: boolean } }>("/v1/objects/:ref/cases", {
     config: { permission: "object:classify", inCase: true },
     schema: {
-      ...common,
+      ...labelling,
       operationId: "changeCases",
       summary: "File an object under a case, or remove it from one",
       description:
         "A new number makes a case. Filing is a custody event; the number is encrypted, and never reaches the log.",
       params: refParams,
-      body: Type.Object({ number: caseNumber, remove: Type.Optional(Type.Boolean()) }, strict),
+      body: Type.Object({ number: text, remove: Type.Optional(Type.Boolean()) }, strict),
     },
     async handler(request) {
       const { number, remove } = request.body;

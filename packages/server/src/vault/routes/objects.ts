@@ -2,10 +2,12 @@
  * The vault's objects: storing in one request, searching, reading by range, and the actions of custody. Each action is
  * in the log before it is carried out.
  */
+
 import { Readable } from "node:stream";
 import { AttestryError, decodeHex, encodeHex, equalBytes } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { type Static, Type } from "typebox";
 import { principalOf } from "../../access/hook.ts";
 import { streamBody } from "../../http/body.ts";
 import { forbidCaching } from "../../http/no-store.ts";
@@ -17,33 +19,63 @@ import type { Actor, Reading, Vault, VaultObject } from "../vault.ts";
 import type { VaultRouteContext } from "./context.ts";
 import { limitOf, limitToCases, showObject } from "./in-case.ts";
 import {
-  type ClassBody,
-  classBody,
   classList,
+  common,
   custodyList,
-  type ExportBody,
-  exportBody,
-  type HashParams,
-  hashParams,
-  type ObjectQueryParams,
-  type OrderBody,
-  objectPage,
-  objectQuery,
+  hash,
   objectSchema,
-  orderBody,
   type PurposeQuery,
   purposeQuery,
   type RefParams,
   refParams,
-  type StoreQuery,
-  storeQuery,
+  strict,
+  text,
   toClassList,
   toCustodyJson,
   toObjectJson,
 } from "./schemas.ts";
 
-const tags = ["vault"];
-const security = [{ administrator: [] }];
+const day = (description: string) =>
+  Type.Optional(Type.String({ pattern: "^[1-9]\\d{3}-\\d\\d-\\d\\d$", description }));
+
+const objectQuery = Type.Object(
+  {
+    hash: Type.Optional(hash),
+    subject: Type.Optional(text),
+    recordClass: Type.Optional(text),
+    state: Type.Optional(Type.Union([Type.Literal("whole"), Type.Literal("erased")])),
+    device: Type.Optional(
+      Type.String({ pattern: "^[A-Za-z0-9._-]{1,64}$", description: "The recorder's name in the record number" }),
+    ),
+    day: day("By the time in a recording's name or its file's date; without either, when it was stored"),
+    from: day("The first of a range of such days"),
+    to: day("The last of them"),
+    text: Type.Optional({ ...text, description: "Words of the record number, file name, title, officer or notes" }),
+    officer: Type.Optional(text),
+    disposal: Type.Optional(
+      Type.Unsafe<"due" | "approved">(
+        Type.String({ enum: ["due", "approved"], description: "due: its retention is over, and nothing keeps it" }),
+      ),
+    ),
+    withoutParts: Type.Optional(Type.Boolean({ description: "Leaves out the proofs and sidecars of recordings" })),
+    timeZone: Type.Optional(
+      Type.String({ maxLength: 64, description: "Of the days, like America/Denver. Default: UTC" }),
+    ),
+    case: Type.Optional(text),
+    withoutProofs: Type.Optional(
+      Type.Boolean({ description: "Leaves out the proofs that are stored beside recordings" }),
+    ),
+    cursor: Type.Optional(Type.String({ pattern: "^[0-9]{1,16}$", description: "`next` of the previous page" })),
+    limit: Type.Integer({ minimum: 1, maximum: 200, default: 50 }),
+  },
+  strict,
+);
+
+const objectPage = Type.Object({ objects: Type.Array(objectSchema), next: Type.Optional(Type.String()) });
+const exportBody = Type.Object({ purpose: text }, strict);
+const orderBody = Type.Object({ order: { ...text, description: "The order's file number" }, purpose: text }, strict);
+const classBody = Type.Object({ recordClass: text, purpose: text }, strict);
+const storeQuery = Type.Object({ purpose: Type.Optional(text), recordClass: Type.Optional(text) }, strict);
 
 /** The acting user and their purpose, for a custody event. */
 export function actorOf(request: FastifyRequest, purpose: string): Actor {
@@ -59,29 +91,27 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
   app.get("/v1/record-classes", {
     config: { permission: "class:read", inCase: true },
     schema: {
-      tags,
+      ...common,
       summary: "The record classes and their retention periods",
-      security,
       response: { 200: classList, ...failures },
     },
     handler: async () => toClassList(vault.recordClasses()),
   });
 
-  app.get<{ Querystring: ObjectQueryParams }>("/v1/objects", {
+  app.get<{ Querystring: Static<typeof objectQuery> }>("/v1/objects", {
     config: { permission: "object:read", inCase: true },
     schema: {
-      tags,
+      ...common,
       summary: "Find objects, newest first",
-      security,
       querystring: objectQuery,
       response: { 200: objectPage, ...failures },
     },
     async handler(request) {
-      const { hash, cursor, ...terms } = request.query;
+      const { hash: hex, cursor, ...terms } = request.query;
       const { objects, next } = await vault.find({
         ...terms,
         within: limitOf(request),
-        contentHash: hash === undefined ? undefined : decodeHex(hash),
+        contentHash: hex === undefined ? undefined : decodeHex(hex),
         below: cursor === undefined ? undefined : Number(cursor),
       });
       // A mismatch of another part was reported. It keeps the exhibit from being changed, not from being listed.
@@ -93,46 +123,45 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
 
   app.get<{ Params: RefParams }>("/v1/objects/:ref", {
     config: { permission: "object:read", inCase: true },
-    schema: { tags, summary: "One object", security, params: refParams, response: { 200: objectSchema, ...failures } },
+    schema: { ...common, summary: "One object", params: refParams, response: { 200: objectSchema, ...failures } },
     handler: async (request) => showObject(vault, request, await vault.object(request.params.ref)),
   });
 
   app.get<{ Params: RefParams; Querystring: PurposeQuery }>("/v1/objects/:ref/content", {
     config: { permission: "object:read", inCase: true, unlimited: true },
     schema: {
-      tags,
+      ...common,
       operationId: "getContent",
       produces: ["application/octet-stream"],
       manual: { statuses: [200, 206], headers: { type: "object", properties: { Range: { type: "string" } } } },
       summary: "An object's content, or a range of it",
       description:
         "With a Range header only the segments in that range are decrypted. The access is added to the custody record.",
-      security,
       params: refParams,
       querystring: purposeQuery,
     },
     async handler(request, reply) {
       const { ref } = request.params;
       const access = actorOf(request, request.query.purpose ?? "viewing");
-      const { id, size } = await vault.object(ref);
+      const object = await vault.object(ref);
+      const { id, size } = object;
       const range = parseRange(request.headers.range, size);
       reply.header("accept-ranges", "bytes");
       if (range === "unsatisfiable") {
         reply.code(416).header("content-range", `bytes */${size}`);
         return reply.send();
       }
-      if (request.method === "HEAD") return send(reply, await headOnly(vault, id));
+      if (request.method === "HEAD") return send(reply, { object, start: 0, end: size, content: Readable.from([]) });
       return send(reply, await vault.read(id, access, range), range !== undefined);
     },
   });
 
-  app.post<{ Params: RefParams; Body: ExportBody }>("/v1/objects/:ref/export", {
+  app.post<{ Params: RefParams; Body: { purpose: string } }>("/v1/objects/:ref/export", {
     config: { permission: "object:export", inCase: true },
     schema: {
-      tags,
+      ...common,
       produces: ["application/octet-stream"],
       summary: "Export an object's content from the agency",
-      security,
       params: refParams,
       body: exportBody,
     },
@@ -143,10 +172,9 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
   app.get<{ Params: RefParams }>("/v1/objects/:ref/custody", {
     config: { permission: "custody:read", inCase: true },
     schema: {
-      tags,
+      ...common,
       summary: "Who did what to an object, when, and for what purpose",
       description: "Each event's SHA-256 is in the log, so changed or missing events are detected.",
-      security,
       params: refParams,
       response: { 200: custodyList, ...failures },
     },
@@ -161,12 +189,11 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
   orderRoute(app, vault, "release", "Lift a legal hold");
   orderRoute(app, vault, "erase", "Erase content permanently, on a lawful order");
 
-  app.post<{ Params: RefParams; Body: ClassBody }>("/v1/objects/:ref/reclassify", {
+  app.post<{ Params: RefParams; Body: Static<typeof classBody> }>("/v1/objects/:ref/reclassify", {
     config: { permission: "object:classify", inCase: true },
     schema: {
-      tags,
+      ...common,
       summary: "Move an object to another record class",
-      security,
       params: refParams,
       body: classBody,
       response: { 200: objectSchema, ...failures },
@@ -180,12 +207,11 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
 }
 
 function orderRoute(app: FastifyInstance, vault: Vault, act: "hold" | "release" | "erase", summary: string): void {
-  app.post<{ Params: RefParams; Body: OrderBody }>(`/v1/objects/:ref/${act}`, {
+  app.post<{ Params: RefParams; Body: { order: string; purpose: string } }>(`/v1/objects/:ref/${act}`, {
     config: act === "erase" ? { permission: "object:erase" } : { permission: "object:hold", inCase: true },
     schema: {
-      tags,
+      ...common,
       summary,
-      security,
       params: refParams,
       body: orderBody,
       response: { 200: objectSchema, ...failures },
@@ -197,35 +223,31 @@ function orderRoute(app: FastifyInstance, vault: Vault, act: "hold" | "release" 
   });
 }
 
-interface StoringParts {
-  readonly vault: Vault;
-  readonly notary: Notary;
-}
-
 /** This route has its own Fastify scope, because its request bodies are streamed instead of read into memory. */
-async function storingRoute(app: FastifyInstance, { vault, notary }: StoringParts): Promise<void> {
+async function storingRoute(app: FastifyInstance, { vault, notary }: { vault: Vault; notary: Notary }): Promise<void> {
   app.removeAllContentTypeParsers();
   app.addContentTypeParser("*", (_request, payload, done) => done(null, payload));
-  app.put<{ Params: HashParams; Querystring: StoreQuery }>("/v1/objects/:hash", {
+  app.put<{ Params: { hash: string }; Querystring: Static<typeof storeQuery> }>("/v1/objects/:hash", {
     config: { permission: "object:store", unlimited: true, longBody: true },
     bodyLimit: Number.MAX_SAFE_INTEGER,
     schema: {
-      tags,
+      ...common,
       operationId: "storeObject",
       consumes: ["application/octet-stream"],
       summary: "Store content whose statement is in the log",
       description:
         "Body: the content, whose SHA-256 is in the path. For large content or unreliable connections, use an upload (`/v1/uploads`).",
-      security,
-      params: hashParams,
+      params: Type.Object({ hash }, strict),
       querystring: storeQuery,
       response: { 200: objectSchema, ...failures },
     },
     async handler(request) {
       const { query, params, headers } = request;
       const access = actorOf(request, query.purpose ?? "storing");
-      const hash = decodeHex(params.hash);
-      const entryIndex = await statementAbout(hash);
+      const digest = decodeHex(params.hash);
+      const entry = await findNewest(notary, { digest });
+      if (entry === undefined)
+        throw new AttestryError("NOT_FOUND", "No statement about this content is in the log. Notarize it first.");
       const length = headers["content-length"];
       const { id } = await vault.begin({
         who: access.who,
@@ -236,28 +258,17 @@ async function storingRoute(app: FastifyInstance, { vault, notary }: StoringPart
       try {
         await vault.append(id, 0, streamBody(request.body));
         const { content } = await vault.complete(id);
-        if (!equalBytes(content.hash, hash)) {
+        if (!equalBytes(content.hash, digest)) {
           const message = `The content's SHA-256 is ${encodeHex(content.hash)}, not the one in the address.`;
           throw new AttestryError("VERIFY_DIGEST", message);
         }
-        return toObjectJson(await vault.commit(id, { entryIndex }, access));
+        return toObjectJson(await vault.commit(id, { entryIndex: entry.index }, access));
       } catch (error) {
         await vault.cancel(id); // the client does not know the upload's id, so it cannot be resumed
         throw error;
       }
     },
   });
-
-  async function statementAbout(digest: Uint8Array): Promise<number> {
-    const entry = await findNewest(notary, { digest });
-    if (entry !== undefined) return entry.index;
-    throw new AttestryError("NOT_FOUND", "No statement about this content is in the log. Notarize it first.");
-  }
-}
-
-async function headOnly(vault: Vault, id: string): Promise<Reading> {
-  const object = await vault.object(id);
-  return { object, start: 0, end: object.size, content: { async *[Symbol.asyncIterator]() {} } };
 }
 
 /** Sends content with headers that forbid caching it, or running it as a page of the notary's own origin. */

@@ -1,7 +1,8 @@
 /** JSON schemas of the vault: objects, custody, and requests. */
 
 import { encodeBase64, encodeHex } from "@attestry/core";
-import { type TSchema, Type } from "typebox";
+import type { FastifySchema } from "fastify";
+import { type TSchema, type TString, Type } from "typebox";
 import { resource } from "../../http/resource.ts";
 import { isoTime } from "../../system/iso-time.ts";
 import type { CustodyRecord } from "../custody-record.ts";
@@ -9,11 +10,13 @@ import type { RecordClasses, Retention } from "../retention.ts";
 import type { Upload, VaultObject } from "../vault.ts";
 
 const uint = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
-const hash = Type.String({ pattern: "^[0-9a-f]{64}$", description: "SHA-256, lower-case hexadecimal" });
-const text = Type.String({ minLength: 1, maxLength: 512 });
+export const hash: TString = Type.String({ pattern: "^[0-9a-f]{64}$", description: "SHA-256, lower-case hexadecimal" });
+export const text: TString = Type.String({ minLength: 1, maxLength: 512 });
 const id = Type.String({ pattern: "^[a-z2-7]{26}$", description: "An id of 26 letters and digits" });
 const time = Type.String({ description: "ISO 8601" });
-const strict = { additionalProperties: false } as const;
+export const strict = { additionalProperties: false } as const;
+/** What the schemas of all the vault's routes have. */
+export const common: FastifySchema = { tags: ["vault"], security: [{ administrator: [] }] };
 
 export interface RefParams {
   readonly ref: string;
@@ -22,11 +25,6 @@ export const refParams: TSchema = Type.Object(
   { ref: Type.Union([id, hash], { description: "An object's id, or the SHA-256 of its content" }) },
   strict,
 );
-
-export interface HashParams {
-  readonly hash: string;
-}
-export const hashParams: TSchema = Type.Object({ hash }, strict);
 
 export interface UploadParams {
   readonly id: string;
@@ -38,32 +36,6 @@ export interface PurposeQuery {
 }
 export const purposeQuery: TSchema = Type.Object({ purpose: Type.Optional(text) }, strict);
 
-export interface StoreQuery extends PurposeQuery {
-  readonly recordClass?: string;
-}
-export const storeQuery: TSchema = Type.Object(
-  { purpose: Type.Optional(text), recordClass: Type.Optional(text) },
-  strict,
-);
-
-export interface ExportBody {
-  readonly purpose: string;
-}
-export const exportBody: TSchema = Type.Object({ purpose: text }, strict);
-
-export interface OrderBody extends ExportBody {
-  readonly order: string;
-}
-export const orderBody: TSchema = Type.Object(
-  { order: Type.String({ minLength: 1, maxLength: 512, description: "The order's file number" }), purpose: text },
-  strict,
-);
-
-export interface ClassBody extends ExportBody {
-  readonly recordClass: string;
-}
-export const classBody: TSchema = Type.Object({ recordClass: text, purpose: text }, strict);
-
 export const notesSchema: TSchema = resource(
   "Notes",
   "What staff write about an exhibit or a case. It is encrypted, and never reaches the log",
@@ -71,59 +43,6 @@ export const notesSchema: TSchema = resource(
     title: Type.Optional(Type.String({ maxLength: 200 })),
     officer: Type.Optional(Type.String({ maxLength: 200 })),
     notes: Type.Optional(Type.String({ maxLength: 10_000 })),
-  },
-  strict,
-);
-
-const day = (description: string) =>
-  Type.Optional(Type.String({ pattern: "^[1-9]\\d{3}-\\d\\d-\\d\\d$", description }));
-
-export interface ObjectQueryParams {
-  readonly hash?: string;
-  readonly subject?: string;
-  readonly recordClass?: string;
-  readonly state?: VaultObject["state"];
-  readonly device?: string;
-  readonly day?: string;
-  readonly from?: string;
-  readonly to?: string;
-  readonly text?: string;
-  readonly officer?: string;
-  readonly disposal?: "due" | "approved";
-  readonly withoutParts?: boolean;
-  readonly timeZone?: string;
-  readonly case?: string;
-  readonly withoutProofs?: boolean;
-  readonly cursor?: string;
-  readonly limit: number;
-}
-export const objectQuery: TSchema = Type.Object(
-  {
-    hash: Type.Optional(hash),
-    subject: Type.Optional(text),
-    recordClass: Type.Optional(text),
-    state: Type.Optional(Type.Union([Type.Literal("whole"), Type.Literal("erased")])),
-    device: Type.Optional(
-      Type.String({ pattern: "^[A-Za-z0-9._-]{1,64}$", description: "The recorder's name in the record number" }),
-    ),
-    day: day("By the time in a recording's name or its file's date; without either, when it was stored"),
-    from: day("The first of a range of such days"),
-    to: day("The last of them"),
-    text: Type.Optional({ ...text, description: "Words of the record number, file name, title, officer or notes" }),
-    officer: Type.Optional(text),
-    disposal: Type.Optional(
-      Type.String({ enum: ["due", "approved"], description: "due: its retention is over, and nothing keeps it" }),
-    ),
-    withoutParts: Type.Optional(Type.Boolean({ description: "Leaves out the proofs and sidecars of recordings" })),
-    timeZone: Type.Optional(
-      Type.String({ maxLength: 64, description: "Of the days, like America/Denver. Default: UTC" }),
-    ),
-    case: Type.Optional(text),
-    withoutProofs: Type.Optional(
-      Type.Boolean({ description: "Leaves out the proofs that are stored beside recordings" }),
-    ),
-    cursor: Type.Optional(Type.String({ pattern: "^[0-9]{1,16}$", description: "`next` of the previous page" })),
-    limit: Type.Integer({ minimum: 1, maximum: 200, default: 50 }),
   },
   strict,
 );
@@ -165,10 +84,6 @@ export const objectSchema: TSchema = resource(
     ),
   },
 );
-export const objectPage: TSchema = Type.Object({
-  objects: Type.Array(objectSchema),
-  next: Type.Optional(Type.String()),
-});
 
 export const uploadSchema: TSchema = Type.Object({
   id,
@@ -261,13 +176,7 @@ export function toObjectJson(object: VaultObject): ObjectJson {
 }
 
 export function toUploadJson({ id, offset, size, content, recordClass }: Upload): ObjectJson {
-  return {
-    id,
-    offset,
-    ...(size === undefined ? {} : { size }),
-    ...(content === undefined ? {} : { hash: encodeHex(content.hash) }),
-    recordClass,
-  };
+  return { id, offset, size, hash: content && encodeHex(content.hash), recordClass };
 }
 
 export function toCustodyJson({ event, bytes, entryIndex }: CustodyRecord): ObjectJson {

@@ -3,7 +3,9 @@
  * (https://tus.io/protocols/resumable-upload) with creation, creation-defer-length, expiration and termination, over
  * the vault. The signed statement then turns the upload into an object.
  */
-import { AttestryError, encodeHex, isAttestryError } from "@attestry/core";
+
+import { AttestryError, encodeHex } from "@attestry/core";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { principalOf } from "../../access/hook.ts";
 import { statementTypes, streamBody, takeBytes } from "../../http/body.ts";
@@ -12,6 +14,7 @@ import type { Upload, Vault } from "../vault.ts";
 import type { VaultRouteContext } from "./context.ts";
 import { actorOf } from "./objects.ts";
 import {
+  common,
   objectSchema,
   type PurposeQuery,
   purposeQuery,
@@ -23,8 +26,6 @@ import {
 } from "./schemas.ts";
 import { tusHeaders } from "./tus-headers.ts";
 
-const tags = ["vault"];
-const security = [{ administrator: [] }];
 const version = "1.0.0";
 const maxMetadata = 4096;
 const config = { permission: "object:store", unlimited: true } as const;
@@ -39,10 +40,9 @@ export async function uploadRoutes(app: FastifyInstance, context: VaultRouteCont
     config,
     exposeHeadRoute: false, // tus defines its own HEAD
     schema: {
-      tags,
+      ...common,
       operationId: "getUpload",
       summary: "An upload's offset and state",
-      security,
       params: uploadParams,
       response: { 200: uploadSchema, ...failures },
     },
@@ -74,13 +74,12 @@ async function tusRoutes(app: FastifyInstance, { vault }: { vault: Vault }): Pro
   app.post("/v1/uploads", {
     config,
     schema: {
-      tags,
+      ...common,
       operationId: "createUpload",
       manual: tusHeaders.create,
       summary: "Start an upload (tus)",
       description:
         "`Upload-Metadata` may contain `contentType` (or `filetype`) and `recordClass`; all of it is returned with the upload.",
-      security,
     },
     async handler(request, reply) {
       const metadata = oneHeader(request, "upload-metadata") ?? "";
@@ -98,7 +97,7 @@ async function tusRoutes(app: FastifyInstance, { vault }: { vault: Vault }): Pro
 
   app.head<{ Params: UploadParams }>("/v1/uploads/:id", {
     config: { ...config, swagger: { exposeHeadRoute: true } },
-    schema: { tags, manual: tusHeaders.offset, summary: "An upload's offset (tus)", security, params: uploadParams },
+    schema: { ...common, manual: tusHeaders.offset, summary: "An upload's offset (tus)", params: uploadParams },
     handler: async (request, reply) =>
       state(reply, await ownUpload(vault, request))
         .code(200)
@@ -109,14 +108,13 @@ async function tusRoutes(app: FastifyInstance, { vault }: { vault: Vault }): Pro
     config: { ...config, longBody: true },
     bodyLimit: Number.MAX_SAFE_INTEGER,
     schema: {
-      tags,
+      ...common,
       operationId: "appendToUpload",
       manual: tusHeaders.append,
       summary: "Add content at an offset (tus)",
       description:
         "After a lost connection, resume at the offset that was stored. The response to the last part has the content's SHA-256 in `Attestry-Content-Hash`.",
       consumes: ["application/offset+octet-stream"],
-      security,
       params: uploadParams,
     },
     async handler(request, reply) {
@@ -138,11 +136,10 @@ async function tusRoutes(app: FastifyInstance, { vault }: { vault: Vault }): Pro
   app.delete<{ Params: UploadParams }>("/v1/uploads/:id", {
     config,
     schema: {
-      tags,
+      ...common,
       operationId: "cancelUpload",
       manual: tusHeaders.cancel,
       summary: "Cancel an upload (tus)",
-      security,
       params: uploadParams,
     },
     async handler(request, reply) {
@@ -161,13 +158,12 @@ async function commitRoute(app: FastifyInstance, context: VaultRouteContext & { 
     bodyLimit: 256 * 1024,
     config,
     schema: {
-      tags,
+      ...common,
       operationId: "commitUpload",
       summary: "Turn a complete upload into an object, with a signed statement about its content",
       description:
         "Body: COSE_Sign1. The statement is registered unless it already is. Repeating the request returns the same object.",
       consumes: ["application/cose"],
-      security,
       params: uploadParams,
       querystring: purposeQuery,
       response: { 200: objectSchema, ...failures },
@@ -178,11 +174,8 @@ async function commitRoute(app: FastifyInstance, context: VaultRouteContext & { 
       const access = actorOf(request, request.query.purpose ?? "storing");
       const { vault } = context;
       const { id } = request.params;
-      const upload = await vault.upload(id).catch((error: unknown) => {
-        // A client that missed the answer to its first commit repeats it: the vault finds the object by its id.
-        if (isAttestryError(error) && error.code === "NOT_FOUND") return undefined;
-        throw error;
-      });
+      // A client that missed the answer to its first commit repeats it: the vault finds the object by its id.
+      const upload = await vault.upload(id).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
       if (upload !== undefined) {
         checkOwn(upload.who, request);
         // When the length was deferred, the statement's hash decides whether the content is complete.
@@ -200,7 +193,8 @@ async function ownUpload(vault: Vault, request: FastifyRequest): Promise<Upload>
   return upload;
 }
 
-function checkOwn(who: string, request: FastifyRequest): void {
+/** @throws NOT_FOUND */
+export function checkOwn(who: string, request: FastifyRequest): void {
   if (who !== principalOf(request).name) throw new AttestryError("NOT_FOUND", "There is no such upload.");
 }
 

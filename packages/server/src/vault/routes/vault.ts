@@ -5,22 +5,20 @@
 import { isAttestryError } from "@attestry/core";
 import { recordClassName } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
-import { type TSchema, Type } from "typebox";
+import { type Static, Type } from "typebox";
 import type { ActionName, Facts } from "../../access/action-event.ts";
 import { principalOf } from "../../access/hook.ts";
 import { forbidCaching } from "../../http/no-store.ts";
 import { resource } from "../../http/resource.ts";
 import { failures } from "../../http/schemas.ts";
-import { maxRetentionDays, type Retention } from "../retention.ts";
+import { maxRetentionDays } from "../retention.ts";
 import type { VaultRouteContext } from "./context.ts";
-import { classList, toClassList } from "./schemas.ts";
+import { classList, common, strict, toClassList } from "./schemas.ts";
 
-const tags = ["vault"];
-const security = [{ administrator: [] }];
 const config = { permission: "vault:manage" } as const;
 const uint = Type.Integer({ minimum: 0 });
 
-const keyState: TSchema = resource("VaultKeys", "The vault's keys", {
+const keyState = resource("VaultKeys", "The vault's keys", {
   key: Type.String({ description: "The current key-encryption key" }),
   pending: Type.Integer({ description: "Data keys that are still wrapped with another key: a rotation is unfinished" }),
   rotation: Type.Object({
@@ -31,22 +29,17 @@ const keyState: TSchema = resource("VaultKeys", "The vault's keys", {
   }),
 });
 
-interface ClassSetting {
-  readonly name: string;
-  readonly retention: Retention;
-}
-
-const classSetting: TSchema = Type.Object(
+const classSetting = Type.Object(
   {
     name: Type.String({ ...recordClassName }),
     retention: Type.Union([Type.Integer({ minimum: 0, maximum: maxRetentionDays * 86_400 }), Type.Literal("forever")], {
       description: "Minimum retention of objects stored from now on, in seconds, or forever",
     }),
   },
-  { additionalProperties: false },
+  strict,
 );
 
-const rotateBody: TSchema = Type.Object(
+const rotateBody = Type.Object(
   {
     forget: Type.Optional(
       Type.Boolean({
@@ -54,20 +47,19 @@ const rotateBody: TSchema = Type.Object(
       }),
     ),
   },
-  { additionalProperties: false },
+  strict,
 );
 
 export async function vaultRoutes(app: FastifyInstance, { vault, access }: VaultRouteContext): Promise<void> {
   if (vault === undefined) return;
   forbidCaching(app);
 
-  app.post<{ Body: ClassSetting }>("/v1/record-classes", {
+  app.post<{ Body: Static<typeof classSetting> }>("/v1/record-classes", {
     config,
     schema: {
-      tags,
+      ...common,
       summary: "Add a record class, or change its retention",
       description: "Stored records keep the retention that they were stored or moved with.",
-      security,
       body: classSetting,
       response: { 200: classList, ...failures },
     },
@@ -87,9 +79,8 @@ export async function vaultRoutes(app: FastifyInstance, { vault, access }: Vault
   app.get("/v1/vault/keys", {
     config,
     schema: {
-      tags,
+      ...common,
       summary: "The vault's keys, and the state of a rotation",
-      security,
       response: { 200: keyState, ...failures },
     },
     handler: () => vault.keyState(),
@@ -98,11 +89,10 @@ export async function vaultRoutes(app: FastifyInstance, { vault, access }: Vault
   app.post<{ Body: { forget?: boolean } }>("/v1/vault/keys/rotate", {
     config,
     schema: {
-      tags,
+      ...common,
       summary: "Create a new key-encryption key, and wrap every data key with it",
       description:
         "Content is not re-encrypted. The rotation runs in the background; started again after an interruption, it resumes.",
-      security,
       body: rotateBody,
       response: { 200: keyState, ...failures },
     },
@@ -124,10 +114,9 @@ export async function vaultRoutes(app: FastifyInstance, { vault, access }: Vault
   app.post("/v1/vault/sweep", {
     config,
     schema: {
-      tags,
+      ...common,
       summary: "Remove abandoned uploads and data left by crashes",
       description: "The notary also does this once a day.",
-      security,
       response: { 200: Type.Object({ uploads: uint, orphans: uint }), ...failures },
     },
     async handler(request) {
