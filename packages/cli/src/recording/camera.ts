@@ -1,6 +1,5 @@
 /** A camera's own signature in a video or picture, for the verification report. */
-import { closeSync, openSync, readSync } from "node:fs";
-import type { Trust } from "@attestry/core";
+import { encodeHex, type Trust } from "@attestry/core";
 import type { CameraSignature } from "@attestry/core/camera";
 import { withContent } from "../files/content.ts";
 
@@ -14,23 +13,13 @@ export async function cameraSignature(
   path: string,
   trust: Pick<Trust, "issuerRoots" | "cameraRoots" | "timeStampRoots"> | undefined,
   at: number,
-  start: string = readStart(path),
+  start?: string,
 ): Promise<CameraSignature | undefined> {
+  start ??= encodeHex(await withContent(path, ({ size, read }) => read(0, Math.min(size, 8))));
   // MP4, JPEG, Matroska, MPEG-TS, and H.264 or H.265 without a container.
   if (!/^(.{8}66747970|ffd8|1a45dfa3|47|(00)?000001)/.test(start)) return undefined;
   const roots = [...(trust?.cameraRoots ?? []), ...(trust?.issuerRoots ?? [])];
   const options = { roots, stampRoots: trust?.timeStampRoots, at };
   const { findCameraSignature } = await import("@attestry/core/camera");
   return withContent(path, (content) => findCameraSignature(content, options));
-}
-
-function readStart(path: string): string {
-  const file = openSync(path, "r");
-  try {
-    const head = Buffer.alloc(8);
-    readSync(file, head, 0, 8, 0);
-    return head.toString("hex");
-  } finally {
-    closeSync(file);
-  }
 }

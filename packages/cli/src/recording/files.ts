@@ -13,6 +13,7 @@ import {
   splitPackets,
 } from "@attestry/agent";
 import { containerOf } from "@attestry/core/frames";
+import { isPictureBrand } from "@attestry/core/internal/media";
 import { fileError } from "../errors.ts";
 import { withContent } from "../files/content.ts";
 import { mediaType } from "../files/media-type.ts";
@@ -47,7 +48,8 @@ export async function signFile(
   const file = { path, name, version, contentType };
   const container = segment.unit === "seconds" ? containerOf(head) : undefined;
   const isFragmented = (headerLength(head) ?? 0) > 0;
-  const isVideo = (container === "mp4" && !isFragmented && !isPicture(head)) || container === "transport";
+  const isVideo =
+    (container === "mp4" && !isFragmented && !isPictureBrand(head.subarray(8))) || container === "transport";
   if (isVideo && isFinished === undefined) {
     const video = await readVideoFile(path, stop).catch((error: unknown) => {
       if (!stop.aborted) throw fileError(error, path, "read");
@@ -55,7 +57,7 @@ export async function signFile(
     if (stop.aborted) return note(`${plain(name)} is not signed: the recorder was stopped while it read the file.`);
     if (video?.video.isDamaged === false) return device.record({ ...file, pieces: [], video, segment }, stop);
     note(
-      `${plain(name)} is damaged, cut short, or has tracks that cannot be read. It is signed as bytes, not by frames.`,
+      `${plain(name)} is damaged, cut short, or has tracks that cannot be read or times that run backwards. It is signed as bytes, not by frames.`,
     );
   }
   const pieces = named(path, isFinished === undefined ? readWhole(path) : readGrowing(path, isFinished, stop));
@@ -68,11 +70,6 @@ export async function signFile(
   const size = segment.unit === "bytes" || isTimed ? segment : bytesInstead;
   const signsFrames = container !== undefined && (isFragmented || isFinished !== undefined);
   await device.record({ ...file, pieces: timed, segment: size, signsFrames }, stop);
-}
-
-/** HEIF and AVIF are photographs in the boxes of MP4 (ISO 23008-12 §10.2). */
-function isPicture(head: Uint8Array): boolean {
-  return /^(hei[cx]|mif1|avif)$/.test(String.fromCharCode(...head.subarray(8, 12)));
 }
 
 /** Reads enough of the file's first bytes to detect its format. @throws USAGE_FILE */

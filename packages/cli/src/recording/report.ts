@@ -1,7 +1,9 @@
 /** A recorder's output: each recording's proof file, progress messages and errors. */
+
 import { existsSync } from "node:fs";
 import type { Recorded } from "@attestry/agent";
-import { type AttestryError, equalBytes, isAttestryError, parseProofFile } from "@attestry/core";
+import { type AttestryError, equalBytes, parseProofFile } from "@attestry/core";
+import { ifValid } from "@attestry/core/internal/fallback";
 import { readProof } from "../files/proof.ts";
 import { saveCopy, writeFileWhole } from "../files/write-file.ts";
 import { type Output, plain } from "../terminal/output.ts";
@@ -50,15 +52,7 @@ export function createReport(output: Output): Report {
 
 /** Writes the proof. An existing proof of other content is first saved as PROOF.1, PROOF.2, … */
 export function writeRecordingProof(path: string, proof: Uint8Array): void {
-  if (existsSync(path) && !isOfSameContent(path, proof)) saveCopy(path);
+  const isSame = () => equalBytes(readProof(path).statement.digest, parseProofFile(proof).statement.digest);
+  if (existsSync(path) && !ifValid(isSame)) saveCopy(path); // an unreadable file is kept too
   writeFileWhole(path, proof, { durable: true });
-}
-
-function isOfSameContent(path: string, proof: Uint8Array): boolean {
-  try {
-    return equalBytes(readProof(path).statement.digest, parseProofFile(proof).statement.digest);
-  } catch (error) {
-    if (isAttestryError(error)) return false; // an unreadable file is kept too
-    throw error;
-  }
 }

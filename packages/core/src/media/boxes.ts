@@ -1,5 +1,6 @@
 /** The boxes of MP4 files (ISO 14496-12 §4.2). */
-import { maxFrames, type Read, Unreadable } from "./media.ts";
+import { concatBytes } from "../bytes.ts";
+import { maxFrames, numbers, type Read, Unreadable } from "./media.ts";
 
 export interface Box {
   readonly type: string;
@@ -94,4 +95,10 @@ export async function bodyOf(read: Read, { body, end }: PlacedBox): Promise<Uint
   const bytes = end - body > largest ? undefined : await read(body, end);
   if (bytes?.length !== end - body) throw new Unreadable();
   return bytes;
+}
+
+/** Writes a box with these parts as its body. */
+export function box(type: string, ...parts: readonly Uint8Array[]): Uint8Array {
+  const letters = Uint8Array.from(type, (letter) => letter.charCodeAt(0));
+  return concatBytes(numbers(4, [parts.reduce((sum, { length }) => sum + length, 8)]), letters, ...parts);
 }

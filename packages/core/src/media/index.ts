@@ -1,11 +1,12 @@
 /** `@attestry/core/internal/media`: the parts of containers, for this project's recorder and player. It promises nothing. */
 
-export { boxAt, boxesFrom, boxesIn, boxHeader, readHeader } from "./boxes.ts";
+export { box, boxAt, boxesFrom, boxesIn, boxHeader, readHeader } from "./boxes.ts";
 export { klv, klvItemsOf } from "./klv.ts";
 export { elementAt } from "./matroska-elements.ts";
 export { mavlink, mavlinkMessageOf } from "./mavlink.ts";
 export { ifReadable, readerOf } from "./media.ts";
 export {
+  afterDates,
   fragmentBoxes,
   type MovieTrack,
   parseTrackFragments,
@@ -13,5 +14,6 @@ export {
   ticksOf,
   tracksIn,
 } from "./mp4-fragments.ts";
+export { isPictureBrand } from "./open.ts";
 export { loggedPackets, type PacketFormat } from "./packet-format.ts";
 export { findPacket, packetAt, packetLength, packetsIn, parsePes, syncByte } from "./transport-packets.ts";

@@ -1,5 +1,7 @@
 /** Writes frames as an ordinary MP4 or QuickTime file, with the index first and each track described as in its source. */
+
 import { concatBytes } from "../bytes.ts";
+import { box } from "./boxes.ts";
 import { type Frame, numbers } from "./media.ts";
 import type { Mp4 } from "./mp4.ts";
 import type { Mp4Track } from "./mp4-track.ts";
@@ -152,10 +154,6 @@ function runsOf(values: readonly number[]): number[] {
     else runs.push(1, value);
   }
   return runs;
-}
-
-function box(type: string, ...parts: readonly Uint8Array[]): Uint8Array {
-  return concatBytes(u32(parts.reduce((sum, { length }) => sum + length, 8)), text(type), ...parts);
 }
 
 const text = (type: string): Uint8Array => Uint8Array.from(type, (letter) => letter.charCodeAt(0));

@@ -3,8 +3,7 @@
  * and which of their boxes a redactor may replace.
  */
 import { concatBytes, equalBytes } from "../bytes.ts";
-import { type Box, boxAt, boxesIn } from "../media/boxes.ts";
-import { numbers } from "../media/media.ts";
+import { type Box, box, boxAt, boxesIn } from "../media/boxes.ts";
 import { type MovieTrack, parseTrackFragments, ticksOf, tracksIn } from "../media/mp4-fragments.ts";
 
 export interface Track extends MovieTrack {
@@ -48,13 +47,8 @@ export function parseMovie(body: Uint8Array | undefined): Movie | undefined {
       .map((track) => [track.id, described(track)]),
   );
   if (tracks.size !== boxes.filter(({ type }) => type === "trak").length) return undefined;
-  const encode = ({ type, body: own }: Box): Uint8Array =>
-    concatBytes(
-      numbers(4, [own.length]),
-      Uint8Array.from(type, (letter) => letter.charCodeAt(0)),
-      own,
-    );
-  return { tracks, common: concatBytes(...boxes.filter(({ type }) => type !== "trak").map(encode)) };
+  const common = boxes.filter(({ type }) => type !== "trak").map((one) => box(one.type, one.body));
+  return { tracks, common: concatBytes(...common) };
 }
 
 /** Whether a player reads that track the same way from both headers. */

@@ -1,10 +1,12 @@
 /** Recording devices: enrollment codes, status reports, and the device list. */
+
 import { AttestryError, decodeBase64Url, parseCoseKey } from "@attestry/core";
 import { type DeviceReport, type DeviceState, tokenName } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
 import { principalOf } from "../access/hook.ts";
+import { forbidCaching } from "../http/no-store.ts";
 import { resource } from "../http/resource.ts";
 import { failures } from "../http/schemas.ts";
 import { isoTime } from "../system/iso-time.ts";
@@ -13,8 +15,7 @@ import { retainUntil } from "../vault/retention.ts";
 import type { VaultRouteContext } from "../vault/routes/context.ts";
 import { createDevices, type Device } from "./devices.ts";
 
-const tags = ["devices"];
-const security = [{ administrator: [] }];
+const common = { tags: ["devices"], security: [{ administrator: [] }] };
 const strict = { additionalProperties: false } as const;
 const name = Type.String({ pattern: tokenName.pattern, description: tokenName.description });
 const time = Type.String({ maxLength: 40, description: "ISO 8601, e.g. 2026-11-22T10:00:00Z" });
@@ -68,7 +69,7 @@ export async function deviceRoutes(app: FastifyInstance, { access, notary, vault
   if (access === undefined) return;
   const { issuers, peers } = notary;
   const devices = createDevices({ access, issuers, notes: peers?.notes, now: () => Math.floor(Date.now() / 1000) });
-  app.addHook("onSend", async (_request, reply) => void reply.header("cache-control", "no-store"));
+  forbidCaching(app);
   const classes = () => vault?.recordClasses() ?? new Map();
 
   const setClass = async (request: FastifyRequest, name: string, recordClass: string | undefined): Promise<void> => {
@@ -87,9 +88,8 @@ export async function deviceRoutes(app: FastifyInstance, { access, notary, vault
   app.get("/v1/devices", {
     config: { permission: "device:read" },
     schema: {
-      tags,
+      ...common,
       summary: "List recording devices and their status",
-      security,
       response: { 200: Type.Object({ devices: Type.Array(deviceSchema) }), ...failures },
     },
     handler: async () => ({ devices: await Array.fromAsync(await devices.list(), show) }),
@@ -98,9 +98,8 @@ export async function deviceRoutes(app: FastifyInstance, { access, notary, vault
   app.post<{ Body: { readonly name: string; readonly recordClass?: string } }>("/v1/devices/codes", {
     config: { permission: "access:manage" },
     schema: {
-      tags,
+      ...common,
       summary: "Create a one-time enrollment code for a device, valid for a day",
-      security,
       body: Type.Object({ name, recordClass: Type.Optional(recordClass) }, strict),
       response: { 200: codeSchema, ...failures },
     },
@@ -114,10 +113,9 @@ export async function deviceRoutes(app: FastifyInstance, { access, notary, vault
   app.post<{ Body: { readonly name: string; readonly recordClass: string } }>("/v1/devices/class", {
     config: { permission: "vault:manage" },
     schema: {
-      tags,
+      ...common,
       operationId: "setDeviceClass",
       summary: "Give a device the record class of what it stores from now on",
-      security,
       body: Type.Object({ name, recordClass }, strict),
       response: { 200: deviceSchema, ...failures },
     },
@@ -132,7 +130,7 @@ export async function deviceRoutes(app: FastifyInstance, { access, notary, vault
 
   app.post<{ Body: { readonly code: string; readonly key: string } }>("/v1/devices", {
     schema: {
-      tags,
+      tags: common.tags,
       summary: "Enroll a device's key with a code",
       description: "The response contains the device's token, which is not shown again.",
       body: Type.Object(
@@ -150,9 +148,8 @@ export async function deviceRoutes(app: FastifyInstance, { access, notary, vault
   app.post<{ Body: DeviceReport }>("/v1/devices/report", {
     config: { permission: "device:report" },
     schema: {
-      tags,
+      ...common,
       summary: "Report this device's status",
-      security,
       body: reportSchema,
       response: { 200: Type.Object({}), ...failures },
     },

@@ -7,7 +7,7 @@ import { AttestryError, type Content, equalBytes, type ProofFile } from "@attest
 import { containerOf } from "@attestry/core/frames";
 import { mediaFormatOf } from "@attestry/core/internal/rendering";
 import { type Input, type Probed, probeTracks } from "./ffmpeg.ts";
-import type { Canvas } from "./paint.ts";
+import type { Canvas, Plane } from "./paint.ts";
 import { canvasFor, decodePictures, type Picture } from "./pictures.ts";
 import { type Order, render } from "./render.ts";
 import { bytesOf } from "./scratch.ts";
@@ -18,6 +18,8 @@ export type Comparison =
   | { readonly result: "same" | "alike" }
   /** `at`: the first second of the release that differs. */
   | { readonly result: "differs"; readonly what: "tracks" | "picture" | "sound"; readonly at: number };
+
+type Pair = readonly [Uint8Array, Uint8Array | undefined];
 
 /** The mean difference in a block of pixels, from 0 to 255, that encoders stay below. */
 const [block, pixelNoise] = [8, 14];
@@ -103,19 +105,23 @@ async function firstDifference<T>(
 }
 
 function arePicturesAlike(a: Picture, b: Picture, { planes }: Canvas): boolean {
-  if (Math.abs(a.time - b.time) > 0.005) return false;
-  return planes.every(({ offset, width, height }) => {
-    const sums = new Uint32Array(Math.ceil(width / block));
-    for (let row = 0; row < height; row++) {
-      if (row % block === 0) sums.fill(0);
-      for (let column = 0, at = offset + row * width; column < width; column++, at++) {
-        const cell = (column / block) | 0;
-        sums[cell] = (sums[cell] as number) + Math.abs((a.pixels[at] as number) - (b.pixels[at] as number));
-        if ((sums[cell] as number) > pixelNoise * block ** 2) return false;
-      }
+  const differs = (plane: Plane): boolean => hasBlockOver(pixelNoise, block, plane, [a.pixels, b.pixels]);
+  return Math.abs(a.time - b.time) <= 0.005 && !planes.some(differs);
+}
+
+/** Whether the pictures' mean difference is over `most` in any block with that side. */
+export function hasBlockOver(most: number, side: number, plane: Omit<Plane, "black">, [a, b]: Pair): boolean {
+  const { offset, width, height } = plane;
+  const sums = new Uint32Array(Math.ceil(width / side));
+  for (let row = 0; row < height; row++) {
+    if (row % side === 0) sums.fill(0);
+    for (let column = 0, at = offset + row * width; column < width; column++, at++) {
+      const cell = (column / side) | 0;
+      sums[cell] = (sums[cell] as number) + Math.abs((a[at] as number) - (b?.[at] ?? 0));
+      if ((sums[cell] as number) > most * side ** 2) return true;
     }
-    return true;
-  });
+  }
+  return false;
 }
 
 function isSoundAlike(a: Uint8Array, b: Uint8Array, { rate, channels }: Samples): boolean {

@@ -1,7 +1,9 @@
 /** Composes a redacted file: a recording's original channels byte for byte, with the changed channels replaced. */
+
 import { AttestryError, type Content, type Recording, type SegmentMark, type Span, segmentsOf } from "@attestry/core";
 import { boxAt, boxesIn, type Movie, parseFragment, parseMovie } from "@attestry/core/camera";
 import { type ClipChoice, readSegments } from "@attestry/core/frames";
+import { afterDates, box } from "@attestry/core/internal/media";
 import { withContent } from "../../files/content.ts";
 import { hashTracks, readTracks, type Tracks, type WantedTrack } from "./tracks.ts";
 
@@ -10,15 +12,13 @@ export type Changed = ReadonlyMap<number, number>;
 
 /** Counts the tracks in a recording's header. @throws USAGE_FILE */
 export function countTracks(path: string, { length }: SegmentMark): Promise<number> {
-  return withContent(path, async (content) => {
-    const movie = parseMovie(boxAt(await content.read(0, length), "moov"));
-    if (movie === undefined) throw notSeparable(path);
-    return movie.tracks.size;
-  });
+  return withContent(path, async (content) => movieOf(path, await content.read(0, length)).tracks.size);
 }
 
-function notSeparable(path: string): AttestryError {
-  return new AttestryError("USAGE_FILE", `${path} is not a video with separable tracks.`);
+function movieOf(path: string, header: Uint8Array): Movie {
+  const movie = parseMovie(boxAt(header, "moov"));
+  if (movie === undefined) throw new AttestryError("USAGE_FILE", `${path} is not a video with separable tracks.`);
+  return movie;
 }
 
 /**
@@ -79,11 +79,11 @@ type IsWanted = (span: Span) => boolean;
 export async function* composeRedacted(composition: Composition): AsyncGenerator<Uint8Array> {
   const { path, content, all, header, chosen, redacted, changed, choice } = composition;
   const original = await content.read(0, header.length);
-  const movie = parseMovie(boxAt(original, "moov"));
-  if (movie === undefined) throw notSeparable(path);
+  const movie = movieOf(path, original);
   const ids = [...movie.tracks.keys()];
   const wanted = [...changed].map(([channel, position]): WantedTrack => ({ position, id: ids[channel - 1] ?? 0 }));
-  const tracks = await readTracks(redacted, wanted, timescaleOf(original));
+  const timescale = afterDates(boxAt(original, "moov/mvhd") ?? new Uint8Array(24)) || 1000;
+  const tracks = await readTracks(redacted, wanted, timescale);
   const parts = changedParts(tracks, await beginning(content, all, movie), isChosen(choice));
   yield headerOf(original, tracks);
   let part = await parts.next();
@@ -174,17 +174,4 @@ function headerOf(original: Uint8Array, { header, movie }: Tracks): Uint8Array {
   });
   const kind = boxAt(original, "ftyp") ?? new Uint8Array();
   return Buffer.concat([box("ftyp", kind), box("moov", ...boxes), box("free", original)]);
-}
-
-function timescaleOf(original: Uint8Array): number {
-  const movie = Buffer.from(boxAt(original, "moov/mvhd") ?? new Uint8Array(24));
-  return movie.readUInt32BE(movie[0] === 1 ? 20 : 12) || 1000;
-}
-
-function box(type: string, ...parts: readonly Uint8Array[]): Uint8Array {
-  const body = Buffer.concat(parts);
-  const header = Buffer.alloc(8);
-  header.writeUInt32BE(body.length + 8);
-  header.write(type, 4, "latin1");
-  return Buffer.concat([header, body]);
 }

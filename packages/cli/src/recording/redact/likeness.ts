@@ -5,7 +5,7 @@
 import { buffer } from "node:stream/consumers";
 import { AttestryError, type Span } from "@attestry/core";
 import { spanText } from "@attestry/core/internal/report";
-import { ffmpeg } from "@attestry/server/internal/render";
+import { ffmpeg, hasBlockOver } from "@attestry/server/internal/render";
 
 interface Picture {
   readonly path: string;
@@ -67,15 +67,8 @@ export async function checkEdit(
 async function hasChange(original: Picture, edited: Picture, { from, to }: Span): Promise<boolean> {
   const fine = { side: fineSide, perSecond: 20 / (to - from) };
   const [before, after] = [await thumbnails(original, from, to, fine), await thumbnails(edited, from, to, fine)];
-  const differs = (thumbnail: Uint8Array, other: Uint8Array | undefined): boolean => {
-    const sums = new Array<number>((fineSide / block) ** 2).fill(0);
-    for (const [at, value] of thumbnail.entries()) {
-      const cell = Math.floor(at / fineSide / block) * (fineSide / block) + Math.floor((at % fineSide) / block);
-      sums[cell] = (sums[cell] as number) + Math.abs(value - (other?.[at] ?? 0));
-    }
-    return Math.max(...sums) > changedBlock * block ** 2;
-  };
-  return before.length === 0 || before.some((thumbnail, at) => differs(thumbnail, after[at]));
+  const plane = { offset: 0, width: fineSide, height: fineSide };
+  return before.length === 0 || before.some((one, at) => hasBlockOver(changedBlock, block, plane, [one, after[at]]));
 }
 
 async function thumbnails(

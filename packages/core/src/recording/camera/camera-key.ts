@@ -1,7 +1,8 @@
 /** The key that signed a camera's messages, and the certificates that vouch for it. */
+
 import { concatBytes, decodeHex, equalBytes } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
-import { isAttestryError } from "../../errors.ts";
+import { ifValid } from "../../fallback.ts";
 import { type Certificate, parseCertificate } from "../../x509/certificate.ts";
 import { DerReader } from "../../x509/der.ts";
 import { parsePemBlocks, parsePemCertificates } from "../../x509/pem.ts";
@@ -37,12 +38,7 @@ export function isSignedBy(key: SubjectKey, signed: Uint8Array, signature: Uint8
 function attempt<T>(pem: Uint8Array | undefined, parse: (text: string) => T): T | undefined {
   if (pem === undefined) return undefined;
   const text = new TextDecoder("latin1").decode(pem);
-  try {
-    return parse(text.slice(Math.max(0, text.indexOf("-----BEGIN"))));
-  } catch (error) {
-    if (!isAttestryError(error)) throw error;
-    return undefined;
-  }
+  return ifValid(() => parse(text.slice(Math.max(0, text.indexOf("-----BEGIN")))));
 }
 
 /** The command that reads the key from the secure element, with its fixed nonce; and the attributes of that key. */

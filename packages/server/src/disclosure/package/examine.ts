@@ -3,6 +3,7 @@
  * damaged file must not be handed out.
  */
 import { createHash } from "node:crypto";
+import { buffer } from "node:stream/consumers";
 import { crc32 } from "node:zlib";
 import { AttestryError, equalBytes, maxProofFileLength, parseProofFile } from "@attestry/core";
 import { ifValid } from "@attestry/core/internal/fallback";
@@ -91,9 +92,7 @@ export async function examine(
 
   return Array.fromAsync(exhibits, async ({ object, files, proofs }, at): Promise<ExaminedExhibit> => {
     const number = String(at + 1).padStart(3, "0");
-    const stored = await Array.fromAsync(proofs, async ({ id, size }) =>
-      Buffer.concat(await Array.fromAsync(vault.readQuietly(id, 0, size))),
-    );
+    const stored = await Array.fromAsync(proofs, ({ id, size }) => buffer(vault.readQuietly(id, 0, size)));
     const { notes } = await vault.label(object.id);
     return {
       id: object.id,

@@ -17,9 +17,9 @@ import { linkOf } from "../letters.ts";
 import type { DisclosureWish, ExportWish } from "../open.ts";
 import { type DisclosureRouteContext, type IdParams, idParams, sendArchive } from "./context.ts";
 
-const [tags, security] = [["disclosure"], [{ administrator: [] }]];
-const config = { permission: "object:export", inCase: true } as const;
+const common = { tags: ["disclosure"], security: [{ administrator: [] }] };
 const strict = { additionalProperties: false } as const;
+const config = { permission: "object:export", inCase: true } as const;
 const exhibitId = Type.String({ pattern: "^[a-z2-7]{26}$", description: "An id of 26 letters and digits" });
 const time = Type.String({ description: "ISO 8601" });
 const repeat = "Repeat the request until the answer has no `progress`.";
@@ -91,10 +91,9 @@ export async function senderRoutes(app: FastifyInstance, { disclosing }: Disclos
   app.post<{ Body: Body<ExportWish> }>("/v1/packages", {
     config,
     schema: {
-      tags,
+      ...common,
       summary: "Export exhibits as one package for a court",
       description: repeat,
-      security,
       body: Type.Object(wish, strict),
       response: { 200: Type.Object({ progress, package: Type.Optional(packageSchema) }), ...failures },
     },
@@ -114,12 +113,11 @@ export async function senderRoutes(app: FastifyInstance, { disclosing }: Disclos
   app.get<{ Params: IdParams }>("/v1/packages/:id", {
     config,
     schema: {
-      tags,
+      ...common,
       operationId: "getPackage",
       produces: ["application/zip"],
       manual: { statuses: [200, 206], headers: { type: "object", properties: { Range: { type: "string" } } } },
       summary: "Download a package, or a range of it",
-      security,
       params: idParams,
     },
     async handler(request, reply) {
@@ -138,10 +136,9 @@ export async function senderRoutes(app: FastifyInstance, { disclosing }: Disclos
   app.post<{ Body: Body<DisclosureWish> }>("/v1/disclosures", {
     config,
     schema: {
-      tags,
+      ...common,
       summary: "Disclose exhibits to a person outside the agency",
       description: repeat,
-      security,
       body: Type.Object(
         {
           ...wish,
@@ -167,10 +164,9 @@ export async function senderRoutes(app: FastifyInstance, { disclosing }: Disclos
   app.get<{ Querystring: { readonly case?: string; readonly exhibit?: string } }>("/v1/disclosures", {
     config,
     schema: {
-      tags,
+      ...common,
       summary: "The disclosures of a case or of an exhibit, newest first",
       description: "Nothing tells whether the recipient has opened one.",
-      security,
       querystring: Type.Object(
         { case: Type.Optional(Type.String({ minLength: 1, maxLength: 100 })), exhibit: Type.Optional(exhibitId) },
         strict,
@@ -200,10 +196,9 @@ export async function senderRoutes(app: FastifyInstance, { disclosing }: Disclos
   app.post<{ Params: IdParams }>("/v1/disclosures/:id/withdrawal", {
     config,
     schema: {
-      tags,
+      ...common,
       summary: "Withdraw a disclosure",
       description: "Its link stops working, and running downloads are broken off.",
-      security,
       params: idParams,
       response: { 200: disclosureSchema, ...failures },
     },
