@@ -33,7 +33,7 @@ test("a jump of the time stamps is no part of a clip, and a position within it i
     for (const choice of [{ from: 12, to: 16 }, { to: 16 }, { without: [{ from: 12, to: 16 }] }])
       await assert.rejects(clipOf(parts, choice), /jump from 10s to 39600s/);
     assert.deepEqual(await clipOf(parts, { from: 8, to: 39_604 }), ["8-9.9 39600-39604", 5.9]);
-    assert.deepEqual(await clipOf(parts, {}), ["0-9.9 39600-39610", 19.9]);
+    assert.deepEqual(await clipOf(parts, { to: 39_608 }), ["0-9.9 39600-39608", 17.9]);
   }
 });
 

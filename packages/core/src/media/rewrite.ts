@@ -129,17 +129,17 @@ function rewriterOfTransport(video: Transport): Rewriter | undefined {
 
 /**
  * Players read a transport stream from front to back, and drop a track that is stored long after the others. Returns a
- * function that takes the frames as they are read. The reader yields a frame when the next of its track begins, and the
- * writer was given it then, so a frame counts as stored when the next one is due.
+ * function that takes the frames as they are read. The reader yields a frame up to two frames of its track late, for the
+ * writer and again here. A pause makes that long, so a frame counts as stored when the third after it is due.
  */
 function createPaceCheck({ container, tracks }: Video): (frame: Frame) => boolean {
-  const clockAtLast = new Map<number, number>();
+  const clocksAtLast = new Map<number, readonly number[]>();
   let clock = Number.NEGATIVE_INFINITY;
   return ({ track, time }) => {
     if (container !== "transport" || tracks[track]?.kind === "data") return true;
-    const before = clockAtLast.get(track) ?? time;
+    const [before = time, ...later] = clocksAtLast.get(track) ?? [time, time, time, time];
     clock = Math.max(clock, time);
-    clockAtLast.set(track, clock);
+    clocksAtLast.set(track, [...later, clock]);
     return before - time <= (lag * clockRate) / 1000;
   };
 }
