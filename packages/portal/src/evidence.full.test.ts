@@ -114,9 +114,12 @@ test("dock, file, redact, disclose, receive, verify offline, withdraw, dispose",
   ahead += 2 * day;
   custodian = await enter("R. Diaz", "custodian");
   await closeCase(custodian, number);
-  await approveDue(custodian, "schedule 4");
-  const { disposalAt } = await (await server.ask("GET", `/v1/objects/${release}`)).json();
-  assert.equal(disposalAt, undefined, "what is disclosed is not due");
+  // Neither what is disclosed is due, nor its original.
+  await custodian.goto(`${server.url}/vault/disposal`);
+  await custodian.getByText("Nothing is due.").waitFor();
+  await custodian.goto(`${server.url}/vault/${original.id}`);
+  await custodian.getByText("it keeps this original too").waitFor();
+  await look(custodian, "original-kept");
   await openCase(custodian, number);
   await custodian.locator("[data-disclosure=received]").waitFor();
   await look(custodian, "case-disclosed");

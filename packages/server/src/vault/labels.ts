@@ -14,9 +14,9 @@ import type { WrappedKey } from "./catalogue/catalogue.ts";
 import { openLabel, sealLabel } from "./format/label.ts";
 import type { KeyWrapper } from "./keys/key-wrapper.ts";
 import { casePart, casePrefix, dayPart, notesPrefix, valuesOf } from "./label-parts.ts";
-import type { Shared } from "./shared.ts";
 import { unlessDamaged } from "./state/history.ts";
-import type { ProvedObject } from "./state/reader.ts";
+import type { CatalogueWriter, ProvedObject, Reader } from "./state/reader.ts";
+import type { UploadReader } from "./state/uploads.ts";
 import { isLabelStated } from "./state/stated.ts";
 
 export interface Labels {
@@ -55,7 +55,14 @@ interface Filing {
   readonly actor: { readonly who: string; readonly purpose: string };
 }
 
-export function createLabels({ catalogue, reader, uploadReader, keys }: Shared): Labels & LabelSearch {
+interface LabelParts {
+  readonly catalogue: CatalogueWriter;
+  readonly reader: Reader;
+  readonly uploadReader: UploadReader;
+  readonly keys: KeyWrapper;
+}
+
+export function createLabels({ catalogue, reader, uploadReader, keys }: LabelParts): Labels & LabelSearch {
   const lock = createKeyedLock();
 
   async function keyOf(id: string): Promise<WrappedKey> {

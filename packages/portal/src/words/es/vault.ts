@@ -382,7 +382,7 @@ export const words: typeof en = {
     POLICY_UNAUTHORISED: "Su sesión ha terminado. Recargue la página e iníciela de nuevo.",
     POLICY_CROSS_SITE: "Su sesión ha terminado. Recargue la página e iníciela de nuevo.",
     POLICY_RETAINED:
-      "Una retención, un caso abierto o el plazo de conservación, del registro o de su copia con partes ocultas, lo prohíbe. No se hizo nada.",
+      "Una retención, un caso abierto o el plazo de conservación, del original o de su copia con partes ocultas, lo prohíbe. No se hizo nada.",
     POLICY_ERASED: "El contenido fue borrado. Su huella aún prueba qué era.",
     CONFLICT_EXISTS: "El contenido se guarda más de una vez. Abra el que corresponda.",
     NOT_FOUND: "La bóveda no tiene nada aquí.",
