@@ -40,7 +40,7 @@ test("a jump of the time stamps is no part of a clip, and a position within it i
 test("neither a wrap of the time stamps, nor a pause of one track, nor a time lapse is a jump", async () => {
   assert.deepEqual(await clipOf([streamFrom(2 ** 33 / 90_000 - 65, 1)], { from: 4, to: 8 }), ["4-8", 4]);
   const onlySound = [streamFrom(0, 1), streamFrom(10, 2, [1]), streamFrom(20, 3, [1]), streamFrom(30, 4)];
-  assert.equal((await clipOf(onlySound, { from: 8, to: 32 }))[1], 24);
+  assert.equal((await clipOf(onlySound, { from: 8, to: 32 }))[0], "8-32");
   assert.equal((await clipOf([streamFrom(0, 1, [0], 200)], { from: 410, to: 490 }))[0], "400-500");
 });
 

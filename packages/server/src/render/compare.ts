@@ -2,14 +2,13 @@
  * Checks a release against its original: renders the signed recipe again, and compares. Another version of ffmpeg
  * encodes other bytes, so files that differ are decoded, and may differ by what encoders lose.
  */
-import { createHash } from "node:crypto";
 import { AttestryError, type Content, equalBytes, type ProofFile } from "@attestry/core";
 import { containerOf } from "@attestry/core/frames";
 import { mediaFormatOf } from "@attestry/core/internal/rendering";
 import { type Input, type Probed, probeTracks } from "./ffmpeg.ts";
 import type { Canvas, Plane } from "./paint.ts";
 import { canvasFor, decodePictures, type Picture } from "./pictures.ts";
-import { type Order, render } from "./render.ts";
+import { hasDigest, type Order, render } from "./render.ts";
 import { bytesOf } from "./scratch.ts";
 import { decodeSound, type Samples, samplesFor } from "./sound.ts";
 
@@ -41,9 +40,7 @@ export async function compareWithOriginal(
   const { frames: _, ...whole } = source.proof;
   const isOwn = original.proof !== undefined && equalBytes(original.proof.statement.entry, whole.statement.entry);
   const again = await render({ ...original, recipe: statement.recipe, proof: (isOwn && original.proof) || whole });
-  const hash = createHash("sha256");
-  for await (const part of again.bytes()) hash.update(part);
-  if (hash.digest().equals(statement.digest)) return { result: "same" };
+  if (await hasDigest(again.bytes(), statement.digest)) return { result: "same" };
 
   const head = await release.content.read(0, Math.min(1024, release.content.size));
   const formats = { jpeg: "jpeg_pipe", png: "png_pipe", wav: "wav", mp3: "mp3", video: "mov" };

@@ -53,7 +53,8 @@ export async function render(order: Order): Promise<Release> {
   const job = { ...order, recipe: asSigned(order.recipe) };
   const { format, other } = mediaFormatOf(await content.read(0, Math.min(1024, content.size)));
   if (format === undefined) throw notRedactable(other);
-  if (proof.frames === undefined) await checkSigned(order);
+  if (proof.frames === undefined && !(await hasDigest(bytesOf(content), proof.statement.digest)))
+    throw new AttestryError("VERIFY_DIGEST");
   const recording = proof.recording && selectMarks(proof.recording, () => false);
   if (format !== "video") {
     if ((job.recipe.channels ?? job.recipe.changed) !== undefined) throw unfit("Only a video has channels to choose.");
@@ -72,13 +73,10 @@ export function notRedactable(name: string | undefined): AttestryError {
   return new AttestryError("USAGE", message, { data: { problem: "format" } });
 }
 
-async function checkSigned({ content, proof, signal }: Order): Promise<void> {
+export async function hasDigest(bytes: AsyncIterable<Uint8Array>, digest: Uint8Array): Promise<boolean> {
   const hash = createHash("sha256");
-  for await (const part of bytesOf(content)) {
-    signal?.throwIfAborted();
-    hash.update(part);
-  }
-  if (!hash.digest().equals(proof.statement.digest)) throw new AttestryError("VERIFY_DIGEST");
+  for await (const part of bytes) hash.update(part);
+  return hash.digest().equals(digest);
 }
 
 async function framesOf(content: Content): Promise<FrameTree> {

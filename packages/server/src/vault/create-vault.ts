@@ -121,7 +121,6 @@ export async function createVault(options: VaultOptions): Promise<Vault> {
     object: lookUp.object,
     find: createSearch(casework),
     custodyOf: lookUp.custodyOf,
-    check: async () => [...(await catalogue.check()), ...(await objects.check())],
     async close(): Promise<void> {
       await rotation.stop();
       wipe();

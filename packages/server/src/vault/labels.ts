@@ -16,8 +16,8 @@ import type { KeyWrapper } from "./keys/key-wrapper.ts";
 import { casePart, casePrefix, dayPart, notesPrefix, valuesOf } from "./label-parts.ts";
 import { unlessDamaged } from "./state/history.ts";
 import type { CatalogueWriter, ProvedObject, Reader } from "./state/reader.ts";
-import type { UploadReader } from "./state/uploads.ts";
 import { isLabelStated } from "./state/stated.ts";
+import type { UploadReader } from "./state/uploads.ts";
 
 export interface Labels {
   /** Labels an upload or object. `file` and `preview` can each be set only once; later values are ignored. */

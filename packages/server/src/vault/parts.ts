@@ -49,7 +49,8 @@ export function createBinding({ reader, issuer, reading }: BindingParts): Bindin
   /** Of different recordings with one subject, as from two cards, a sidecar belongs to that signed nearest in time. */
   async function recordingsWith(sidecar: ObjectFacts): Promise<ObjectFacts[]> {
     const ranked = await Array.fromAsync(await beside(sidecar, "recording"), async (one) => {
-      const lead = (await signed(one)).issuedAt - (await signed(sidecar)).issuedAt;
+      const lead =
+        ((await signed(one)).issuedAt ?? one.storedAt) - ((await signed(sidecar)).issuedAt ?? sidecar.storedAt);
       const distance = Math.abs(one.entryIndex - sidecar.entryIndex) + Number(one.entryIndex > sidecar.entryIndex) / 2;
       return { one, isLate: Number(lead > mostLead), time: Math.abs(lead), distance };
     });

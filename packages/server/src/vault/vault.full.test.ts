@@ -232,7 +232,7 @@ test("erasing destroys key and content; hash and custody remain", async (t) => {
   assert.deepEqual((await vault.notary.entry(entryIndex)).statement.digest, sha256(content));
   const last = (await vault.custodyOf(id)).at(-1)?.event;
   assert.deepEqual(last?.action === "erased" && [last.order, last.contentHash], ["order 99", sha256(content)]);
-  assert.deepEqual(await vault.check(), []);
+  assert.deepEqual([...(await vault.catalogue.check()), ...(await vault.objects.check())], []);
 });
 
 test("of objects with the same content the latest is read, and changes need the object's id", async (t) => {

@@ -297,8 +297,6 @@ export interface Vault extends Labels, Cases, Disposal {
    */
   readonly rotate: Rotation["rotate"];
   readonly keyState: Rotation["keyState"];
-  /** The storages' own checks: one line for each problem. */
-  check(): Promise<string[]>;
   /** Closes the catalogue and the object store, and wipes the memory. Running operations reject. */
   close(): Promise<void>;
 }
