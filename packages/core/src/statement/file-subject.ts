@@ -46,7 +46,7 @@ export function namesakesOf(subject: string): { readonly earlier?: string; reado
   return { ...(own.version > 1 && !isSidecar(own.file) && { earlier: at(-1) }), later: at(1) };
 }
 
-const extensions = {
+const extensions: Readonly<Record<"recording" | "sidecar", readonly string[]>> = {
   recording: ["mp4", "mov", "m4v", "mts", "m2ts", "ts", "avi", "mkv", "wav", "mp3", "m4a"],
   sidecar: ["srt", "vtt", "gpx", "nmea", "xml", "xmp", "json", "thm", "lrv", "lrf"],
 };
